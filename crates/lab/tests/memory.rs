@@ -1,4 +1,5 @@
-//! How much memory long runs take. A program of its own: its allocator counts, which slows every test in it.
+//! Limits the memory that long runs use. This is a separate test program because its counting allocator is
+//! slow.
 
 use netsplit_lab::batch::sweep;
 use netsplit_lab::check::promises;
@@ -8,50 +9,50 @@ use netsplit_lab::{Experiment, default_scenario};
 
 const SECOND: u64 = 1_000_000_000;
 
-/// The most bytes that were taken at once on the way to the end of a run.
-fn most_bytes(run: impl FnOnce()) -> u64 {
+/// Returns the peak number of bytes allocated during `run`.
+fn peak_bytes(run: impl FnOnce()) -> u64 {
     allocation_counter::measure(run).bytes_max
 }
 
 #[test]
-fn a_sweep_forgets_what_it_has_counted() {
+fn a_sweep_does_not_retain_completed_operations() {
     let mut scenario = default_scenario("load_balancing", "round_robin");
     scenario.workload.mode = Mode::Open;
     (scenario.duration, scenario.workload.rate) = (Duration::from_secs(100), 1000.0);
-    let bytes = most_bytes(|| drop(sweep::run_seed(&scenario, 1)));
+    let bytes = peak_bytes(|| drop(sweep::run_seed(&scenario, 1)));
     assert!(bytes < 4 << 20, "{bytes} bytes for 100,000 requests");
 }
 
 #[test]
-fn who_only_goes_forward_keeps_no_old_worlds() {
+fn a_run_without_snapshots_uses_little_memory() {
     let mut scenario = default_scenario("leader_election", "raft");
     scenario.duration = Duration::from_secs(100);
     (scenario.workload.mode, scenario.workload.read_share) = (Mode::Open, 0.0);
-    let mut x = Experiment::open(&scenario).expect("valid");
-    x.disable_snapshots();
-    let bytes = most_bytes(|| x.seek(100 * SECOND));
+    let mut experiment = Experiment::open(&scenario).expect("valid");
+    experiment.disable_snapshots();
+    let bytes = peak_bytes(|| experiment.seek(100 * SECOND));
     assert!(bytes < 10 << 20, "{bytes} bytes for 10,000 replicated writes");
-    // Going back works all the same.
-    let report = x.report();
-    x.seek(3 * SECOND);
-    x.seek(100 * SECOND);
-    assert_eq!(x.report(), report);
+    // Seeking back still works, by replaying from the start.
+    let report = experiment.report();
+    experiment.seek(3 * SECOND);
+    experiment.seek(100 * SECOND);
+    assert_eq!(experiment.report(), report);
 }
 
 #[test]
-fn a_long_run_is_judged_in_little_memory() {
+fn checking_a_long_run_uses_little_memory() {
     let mut scenario = default_scenario("leader_election", "raft");
     scenario.duration = Duration::from_secs(5);
     (scenario.workload.mode, scenario.workload.read_share) = (Mode::Open, 0.0);
     scenario.workload.rate = 2000.0;
-    let mut x = Experiment::open(&scenario).expect("valid");
-    x.disable_snapshots();
-    x.seek(5 * SECOND);
+    let mut experiment = Experiment::open(&scenario).expect("valid");
+    experiment.disable_snapshots();
+    experiment.seek(5 * SECOND);
     let mut verdicts = Vec::new();
-    let bytes = most_bytes(|| verdicts = report::all_verdicts(&x, promises::DEFAULT_STEP_BUDGET));
+    let bytes = peak_bytes(|| verdicts = report::all_verdicts(&experiment, promises::DEFAULT_STEP_BUDGET));
     println!("{bytes} bytes");
     assert!(bytes < 10 << 20, "{bytes} bytes for 10,000 replicated writes");
-    // Whoever can be explained in real time can be explained without it.
+    // Linearizability implies the weaker models, so they need no search.
     let kept = |id: &str| verdicts.iter().any(|verdict| verdict.promise == id && verdict.verdict == "kept");
     assert!(kept("linearizable") && kept("sequential") && kept("read_your_writes"));
 }

@@ -8,9 +8,9 @@ use crate::workspace::{PRODUCT_PACKAGES, root};
 /// or `NETSPLIT_DOCS` is set.
 const GENERATING_TESTS: [&str; 4] = [
     // The trace hashes of the gallery's scenarios.
-    "the_gallery_runs_as_it_always_did",
+    "the_gallery_matches_its_golden_hashes",
     // The list of names that scenario documents may use.
-    "no_name_that_was_accepted_is_refused",
+    "released_names_are_still_accepted",
     // `docs/scenario.md`
     "the_reference_is_that_of_this_version",
     // `docs/fidelity.md`

@@ -17,150 +17,166 @@ fn raft() -> Experiment {
     Experiment::open(&scenario).expect("valid")
 }
 
-/// Where a breakpoint stops the run, all the way.
-fn stops(x: &mut Experiment, at: StopCondition) -> Vec<(u64, u64)> {
-    x.stop_conditions_mut().set_breakpoints(vec![Breakpoint::new(at)]);
-    x.seek(0);
+/// Runs from start to end with one breakpoint, and returns the `(event, time)` of every stop.
+fn stops(experiment: &mut Experiment, condition: StopCondition) -> Vec<(u64, u64)> {
+    experiment.stop_conditions_mut().set_breakpoints(vec![Breakpoint::new(condition)]);
+    experiment.seek(0);
     let mut stops = Vec::new();
-    while !x.finished() {
-        x.advance(END, 700);
-        if x.stop_conditions_mut().take_hit() == Some(0) {
-            stops.push((x.events(), x.now()));
+    while !experiment.finished() {
+        experiment.advance(END, 700);
+        if experiment.stop_conditions_mut().take_hit() == Some(0) {
+            stops.push((experiment.events(), experiment.now()));
         }
     }
     stops
 }
 
 #[test]
-fn a_run_stops_where_it_was_told_to() {
-    let mut straight = raft();
-    straight.seek(END);
-    let mut x = raft();
+fn a_run_stops_at_times_events_and_messages() {
+    let mut reference = raft();
+    reference.seek(END);
+    let mut experiment = raft();
     assert_eq!(
-        stops(&mut x, StopCondition::At(2_000_000_123)).iter().map(|s| s.1).collect::<Vec<_>>(),
+        stops(&mut experiment, StopCondition::At(2_000_000_123))
+            .iter()
+            .map(|stop| stop.1)
+            .collect::<Vec<_>>(),
         [2_000_000_123]
     );
-    assert_eq!(x.trace_hash(), straight.trace_hash(), "looking changes nothing");
-    // A crash with its end, whether the run is new or known already.
+    assert_eq!(experiment.trace_hash(), reference.trace_hash(), "breakpoints must not change the run");
+    // The crash stops the run at its start and its end, and does so again on a second pass.
     for _ in 0..2 {
-        let faults: Vec<u64> =
-            stops(&mut x, StopCondition::Event("fault".to_owned(), None)).iter().map(|s| s.1).collect();
+        let faults: Vec<u64> = stops(&mut experiment, StopCondition::Event("fault".to_owned(), None))
+            .iter()
+            .map(|stop| stop.1)
+            .collect();
         assert_eq!(faults, [3_000_000_000, 4_000_000_000]);
     }
-    let notable: Vec<(u64, u64)> = straight
+    let notable: Vec<(u64, u64)> = reference
         .event_log()
         .entries(0, usize::MAX)
         .iter()
-        .filter(|line| line.kind == "notable")
-        .map(|line| (line.event, line.time))
+        .filter(|entry| entry.kind == "notable")
+        .map(|entry| (entry.event, entry.time))
         .collect();
     assert!(!notable.is_empty());
-    assert_eq!(stops(&mut x, StopCondition::Event("notable".to_owned(), None)), notable);
-    let starts = stops(&mut x, StopCondition::Event("start".to_owned(), Some(0)));
-    // The start of the run was before the cursor.
-    assert_eq!(starts.iter().map(|s| s.1).collect::<Vec<_>>(), [4_000_000_000]);
-    // Every vote that arrives.
+    assert_eq!(stops(&mut experiment, StopCondition::Event("notable".to_owned(), None)), notable);
+    let starts = stops(&mut experiment, StopCondition::Event("start".to_owned(), Some(0)));
+    // Only the restart counts, because the initial start precedes the cursor.
+    assert_eq!(starts.iter().map(|stop| stop.1).collect::<Vec<_>>(), [4_000_000_000]);
+    // A message breakpoint stops at every arrival.
     let votes =
-        x.instance().legend().iter().position(|kind| kind.label == "Vote").expect("Raft has votes") as u8;
-    let whole = netsplit_lab::present::spacetime::space_time(&straight, 0, END, usize::MAX);
-    let arrived = whole.arrows.iter().filter(|arrow| arrow.kind == votes && arrow.event > 0).count();
-    assert_eq!(stops(&mut x, StopCondition::Message(votes)).len(), arrived);
-    // What is off stops nothing.
-    let mut off = Breakpoint::new(StopCondition::At(1_000_000_000));
-    off.on = false;
-    x.stop_conditions_mut().set_breakpoints(vec![off]);
-    x.seek(0);
-    assert!(x.advance(END, u64::MAX).done && x.finished() && x.stop_conditions_mut().take_hit().is_none());
+        experiment.instance().legend().iter().position(|kind| kind.label == "Vote").expect("Raft has votes")
+            as u8;
+    let diagram = netsplit_lab::present::spacetime::space_time(&reference, 0, END, usize::MAX);
+    let arrived = diagram.arrows.iter().filter(|arrow| arrow.kind == votes && arrow.event > 0).count();
+    assert_eq!(stops(&mut experiment, StopCondition::Message(votes)).len(), arrived);
+    // A disabled breakpoint is ignored.
+    let mut disabled = Breakpoint::new(StopCondition::At(1_000_000_000));
+    disabled.on = false;
+    experiment.stop_conditions_mut().set_breakpoints(vec![disabled]);
+    experiment.seek(0);
+    assert!(
+        experiment.advance(END, u64::MAX).done
+            && experiment.finished()
+            && experiment.stop_conditions_mut().take_hit().is_none()
+    );
 }
 
 #[test]
-fn a_condition_stops_the_run_when_it_comes_true() {
-    let mut x = raft();
-    let leads: Vec<u64> = (0..5)
-        .flat_map(|node| stops(&mut x, StopCondition::Fact(node, "state".to_owned(), "Leader".to_owned())))
+fn a_condition_stops_the_run_when_it_becomes_true() {
+    let mut experiment = raft();
+    let leader_times: Vec<u64> = (0..5)
+        .flat_map(|node| {
+            stops(&mut experiment, StopCondition::Fact(node, "state".to_owned(), "Leader".to_owned()))
+        })
         .map(|stop| stop.1)
         .collect();
-    let log = x.event_log().entries(0, usize::MAX);
+    let log = experiment.event_log().entries(0, usize::MAX);
     let elected: Vec<u64> =
-        log.iter().filter(|line| line.sentence.contains("is leader of")).map(|line| line.time).collect();
+        log.iter().filter(|entry| entry.sentence.contains("is leader of")).map(|entry| entry.time).collect();
     assert_eq!(
         {
-            let mut leads = leads;
-            leads.sort_unstable();
-            leads
+            let mut leader_times = leader_times;
+            leader_times.sort_unstable();
+            leader_times
         },
         elected
     );
-    let crashed = stops(&mut x, StopCondition::Fact(0, "state".to_owned(), "crashed".to_owned()));
+    let crashed = stops(&mut experiment, StopCondition::Fact(0, "state".to_owned(), "crashed".to_owned()));
     assert_eq!(crashed.iter().map(|stop| stop.1).collect::<Vec<_>>(), [3_000_000_000]);
-    // A number: looked at as often as the charts are, and only its passing counts.
-    let passed = stops(&mut x, StopCondition::Metric("ok".to_owned(), true, 40.5));
-    assert_eq!(passed.len(), 1);
-    // However small the pieces are in which the run goes on.
-    x.stop_conditions_mut().set_breakpoints(vec![Breakpoint::new(StopCondition::Metric(
+    // A metric is evaluated at each sample, and stops the run only when it crosses the threshold.
+    let crossings = stops(&mut experiment, StopCondition::Metric("ok".to_owned(), true, 40.5));
+    assert_eq!(crossings.len(), 1);
+    // The event budget of each call does not affect where the run stops.
+    experiment.stop_conditions_mut().set_breakpoints(vec![Breakpoint::new(StopCondition::Metric(
         "ok".to_owned(),
         true,
         40.5,
     ))]);
-    x.seek(0);
+    experiment.seek(0);
     let mut stopped = Vec::new();
-    while !x.finished() {
-        x.advance(END, 3);
-        stopped.extend(x.stop_conditions_mut().take_hit().map(|_| (x.events(), x.now())));
+    while !experiment.finished() {
+        experiment.advance(END, 3);
+        stopped.extend(
+            experiment.stop_conditions_mut().take_hit().map(|_| (experiment.events(), experiment.now())),
+        );
     }
-    assert_eq!(stopped, passed);
-    x.stop_conditions_mut().set_breakpoints(Vec::new());
-    x.seek(passed[0].1);
-    assert!(x.tally().ok > 40);
-    x.seek(passed[0].1 - 200_000_000);
-    assert!(x.tally().ok <= 40);
+    assert_eq!(stopped, crossings);
+    experiment.stop_conditions_mut().set_breakpoints(Vec::new());
+    experiment.seek(crossings[0].1);
+    assert!(experiment.tally().ok > 40);
+    experiment.seek(crossings[0].1 - 200_000_000);
+    assert!(experiment.tally().ok <= 40);
 }
 
 #[test]
-fn what_an_event_changed_is_shown_with_the_value_before() {
-    let mut x = raft();
-    x.seek(END);
-    let log = x.event_log().entries(0, usize::MAX);
-    let elected = log.iter().find(|line| line.sentence.contains("is leader of")).expect("there is a leader");
-    x.seek(elected.time - 1);
-    while x.events() < elected.event {
-        x.step();
+fn a_node_diff_shows_the_old_and_new_values() {
+    let mut experiment = raft();
+    experiment.seek(END);
+    let log = experiment.event_log().entries(0, usize::MAX);
+    let elected =
+        log.iter().find(|entry| entry.sentence.contains("is leader of")).expect("there is a leader");
+    experiment.seek(elected.time - 1);
+    while experiment.events() < elected.event {
+        experiment.step();
     }
-    let node = x.frame().nodes.iter().position(|node| node.name == elected.node).expect("it is there") as u32;
-    let hash = x.trace_hash();
-    let changed = node_diff::last_node_diff(&mut x, node).expect("something happened");
-    assert_eq!((changed.event, changed.time, x.trace_hash()), (elected.event, elected.time, hash));
-    assert_eq!(changed.sentence, elected.sentence);
-    let state = changed.fields.iter().find(|change| change.label == "State").expect("it became leader");
+    let node =
+        experiment.frame().nodes.iter().position(|node| node.name == elected.node).expect("it exists") as u32;
+    let hash = experiment.trace_hash();
+    let diff = node_diff::last_node_diff(&mut experiment, node).expect("something happened");
+    assert_eq!((diff.event, diff.time, experiment.trace_hash()), (elected.event, elected.time, hash));
+    assert_eq!(diff.sentence, elected.sentence);
+    let state = diff.fields.iter().find(|change| change.label == "State").expect("it became leader");
     assert_eq!((state.before.as_deref(), state.after.as_deref()), (Some("Candidate"), Some("Leader")));
-    // A crash of several nodes at once: each shows its own.
+    // A fault that crashes several nodes in one step does not break the diff.
     let mut crash = Fault::new(Duration(0), "crash");
     crash.target = Target::Role("server".to_owned());
-    x.seek(2_000_000_000);
-    x.inject(crash).expect("valid");
-    x.advance(2_000_000_001, 100);
-    assert!(x.inspect(3).status == "crashed");
-    let earlier = node_diff::last_node_diff(&mut x, 3).expect("it did something before");
+    experiment.seek(2_000_000_000);
+    experiment.inject(crash).expect("valid");
+    experiment.advance(2_000_000_001, 100);
+    assert!(experiment.inspect(3).status == "crashed");
+    let earlier = node_diff::last_node_diff(&mut experiment, 3).expect("it did something before");
     assert!(earlier.time <= 2_000_000_000);
-    // Nothing has happened yet.
-    x.seek(0);
+    // There is no diff before the first event, or for an unknown node.
+    experiment.seek(0);
     let mut fresh = raft();
     assert_eq!(node_diff::last_node_diff(&mut fresh, 0), None);
-    assert_eq!(node_diff::last_node_diff(&mut x, 99), None);
-    // Before its first start it was nothing: it had not crashed.
-    let born = std::iter::from_fn(|| {
+    assert_eq!(node_diff::last_node_diff(&mut experiment, 99), None);
+    // Before its first start, a node has no state rather than being crashed.
+    let first_diff = std::iter::from_fn(|| {
         fresh.step();
         Some(node_diff::last_node_diff(&mut fresh, 0))
     });
-    let born = born.take(20).flatten().next().expect("it starts");
-    let state = born.fields.iter().find(|change| change.label == "State").expect("it has one now");
+    let first_diff = first_diff.take(20).flatten().next().expect("it starts");
+    let state = first_diff.fields.iter().find(|change| change.label == "State").expect("it has one now");
     assert_eq!((state.before.as_deref(), state.after.as_deref()), (None, Some("Follower")));
 }
 
 #[test]
-fn a_document_says_every_breakpoint_and_only_what_there_is() {
-    let x = raft();
-    let all = [
+fn valid_breakpoints_round_trip_and_invalid_ones_are_dropped() {
+    let experiment = raft();
+    let conditions = [
         StopCondition::At(2_000_000_123),
         StopCondition::Event("failed".to_owned(), None),
         StopCondition::Event("start".to_owned(), Some(2)),
@@ -169,13 +185,13 @@ fn a_document_says_every_breakpoint_and_only_what_there_is() {
         StopCondition::Metric("ok".to_owned(), false, -3.0),
         StopCondition::Fact(1, "term".to_owned(), "3".to_owned()),
     ];
-    for at in all {
+    for condition in conditions {
         for on in [true, false] {
-            let mut point = Breakpoint::new(at.clone());
-            point.on = on;
-            let spec = breakpoints::to_spec(&x, &point).expect("it fits");
-            assert_eq!(breakpoints::from_specs(&x, std::slice::from_ref(&spec)), [point]);
-            // A document with it is valid, and says the same when it is read again.
+            let mut breakpoint = Breakpoint::new(condition.clone());
+            breakpoint.on = on;
+            let spec = breakpoints::to_spec(&experiment, &breakpoint).expect("a valid breakpoint");
+            assert_eq!(breakpoints::from_specs(&experiment, std::slice::from_ref(&spec)), [breakpoint]);
+            // The breakpoint also survives serialization in a document.
             let mut scenario = default_scenario("leader_election", "raft");
             scenario.view.breakpoints = vec![spec];
             let text = serde_json::to_string(&scenario).expect("JSON");
@@ -184,9 +200,9 @@ fn a_document_says_every_breakpoint_and_only_what_there_is() {
             assert_eq!(read.view.breakpoints, scenario.view.breakpoints);
         }
     }
-    // What the run does not have, or what no document holds, is left out.
+    // Conditions that do not apply to the run or exceed a document's limits are dropped.
     let long = "x".repeat(5_000);
-    for at in [
+    for condition in [
         StopCondition::At(0),
         StopCondition::At(u64::MAX),
         StopCondition::Event("start".to_owned(), Some(99)),
@@ -197,8 +213,8 @@ fn a_document_says_every_breakpoint_and_only_what_there_is() {
         StopCondition::Fact(99, "term".to_owned(), "3".to_owned()),
         StopCondition::Fact(1, "term".to_owned(), long),
     ] {
-        assert_eq!(breakpoints::to_spec(&x, &Breakpoint::new(at)), None);
+        assert_eq!(breakpoints::to_spec(&experiment, &Breakpoint::new(condition)), None);
     }
     let spec = BreakpointSpec { message: Some("Bully".to_owned()), ..BreakpointSpec::default() };
-    assert_eq!(breakpoints::from_specs(&x, &[spec]), []);
+    assert_eq!(breakpoints::from_specs(&experiment, &[spec]), []);
 }

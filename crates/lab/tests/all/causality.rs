@@ -24,19 +24,21 @@ fn run(pattern: &str, algorithm: &str, crash: bool) -> Experiment {
         (pause.target, pause.lasts) = (Target::All, Some(Duration::from_millis(200)));
         scenario.faults.push(pause);
     }
-    let mut x = Experiment::open(&scenario).expect("valid");
-    x.seek(END);
-    x
+    let mut experiment = Experiment::open(&scenario).expect("valid");
+    experiment.seek(END);
+    experiment
 }
 
-fn all(crash: bool) -> Vec<Experiment> {
+fn run_all(crash: bool) -> Vec<Experiment> {
     let patterns = owned_catalog().patterns;
-    let all = patterns.iter().flat_map(|p| p.algorithms.iter().map(|a| (p.id.clone(), a.id.clone())));
-    all.map(|(pattern, algorithm)| run(&pattern, &algorithm, crash)).collect()
+    let ids = patterns.iter().flat_map(|pattern| {
+        pattern.algorithms.iter().map(|algorithm| (pattern.id.clone(), algorithm.id.clone()))
+    });
+    ids.map(|(pattern, algorithm)| run(&pattern, &algorithm, crash)).collect()
 }
 
-/// Happens-before by its definition, by walking back over all edges.
-fn before(events: &[EventDot], of: u64) -> BTreeSet<u64> {
+/// Computes the causal past of `target` directly from the definition, by graph search.
+fn reference_past(events: &[EventDot], target: u64) -> BTreeSet<u64> {
     let by_number: BTreeMap<u64, &EventDot> = events.iter().map(|dot| (dot.event, dot)).collect();
     let mut last: BTreeMap<u32, u64> = BTreeMap::new();
     let mut previous: BTreeMap<u64, u64> = BTreeMap::new();
@@ -45,7 +47,7 @@ fn before(events: &[EventDot], of: u64) -> BTreeSet<u64> {
             previous.insert(dot.event, before);
         }
     }
-    let (mut found, mut stack) = (BTreeSet::new(), vec![of]);
+    let (mut found, mut stack) = (BTreeSet::new(), vec![target]);
     while let Some(event) = stack.pop() {
         if by_number.contains_key(&event) && found.insert(event) {
             stack.push(by_number[&event].cause);
@@ -56,51 +58,54 @@ fn before(events: &[EventDot], of: u64) -> BTreeSet<u64> {
 }
 
 #[test]
-fn the_causal_past_is_what_happens_before() {
-    for x in all(true) {
-        let name = &x.document().system.algorithm;
-        let diagram = space_time(&x, 0, END, usize::MAX);
+fn the_causal_past_matches_the_definition_of_happens_before() {
+    for experiment in run_all(true) {
+        let name = &experiment.document().system.algorithm;
+        let diagram = space_time(&experiment, 0, END, usize::MAX);
         let events = &diagram.events;
-        for share in [3, 10, 31, 50, 77, 100] {
-            let of = events[(events.len() - 1) * share / 100].event;
-            let past = causality::causal_past(&x, of, 1).expect("there is one");
-            let expected = before(events, of);
-            assert_eq!(past.events.iter().copied().collect::<BTreeSet<_>>(), expected, "{name}: {of}");
-            assert_eq!(past.of, events.iter().filter(|dot| dot.event <= of).count());
-            // The chain goes from cause to event and ends with it; every step happened before.
-            assert_eq!(past.chain.last().map(|step| step.event), Some(of), "{name}");
+        for percent in [3, 10, 31, 50, 77, 100] {
+            let target = events[(events.len() - 1) * percent / 100].event;
+            let past = causality::causal_past(&experiment, target, 1).expect("it exists");
+            let expected = reference_past(events, target);
+            assert_eq!(past.events.iter().copied().collect::<BTreeSet<_>>(), expected, "{name}: {target}");
+            assert_eq!(past.of, events.iter().filter(|dot| dot.event <= target).count());
+            // The chain ends with the event and lies within its causal past.
+            assert_eq!(past.chain.last().map(|step| step.event), Some(target), "{name}");
             assert!(past.chain.iter().all(|step| expected.contains(&step.event)), "{name}: {past:?}");
             assert!(past.chain.iter().all(|step| !step.sentence.is_empty()), "{name}: {past:?}");
-            // A part of the run holds a part of the past.
-            let part = causality::causal_past(&x, of, of.saturating_sub(500)).expect("there is one");
-            let from = of.saturating_sub(500);
-            assert!(part.events.iter().all(|event| *event >= from && expected.contains(event)));
-            // Older causes are made again on demand, as far as there are any.
-            let older = causality::causal_chain(&x, past.older, 5);
+            // A shorter window yields a subset of the past.
+            let partial =
+                causality::causal_past(&experiment, target, target.saturating_sub(500)).expect("it exists");
+            let from = target.saturating_sub(500);
+            assert!(partial.events.iter().all(|event| *event >= from && expected.contains(event)));
+            // The chain can be continued if it has older causes.
+            let older = causality::causal_chain(&experiment, past.older, 5);
             assert_eq!(older.is_empty(), past.older == 0);
         }
-        assert!(causality::causal_past(&x, x.events() + 1, 1).is_none());
+        assert!(causality::causal_past(&experiment, experiment.events() + 1, 1).is_none());
     }
 }
 
 #[test]
-fn logical_clocks_say_what_happens_before() {
-    for x in all(true).iter().step_by(3) {
-        let diagram = space_time(x, END / 4, END / 3, 4_000);
-        let of = |event: u64| diagram.logical_time(event).expect("in the part");
-        let picks: Vec<&EventDot> = diagram.events.iter().step_by(diagram.events.len() / 25 + 1).collect();
-        let clocks: Vec<(u64, LogicalTime)> = picks.iter().map(|dot| (dot.event, of(dot.event))).collect();
-        let known = |clock: &LogicalTime, node: u32| {
-            clock.vector.iter().find(|(n, _)| *n == node).map_or(0, |(_, c)| *c)
+fn logical_clocks_agree_with_happens_before() {
+    for experiment in run_all(true).iter().step_by(3) {
+        let diagram = space_time(experiment, END / 4, END / 3, 4_000);
+        let clock_of = |event: u64| diagram.logical_time(event).expect("the event is in the diagram");
+        let samples: Vec<&EventDot> = diagram.events.iter().step_by(diagram.events.len() / 25 + 1).collect();
+        let clocks: Vec<(u64, LogicalTime)> =
+            samples.iter().map(|dot| (dot.event, clock_of(dot.event))).collect();
+        let count_for = |clock: &LogicalTime, node: u32| {
+            clock.vector.iter().find(|(other, _)| *other == node).map_or(0, |(_, count)| *count)
         };
-        for ((a, one), dot) in clocks.iter().zip(&picks) {
-            for (b, other) in &clocks {
-                let happened = before(&diagram.events, *b).contains(a);
-                // Fidge and Mattern: a happened before b exactly where b knows a's own count.
-                let own = known(one, dot.node);
-                assert_eq!(happened, known(other, dot.node) >= own, "{a} and {b}");
-                // Lamport: only this way round.
-                assert!(!happened || a == b || one.lamport < other.lamport);
+        for ((a, clock_a), dot) in clocks.iter().zip(&samples) {
+            for (b, clock_b) in &clocks {
+                let happened = reference_past(&diagram.events, *b).contains(a);
+                // Vector clocks: a happens before b if and only if b's entry for a's node is at least a's
+                // own.
+                let own_count = count_for(clock_a, dot.node);
+                assert_eq!(happened, count_for(clock_b, dot.node) >= own_count, "{a} and {b}");
+                // Lamport clocks: the implication holds in one direction only.
+                assert!(!happened || a == b || clock_a.lamport < clock_b.lamport);
             }
         }
         assert_eq!(diagram.logical_time(0), None);
@@ -109,33 +114,38 @@ fn logical_clocks_say_what_happens_before() {
 
 #[test]
 fn a_diagram_shows_each_event_and_message_once() {
-    for x in all(false) {
-        let name = &x.document().system.algorithm;
-        let whole = space_time(&x, 0, END, usize::MAX);
+    for experiment in run_all(false) {
+        let name = &experiment.document().system.algorithm;
+        let whole = space_time(&experiment, 0, END, usize::MAX);
         assert!(!whole.cut && whole.to == END);
-        // Two halves are the whole, but for what is on the way at the seam.
-        let (left, right) =
-            (space_time(&x, 0, END / 2, usize::MAX), space_time(&x, END / 2 + 1, END, usize::MAX));
+        // Two halves add up to the whole diagram, except for messages in flight at the boundary.
+        let (left, right) = (
+            space_time(&experiment, 0, END / 2, usize::MAX),
+            space_time(&experiment, END / 2 + 1, END, usize::MAX),
+        );
         assert_eq!([left.events.clone(), right.events.clone()].concat(), whole.events, "{name}");
-        let arrived = |d: &SpaceTime| d.arrows.iter().filter(|a| a.event > 0 || a.lost).count();
+        let arrived =
+            |diagram: &SpaceTime| diagram.arrows.iter().filter(|arrow| arrow.event > 0 || arrow.lost).count();
         assert_eq!(arrived(&left) + arrived(&right), arrived(&whole), "{name}");
-        let flying = left.arrows.iter().filter(|a| a.event == 0 && !a.lost);
-        assert!(flying.clone().all(|a| a.sent <= END / 2 && a.at > END / 2), "{name}");
-        for arrow in whole.arrows.iter().filter(|a| a.event > 0 && a.cause > 0) {
-            let sender =
-                whole.events.binary_search_by_key(&arrow.cause, |dot| dot.event).map(|at| &whole.events[at]);
+        let in_flight = left.arrows.iter().filter(|arrow| arrow.event == 0 && !arrow.lost);
+        assert!(in_flight.clone().all(|arrow| arrow.sent <= END / 2 && arrow.at > END / 2), "{name}");
+        for arrow in whole.arrows.iter().filter(|arrow| arrow.event > 0 && arrow.cause > 0) {
+            let sender = whole
+                .events
+                .binary_search_by_key(&arrow.cause, |dot| dot.event)
+                .map(|index| &whole.events[index]);
             let sender = sender.expect("its cause is in the run");
             assert_eq!((sender.node, sender.time), (arrow.from, arrow.sent), "{name}");
         }
-        // What is too much is cut.
-        let cut = space_time(&x, 0, END, 100);
+        // The event limit truncates the diagram.
+        let cut = space_time(&experiment, 0, END, 100);
         assert!(cut.cut && cut.events.len() <= 101 + cut.lanes.len() && cut.to < END);
-        // Bit by bit it becomes the same.
-        for (from, most) in [(0, usize::MAX), (END / 3, usize::MAX), (END / 3, 100)] {
-            let mut making = SpaceTimeBuilder::new(&x, from, END, most);
-            let slices = (0..).find(|_| making.advance(&x, 37)).expect("it comes to an end");
+        // Building incrementally gives the same diagram.
+        for (from, max_events) in [(0, usize::MAX), (END / 3, usize::MAX), (END / 3, 100)] {
+            let mut builder = SpaceTimeBuilder::new(&experiment, from, END, max_events);
+            let slices = (0..).find(|_| builder.advance(&experiment, 37)).expect("it comes to an end");
             assert!(
-                slices > 0 && making.finish(&x) == space_time(&x, from, END, most),
+                slices > 0 && builder.finish(&experiment) == space_time(&experiment, from, END, max_events),
                 "{name}: from {from}"
             );
         }
@@ -143,18 +153,18 @@ fn a_diagram_shows_each_event_and_message_once() {
 }
 
 #[test]
-fn lanes_show_lives_pauses_and_clocks() {
-    let x = run("leader_election", "raft", true);
-    let diagram = space_time(&x, 0, END, usize::MAX);
-    // Who may yet be added has no lane.
+fn lanes_show_downtime_pauses_and_clocks() {
+    let experiment = run("leader_election", "raft", true);
+    let diagram = space_time(&experiment, 0, END, usize::MAX);
+    // Spare servers have no lane.
     assert_eq!(diagram.lanes.len(), 8);
-    for (at, lane) in diagram.lanes.iter().enumerate() {
-        assert_eq!((lane.born, lane_index(&diagram.lanes, lane.node)), (Some(0), at), "{}", lane.name);
+    for (index, lane) in diagram.lanes.iter().enumerate() {
+        assert_eq!((lane.born, lane_index(&diagram.lanes, lane.node)), (Some(0), index), "{}", lane.name);
         assert_eq!(lane.down, [(800_000_000, 1_100_000_000)], "{}", lane.name);
         assert_eq!(lane.paused, [(1_500_000_000, 1_700_000_000)], "{}", lane.name);
-        assert!(lane.clock.iter().all(|(at, own)| at == own) && lane.clock.len() == 9);
+        assert!(lane.clock.iter().all(|(time, reading)| time == reading) && lane.clock.len() == 9);
     }
-    let part = space_time(&x, 900_000_000, 1_600_000_000, usize::MAX);
-    assert_eq!(part.lanes[0].down, [(900_000_000, 1_100_000_000)]);
-    assert_eq!(part.lanes[0].paused, [(1_500_000_000, 1_600_000_000)]);
+    let partial = space_time(&experiment, 900_000_000, 1_600_000_000, usize::MAX);
+    assert_eq!(partial.lanes[0].down, [(900_000_000, 1_100_000_000)]);
+    assert_eq!(partial.lanes[0].paused, [(1_500_000_000, 1_600_000_000)]);
 }

@@ -11,8 +11,8 @@ fn seconds(seconds: f64) -> Duration {
     Duration((seconds * 1e9) as u64)
 }
 
-fn row(rows: &[CheckResult], id: &str) -> CheckResult {
-    rows.iter().find(|row| row.id == id).unwrap_or_else(|| panic!("no row {id}")).clone()
+fn result(results: &[CheckResult], id: &str) -> CheckResult {
+    results.iter().find(|result| result.id == id).unwrap_or_else(|| panic!("no row {id}")).clone()
 }
 
 fn partition(from: f64, lasts: f64, one: &[&str], other: &[&str]) -> Fault {
@@ -24,29 +24,30 @@ fn partition(from: f64, lasts: f64, one: &[&str], other: &[&str]) -> Fault {
 }
 
 #[test]
-fn raft_keeps_everything() {
+fn raft_keeps_every_promise_during_a_partition() {
     let mut scenario = Scenario::new("leader_election", "raft");
     scenario.duration = Duration::from_secs(10);
     scenario.faults.push(partition(3.0, 3.0, &["n1", "n2"], &["n3", "n4", "n5"]));
-    let x = seek_to_end(&scenario);
-    let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
-    for row in rows.iter().filter(|row| row.aspect != "liveness") {
-        assert_eq!((row.grade, row.number), (Grade::Kept, 0), "{row:?}");
-        assert!(row.promised, "linearizable reads imply it: {row:?}");
+    let experiment = seek_to_end(&scenario);
+    let results = promises::check_all(&experiment, DEFAULT_STEP_BUDGET);
+    for result in results.iter().filter(|result| result.aspect != "liveness") {
+        assert_eq!((result.grade, result.number), (Grade::Kept, 0), "{result:?}");
+        assert!(result.promised, "linearizable reads imply it: {result:?}");
     }
-    assert_eq!(rows.iter().filter(|row| row.aspect == "consistency").count(), 8);
-    let live = row(&rows, "live");
+    assert_eq!(results.iter().filter(|result| result.aspect == "consistency").count(), 8);
+    let live = result(&results, "live");
     assert_eq!((live.grade, live.number), (Grade::Kept, 0), "{live:?}");
-    assert_eq!(row(&rows, "linearizable").assuming, ["no disk is lost"]);
-    // The same question has the same answer, also with hardly any steps: what real time explains needs no search.
-    assert_eq!(promises::check_all(&x, DEFAULT_STEP_BUDGET), rows);
-    let hurried = promises::check_all(&x, 1);
-    assert_eq!(row(&hurried, "sequential").grade, Grade::Kept);
-    assert_eq!(hurried, promises::check_all(&x, 1));
+    assert_eq!(result(&results, "linearizable").assuming, ["no disk is lost"]);
+    // Checking is deterministic, even with a tiny budget. A linearizable history is sequential without a
+    // search.
+    assert_eq!(promises::check_all(&experiment, DEFAULT_STEP_BUDGET), results);
+    let tiny_budget = promises::check_all(&experiment, 1);
+    assert_eq!(result(&tiny_budget, "sequential").grade, Grade::Kept);
+    assert_eq!(tiny_budget, promises::check_all(&experiment, 1));
 }
 
 #[test]
-fn replicas_that_were_apart_gave_stale_reads_and_agree_in_the_end() {
+fn partitioned_replicas_serve_stale_reads_and_converge() {
     let mut scenario = Scenario::new("eventual_consistency", "anti_entropy_lww");
     scenario.duration = Duration::from_secs(12);
     scenario.system.nodes = Some(3);
@@ -67,163 +68,177 @@ fn replicas_that_were_apart_gave_stale_reads_and_agree_in_the_end() {
         operation(7.0, "c2", "read", None, "n3"),
         operation(8.0, "c2", "read", None, "n3"),
     ];
-    let mut x = seek_to_end(&scenario);
-    let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
-    let linearizable = row(&rows, "linearizable");
+    let mut experiment = seek_to_end(&scenario);
+    let results = promises::check_all(&experiment, DEFAULT_STEP_BUDGET);
+    let linearizable = result(&results, "linearizable");
     assert_eq!((linearizable.grade, linearizable.number), (Grade::NeverPromised, 2));
     assert_eq!(linearizable.operations.len(), 3, "two writes and the read");
-    assert!((6.9e9..7.1e9).contains(&(linearizable.first.expect("when").1 as f64)));
-    // In one session nothing went back, and with real time left aside an order explains it all.
+    assert!((6.9e9..7.1e9).contains(&(linearizable.first.expect("a first violation").1 as f64)));
+    // No session saw an older value after a newer one, and a valid order exists if real time is ignored.
     for id in ["sequential", "monotonic_reads", "read_your_writes"] {
-        assert_eq!(row(&rows, id).grade, Grade::Kept, "{id}");
+        assert_eq!(result(&results, id).grade, Grade::Kept, "{id}");
     }
-    assert_eq!(row(&promises::check_all(&x, 1), "sequential").grade, Grade::Undecided, "that takes steps");
-    let fresh = row(&rows, "fresh_reads");
+    assert_eq!(
+        result(&promises::check_all(&experiment, 1), "sequential").grade,
+        Grade::Undecided,
+        "the search needs a larger budget"
+    );
+    let fresh = result(&results, "fresh_reads");
     assert_eq!((fresh.grade, fresh.number), (Grade::NeverPromised, 2));
-    // Acknowledged a little after 6 s, still not seen at 8 s.
+    // The write is acknowledged just after 6 s and is still invisible at 8 s.
     assert!(fresh.sentence.contains("1.9") && fresh.sentence.contains("1 version"), "{}", fresh.sentence);
-    assert_eq!((row(&rows, "eventual").grade, row(&rows, "eventual").number), (Grade::Kept, 0));
-    assert_eq!(row(&rows, "lost_updates").grade, Grade::Undecided, "nobody knows the order of versions");
-    // In the midst of it the replicas differ, which is no verdict; and what came later has not happened yet.
-    x.seek(6_500_000_000);
-    let then = promises::check_all(&x, DEFAULT_STEP_BUDGET);
-    assert_eq!((row(&then, "eventual").grade, row(&then, "eventual").number), (Grade::Undecided, 1));
-    assert_eq!(row(&then, "linearizable").grade, Grade::Kept);
+    assert_eq!((result(&results, "eventual").grade, result(&results, "eventual").number), (Grade::Kept, 0));
+    assert_eq!(result(&results, "lost_updates").grade, Grade::Undecided, "the version order is unknown");
+    // During the partition, convergence is undecided and the stale reads have not happened yet.
+    experiment.seek(6_500_000_000);
+    let during_partition = promises::check_all(&experiment, DEFAULT_STEP_BUDGET);
+    assert_eq!(
+        (result(&during_partition, "eventual").grade, result(&during_partition, "eventual").number),
+        (Grade::Undecided, 1)
+    );
+    assert_eq!(result(&during_partition, "linearizable").grade, Grade::Kept);
 }
 
 #[test]
-fn what_an_asynchronous_failover_loses_is_counted() {
+fn writes_lost_in_an_asynchronous_failover_are_counted() {
     let mut scenario = Scenario::new("replication", "async_primary_backup");
     scenario.duration = Duration::from_secs(24);
     scenario.workload.clients = 2;
     scenario.faults.push(partition(5.0, 10.0, &["n1", "c1"], &["n2", "n3", "c2"]));
-    let x = seek_to_end(&scenario);
-    let lost = x.report().metrics.own["lost_writes"];
+    let experiment = seek_to_end(&scenario);
+    let lost = experiment.report().metrics.own["lost_writes"];
     assert!(lost > 5.0, "{lost}");
-    let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
-    let durable = row(&rows, "durable");
+    let results = promises::check_all(&experiment, DEFAULT_STEP_BUDGET);
+    let durable = result(&results, "durable");
     assert_eq!((durable.grade, durable.number as f64), (Grade::NeverPromised, lost), "{durable:?}");
-    assert_eq!(row(&rows, "linearizable").grade, Grade::NeverPromised);
-    // The report says the same of what the algorithm itself speaks of.
-    let report = x.report();
-    let said = report.verdicts.iter().find(|verdict| verdict.promise == "durable").expect("declared");
-    assert!(said.number == durable.number && said.is_violated() && !said.witness.is_empty());
+    assert_eq!(result(&results, "linearizable").grade, Grade::NeverPromised);
+    // The report agrees, because the algorithm declares this promise.
+    let report = experiment.report();
+    let verdict = report.verdicts.iter().find(|verdict| verdict.promise == "durable").expect("declared");
+    assert!(verdict.number == durable.number && verdict.is_violated() && !verdict.witness.is_empty());
 }
 
-/// A holder that pauses beyond its lease: a store that fences owes its promise all the same; one that does not never gave
-/// it, and what a checked lease promises has the pause for an excuse.
+/// A lock holder pauses beyond its lease. With fencing tokens, the store must stay safe regardless. Without a
+/// guard, nothing is promised. With a lease check, the pause breaks the promise's assumption.
 #[test]
-fn fencing_is_judged_without_the_excuse_of_a_pause() {
-    let story = |guard: &str, broken: &str, pauses: bool| {
+fn a_pause_does_not_excuse_a_fencing_violation() {
+    let grades = |guard: &str, bug: &str, pauses: bool| {
         let shared = netsplit_lab::catalog::declarations::catalog();
         let entry = gallery().iter().find(|entry| entry.id == "late-client-none").expect("in the gallery");
         let mut scenario = scenario::read(entry.json, shared).expect("valid");
         scenario.system.params.insert("guard".to_owned(), guard.into());
-        scenario.system.params.insert("broken".to_owned(), broken.into());
+        scenario.system.params.insert("broken".to_owned(), bug.into());
         if !pauses {
-            // n1 is not paused: its message to the store is late, and it is gone before it could ask for anything.
+            // Instead of pausing n1, delay its message to the store and crash it before it sends anything
+            // else.
             let mut late = Fault::new(Duration::from_secs(2), "latency");
             late.params.insert("add".to_owned(), "15s".into());
             (late.target, late.lasts) = (
                 Target::Link(LinkName { from: "n1".to_owned(), to: "s1".to_owned(), both: false }),
                 Some(seconds(0.1)),
             );
-            let mut gone = Fault::new(seconds(2.1), "crash");
-            gone.params.insert("host".to_owned(), true.into());
-            (gone.target, gone.lasts) = (Target::Node("n1".to_owned()), Some(Duration::from_secs(20)));
-            scenario.faults = vec![late, gone];
-        } else if broken == "store_forgets" {
-            // The store starts again before n1 wakes.
-            let mut again = Fault::new(seconds(16.0), "crash");
-            (again.target, again.lasts) = (Target::Node("s1".to_owned()), Some(seconds(0.1)));
-            scenario.faults.push(again);
+            let mut crash = Fault::new(seconds(2.1), "crash");
+            crash.params.insert("host".to_owned(), true.into());
+            (crash.target, crash.lasts) = (Target::Node("n1".to_owned()), Some(Duration::from_secs(20)));
+            scenario.faults = vec![late, crash];
+        } else if bug == "store_forgets" {
+            // The store restarts before n1 resumes.
+            let mut restart = Fault::new(seconds(16.0), "crash");
+            (restart.target, restart.lasts) = (Target::Node("s1".to_owned()), Some(seconds(0.1)));
+            scenario.faults.push(restart);
         }
-        let x = seek_to_end(&scenario);
-        let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
-        let found = rows.iter().find(|row| row.id == "lease_fenced").map(|row| (row.grade, row.promised));
-        (row(&rows, "fenced").grade, row(&rows, "linearizable").grade, found)
+        let experiment = seek_to_end(&scenario);
+        let results = promises::check_all(&experiment, DEFAULT_STEP_BUDGET);
+        let lease_result = results
+            .iter()
+            .find(|result| result.id == "lease_fenced")
+            .map(|result| (result.grade, result.promised));
+        (result(&results, "fenced").grade, result(&results, "linearizable").grade, lease_result)
     };
     let (kept, never) = (Grade::Kept, Grade::NeverPromised);
-    assert_eq!(story("fencing", "none", true), (kept, kept, None));
-    assert_eq!(story("fencing", "none", false), (kept, kept, None));
-    // A store that forgets its highest token breaks what it promised, whoever paused.
+    assert_eq!(grades("fencing", "none", true), (kept, kept, None));
+    assert_eq!(grades("fencing", "none", false), (kept, kept, None));
+    // A store that forgets its highest token breaks its promise despite the pause.
     assert_eq!(
-        story("fencing", "store_forgets", true),
+        grades("fencing", "store_forgets", true),
         (Grade::Broken, Grade::Broken, Some((Grade::Broken, true)))
     );
-    assert_eq!(story("check", "none", true), (never, never, Some((Grade::AssumptionBroken, true))));
-    assert_eq!(story("check", "none", false), (never, never, Some((never, false))));
-    assert_eq!(story("none", "none", true), (never, never, Some((never, false))));
+    assert_eq!(grades("check", "none", true), (never, never, Some((Grade::AssumptionBroken, true))));
+    assert_eq!(grades("check", "none", false), (never, never, Some((never, false))));
+    assert_eq!(grades("none", "none", true), (never, never, Some((never, false))));
 }
 
 #[test]
-fn who_waits_in_vain_is_counted_and_excused_by_faults_alone() {
+fn liveness_violations_are_counted_and_excused_only_by_broken_assumptions() {
     let raft = |seconds: u64, faults: Vec<Fault>| {
         let mut scenario = Scenario::new("leader_election", "raft");
         (scenario.duration, scenario.faults) = (Duration::from_secs(seconds), faults);
-        let rows = promises::check_all(&seek_to_end(&scenario), DEFAULT_STEP_BUDGET);
-        row(&rows, "live").clone()
+        let results = promises::check_all(&seek_to_end(&scenario), DEFAULT_STEP_BUDGET);
+        result(&results, "live").clone()
     };
-    // A minority cut off for long, and a majority for a short while.
+    // A minority is cut off for a long time, then the majority for a short time.
     let long = partition(3.0, 25.0, &["n1", "n2"], &["n3", "n4", "n5", "c1", "c2", "c3"]);
     let short = partition(35.0, 6.0, &["n1", "n2", "c1", "c2", "c3"], &["n3", "n4", "n5"]);
     assert_eq!(raft(60, vec![long, short]).grade, Grade::Kept);
-    // No majority: nobody is answered, and that was to be expected; once, however many gave up meanwhile.
+    // Without a majority, the outage is excused. It counts once, however many requests time out.
     let apart = partition(5.0, 30.0, &["n1", "n2"], &["n3", "n4"]);
     let cut = partition(5.0, 30.0, &["n1", "n2", "n3", "n4"], &["n5"]);
-    let none = raft(60, vec![apart, cut]);
-    assert_eq!((none.grade, none.number), (Grade::AssumptionBroken, 1), "{none:?}");
-    assert!(none.first.is_some_and(|(_, time)| (4_500_000_000..7_000_000_000).contains(&time)), "{none:?}");
-    let timers = |least: &str, most: &str, heartbeat: &str| {
+    let no_majority = raft(60, vec![apart, cut]);
+    assert_eq!((no_majority.grade, no_majority.number), (Grade::AssumptionBroken, 1), "{no_majority:?}");
+    assert!(
+        no_majority.first.is_some_and(|(_, time)| (4_500_000_000..7_000_000_000).contains(&time)),
+        "{no_majority:?}"
+    );
+    let timers = |min: &str, max: &str, heartbeat: &str| {
         let mut scenario = Scenario::new("leader_election", "raft");
         scenario.duration = Duration::from_secs(40);
-        for (id, value) in [("election_min", least), ("election_max", most), ("heartbeat", heartbeat)] {
+        for (id, value) in [("election_min", min), ("election_max", max), ("heartbeat", heartbeat)] {
             scenario.system.params.insert(id.to_owned(), value.into());
         }
-        row(&promises::check_all(&seek_to_end(&scenario), DEFAULT_STEP_BUDGET), "live")
+        result(&promises::check_all(&seek_to_end(&scenario), DEFAULT_STEP_BUDGET), "live")
     };
-    // Timers that let nobody stand: no fault is to blame.
+    // With these timeouts no node starts an election in time, and no fault excuses that.
     let never = timers("30s", "35s", "50ms");
     assert_eq!((never.grade, never.number), (Grade::Broken, 1), "{never:?}");
     assert_eq!(never.operations.len(), 1);
-    // Timers that never let anybody win: the network is slower than the promise takes for granted.
+    // With these timeouts no candidate can win, because the network is slower than the promise assumes.
     let slow = timers("10ms", "11ms", "5ms");
     assert_eq!((slow.grade, slow.number), (Grade::AssumptionBroken, 1), "{slow:?}");
 }
 
 #[test]
-fn a_row_that_is_asked_for_alone_is_the_one_among_all() {
-    let mut broken = 0;
+fn checking_one_promise_agrees_with_checking_all() {
+    let mut violated = 0;
     for id in ["acknowledged-then-gone", "broken-acceptor-forgets", "broken-two-phase-early", "fast-clock"] {
         let entry = gallery().iter().find(|entry| entry.id == id).expect("it is in the gallery");
-        let x = seek_to_end(
+        let experiment = seek_to_end(
             &scenario::read(entry.json, &netsplit_lab::catalog::declarations::owned_catalog())
                 .expect("valid"),
         );
-        let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
-        for one in &rows {
+        let results = promises::check_all(&experiment, DEFAULT_STEP_BUDGET);
+        for expected in &results {
             assert_eq!(
-                promises::check_one(&x, &one.id, DEFAULT_STEP_BUDGET),
-                Some(row(&rows, &one.id)),
+                promises::check_one(&experiment, &expected.id, DEFAULT_STEP_BUDGET),
+                Some(result(&results, &expected.id)),
                 "{id}"
             );
         }
-        assert_eq!(promises::check_one(&x, "no_such_promise", DEFAULT_STEP_BUDGET), None);
-        broken += rows.iter().filter(|row| row.number > 0).count();
+        assert_eq!(promises::check_one(&experiment, "no_such_promise", DEFAULT_STEP_BUDGET), None);
+        violated += results.iter().filter(|result| result.number > 0).count();
     }
-    assert!(broken >= 4, "rows that found something are among them: {broken}");
+    assert!(violated >= 4, "too few results with violations: {violated}");
 }
 
 #[test]
-fn every_judge_has_words() {
+fn every_checker_has_its_messages() {
     let models = ["linearizable", "sequential", "fresh-reads", "lost-updates", "durable", "eventual"];
     let guarantees = ["read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads"];
-    let why = ["budget", "values", "nowhere", "session", "order", "which"];
-    let found = models.iter().map(|id| format!("judged-{id}"));
-    let broken = guarantees.iter().map(|id| format!("judged-session-{id}"));
+    let reasons = ["budget", "values", "nowhere", "session", "order", "which"];
+    let findings = models.iter().map(|id| format!("judged-{id}"));
+    let session_findings = guarantees.iter().map(|id| format!("judged-session-{id}"));
     let names = models.iter().chain(&guarantees).map(|id| format!("judge-{id}"));
-    let undecided = why.iter().map(|id| format!("judged-undecided-{id}"));
-    for id in found.chain(broken).chain(names).chain(undecided) {
+    let undecided = reasons.iter().map(|id| format!("judged-undecided-{id}"));
+    for id in findings.chain(session_findings).chain(names).chain(undecided) {
         assert!(text::has_message(&id), "{id}");
     }
     for id in
@@ -234,41 +249,42 @@ fn every_judge_has_words() {
 }
 
 #[test]
-fn nothing_is_lost_where_a_majority_keeps_it_on_disk() {
-    let all: Vec<String> = (1..=5).map(|n| format!("n{n}")).collect();
+fn no_write_is_lost_if_a_majority_has_synced_it() {
+    let servers: Vec<String> = (1..=5).map(|n| format!("n{n}")).collect();
     let crash = |at: u64, nodes: &[String]| {
         let mut fault = Fault::new(Duration::from_secs(at), "crash");
         (fault.target, fault.lasts) = (Target::Nodes(nodes.to_vec()), Some(Duration::from_secs(3)));
         fault
     };
-    let judged = |algorithm: &str, broken: &str| {
+    let check_durability = |algorithm: &str, bug: &str| {
         let mut scenario = Scenario::new("leader_election", algorithm);
         (scenario.system.nodes, scenario.duration) = (Some(5), Duration::from_secs(30));
-        scenario.system.params.insert("broken".to_owned(), broken.into());
+        scenario.system.params.insert("broken".to_owned(), bug.into());
         scenario.system.params.insert("sync".to_owned(), "50ms".into());
-        // Everybody at once, then each for itself, and the power of all.
-        scenario.faults.push(crash(6, &all));
+        // Crash all servers at once, repeatedly drop their unsynced writes, and crash three of them one at a
+        // time.
+        scenario.faults.push(crash(6, &servers));
         scenario.faults.extend((0..6).map(|n| {
-            let mut blip = Fault::new(Duration(11_500_000_000 + n * 2_700_000_000), "unsynced_lost");
-            blip.target = Target::Nodes(all.clone());
-            blip
+            let mut data_loss = Fault::new(Duration(11_500_000_000 + n * 2_700_000_000), "unsynced_lost");
+            data_loss.target = Target::Nodes(servers.clone());
+            data_loss
         }));
-        scenario.faults.extend((0..3).map(|n| crash(14 + 4 * n, &all[n as usize..=n as usize])));
-        let x = seek_to_end(&scenario);
-        assert!(x.report().metrics.operations.ok > 100, "{algorithm}");
-        let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
-        (row(&rows, "durable").clone(), row(&rows, "lost_updates").clone())
+        scenario.faults.extend((0..3).map(|n| crash(14 + 4 * n, &servers[n as usize..=n as usize])));
+        let experiment = seek_to_end(&scenario);
+        assert!(experiment.report().metrics.operations.ok > 100, "{algorithm}");
+        let results = promises::check_all(&experiment, DEFAULT_STEP_BUDGET);
+        (result(&results, "durable").clone(), result(&results, "lost_updates").clone())
     };
     for algorithm in ["raft", "etcd", "zookeeper", "multi_paxos"] {
-        let (durable, updates) = judged(algorithm, "none");
+        let (durable, updates) = check_durability(algorithm, "none");
         assert_eq!(
             (durable.grade, updates.grade),
             (Grade::Kept, Grade::Kept),
             "{algorithm} {durable:?} {updates:?}"
         );
     }
-    for (algorithm, broken) in [("raft", "ack_before_sync"), ("zookeeper", "ack_before_sync")] {
-        let (durable, _) = judged(algorithm, broken);
+    for (algorithm, bug) in [("raft", "ack_before_sync"), ("zookeeper", "ack_before_sync")] {
+        let (durable, _) = check_durability(algorithm, bug);
         assert!(durable.number > 0 && durable.grade != Grade::Kept, "{algorithm}: {durable:?}");
     }
 }

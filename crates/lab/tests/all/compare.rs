@@ -24,7 +24,7 @@ fn scenario(pattern: &str, algorithm: &str, mode: Mode) -> Scenario {
     scenario
 }
 
-/// Both runs, finished, with the work without data kept as well.
+/// Runs both sides to the end, recording even the operations that carry no data.
 fn run(scenario: &Scenario) -> Pair {
     let mut pair = Pair::open(scenario).expect("valid");
     pair.a.record_calls();
@@ -36,20 +36,21 @@ fn run(scenario: &Scenario) -> Pair {
     pair
 }
 
-/// What each client asked, in its order: (client, what), and when.
-fn asked(x: &Experiment) -> Vec<(String, Vec<(String, u64)>)> {
-    let names: Vec<String> = x.frame().nodes.into_iter().filter(|n| n.client).map(|n| n.name).collect();
-    let mut all: Vec<(String, Vec<(String, u64)>)> =
+/// Returns each client's name with its `(call, time)` invocations, in order.
+fn invocations(experiment: &Experiment) -> Vec<(String, Vec<(String, u64)>)> {
+    let names: Vec<String> =
+        experiment.frame().nodes.into_iter().filter(|node| node.client).map(|node| node.name).collect();
+    let mut by_client: Vec<(String, Vec<(String, u64)>)> =
         names.into_iter().map(|name| (name, Vec::new())).collect();
-    for record in x.instance().history().records() {
+    for record in experiment.instance().history().records() {
         if let Event::Invoke(call) = &record.what {
-            let client = x.process_name(record.process);
-            // A system's own nodes may ask as well, beside the load.
-            let Some(own) = all.iter_mut().find(|(name, _)| *name == client) else { continue };
-            own.1.push((format!("{call:?}"), record.time));
+            let client = experiment.process_name(record.process);
+            // Skip background operations that the system's own nodes invoke.
+            let Some(entry) = by_client.iter_mut().find(|(name, _)| *name == client) else { continue };
+            entry.1.push((format!("{call:?}"), record.time));
         }
     }
-    all
+    by_client
 }
 
 fn with_algorithm(mut scenario: Scenario, algorithm: &str) -> Scenario {
@@ -57,33 +58,42 @@ fn with_algorithm(mut scenario: Scenario, algorithm: &str) -> Scenario {
     scenario
 }
 
-/// Whether clients ask both for the same kinds of thing: some algorithms keep no data, others take writes only.
-fn alike(pair: &Pair) -> bool {
-    let kinds = |x: &Experiment| -> BTreeSet<String> {
-        let calls = x.instance().history().records().iter().filter_map(|record| match &record.what {
-            Event::Invoke(call) => Some(format!("{call:?}")),
-            Event::Complete { .. } => None,
-        });
-        // "Write", or "Other(Asked { function: 10".
+/// Returns true if both runs use the same kinds of operation. Some algorithms store no data, and some accept
+/// only writes.
+fn same_operation_kinds(pair: &Pair) -> bool {
+    let kinds = |experiment: &Experiment| -> BTreeSet<String> {
+        let calls =
+            experiment.instance().history().records().iter().filter_map(|record| match &record.what {
+                Event::Invoke(call) => Some(format!("{call:?}")),
+                Event::Complete { .. } => None,
+            });
+        // The kind is the start of the debug output: "Write", or "Other(… { function: 10".
         let kind = |call: String| {
-            let ends = if call.starts_with("Other") { ',' } else { ' ' };
-            call.split(ends).next().map(str::to_owned)
+            let delimiter = if call.starts_with("Other") { ',' } else { ' ' };
+            call.split(delimiter).next().map(str::to_owned)
         };
         calls.filter_map(kind).collect()
     };
     kinds(&pair.a) == kinds(&pair.b)
 }
 
-/// Every two algorithms of a pattern that stand beside each other in the catalogue, of those that have clients.
-fn neighbours() -> Vec<(String, String, String)> {
+/// Returns `(pattern, a, b)` for each two consecutive algorithms of a pattern, skipping those without
+/// clients.
+fn adjacent_algorithms() -> Vec<(String, String, String)> {
     let patterns = owned_catalog().patterns;
-    let asked = |p: &str, id: &str| {
-        registry::find(p, id).is_some_and(|known| (known.uses)(&Settings::defaults(known.params)).clients)
+    let has_clients = |pattern: &str, id: &str| {
+        registry::find(pattern, id)
+            .is_some_and(|algorithm| (algorithm.uses)(&Settings::defaults(algorithm.params)).clients)
     };
-    let pairs = patterns.iter().flat_map(|p| {
-        let all: Vec<&String> =
-            p.algorithms.iter().map(|one| &one.id).filter(|id| asked(&p.id, id)).collect();
-        let pairs = all.windows(2).map(|two| (p.id.clone(), two[0].clone(), two[1].clone()));
+    let pairs = patterns.iter().flat_map(|pattern| {
+        let ids: Vec<&String> = pattern
+            .algorithms
+            .iter()
+            .map(|algorithm| &algorithm.id)
+            .filter(|id| has_clients(&pattern.id, id))
+            .collect();
+        let pairs =
+            ids.windows(2).map(|adjacent| (pattern.id.clone(), adjacent[0].clone(), adjacent[1].clone()));
         pairs.collect::<Vec<_>>()
     });
     pairs.collect()
@@ -91,120 +101,127 @@ fn neighbours() -> Vec<(String, String, String)> {
 
 #[test]
 fn open_loop_runs_see_the_same_arrivals() {
-    let all = neighbours();
-    assert!(all.len() >= 12);
-    for (pattern, a, b) in all {
+    let pairs = adjacent_algorithms();
+    assert!(pairs.len() >= 12);
+    for (pattern, a, b) in pairs {
         let pair = run(&with_algorithm(scenario(&pattern, &a, Mode::Open), &b));
-        let (left, right) = (asked(&pair.a), asked(&pair.b));
+        let (left, right) = (invocations(&pair.a), invocations(&pair.b));
         assert!(left.iter().map(|(_, list)| list.len()).sum::<usize>() > 200, "{a}");
-        if alike(&pair) {
+        if same_operation_kinds(&pair) {
             assert_eq!(left, right, "{a} and {b}");
         }
-        let when = |all: &[(String, Vec<(String, u64)>)]| -> Vec<u64> {
-            all.iter().flat_map(|(_, list)| list.iter().map(|(_, at)| *at)).collect()
+        let times = |by_client: &[(String, Vec<(String, u64)>)]| -> Vec<u64> {
+            by_client.iter().flat_map(|(_, list)| list.iter().map(|(_, time)| *time)).collect()
         };
-        assert_eq!(when(&left), when(&right), "{a} and {b}");
+        assert_eq!(times(&left), times(&right), "{a} and {b}");
     }
 }
 
 #[test]
-fn service_demands_belong_to_the_operations() {
-    // So many workers that nobody waits: what remains of the latency is the demand.
+fn an_operation_has_the_same_service_time_in_both_runs() {
+    // With this many workers nothing queues, so latency depends only on service time.
     let mut scenario = scenario("load_balancing", "round_robin", Mode::Open);
-    let set = |s: &mut Scenario, id: &str, value: serde_json::Value| {
-        drop(s.system.params.insert(id.to_owned(), value))
+    let set = |scenario: &mut Scenario, id: &str, value: serde_json::Value| {
+        drop(scenario.system.params.insert(id.to_owned(), value))
     };
     set(&mut scenario, "workers", serde_json::json!(64));
     set(&mut scenario, "service", serde_json::json!({"kind": "exponential", "mean": "20ms"}));
     for other in ["random", "least_connections", "two_choices", "maglev", "peak_ewma"] {
         let pair = run(&with_algorithm(scenario.clone(), other));
-        let took = |x: &Experiment| -> Vec<u64> {
-            let records = x.instance().history().records();
-            let ended = records.iter().filter_map(|record| match &record.what {
+        let latencies = |experiment: &Experiment| -> Vec<u64> {
+            let records = experiment.instance().history().records();
+            let completed = records.iter().filter_map(|record| match &record.what {
                 Event::Complete { invoke, .. } => Some((*invoke, record.time - records[*invoke].time)),
                 Event::Invoke(_) => None,
             });
-            let mut ended: Vec<(u64, u64, u64)> =
-                ended.map(|(invoke, took)| (records[invoke].time, records[invoke].process, took)).collect();
-            ended.sort_unstable();
-            ended.into_iter().map(|(_, _, took)| took).collect()
+            let mut completed: Vec<(u64, u64, u64)> = completed
+                .map(|(invoke, latency)| (records[invoke].time, records[invoke].process, latency))
+                .collect();
+            completed.sort_unstable();
+            completed.into_iter().map(|(_, _, latency)| latency).collect()
         };
-        let (left, right) = (took(&pair.a), took(&pair.b));
-        let both = left.len().min(right.len()) - 40;
-        assert!(both > 200, "{both}");
-        assert_eq!(left[..both], right[..both], "{other}");
+        let (left, right) = (latencies(&pair.a), latencies(&pair.b));
+        let common_len = left.len().min(right.len()) - 40;
+        assert!(common_len > 200, "{common_len}");
+        assert_eq!(left[..common_len], right[..common_len], "{other}");
         let distinct: BTreeSet<u64> = left.iter().copied().collect();
-        assert!(distinct.len() > both * 9 / 10, "the demands differ from each other");
+        assert!(distinct.len() > common_len * 9 / 10, "the demands differ from each other");
     }
 }
 
 #[test]
 fn closed_loop_runs_see_the_same_operations() {
-    for (pattern, a, b) in neighbours() {
+    for (pattern, a, b) in adjacent_algorithms() {
         let pair = run(&with_algorithm(scenario(&pattern, &a, Mode::Closed), &b));
-        if !alike(&pair) {
+        if !same_operation_kinds(&pair) {
             continue;
         }
-        for ((client, left), (_, right)) in asked(&pair.a).iter().zip(&asked(&pair.b)) {
-            let both = left.len().min(right.len());
-            assert!(both > 5, "{a} and {b}: {client} asked {both}");
-            let what = |list: &[(String, u64)]| -> Vec<String> {
-                list[..both].iter().map(|(w, _)| w.clone()).collect()
+        for ((client, left), (_, right)) in invocations(&pair.a).iter().zip(&invocations(&pair.b)) {
+            let common_len = left.len().min(right.len());
+            assert!(common_len > 5, "{a} and {b}: {client} asked {common_len}");
+            let calls = |list: &[(String, u64)]| -> Vec<String> {
+                list[..common_len].iter().map(|(call, _)| call.clone()).collect()
             };
-            assert_eq!(what(left), what(right), "{a} and {b}: {client}");
+            assert_eq!(calls(left), calls(right), "{a} and {b}: {client}");
         }
     }
 }
 
 #[test]
-fn a_fault_less_is_where_the_runs_part() {
+fn runs_diverge_at_a_fault_that_only_one_has() {
     let mut scenario = scenario("leader_election", "raft", Mode::Closed);
     let mut crash = Fault::new(Duration::from_secs(2), "crash");
     crash.target = Target::Node("n1".to_owned());
     scenario.faults.push(crash.clone());
-    let gone = Branch { name: "no crash".to_owned(), from: crash.at, ..Branch::default() };
-    scenario.branches.push(Branch { keep: false, ..gone });
+    let branch = Branch { name: "no crash".to_owned(), from: crash.at, ..Branch::default() };
+    scenario.branches.push(Branch { keep: false, ..branch });
     scenario.compare =
         Some(Compare { branch: Some("no crash".to_owned()), title: "B".into(), ..Compare::default() });
     assert!(compared_scenario(&scenario).expect("valid").faults.is_empty());
     let pair = run(&scenario);
     assert_eq!(pair.titles.1, "B");
-    let found = pair.comparison().divergence().expect("they differ");
-    assert!(found.time <= 2_000_000_000, "{found:?}");
-    assert!(found.a.contains("Crash n1") && !found.b.is_empty(), "{found:?}");
-    // Just before it they are the same.
-    let mut sides =
-        [Experiment::open(pair.a.document()), Experiment::open(pair.b.document())].map(|x| x.expect("valid"));
-    sides.iter_mut().for_each(|x| x.run_to_event(found.event - 1));
+    let divergence = pair.comparison().divergence().expect("they differ");
+    assert!(divergence.time <= 2_000_000_000, "{divergence:?}");
+    assert!(divergence.a.contains("Crash n1") && !divergence.b.is_empty(), "{divergence:?}");
+    // The runs are identical up to the previous event.
+    let mut sides = [Experiment::open(pair.a.document()), Experiment::open(pair.b.document())]
+        .map(|experiment| experiment.expect("valid"));
+    sides.iter_mut().for_each(|experiment| experiment.run_to_event(divergence.event - 1));
     assert_eq!(sides[0].trace_hash(), sides[1].trace_hash());
-    sides.iter_mut().for_each(|x| x.run_to_event(found.event));
+    sides.iter_mut().for_each(|experiment| experiment.run_to_event(divergence.event));
     assert_ne!(sides[0].trace_hash(), sides[1].trace_hash());
-    // Charts have a line for each run, rows a number of each, and both verdicts are there.
+    // The charts, the table and the verdicts all cover both runs.
     assert!(
         pair.comparison().charts().iter().all(|chart| chart.lines.len() == 2)
             && pair.comparison().charts().len() == 3
     );
     let rows = pair.comparison().rows();
-    let ok = rows.iter().find(|row| row.id == "operations.ok").expect("it is always there");
+    let ok = rows.iter().find(|row| row.id == "operations.ok").expect("it exists");
     assert_eq!(ok.a, Some(pair.a.report().metrics.operations.ok as f64));
     assert!(rows.iter().all(|row| !row.label.starts_with("compare-")), "{rows:?}");
-    let linear = pair
+    let linearizable = pair
         .comparison()
         .verdicts()
         .into_iter()
         .find(|row| row.promise == "linearizable")
         .expect("Raft promises it");
-    assert_eq!((linear.a.as_deref(), linear.b.as_deref()), (Some("kept"), Some("kept")));
+    assert_eq!((linearizable.a.as_deref(), linearizable.b.as_deref()), (Some("kept"), Some("kept")));
     let (a, _) = pair.comparison().curves();
-    assert!(a.windows(2).all(|two| two[0].0 <= two[1].0 && two[0].1 <= two[1].1) && a.len() > 90);
+    assert!(
+        a.windows(2).all(|adjacent| adjacent[0].0 <= adjacent[1].0 && adjacent[0].1 <= adjacent[1].1)
+            && a.len() > 90
+    );
 }
 
 #[test]
-fn other_rules_part_at_the_first_choice_and_the_same_run_never() {
+fn different_algorithms_diverge_early_and_identical_runs_never_do() {
     let balanced = scenario("load_balancing", "round_robin", Mode::Open);
     let pair = run(&with_algorithm(balanced.clone(), "random"));
-    let found = pair.comparison().divergence().expect("they differ");
-    assert!(found.event > 1 && found.time < 1_000_000_000 && found.a != found.b, "{found:?}");
+    let divergence = pair.comparison().divergence().expect("they differ");
+    assert!(
+        divergence.event > 1 && divergence.time < 1_000_000_000 && divergence.a != divergence.b,
+        "{divergence:?}"
+    );
     let mut same = balanced;
     same.compare = Some(Compare::default());
     assert_eq!(run(&same).comparison().divergence(), None);
@@ -213,12 +230,12 @@ fn other_rules_part_at_the_first_choice_and_the_same_run_never() {
 }
 
 #[test]
-fn the_same_events_that_say_something_else_are_no_equal_runs() {
+fn runs_that_differ_only_in_message_contents_diverge() {
     let story = story("broken-leader-commit");
     let mut pair = Pair::open(&story).expect("valid");
     while !pair.advance(story.duration.0, 1000).done {}
-    let found = pair.comparison().divergence().expect("their hashes differ");
-    assert!(found.contents && pair.a.trace_hash() != pair.b.trace_hash(), "{found:?}");
-    let linear = pair.comparison().verdicts().into_iter().find(|row| row.promise == "linearizable");
-    assert_eq!(linear.and_then(|row| row.a).as_deref(), Some("broken"));
+    let divergence = pair.comparison().divergence().expect("their hashes differ");
+    assert!(divergence.contents && pair.a.trace_hash() != pair.b.trace_hash(), "{divergence:?}");
+    let linearizable = pair.comparison().verdicts().into_iter().find(|row| row.promise == "linearizable");
+    assert_eq!(linearizable.and_then(|row| row.a).as_deref(), Some("broken"));
 }

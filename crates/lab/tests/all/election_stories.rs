@@ -4,12 +4,12 @@ use netsplit_lab::check::promises;
 use netsplit_lab::{Experiment, Grade};
 use netsplit_testkit::stories::{alternative, run_and_check, story};
 
-fn grade(x: &Experiment) -> Grade {
-    x.checks().consistency().expect("something was promised").grade
+fn grade(experiment: &Experiment) -> Grade {
+    experiment.checks().consistency().expect("a consistency verdict").grade
 }
 
 #[test]
-fn two_holders_are_told_and_excused_by_a_pause() {
+fn two_lock_holders_are_reported_and_excused_by_a_pause() {
     for (id, grade) in [
         ("late-client-none", Grade::NeverPromised),
         ("late-client-check", Grade::AssumptionBroken),
@@ -17,25 +17,26 @@ fn two_holders_are_told_and_excused_by_a_pause() {
         ("etcd-lock-pause", Grade::NeverPromised),
         ("etcd-lock", Grade::NeverPromised),
     ] {
-        let x = run_and_check(&story(id), 100);
-        let rows = promises::check_declared(&x, promises::DEFAULT_STEP_BUDGET);
-        let row = rows.iter().find(|row| row.id == "one_holder").expect("something is said of it");
-        println!("{id}: {}", row.sentence);
+        let experiment = run_and_check(&story(id), 100);
+        let results = promises::check_declared(&experiment, promises::DEFAULT_STEP_BUDGET);
+        let result =
+            results.iter().find(|result| result.id == "one_holder").expect("the promise is declared");
+        println!("{id}: {}", result.sentence);
         if id == "etcd-lock" {
-            assert_eq!((row.grade, row.number), (Grade::Kept, 0), "{id}");
+            assert_eq!((result.grade, result.number), (Grade::Kept, 0), "{id}");
         } else {
-            assert_eq!((row.grade, row.number > 0), (grade, true), "{id}");
+            assert_eq!((result.grade, result.number > 0), (grade, true), "{id}");
         }
     }
 }
 
 #[test]
-fn what_is_broken_on_purpose_breaks_its_promise_and_the_correct_one_keeps_it() {
+fn planted_bugs_break_their_promises_and_the_fixed_versions_keep_them() {
     for id in ["broken-acceptor-forgets", "broken-adopts-any", "broken-store-forgets", "broken-tokens-reused"]
     {
-        let x = run_and_check(&story(id), 100);
-        println!("{id}: {:?}", x.checks().consistency().expect("something was promised").sentence);
-        assert_eq!(grade(&x), Grade::Broken, "{id}");
+        let experiment = run_and_check(&story(id), 100);
+        println!("{id}: {:?}", experiment.checks().consistency().expect("a consistency verdict").sentence);
+        assert_eq!(grade(&experiment), Grade::Broken, "{id}");
         assert_eq!(grade(&run_and_check(&alternative(id), 100)), Grade::Kept, "{id}");
     }
 }

@@ -11,7 +11,7 @@ use netsplit_testkit::stories::{seek_to, story};
 const MS: u64 = 1_000_000;
 
 fn lane<'a>(diagram: &'a SpaceTime, name: &str) -> &'a Lane {
-    diagram.lanes.iter().find(|lane| lane.name == name).expect("there")
+    diagram.lanes.iter().find(|lane| lane.name == name).expect("it exists")
 }
 
 fn spans<'a>(lane: &'a Lane, form: &'a str) -> impl Iterator<Item = &'a Interval> {
@@ -19,23 +19,26 @@ fn spans<'a>(lane: &'a Lane, form: &'a str) -> impl Iterator<Item = &'a Interval
 }
 
 #[test]
-fn a_commit_waits_until_its_date_has_surely_passed() {
-    let x = seek_to(&story("spanner-commit-wait"), 2_150 * MS);
-    let diagram = space_time(&x, 1_990 * MS, 2_150 * MS, usize::MAX);
+fn a_commit_waits_until_its_timestamp_is_definitely_past() {
+    let experiment = seek_to(&story("spanner-commit-wait"), 2_150 * MS);
+    let diagram = space_time(&experiment, 1_990 * MS, 2_150 * MS, usize::MAX);
     let n1 = lane(&diagram, "n1");
     let [wait] = spans(n1, "wait").collect::<Vec<_>>()[..] else { panic!("{:?}", n1.spans) };
-    // Clocks may be wrong by 20 ms either way.
+    // The clock uncertainty is 20 ms in each direction.
     assert_eq!((wait.to - wait.from) / MS, 40, "{wait:?}");
-    let [chosen, over] = &n1.readings[..] else { panic!("{:?}", n1.readings) };
+    let [at_start, at_end] = &n1.readings[..] else { panic!("{:?}", n1.readings) };
     assert_eq!(
-        (chosen.at, chosen.latest, chosen.ends, chosen.is_surely_past()),
-        (wait.from, chosen.date, false, false)
+        (at_start.at, at_start.latest, at_start.ends, at_start.is_surely_past()),
+        (wait.from, at_start.date, false, false)
     );
-    assert_eq!((over.at, over.date, over.ends, over.is_surely_past()), (wait.to, chosen.date, true, true));
+    assert_eq!(
+        (at_end.at, at_end.date, at_end.ends, at_end.is_surely_past()),
+        (wait.to, at_start.date, true, true)
+    );
     for reading in &n1.readings {
         assert!(reading.earliest <= reading.at && reading.at <= reading.latest, "{reading:?}");
     }
-    // The row is locked all the while, and n1 leads.
+    // Throughout the wait, n1 holds the row lock and the leader lease.
     let lock = spans(n1, "lock").find(|lock| lock.label.starts_with("k0 locked")).expect("locked");
     assert!(lock.from <= wait.from && lock.to == wait.to, "{lock:?} {wait:?}");
     let lease = spans(n1, "lease").next().expect("leads");
@@ -46,49 +49,49 @@ fn a_commit_waits_until_its_date_has_surely_passed() {
 }
 
 #[test]
-fn without_the_wait_the_date_may_still_be_to_come() {
+fn without_commit_wait_the_timestamp_may_be_in_the_future() {
     let mut scenario = story("spanner-commit-wait");
     scenario.system.params.insert("broken".to_owned(), "no_wait".into());
-    let x = seek_to(&scenario, 2_100 * MS);
-    let diagram = space_time(&x, 1_990 * MS, 2_100 * MS, usize::MAX);
+    let experiment = seek_to(&scenario, 2_100 * MS);
+    let diagram = space_time(&experiment, 1_990 * MS, 2_100 * MS, usize::MAX);
     let readings = &lane(&diagram, "n1").readings;
     assert!(readings.iter().any(|reading| reading.ends && !reading.is_surely_past()), "{readings:?}");
 }
 
 #[test]
-fn who_sleeps_through_the_end_of_a_lease_still_has_it() {
-    let x = seek_to(&story("late-client-none"), 12_000 * MS);
-    let diagram = space_time(&x, 1, x.now(), usize::MAX);
-    let late = diagram.lanes.iter().flat_map(|lane| &lane.spans).find(|span| span.over.is_some());
-    let late = late.expect("somebody believes in an old lease");
-    let over = late.over.expect("it was over");
-    assert!(late.from < over && over < late.to, "{late:?}");
-    // Meanwhile somebody else has one.
-    let other = |span: &Interval| {
-        span.form == "lease" && span.hue != late.hue && span.from < late.to && span.to > over
+fn a_paused_node_keeps_an_expired_lease() {
+    let experiment = seek_to(&story("late-client-none"), 12_000 * MS);
+    let diagram = space_time(&experiment, 1, experiment.now(), usize::MAX);
+    let stale = diagram.lanes.iter().flat_map(|lane| &lane.spans).find(|span| span.over.is_some());
+    let stale = stale.expect("a node holds an expired lease");
+    let expiry = stale.over.expect("the lease has expired");
+    assert!(stale.from < expiry && expiry < stale.to, "{stale:?}");
+    // Meanwhile, another node holds a lease.
+    let is_rival_lease = |span: &Interval| {
+        span.form == "lease" && span.hue != stale.hue && span.from < stale.to && span.to > expiry
     };
-    assert!(diagram.lanes.iter().flat_map(|lane| &lane.spans).any(other));
+    assert!(diagram.lanes.iter().flat_map(|lane| &lane.spans).any(is_rival_lease));
 }
 
 #[test]
 fn leases_of_two_leaders_never_overlap() {
     let mut scenario = default_scenario("leader_election", "raft");
     scenario.system.params.insert("reads".to_owned(), "lease".into());
-    // Whoever leads is cut off, one after the other.
+    // Isolate each node in turn, so that the leader is always hit eventually.
     for (at, node) in (1..).zip(["n1", "n2", "n3", "n4", "n5"]) {
         let mut fault = Fault::new(Duration::from_secs(at), "partition");
         (fault.target, fault.lasts) = (Target::Node(node.to_owned()), Some(Duration::from_millis(900)));
         scenario.faults.push(fault);
     }
-    let x = seek_to(&scenario, 7_000 * MS);
-    let diagram = space_time(&x, 1, x.now(), usize::MAX);
+    let experiment = seek_to(&scenario, 7_000 * MS);
+    let diagram = space_time(&experiment, 1, experiment.now(), usize::MAX);
     let mut leases: Vec<&Interval> = diagram.lanes.iter().flat_map(|lane| spans(lane, "lease")).collect();
     leases.sort_by_key(|span| span.from);
-    assert!(!leases.is_empty(), "nobody has a lease");
+    assert!(!leases.is_empty(), "no node held a lease");
     assert!(leases.windows(2).all(|pair| pair[0].to <= pair[1].from), "{leases:?}");
 }
 
-fn placed(diagram: &SpaceTime, (width, height): (f64, f64)) -> IntervalLayout {
+fn layout(diagram: &SpaceTime, (width, height): (f64, f64)) -> IntervalLayout {
     let lane = (height - 84.0) / diagram.lanes.len() as f64;
     let span = (diagram.to - diagram.from) as f64;
     let x = |time: u64| 58.0 + (time as f64 - diagram.from as f64) / span * (width - 78.0);
@@ -98,27 +101,36 @@ fn placed(diagram: &SpaceTime, (width, height): (f64, f64)) -> IntervalLayout {
 }
 
 #[test]
-fn words_never_lie_over_each_other() {
-    let mut busy = default_scenario("replication", "spanner");
-    busy.workload.clients = 6;
-    for x in [
-        seek_to(&busy, 3_000 * MS),
+fn labels_never_overlap() {
+    let mut busy_scenario = default_scenario("replication", "spanner");
+    busy_scenario.workload.clients = 6;
+    for experiment in [
+        seek_to(&busy_scenario, 3_000 * MS),
         seek_to(&story("spanner-commit-wait"), 2_150 * MS),
         seek_to(&story("late-client-none"), 12_000 * MS),
     ] {
-        for (part, size) in
+        for (window_ms, size) in
             [(100, (824.0, 540.0)), (1_000, (824.0, 540.0)), (60, (390.0, 330.0)), (2_000, (390.0, 330.0))]
         {
-            let diagram = space_time(&x, x.now().saturating_sub(part * MS).max(1), x.now(), usize::MAX);
-            let placed = placed(&diagram, size);
-            assert!(!placed.bars.is_empty() && !placed.words.is_empty(), "{part} ms, {size:?}");
-            for (at, a) in placed.words.iter().enumerate() {
+            let diagram = space_time(
+                &experiment,
+                experiment.now().saturating_sub(window_ms * MS).max(1),
+                experiment.now(),
+                usize::MAX,
+            );
+            let layout = layout(&diagram, size);
+            assert!(!layout.bars.is_empty() && !layout.words.is_empty(), "{window_ms} ms, {size:?}");
+            for (index, a) in layout.words.iter().enumerate() {
                 assert!(a.x >= 58.0 && a.x + a.wide <= size.0 - 20.0, "{a:?}");
-                let over = |b: &&_| {
+                let overlaps = |b: &&_| {
                     let b: &netsplit_lab::present::spacetime::interval_layout::Label = b;
                     a.x < b.x + b.wide && b.x < a.x + a.wide && (a.y - b.y).abs() < 11.0
                 };
-                assert!(!placed.words[at + 1..].iter().any(|b| over(&b)), "{a:?} in {:?}", placed.words);
+                assert!(
+                    !layout.words[index + 1..].iter().any(|b| overlaps(&b)),
+                    "{a:?} in {:?}",
+                    layout.words
+                );
             }
         }
     }

@@ -18,46 +18,47 @@ fn crash(at: &str, node: &str) -> Value {
     json!({"at": at, "for": "1500ms", "kind": "crash", "node": node})
 }
 
-fn hits(x: &Experiment) -> Vec<String> {
-    x.report().leader_faults.into_iter().map(|fault| fault.node).collect()
+fn hits(experiment: &Experiment) -> Vec<String> {
+    experiment.report().leader_faults.into_iter().map(|fault| fault.node).collect()
 }
 
 #[test]
 fn a_fault_on_the_leader_is_the_same_as_one_on_that_node() {
-    let x = seek_to_end(&documents::validate(&raft(json!([crash("2s", LEADER), crash("3s", LEADER)]))));
-    let [first, second] = &hits(&x)[..] else { panic!("{:?}", hits(&x)) };
+    let experiment =
+        seek_to_end(&documents::validate(&raft(json!([crash("2s", LEADER), crash("3s", LEADER)]))));
+    let [first, second] = &hits(&experiment)[..] else { panic!("{:?}", hits(&experiment)) };
     assert_ne!(first, second);
     let named = seek_to_end(&documents::validate(&raft(json!([crash("2s", first), crash("3s", second)]))));
-    assert_eq!(x.trace_hash(), named.trace_hash());
-    assert_eq!(x.faults(), named.faults());
+    assert_eq!(experiment.trace_hash(), named.trace_hash());
+    assert_eq!(experiment.faults(), named.faults());
     assert!(
-        x.frame().nodes.iter().all(|node| node.status != "crashed"),
+        experiment.frame().nodes.iter().all(|node| node.status != "crashed"),
         "each crash heals on the node that it hit"
     );
-    assert!(x.event_log().entries(0, usize::MAX) == named.event_log().entries(0, usize::MAX));
-    assert_eq!(x.document().faults[0].target, Target::Node(LEADER.to_owned()));
+    assert!(experiment.event_log().entries(0, usize::MAX) == named.event_log().entries(0, usize::MAX));
+    assert_eq!(experiment.document().faults[0].target, Target::Node(LEADER.to_owned()));
 }
 
 #[test]
 fn rewinding_forking_injecting_and_sweeping_find_the_same_leader() {
     let document = raft(json!([crash("2s", LEADER), crash("3s", LEADER)]));
-    let mut x = seek_to_end(&documents::validate(&document.clone()));
-    let (hash, nodes, report) = (x.trace_hash(), hits(&x), x.report());
+    let mut experiment = seek_to_end(&documents::validate(&document.clone()));
+    let (hash, nodes, report) = (experiment.trace_hash(), hits(&experiment), experiment.report());
     for back_to in [0, 2 * SECOND - 1, 2 * SECOND, 3 * SECOND + 1] {
-        x.seek(back_to);
-        let mut fork = x.fork();
+        experiment.seek(back_to);
+        let mut fork = experiment.fork();
         fork.seek(6 * SECOND);
         assert_eq!(fork.report(), report, "from {back_to}");
     }
     // A report before the frontier replays the run.
-    x.seek(4 * SECOND);
+    experiment.seek(4 * SECOND);
     let mut fresh = stories::open(&documents::validate(&document));
     fresh.seek(4 * SECOND);
-    assert_eq!(x.report(), fresh.report());
-    assert_eq!(sweep::run_seed(x.document(), 1).expect("valid").trace_hash, hash);
+    assert_eq!(experiment.report(), fresh.report());
+    assert_eq!(sweep::run_seed(experiment.document(), 1).expect("valid").trace_hash, hash);
 
     let mut live = stories::open(&documents::validate(&raft(json!([]))));
-    for fault in x.document().faults.clone() {
+    for fault in experiment.document().faults.clone() {
         live.seek(fault.at.0 - 1);
         live.inject(fault).expect("valid");
     }
@@ -69,12 +70,12 @@ fn rewinding_forking_injecting_and_sweeping_find_the_same_leader() {
 }
 
 #[test]
-fn a_deposed_leader_is_passed_over() {
+fn a_deposed_leader_is_skipped() {
     let isolate = json!({"at": "2s", "kind": "partition", "groups": [[LEADER]]});
-    let x = seek_to_end(&documents::validate(&raft(
+    let experiment = seek_to_end(&documents::validate(&raft(
         json!([isolate, {"at": "4s", "kind": "pause", "nodes": [LEADER]}]),
     )));
-    let nodes = hits(&x);
+    let nodes = hits(&experiment);
     assert!(nodes.len() == 2 && nodes[0] != nodes[1], "{nodes:?}");
     let link = |from: &str| json!({"at": "2s", "kind": "cut", "link": format!("{from}<>c1")});
     assert_eq!(
@@ -85,14 +86,14 @@ fn a_deposed_leader_is_passed_over() {
 
 #[test]
 fn without_a_leader_the_fault_has_no_effect() {
-    let mut x = seek_to_end(&documents::validate(&raft(
+    let mut experiment = seek_to_end(&documents::validate(&raft(
         json!([{"at": "1ms", "kind": "crash", "nodes": [LEADER, "n2"]}]),
     )));
-    let report = x.report();
+    let report = experiment.report();
     assert!(report.leader_faults.is_empty());
     assert!(matches!(&report.no_effect[..], [label] if label.contains(LEADER)), "{:?}", report.no_effect);
-    x.seek(SECOND);
-    assert!(x.frame().nodes.iter().all(|node| node.status != "crashed"));
+    experiment.seek(SECOND);
+    assert!(experiment.frame().nodes.iter().all(|node| node.status != "crashed"));
 }
 
 #[test]
@@ -121,19 +122,21 @@ fn chaos_finds_the_leader_for_each_incident() {
 fn every_system_that_declares_a_leader_has_one_to_crash() {
     let prefixes = [("kafka", "b"), ("hdfs", "nn")];
     for algorithm in registry::algorithms().filter(|algorithm| algorithm.leader != Leader::None) {
-        let mut x = Experiment::open(&default_scenario(algorithm.pattern.id, algorithm.id)).expect("valid");
+        let mut experiment =
+            Experiment::open(&default_scenario(algorithm.pattern.id, algorithm.id)).expect("valid");
         let leader = (1..30).find_map(|second| {
-            x.seek(second * SECOND);
-            x.leader()
+            experiment.seek(second * SECOND);
+            experiment.leader()
         });
         let leader = leader.unwrap_or_else(|| panic!("{} has no leader", algorithm.id));
         let prefix = prefixes.iter().find(|(id, _)| *id == algorithm.id).map_or("n", |(_, prefix)| prefix);
         assert_eq!(leader.trim_end_matches(char::is_numeric), prefix, "{}", algorithm.id);
-        x.inject(Fault { target: Target::Node(LEADER.to_owned()), ..Fault::new(Duration::ZERO, "crash") })
+        experiment
+            .inject(Fault { target: Target::Node(LEADER.to_owned()), ..Fault::new(Duration::ZERO, "crash") })
             .expect("valid");
-        x.seek(x.now() + 1);
-        assert_eq!(hits(&x), [leader.as_str()], "{}", algorithm.id);
-        assert_ne!(x.leader(), Some(leader), "{}", algorithm.id);
+        experiment.seek(experiment.now() + 1);
+        assert_eq!(hits(&experiment), [leader.as_str()], "{}", algorithm.id);
+        assert_ne!(experiment.leader(), Some(leader), "{}", algorithm.id);
     }
     let classic =
         json!({"system": {"algorithm": "rabbitmq", "params": {"kind": "classic"}}, "duration": "2s"});

@@ -16,8 +16,8 @@ fn fault(at: u64, kind: &str, node: &str) -> Fault {
     Fault { target: Target::Node(node.to_owned()), ..Fault::new(Duration::from_secs(at), kind) }
 }
 
-/// Open traffic on backends, for ten seconds.
-fn balanced(algorithm: &str) -> Scenario {
+/// Returns a ten-second load-balancing scenario with open-loop traffic.
+fn load_balancing(algorithm: &str) -> Scenario {
     let mut scenario = default_scenario("load_balancing", algorithm);
     scenario.duration = Duration::from_secs(10);
     scenario.workload.mode = Mode::Open;
@@ -26,13 +26,13 @@ fn balanced(algorithm: &str) -> Scenario {
 }
 
 fn latency(report: &Report) -> Latency {
-    report.metrics.latency_ms.expect("some have ended")
+    report.metrics.latency_ms.expect("some operations have completed")
 }
 
-/// One backend is slow and one is silent: the rule that loses more requests is the slower one.
+/// With one slow and one paused backend, the algorithm that loses more requests must show the higher latency.
 #[test]
 fn a_lost_request_counts_as_its_timeout() {
-    let mut scenario = balanced("round_robin");
+    let mut scenario = load_balancing("round_robin");
     let mut slow = fault(1, "slow", "b1");
     slow.params.insert("factor".to_owned(), json!(8.0));
     scenario.faults = vec![slow, fault(1, "pause", "b2")];
@@ -43,71 +43,71 @@ fn a_lost_request_counts_as_its_timeout() {
     let lost = |report: &Report| report.metrics.operations.timed_out;
     assert!(lost(&round_robin) > 2 * lost(&two_choices), "{} {}", lost(&round_robin), lost(&two_choices));
     assert!(latency(&round_robin).mean > latency(&two_choices).mean);
-    assert!(latency(&round_robin).p90 >= 1000.0, "more than one in ten waited in vain for a second");
-    // The table says how many there were.
+    assert!(latency(&round_robin).p90 >= 1000.0, "over 10% of requests time out after a second");
+    // The table reports the unanswered requests.
     let rows = pair.comparison().rows();
-    let row = rows.iter().find(|row| row.id == "operations.unanswered").expect("it is always there");
+    let row = rows.iter().find(|row| row.id == "operations.unanswered").expect("it exists");
     assert!(row.a >= Some(lost(&round_robin) as f64) && row.a > row.b, "{row:?}");
-    // The curve ends where nobody is answered any more.
+    // The latency curve ends at the fraction of requests that were answered.
     let (curve, _) = pair.comparison().curves();
     let answered = round_robin.metrics.operations.ok as f64 / latency(&round_robin).count as f64;
     assert!(curve.last().is_some_and(|(_, share)| (share - answered).abs() < 1e-9), "{answered}");
-    // So do the charts.
+    // The charts include the timeouts too.
     let p99 = &pair.comparison().charts()[0].lines[0].1;
     assert!(p99.iter().flatten().any(|ms| *ms >= 1000.0));
 }
 
-/// Refusing at once is no way to be fast either.
+/// An immediate refusal must not lower the latency.
 #[test]
-fn a_refusal_is_no_fast_answer() {
-    let mut scenario = balanced("round_robin");
-    let whole = latency(&run_to_end(&scenario).report());
+fn a_refused_request_does_not_count_as_fast() {
+    let mut scenario = load_balancing("round_robin");
+    let baseline = latency(&run_to_end(&scenario).report());
     scenario.faults = vec![fault(1, "crash", "b1"), fault(1, "crash", "b2")];
     let report = run_to_end(&scenario).report();
     let operations = &report.metrics.operations;
     assert!(operations.failed > 50, "{operations:?}");
-    assert!(latency(&report).p90 >= 1000.0 && whole.p90 < 500.0, "{:?}", latency(&report));
+    assert!(latency(&report).p90 >= 1000.0 && baseline.p90 < 500.0, "{:?}", latency(&report));
     assert_eq!(latency(&report).unanswered, operations.failed + operations.timed_out);
 }
 
-/// Clients that hang have no answer, and no failure yet.
+/// A hanging request affects the latency before it fails.
 #[test]
-fn who_still_waits_counts() {
+fn overdue_requests_count_as_unanswered() {
     let mut scenario = default_scenario("leader_election", "raft");
     scenario.duration = Duration::from_secs(10);
     scenario.workload.timeout = Duration::from_secs(60);
     scenario.workload.warm_up = Duration::from_secs(3);
-    let mut all = Fault::new(Duration::from_secs(5), "pause");
-    all.target = Target::Role("server".to_owned());
-    scenario.faults.push(all);
-    let x = run_to_end(&scenario);
-    let (_, failed, waiting) = x.operation_counts();
+    let mut pause_servers = Fault::new(Duration::from_secs(5), "pause");
+    pause_servers.target = Target::Role("server".to_owned());
+    scenario.faults.push(pause_servers);
+    let experiment = run_to_end(&scenario);
+    let (_, failed, waiting) = experiment.operation_counts();
     assert_eq!((failed, waiting), (0, 3));
-    let latency = latency(&x.report());
+    let latency = latency(&experiment.report());
     assert!(latency.unanswered == 3 && latency.max > 4500.0, "{latency:?}");
-    // Nobody hangs where all is well, and the last request is only on its way.
+    // Without faults, a request that is merely in flight is not overdue.
     scenario.faults.clear();
     assert_eq!(run_to_end(&scenario).operation_counts().2, 0);
 }
 
 #[test]
-fn a_client_that_has_crashed_waits_for_nothing() {
+fn a_crashed_client_has_no_open_operation() {
     let mut scenario = default_scenario("leader_election", "raft");
     scenario.duration = Duration::from_secs(10);
-    let mut all = Fault::new(Duration::from_secs(5), "pause");
-    all.target = Target::Role("server".to_owned());
+    let mut pause_servers = Fault::new(Duration::from_secs(5), "pause");
+    pause_servers.target = Target::Role("server".to_owned());
     scenario.workload.timeout = Duration::from_secs(60);
     scenario.workload.warm_up = Duration::from_secs(3);
-    scenario.faults = vec![all, fault(7, "crash", "c1")];
+    scenario.faults = vec![pause_servers, fault(7, "crash", "c1")];
     let report = run_to_end(&scenario).report();
     assert_eq!(report.metrics.operations.by_cause.get("client_crash"), Some(&1));
     assert_eq!((report.metrics.operations.open, latency(&report).unanswered), (2, 2));
 }
 
-/// How far somebody has simulated beyond the moment makes no difference.
+/// Simulating beyond the cursor does not change the report.
 #[test]
-fn numbers_are_those_of_the_moment() {
-    let mut scenario = balanced("round_robin");
+fn metrics_depend_only_on_the_cursor() {
+    let mut scenario = load_balancing("round_robin");
     scenario.faults = vec![fault(6, "pause", "b1")];
     for second in [0, 3, 7, 10] {
         let mut far = run_to_end(&scenario);
@@ -120,63 +120,63 @@ fn numbers_are_those_of_the_moment() {
     }
 }
 
-/// Also what lies ahead of the moment travels in a link: charts, marks and lanes show it.
+/// A link restores the frontier as well as the cursor, because charts, landmarks and lanes extend to it.
 #[test]
-fn a_link_brings_all_that_was_seen() {
-    let mut scenario = balanced("two_choices");
+fn a_link_restores_everything_up_to_the_frontier() {
+    let mut scenario = load_balancing("two_choices");
     scenario.faults = vec![fault(6, "pause", "b1")];
-    let mut maker = run_to_end(&scenario);
-    maker.seek(4 * SECOND);
-    let Decoded::Scenario(read) = decode(&link(maker.scenario()), declarations::catalog()) else {
+    let mut sender = run_to_end(&scenario);
+    sender.seek(4 * SECOND);
+    let Decoded::Scenario(read) = decode(&link(sender.scenario()), declarations::catalog()) else {
         panic!("a link")
     };
-    let mut reader = Experiment::open(&read).expect("valid");
-    reader.seek_to_opening();
+    let mut receiver = Experiment::open(&read).expect("valid");
+    receiver.seek_to_opening();
     assert_eq!(
-        (reader.now(), reader.frontier(), reader.matches_saved_hash()),
+        (receiver.now(), receiver.frontier(), receiver.matches_saved_hash()),
         (4 * SECOND, 10 * SECOND, Some(true))
     );
     assert_eq!(
-        (reader.time_series().charts(), reader.time_series().amounts()),
-        (maker.time_series().charts(), maker.time_series().amounts())
+        (receiver.time_series().charts(), receiver.time_series().amounts()),
+        (sender.time_series().charts(), sender.time_series().amounts())
     );
     assert_eq!(
-        (reader.report(), reader.event_log().landmarks()),
-        (maker.report(), maker.event_log().landmarks())
+        (receiver.report(), receiver.event_log().landmarks()),
+        (sender.report(), sender.event_log().landmarks())
     );
 }
 
 #[test]
-fn the_warm_up_is_in_no_number() {
-    let mut scenario = balanced("round_robin");
-    // All that goes wrong does so before its end.
+fn metrics_exclude_the_warm_up() {
+    let mut scenario = load_balancing("round_robin");
+    // All failures happen during the warm-up.
     let mut pause = fault(0, "pause", "b1");
     pause.lasts = Some(Duration::from_secs(3));
     scenario.faults = vec![pause];
-    let whole = run_to_end(&scenario);
-    let all = whole.report();
+    let baseline = run_to_end(&scenario);
+    let full_report = baseline.report();
     scenario.workload.warm_up = Duration::from_secs(5);
-    let x = run_to_end(&scenario);
-    let report = x.report();
-    assert_eq!(all.trace_hash, report.trace_hash, "the run is the same");
-    assert!(all.metrics.operations.timed_out > 0 && report.metrics.operations.timed_out == 0);
-    let (of, before) = (&report.metrics.operations, &all.metrics.operations);
-    assert!((400..600).contains(&of.invoked) && before.invoked > 900, "{of:?}");
-    assert_eq!(of.invoked, of.ok + of.failed + of.open);
-    assert!((report.metrics.goodput_per_s - of.ok as f64 / 5.0).abs() < 1e-9);
-    assert!(latency(&report).max < latency(&all).max);
-    let most = |report: &Report| report.metrics.queues.values().map(|queue| queue.most).max();
-    assert!(most(&report) < most(&all));
+    let experiment = run_to_end(&scenario);
+    let report = experiment.report();
+    assert_eq!(full_report.trace_hash, report.trace_hash, "the run is the same");
+    assert!(full_report.metrics.operations.timed_out > 0 && report.metrics.operations.timed_out == 0);
+    let (measured, before) = (&report.metrics.operations, &full_report.metrics.operations);
+    assert!((400..600).contains(&measured.invoked) && before.invoked > 900, "{measured:?}");
+    assert_eq!(measured.invoked, measured.ok + measured.failed + measured.open);
+    assert!((report.metrics.goodput_per_s - measured.ok as f64 / 5.0).abs() < 1e-9);
+    assert!(latency(&report).max < latency(&full_report).max);
+    let max_queue = |report: &Report| report.metrics.queues.values().map(|queue| queue.most).max();
+    assert!(max_queue(&report) < max_queue(&full_report));
     let swept = sweep::run_seed(&scenario, scenario.seed.value()).expect("valid");
-    let both = [("operations.ok", of.ok as f64), ("latency_ms.p999", latency(&report).p999)];
-    assert!(both.iter().all(|(name, value)| swept.values.get(*name) == Some(value)), "{both:?}");
-    // Charts show it all.
-    assert_eq!(x.time_series().charts(), whole.time_series().charts());
+    let expected = [("operations.ok", measured.ok as f64), ("latency_ms.p999", latency(&report).p999)];
+    assert!(expected.iter().all(|(name, value)| swept.values.get(*name) == Some(value)), "{expected:?}");
+    // The charts do include the warm-up.
+    assert_eq!(experiment.time_series().charts(), baseline.time_series().charts());
 }
 
-/// The verdict sees what the numbers leave out.
+/// Unlike the metrics, the verdicts cover the warm-up.
 #[test]
-fn a_violation_in_the_warm_up_is_one() {
+fn a_violation_during_the_warm_up_counts() {
     let text = netsplit_lab::gallery::find("broken-log-not-persisted").expect("in the gallery").json;
     let mut scenario = netsplit_lab::scenario::read(text, declarations::catalog()).expect("valid");
     let verdicts = |scenario: &Scenario| run_to_end(scenario).report().verdicts;

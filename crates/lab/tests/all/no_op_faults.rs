@@ -10,84 +10,86 @@ use netsplit_lab::{Experiment, default_scenario};
 
 const END: u64 = 8_000_000_000;
 
-/// All that a person could see of the run but the fault itself: who did what when, what nodes hold, what clients got.
-fn seen(scenario: &Scenario) -> String {
-    let mut x = Experiment::open(scenario).expect("valid");
-    let end = x.duration();
-    x.seek(end);
-    let diagram = space_time(&x, end / 2, end, usize::MAX);
-    let steps = diagram.events.iter().filter(|dot| dot.node != u32::MAX);
-    let steps: Vec<_> = steps.map(|dot| (dot.time, dot.node, dot.kind)).collect();
-    let ways: Vec<_> = diagram.arrows.iter().map(|it| (it.from, it.to, it.sent, it.at, it.lost)).collect();
-    let nodes = (0..x.frame().nodes.len() as u32).map(|id| {
-        let node = x.inspect(id);
+/// Summarizes everything that a user could observe except the faults: events, messages, node state and client
+/// results.
+fn observable_behavior(scenario: &Scenario) -> String {
+    let mut experiment = Experiment::open(scenario).expect("valid");
+    let end = experiment.duration();
+    experiment.seek(end);
+    let diagram = space_time(&experiment, end / 2, end, usize::MAX);
+    let events = diagram.events.iter().filter(|dot| dot.node != u32::MAX);
+    let events: Vec<_> = events.map(|dot| (dot.time, dot.node, dot.kind)).collect();
+    let messages: Vec<_> =
+        diagram.arrows.iter().map(|arrow| (arrow.from, arrow.to, arrow.sent, arrow.at, arrow.lost)).collect();
+    let nodes = (0..experiment.frame().nodes.len() as u32).map(|id| {
+        let node = experiment.inspect(id);
         (node.state, node.facts, node.cells, node.tables)
     });
     let nodes: Vec<_> = nodes.collect();
-    format!("{steps:?} {ways:?} {nodes:?} {:?}", x.tally())
+    format!("{events:?} {messages:?} {nodes:?} {:?}", experiment.tally())
 }
 
 /// Whether the scenario's one fault still does nothing if it also hits a client and a server is lost meanwhile. Cassandra reads
 /// only its clients' clocks, and Redis writes to disk only when the cluster's configuration changes.
-fn is_idle_under_stress(scenario: &Scenario, server: &str) -> bool {
-    let mut with = scenario.clone();
-    if let Target::Nodes(nodes) = &mut with.faults[0].target {
+fn is_no_op_under_stress(scenario: &Scenario, server: &str) -> bool {
+    let mut with_fault = scenario.clone();
+    if let Target::Nodes(nodes) = &mut with_fault.faults[0].target {
         nodes.push("c1".to_owned());
     }
-    with.duration = Duration::from_secs(30);
+    with_fault.duration = Duration::from_secs(30);
     let target = Target::Node(server.to_owned());
-    with.faults.push(Fault { target, ..Fault::new(Duration::from_secs(3), "crash") });
-    let mut without = with.clone();
-    without.faults.remove(0);
-    seen(&with) == seen(&without)
+    with_fault.faults.push(Fault { target, ..Fault::new(Duration::from_secs(3), "crash") });
+    let mut without_fault = with_fault.clone();
+    without_fault.faults.remove(0);
+    observable_behavior(&with_fault) == observable_behavior(&without_fault)
 }
 
 #[test]
-fn what_is_said_to_do_nothing_does_nothing_and_all_else_does_something() {
-    let catalogue = owned_catalog();
-    let mut wrong = Vec::new();
-    for pattern in &catalogue.patterns {
+fn no_op_predictions_match_the_runs() {
+    let catalog = owned_catalog();
+    let mut mismatches = Vec::new();
+    for pattern in &catalog.patterns {
         for algorithm in &pattern.algorithms {
             let mut scenario = default_scenario(&pattern.id, &algorithm.id);
             scenario.duration = Duration(END);
-            let plain = seen(&scenario);
-            // All but one: clocks that are all wrong by the same are as good as right ones.
-            let x = Experiment::open(&scenario).expect("valid");
-            let frame = x.frame();
+            let baseline = observable_behavior(&scenario);
+            // Leave out one server, because an offset shared by all clocks has no effect.
+            let experiment = Experiment::open(&scenario).expect("valid");
+            let frame = experiment.frame();
             let servers = frame.nodes.iter().filter(|node| !node.client && node.status != "absent");
             let mut servers: Vec<String> = servers.map(|node| node.name.clone()).collect();
             servers.pop();
-            for kind in &catalogue.faults {
+            for kind in &catalog.faults {
                 if matches!(kind.target, TargetKind::Message | TargetKind::Groups) || kind.kind == "restart" {
                     continue;
                 }
                 let mut fault = Fault::new(Duration::from_millis(2_130), &kind.kind);
                 if kind.target != TargetKind::None {
-                    // Clients have timers in any run.
-                    let everybody = kind.kind == "clock_drift";
-                    fault.target = if everybody { Target::All } else { Target::Nodes(servers.clone()) };
+                    // Clients have timers in every system.
+                    let include_clients = kind.kind == "clock_drift";
+                    fault.target = if include_clients { Target::All } else { Target::Nodes(servers.clone()) };
                 }
-                let mut with = scenario.clone();
-                with.faults.push(fault);
-                let said = no_op_reason(&scenario, &kind.kind);
-                let nothing =
-                    seen(&with) == plain && (said.is_some() || is_idle_under_stress(&with, &servers[0]));
-                if nothing != said.is_some() {
-                    wrong.push(format!(
+                let mut with_fault = scenario.clone();
+                with_fault.faults.push(fault);
+                let predicted = no_op_reason(&scenario, &kind.kind);
+                let is_no_op = observable_behavior(&with_fault) == baseline
+                    && (predicted.is_some() || is_no_op_under_stress(&with_fault, &servers[0]));
+                if is_no_op != predicted.is_some() {
+                    mismatches.push(format!(
                         "{}: {} does {}",
                         algorithm.id,
                         kind.kind,
-                        if nothing { "nothing" } else { "something" }
+                        if is_no_op { "nothing" } else { "something" }
                     ));
                 }
             }
         }
     }
-    assert!(wrong.is_empty(), "the record's `uses` says otherwise:\n{}", wrong.join("\n"));
+    assert!(mismatches.is_empty(), "the record's `uses` says otherwise:\n{}", mismatches.join("\n"));
 }
 
 #[test]
-fn it_follows_the_settings() {
+fn no_op_predictions_depend_on_the_settings() {
     let mut scenario = default_scenario("load_balancing", "round_robin");
     let spike = |mode: Mode| {
         let mut scenario = scenario.clone();
@@ -95,12 +97,12 @@ fn it_follows_the_settings() {
         no_op_reason(&scenario, "traffic_spike").is_some()
     };
     assert_eq!([Mode::Open, Mode::Closed, Mode::Paced].map(spike), [false, true, true]);
-    assert!(no_op_reason(&scenario, "reorder").is_some_and(|why| why.contains("Streams")));
+    assert!(no_op_reason(&scenario, "reorder").is_some_and(|reason| reason.contains("Streams")));
     scenario.network.transport = Transport::Datagram;
     assert_eq!(no_op_reason(&scenario, "reorder"), None);
-    // The time line says the same, and so does whoever counts what is in force.
+    // The timeline's fault list uses the same prediction.
     scenario.workload.mode = Mode::Closed;
     scenario.faults = vec![Fault::new(Duration::from_secs(1), "traffic_spike")];
-    let x = Experiment::open(&scenario).expect("valid");
-    assert!(x.faults()[0].no_effect);
+    let experiment = Experiment::open(&scenario).expect("valid");
+    assert!(experiment.faults()[0].no_effect);
 }

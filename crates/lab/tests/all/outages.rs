@@ -25,33 +25,36 @@ fn without_majority(lasts: Option<&str>) -> Scenario {
     scenario::validate(document, &owned_catalog()).unwrap_or_else(|problems| panic!("{problems}"))
 }
 
-fn played(scenario: &Scenario) -> Lookahead {
-    let mut ahead = Lookahead::new(scenario).expect("valid");
-    while !ahead.advance(100_000) {}
-    ahead
+fn lookahead_to_end(scenario: &Scenario) -> Lookahead {
+    let mut lookahead = Lookahead::new(scenario).expect("valid");
+    while !lookahead.advance(100_000) {}
+    lookahead
 }
 
 #[test]
-fn an_outage_that_lasts_to_the_end_is_not_called_over() {
+fn an_outage_that_lasts_to_the_end_is_not_reported_as_recovered() {
     for (lasts, recovered) in [(Some("11s"), true), (None, false)] {
-        let ahead = played(&without_majority(lasts));
-        let ending = ahead.client_impact().expect("the run has ended");
-        assert!(ending.outage.is_some_and(|(from, to)| to - from > 10 * SECOND), "{ending:?}");
+        let lookahead = lookahead_to_end(&without_majority(lasts));
+        let impact = lookahead.client_impact().expect("the run has ended");
+        assert!(impact.outage.is_some_and(|(from, to)| to - from > 10 * SECOND), "{impact:?}");
         assert_eq!(
-            (ending.recovered, ending.sentence.contains("had not recovered")),
+            (impact.recovered, impact.sentence.contains("had not recovered")),
             (recovered, !recovered)
         );
-        let plan = ahead.plan();
-        assert!(recovered || plan.segments().iter().all(|stretch| !stretch.why.contains("served again")));
+        let plan = lookahead.plan();
+        assert!(recovered || plan.segments().iter().all(|segment| !segment.why.contains("served again")));
     }
 }
 
 #[test]
 fn the_pace_is_never_quiet_during_an_outage() {
-    let plan = played(&without_majority(Some("11s"))).plan();
+    let plan = lookahead_to_end(&without_majority(Some("11s"))).plan();
     let reasons: Vec<&str> =
         (6..16).filter_map(|second| Some(plan.segment_at(second * SECOND)?.why.as_str())).collect();
-    assert!(!reasons.contains(&"quiet") && reasons.iter().any(|why| why.contains("waiting")), "{reasons:?}");
+    assert!(
+        !reasons.contains(&"quiet") && reasons.iter().any(|reason| reason.contains("waiting")),
+        "{reasons:?}"
+    );
 }
 
 #[test]
@@ -59,8 +62,10 @@ fn the_cost_of_a_crash_is_the_outage_of_the_end_card() {
     let scenario = without_majority(Some("11s"));
     let mut cap = CapAnalysis::new(&run_until(&scenario, 25)).expect("Raft keeps data");
     while !cap.advance(100_000) {}
-    let outage =
-        played(&scenario).client_impact().and_then(|ending| ending.outage).map(|(from, to)| to - from);
+    let outage = lookahead_to_end(&scenario)
+        .client_impact()
+        .and_then(|impact| impact.outage)
+        .map(|(from, to)| to - from);
     assert!(outage.is_some());
     let (ok, failed, waiting) = run_until(&scenario, 25).operation_counts();
     let impact = cap.measurements()[0].impact.clone().expect("there is a fault");
@@ -73,17 +78,18 @@ fn p99_stays_high_while_a_queue_grows_and_the_chart_agrees() {
     let starts = include_str!("../../../../web/starts.txt");
     let id = starts.lines().next().and_then(|line| line.split_once(' ')).expect("a first screen").1;
     let scenario = story(id);
-    let first = FirstScreen::from_scenario(&scenario).expect("a first screen");
-    let mut x: Experiment = run_until(&scenario, 2);
-    let usual = x.time_series().recent_values(&first.number, 8).into_iter().fold(0.0, f64::max);
-    x.inject(first.fault.clone()).expect("valid");
-    while !x.advance(6 * SECOND, u64::MAX).done {}
-    let recent = x.time_series().recent_values(&first.number, 35);
+    let screen = FirstScreen::from_scenario(&scenario).expect("a first screen");
+    let mut experiment: Experiment = run_until(&scenario, 2);
+    let baseline = experiment.time_series().recent_values(&screen.number, 8).into_iter().fold(0.0, f64::max);
+    experiment.inject(screen.fault.clone()).expect("valid");
+    while !experiment.advance(6 * SECOND, u64::MAX).done {}
+    let recent = experiment.time_series().recent_values(&screen.number, 35);
     assert!(
-        recent[0] > 2.0 * usual && recent.windows(2).all(|pair| pair[1] > 0.8 * pair[0]),
-        "{usual}: {recent:?}"
+        recent[0] > 2.0 * baseline && recent.windows(2).all(|pair| pair[1] > 0.8 * pair[0]),
+        "{baseline}: {recent:?}"
     );
-    let chart = x.time_series().charts().into_iter().find(|chart| chart.id == "latency").expect("a chart");
+    let chart =
+        experiment.time_series().charts().into_iter().find(|chart| chart.id == "latency").expect("a chart");
     let line: Vec<f64> = chart.lines[1].1.iter().flatten().copied().collect();
     assert!(line.ends_with(&recent));
 }

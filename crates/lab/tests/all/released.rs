@@ -13,34 +13,35 @@ fn folder() -> PathBuf {
 }
 
 #[test]
-fn old_documents_run_as_ever() {
+fn retired_algorithms_match_their_golden_hashes() {
     let folder = folder();
-    let golden = std::fs::read_to_string(folder.join("golden.txt")).expect("it is there");
-    let catalogue = owned_catalog();
+    let golden = std::fs::read_to_string(folder.join("golden.txt")).expect("it exists");
+    let catalog = owned_catalog();
     for line in golden.lines() {
         let (name, expected) = line.split_once(' ').expect("a name, a hash and a number of events");
         let text = std::fs::read_to_string(folder.join(format!("{name}.json"))).expect("a document");
         let document =
-            scenario::read(&text, &catalogue).unwrap_or_else(|problems| panic!("{name}: {problems}"));
+            scenario::read(&text, &catalog).unwrap_or_else(|problems| panic!("{name}: {problems}"));
         let system = &document.system;
-        let pattern = catalogue.pattern(&system.pattern).expect("it is valid");
+        let pattern = catalog.pattern(&system.pattern).expect("it is valid");
         assert!(pattern.offered().all(|decl| decl.id != system.algorithm), "{name}");
-        let instead = pattern.offered_id(&system.algorithm);
-        assert!(pattern.offered().any(|decl| decl.id == instead), "{name}: {instead}");
-        let mut x = Experiment::open(&document).expect("it is valid");
-        while !x.advance(x.duration(), u64::MAX).done {}
-        let report = x.report();
+        let replacement = pattern.offered_id(&system.algorithm);
+        assert!(pattern.offered().any(|decl| decl.id == replacement), "{name}: {replacement}");
+        let mut experiment = Experiment::open(&document).expect("it is valid");
+        while !experiment.advance(experiment.duration(), u64::MAX).done {}
+        let report = experiment.report();
         assert_eq!(format!("{} {}", report.trace_hash, report.events), expected, "{name}");
     }
 }
 
-/// Each name that a document may say of a system: parameters and their options, kinds of message, actions, promises, operations.
-fn names() -> BTreeSet<String> {
-    let mut all = BTreeSet::new();
+/// Returns every system-specific name that a document may use: parameters and their options, message kinds,
+/// actions, promises and operations.
+fn accepted_names() -> BTreeSet<String> {
+    let mut names = BTreeSet::new();
     for pattern in &owned_catalog().patterns {
         for decl in &pattern.algorithms {
             let mut add = |kind: &str, name: &str| {
-                all.insert(format!("{}/{} {kind} {name}", pattern.id, decl.id));
+                names.insert(format!("{}/{} {kind} {name}", pattern.id, decl.id));
             };
             for param in &decl.params {
                 add("param", &param.id);
@@ -54,22 +55,22 @@ fn names() -> BTreeSet<String> {
             decl.operations.iter().for_each(|name| add("operation", name));
         }
     }
-    all
+    names
 }
 
-/// `NETSPLIT_BLESS=1` adds new names to the list, and takes none away.
+/// `NETSPLIT_BLESS=1` adds new names to the list but never removes any.
 #[test]
-fn no_name_that_was_accepted_is_refused() {
+fn released_names_are_still_accepted() {
     let file = folder().join("names.txt");
-    let known: BTreeSet<String> =
+    let recorded: BTreeSet<String> =
         std::fs::read_to_string(&file).unwrap_or_default().lines().map(str::to_owned).collect();
-    let names = names();
-    let refused: Vec<_> = known.difference(&names).collect();
+    let names = accepted_names();
+    let refused: Vec<_> = recorded.difference(&names).collect();
     assert!(
         refused.is_empty(),
-        "documents may have these: keep them, or name them in `former`: {refused:#?}"
+        "existing documents may use these names. Keep them, or list them in `former`: {refused:#?}"
     );
-    let new: Vec<_> = names.difference(&known).collect();
+    let new: Vec<_> = names.difference(&recorded).collect();
     if std::env::var_os("NETSPLIT_BLESS").is_some() {
         let text: String = names.iter().map(|name| format!("{name}\n")).collect();
         std::fs::write(file, text).expect("the test's folder is writable");
@@ -79,7 +80,7 @@ fn no_name_that_was_accepted_is_refused() {
 }
 
 #[test]
-fn a_kind_of_message_keeps_the_name_that_a_document_has() {
+fn former_message_names_are_still_accepted() {
     let open = |algorithm: &str, kind: &str| {
         let text = format!(
             r#"{{"version": 1, "duration": "3s", "system": {{"pattern": "replication", "algorithm": "{algorithm}"}},
@@ -89,10 +90,11 @@ fn a_kind_of_message_keeps_the_name_that_a_document_has() {
             scenario::read(&text, &owned_catalog()).unwrap_or_else(|problems| panic!("{problems}"));
         Experiment::open(&document).expect("it is valid")
     };
-    let breaks =
-        |x: &Experiment| netsplit_lab::run::breakpoints::from_specs(x, &x.document().view.breakpoints).len();
-    assert_eq!(breaks(&open("rabbitmq", "Memory alarm")), 1);
-    assert_eq!(breaks(&open("rabbitmq", "Resource alarm")), 1);
-    // Nothing has taken its place.
-    assert_eq!(breaks(&open("multi_leader", "Got")), 0);
+    let breakpoint_count = |experiment: &Experiment| {
+        netsplit_lab::run::breakpoints::from_specs(experiment, &experiment.document().view.breakpoints).len()
+    };
+    assert_eq!(breakpoint_count(&open("rabbitmq", "Memory alarm")), 1);
+    assert_eq!(breakpoint_count(&open("rabbitmq", "Resource alarm")), 1);
+    // This message kind was removed without a replacement, so its breakpoint is dropped.
+    assert_eq!(breakpoint_count(&open("multi_leader", "Got")), 0);
 }

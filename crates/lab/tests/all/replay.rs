@@ -2,89 +2,100 @@
 //! it.
 
 use netsplit_lab::catalog::declarations::owned_catalog;
-use netsplit_lab::scenario::{Action, Duration, Fault, LinkName, Scenario, Target, catalogue::TargetKind};
+use netsplit_lab::scenario::{Action, Duration, Fault, LinkName, Scenario, Target, catalog::TargetKind};
 use netsplit_lab::{Experiment, default_scenario};
 use netsplit_testkit::quick_or_soak;
 use proptest::prelude::*;
 
 const END: u64 = 3_000_000_000;
 
-/// What a hand does.
+/// An interaction with a running experiment. Indexes of kinds, nodes and actions wrap around.
 #[derive(Clone, Debug)]
-enum Deed {
-    /// Runs on for so long (ns).
+enum UserAction {
+    /// Advances by this many nanoseconds.
     Advance(u64),
-    /// Runs single events.
+    /// Steps forward by this many events.
     Steps(u32),
     Back,
-    /// Jumps to this share of the run, in thousandths.
+    /// Seeks to this position, in thousandths of the run.
     Seek(u64),
-    /// A fault of this kind on these nodes, for so long (ms, 0 for ever).
+    /// Injects a fault: `(kind, node, other node, duration in ms)`. A duration of 0 is permanent.
     Inject(usize, usize, usize, u64),
     End(usize),
     Remove(usize),
-    /// This fault begins at that share of the run, and lasts so long (ms) if it ends at all.
+    /// Moves a fault: `(fault, start in thousandths of the run, duration in ms)`. A permanent fault stays
+    /// permanent.
     Edit(usize, u64, u64),
-    /// The action of this index on this node.
+    /// Injects an operator's action: `(action, node)`.
     Act(usize, usize),
 }
 
-fn deed() -> impl Strategy<Value = Deed> {
+fn user_action() -> impl Strategy<Value = UserAction> {
     prop_oneof![
-        4 => (1u64..400_000_000).prop_map(Deed::Advance),
-        3 => (1u32..20).prop_map(Deed::Steps),
-        1 => Just(Deed::Back),
-        1 => (0u64..1000).prop_map(Deed::Seek),
-        4 => (0usize..100, 0usize..20, 0usize..20, 0u64..800).prop_map(|(k, a, b, l)| Deed::Inject(k, a, b, l)),
-        1 => (0usize..8).prop_map(Deed::End),
-        1 => (0usize..8).prop_map(Deed::Remove),
-        2 => (0usize..8, 0u64..1000, 0u64..800).prop_map(|(f, s, l)| Deed::Edit(f, s, l)),
-        1 => (0usize..8, 0usize..20).prop_map(|(k, a)| Deed::Act(k, a)),
+        4 => (1u64..400_000_000).prop_map(UserAction::Advance),
+        3 => (1u32..20).prop_map(UserAction::Steps),
+        1 => Just(UserAction::Back),
+        1 => (0u64..1000).prop_map(UserAction::Seek),
+        4 => (0usize..100, 0usize..20, 0usize..20, 0u64..800)
+            .prop_map(|(kind, node, other, millis)| UserAction::Inject(kind, node, other, millis)),
+        1 => (0usize..8).prop_map(UserAction::End),
+        1 => (0usize..8).prop_map(UserAction::Remove),
+        2 => (0usize..8, 0u64..1000, 0u64..800)
+            .prop_map(|(fault, start, millis)| UserAction::Edit(fault, start, millis)),
+        1 => (0usize..8, 0usize..20).prop_map(|(action, node)| UserAction::Act(action, node)),
     ]
 }
 
 fn algorithms() -> Vec<(String, String)> {
     let patterns = owned_catalog().patterns;
-    let all = patterns.iter().flat_map(|p| p.algorithms.iter().map(|a| (p.id.clone(), a.id.clone())));
-    all.collect()
+    let ids = patterns.iter().flat_map(|pattern| {
+        pattern.algorithms.iter().map(|algorithm| (pattern.id.clone(), algorithm.id.clone()))
+    });
+    ids.collect()
 }
 
-/// Constant latencies of whole milliseconds: many events share an instant.
-fn scenario(which: usize, seed: u64) -> Option<Scenario> {
-    let all = algorithms();
-    let (pattern, algorithm) = all.get(which % all.len().max(1))?;
+/// Uses a constant latency, so that many events have the same time and their order is tested.
+fn scenario(algorithm_index: usize, seed: u64) -> Option<Scenario> {
+    let ids = algorithms();
+    let (pattern, algorithm) = ids.get(algorithm_index % ids.len().max(1))?;
     let mut scenario = default_scenario(pattern, algorithm);
     scenario.seed = netsplit_lab::scenario::Seed::Number(seed);
     scenario.duration = Duration(END);
     scenario.network.latency = netsplit_lab::scenario::Distribution::Constant(Duration::from_millis(2));
-    let mut loss = Fault::new(Duration::from_millis(100), "chaos");
-    loss.lasts = Some(Duration::from_millis(2000));
-    loss.params = serde_json::from_value(
+    let mut chaos = Fault::new(Duration::from_millis(100), "chaos");
+    chaos.lasts = Some(Duration::from_millis(2000));
+    chaos.params = serde_json::from_value(
         serde_json::json!({"kinds": ["pause", "latency"], "rate": 1.0, "each": "200ms"}),
     )
     .ok()?;
-    scenario.faults.push(loss);
+    scenario.faults.push(chaos);
     Some(scenario)
 }
 
-fn servers(x: &Experiment) -> Vec<String> {
-    x.frame().nodes.into_iter().filter(|n| !n.client && n.status != "absent").map(|n| n.name).collect()
+fn servers(experiment: &Experiment) -> Vec<String> {
+    experiment
+        .frame()
+        .nodes
+        .into_iter()
+        .filter(|node| !node.client && node.status != "absent")
+        .map(|node| node.name)
+        .collect()
 }
 
-fn perform(x: &mut Experiment, deed: &Deed, names: &[String]) {
-    let name = |at: usize| names[at % names.len()].clone();
-    match *deed {
-        Deed::Advance(by) => {
-            x.advance(x.now() + by, 50_000);
+fn perform(experiment: &mut Experiment, user_action: &UserAction, names: &[String]) {
+    let name = |index: usize| names[index % names.len()].clone();
+    match *user_action {
+        UserAction::Advance(nanos) => {
+            experiment.advance(experiment.now() + nanos, 50_000);
         }
-        Deed::Steps(count) => (0..count).for_each(|_| {
-            x.step();
+        UserAction::Steps(count) => (0..count).for_each(|_| {
+            experiment.step();
         }),
-        Deed::Back => {
-            x.step_back();
+        UserAction::Back => {
+            experiment.step_back();
         }
-        Deed::Seek(share) => x.seek(END / 1000 * share),
-        Deed::Inject(kind, a, b, lasts) => {
+        UserAction::Seek(permille) => experiment.seek(END / 1000 * permille),
+        UserAction::Inject(kind, a, b, lasts) => {
             let faults = owned_catalog().faults;
             let kind = &faults[kind % faults.len()];
             let mut fault = Fault::new(Duration(0), &kind.kind);
@@ -96,51 +107,52 @@ fn perform(x: &mut Experiment, deed: &Deed, names: &[String]) {
                 }
                 TargetKind::Link => Target::Node(name(a)),
                 TargetKind::Groups => Target::Groups(vec![vec![name(a)]]),
-                TargetKind::Message => match x.frame().messages.iter().find(|m| !m.lost) {
-                    Some(message) => Target::Message(message.id.parse().expect("a name of its own making")),
+                TargetKind::Message => match experiment.frame().messages.iter().find(|message| !message.lost)
+                {
+                    Some(message) => Target::Message(message.id.parse().expect("a valid message id")),
                     None => return,
                 },
                 TargetKind::Any | TargetKind::None => Target::None,
             };
-            let before = x.events();
-            if x.now() < END {
-                x.inject(fault).expect("valid");
+            let before = experiment.events();
+            if experiment.now() < END {
+                experiment.inject(fault).expect("valid");
             }
-            assert_eq!(x.events(), before);
+            assert_eq!(experiment.events(), before);
         }
-        Deed::End(index) => x.end_fault(index),
-        Deed::Remove(index) => x.remove_fault(index),
-        Deed::Edit(index, share, lasts) => {
-            let faults = x.scenario().faults;
+        UserAction::End(index) => experiment.end_fault(index),
+        UserAction::Remove(index) => experiment.remove_fault(index),
+        UserAction::Edit(index, permille, lasts) => {
+            let faults = experiment.scenario().faults;
             let Some(mut fault) = faults.get(index).cloned() else {
-                assert!(x.edit_fault(index, Fault::new(Duration(0), "crash")).is_err());
+                assert!(experiment.edit_fault(index, Fault::new(Duration(0), "crash")).is_err());
                 return;
             };
-            fault.at = Duration(END / 1000 * share);
+            fault.at = Duration(END / 1000 * permille);
             fault.lasts = fault.lasts.map(|_| Duration::from_millis(lasts + 1));
-            let here = (x.now(), x.trace_hash());
-            // A target that this kind does not have is refused, and nothing changes.
-            let mut wrong = fault.clone();
-            wrong.kind = "no_such_fault".to_owned();
-            assert!(x.edit_fault(index, wrong).is_err());
-            assert_eq!((x.now(), x.trace_hash()), here);
-            x.edit_fault(index, fault).expect("valid");
+            let before = (experiment.now(), experiment.trace_hash());
+            // An invalid edit is rejected and changes nothing.
+            let mut invalid = fault.clone();
+            invalid.kind = "no_such_fault".to_owned();
+            assert!(experiment.edit_fault(index, invalid).is_err());
+            assert_eq!((experiment.now(), experiment.trace_hash()), before);
+            experiment.edit_fault(index, fault).expect("valid");
         }
-        Deed::Act(index, at) => {
-            let scenario = x.scenario();
-            let catalogue = owned_catalog();
+        UserAction::Act(index, node) => {
+            let scenario = experiment.scenario();
+            let catalog = owned_catalog();
             let system = &scenario.system;
-            let Some(decl) = catalogue.algorithm(&system.pattern, &system.algorithm) else { return };
-            if decl.actions.is_empty() || x.now() >= END {
+            let Some(decl) = catalog.algorithm(&system.pattern, &system.algorithm) else { return };
+            if decl.actions.is_empty() || experiment.now() >= END {
                 return;
             }
             let action = &decl.actions[index % decl.actions.len()];
             let node = match action.node {
-                netsplit_lab::scenario::catalogue::NodeUse::Required => Some(name(at)),
+                netsplit_lab::scenario::catalogue::NodeUse::Required => Some(name(node)),
                 _ => None,
             };
-            // Where no spare is left, this is refused.
-            let _ = x.inject_action(Action {
+            // The action may be rejected, for example if no spare server is left.
+            let _ = experiment.inject_action(Action {
                 at: Duration(0),
                 kind: action.kind.clone(),
                 node,
@@ -150,9 +162,9 @@ fn perform(x: &mut Experiment, deed: &Deed, names: &[String]) {
     }
 }
 
-/// The link of this moment, opened again.
-fn reopen(x: &Experiment) -> Experiment {
-    let link = netsplit_lab::scenario::encode(&x.scenario());
+/// Opens a link to the experiment's current state.
+fn reopen(experiment: &Experiment) -> Experiment {
+    let link = netsplit_lab::scenario::encode(&experiment.scenario());
     let scenario = match netsplit_lab::scenario::decode(&link, &owned_catalog()) {
         netsplit_lab::scenario::Decoded::Scenario(scenario) => scenario,
         other => panic!("{other:?}"),
@@ -160,39 +172,39 @@ fn reopen(x: &Experiment) -> Experiment {
     Experiment::open(&scenario).expect("valid")
 }
 
-fn finish(x: &mut Experiment) {
-    while !x.advance(END, u64::MAX).done {}
+fn finish(experiment: &mut Experiment) {
+    while !experiment.advance(END, u64::MAX).done {}
 }
 
-fn check(which: usize, seed: u64, deeds: &[Deed]) {
-    let Some(scenario) = scenario(which, seed) else { return };
-    let mut x = Experiment::open(&scenario).expect("valid");
-    let names = servers(&x);
-    for deed in deeds {
-        perform(&mut x, deed, &names);
+fn check(algorithm_index: usize, seed: u64, user_actions: &[UserAction]) {
+    let Some(scenario) = scenario(algorithm_index, seed) else { return };
+    let mut experiment = Experiment::open(&scenario).expect("valid");
+    let names = servers(&experiment);
+    for user_action in user_actions {
+        perform(&mut experiment, user_action, &names);
     }
-    // The moment itself.
-    let mut again = reopen(&x);
-    again.seek_saved_cursor();
-    assert_eq!((again.now(), again.events()), (x.now(), x.events()));
-    assert_eq!(again.trace_hash(), x.trace_hash());
-    if x.events() > 0 {
-        assert_eq!(again.matches_saved_hash(), Some(true));
+    // The link restores the cursor.
+    let mut reopened = reopen(&experiment);
+    reopened.seek_saved_cursor();
+    assert_eq!((reopened.now(), reopened.events()), (experiment.now(), experiment.events()));
+    assert_eq!(reopened.trace_hash(), experiment.trace_hash());
+    if experiment.events() > 0 {
+        assert_eq!(reopened.matches_saved_hash(), Some(true));
     }
-    // From there to the end, and from the start to the end.
-    finish(&mut x);
-    finish(&mut again);
-    let mut straight = reopen(&x);
-    finish(&mut straight);
-    assert_eq!(x.trace_hash(), again.trace_hash());
-    assert_eq!(x.trace_hash(), straight.trace_hash());
-    assert_eq!(x.events(), straight.events());
-    let (a, b) = (x.report(), straight.report());
+    // Continuing from the cursor matches a run from the start.
+    finish(&mut experiment);
+    finish(&mut reopened);
+    let mut reference = reopen(&experiment);
+    finish(&mut reference);
+    assert_eq!(experiment.trace_hash(), reopened.trace_hash());
+    assert_eq!(experiment.trace_hash(), reference.trace_hash());
+    assert_eq!(experiment.events(), reference.events());
+    let (a, b) = (experiment.report(), reference.report());
     assert_eq!(a.metrics.operations, b.metrics.operations);
-    assert_eq!(x.instance().history().records(), straight.instance().history().records());
-    assert_eq!(x.time_series().charts(), straight.time_series().charts());
-    assert_eq!(x.faults(), straight.faults());
-    assert_eq!(x.event_log().entries(0, usize::MAX), straight.event_log().entries(0, usize::MAX));
+    assert_eq!(experiment.instance().history().records(), reference.instance().history().records());
+    assert_eq!(experiment.time_series().charts(), reference.time_series().charts());
+    assert_eq!(experiment.faults(), reference.faults());
+    assert_eq!(experiment.event_log().entries(0, usize::MAX), reference.event_log().entries(0, usize::MAX));
 }
 
 proptest! {
@@ -200,18 +212,18 @@ proptest! {
 
     #[test]
     fn live_injection_equals_replay(
-        which in 0usize..64,
+        algorithm_index in 0usize..64,
         seed in 0u64..1000,
-        deeds in prop::collection::vec(deed(), 1..25),
+        user_actions in prop::collection::vec(user_action(), 1..25),
     ) {
-        check(which, seed, &deeds);
+        check(algorithm_index, seed, &user_actions);
     }
 }
 
 #[test]
-fn a_copy_of_what_waits_at_a_paused_node_is_not_made_in_the_past() {
-    // Paxos: a pause, a copied message, and a link that flaps once the message has arrived.
-    use Deed::{Advance, Inject, Seek};
+fn duplicating_a_message_queued_at_a_paused_node_does_not_schedule_it_in_the_past() {
+    // Paxos with a pause, a duplicated message, and a link that flaps after the message has arrived.
+    use UserAction::{Advance, Inject, Seek};
     check(
         34,
         499,
@@ -229,52 +241,57 @@ fn a_copy_of_what_waits_at_a_paused_node_is_not_made_in_the_past() {
 }
 
 #[test]
-fn back_and_forth_is_the_same_everywhere() {
-    for which in 0..algorithms().len() {
-        let scenario = scenario(which, 7).expect("there is one");
-        let mut x = Experiment::open(&scenario).expect("valid");
-        let mut seen = Vec::new();
+fn seeking_back_restores_the_same_state_in_every_algorithm() {
+    for algorithm_index in 0..algorithms().len() {
+        let scenario = scenario(algorithm_index, 7).expect("it exists");
+        let mut experiment = Experiment::open(&scenario).expect("valid");
+        let mut checkpoints = Vec::new();
         for tenth in 1..=10 {
-            x.seek(END / 10 * tenth);
-            seen.push((x.events(), x.trace_hash(), x.frame().nodes));
+            experiment.seek(END / 10 * tenth);
+            checkpoints.push((experiment.events(), experiment.trace_hash(), experiment.frame().nodes));
         }
         for tenth in [3, 9, 1, 10, 5, 4, 2, 8, 7, 6] {
-            x.seek(END / 10 * tenth);
-            let (events, hash, nodes) = &seen[tenth as usize - 1];
-            assert_eq!((x.events(), &x.trace_hash()), (*events, hash), "{}", scenario.system.algorithm);
-            assert_eq!(&x.frame().nodes, nodes);
+            experiment.seek(END / 10 * tenth);
+            let (events, hash, nodes) = &checkpoints[tenth as usize - 1];
+            assert_eq!(
+                (experiment.events(), &experiment.trace_hash()),
+                (*events, hash),
+                "{}",
+                scenario.system.algorithm
+            );
+            assert_eq!(&experiment.frame().nodes, nodes);
         }
-        // One event back and forward, too.
-        let (events, hash) = (x.events(), x.trace_hash());
+        // Stepping back and forward by single events also restores it.
+        let (events, hash) = (experiment.events(), experiment.trace_hash());
         for _ in 0..50 {
-            assert!(x.step_back());
+            assert!(experiment.step_back());
         }
-        assert_eq!(x.events(), events - 50);
+        assert_eq!(experiment.events(), events - 50);
         for _ in 0..50 {
-            assert!(x.step());
+            assert!(experiment.step());
         }
-        assert_eq!((x.events(), x.trace_hash()), (events, hash));
+        assert_eq!((experiment.events(), experiment.trace_hash()), (events, hash));
     }
 }
 
 #[test]
-fn a_budget_changes_nothing() {
-    for which in 0..algorithms().len() {
-        let scenario = scenario(which, 3).expect("there is one");
-        let mut whole = Experiment::open(&scenario).expect("valid");
-        finish(&mut whole);
-        let mut lean = Experiment::open_lightweight(&scenario).expect("valid");
-        while !lean.advance(END, 77).done {}
-        let mut frames = Experiment::open(&scenario).expect("valid");
-        let mut at = 0;
-        while !frames.finished() {
-            at += 16_666_667;
-            while !frames.advance(at, 1000).done {}
-            assert_eq!(frames.frame().time, frames.now());
+fn the_event_budget_does_not_affect_the_run() {
+    for algorithm_index in 0..algorithms().len() {
+        let scenario = scenario(algorithm_index, 3).expect("it exists");
+        let mut reference = Experiment::open(&scenario).expect("valid");
+        finish(&mut reference);
+        let mut lightweight = Experiment::open_lightweight(&scenario).expect("valid");
+        while !lightweight.advance(END, 77).done {}
+        let mut framewise = Experiment::open(&scenario).expect("valid");
+        let mut time = 0;
+        while !framewise.finished() {
+            time += 16_666_667;
+            while !framewise.advance(time, 1000).done {}
+            assert_eq!(framewise.frame().time, framewise.now());
         }
-        assert_eq!(whole.trace_hash(), lean.trace_hash());
-        assert_eq!(whole.trace_hash(), frames.trace_hash());
-        assert_eq!(whole.report().metrics, frames.report().metrics);
-        assert_eq!(whole.time_series().bands(), frames.time_series().bands());
+        assert_eq!(reference.trace_hash(), lightweight.trace_hash());
+        assert_eq!(reference.trace_hash(), framewise.trace_hash());
+        assert_eq!(reference.report().metrics, framewise.report().metrics);
+        assert_eq!(reference.time_series().bands(), framewise.time_series().bands());
     }
 }

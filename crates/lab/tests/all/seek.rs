@@ -8,17 +8,25 @@ use proptest::prelude::*;
 
 const END: u64 = 4_000_000_000;
 
-/// Every algorithm, with faults of every kind that chaos can make.
-fn scenario(which: usize, seed: u64, rate: f64) -> Scenario {
+/// Returns a scenario for one algorithm, with chaos that draws from every fault kind that has a duration.
+fn scenario(algorithm_index: usize, seed: u64, rate: f64) -> Scenario {
     let patterns = owned_catalog().patterns;
-    let all: Vec<(&str, &str)> =
-        patterns.iter().flat_map(|p| p.algorithms.iter().map(|a| (p.id.as_str(), a.id.as_str()))).collect();
-    let (pattern, algorithm) = all[which % all.len()];
+    let ids: Vec<(&str, &str)> = patterns
+        .iter()
+        .flat_map(|pattern| {
+            pattern.algorithms.iter().map(|algorithm| (pattern.id.as_str(), algorithm.id.as_str()))
+        })
+        .collect();
+    let (pattern, algorithm) = ids[algorithm_index % ids.len()];
     let mut scenario = default_scenario(pattern, algorithm);
     scenario.seed = Seed::Number(seed);
     scenario.duration = Duration(END);
-    let kinds: Vec<String> =
-        owned_catalog().faults.iter().filter(|f| f.has_duration).map(|f| f.kind.clone()).collect();
+    let kinds: Vec<String> = owned_catalog()
+        .faults
+        .iter()
+        .filter(|fault| fault.has_duration)
+        .map(|fault| fault.kind.clone())
+        .collect();
     let mut chaos = Fault::new(Duration::from_millis(50), "chaos");
     chaos.lasts = Some(Duration::from_millis(3500));
     let params = serde_json::json!({"kinds": kinds, "rate": rate, "max_at_once": 3, "each": "300ms"});
@@ -27,12 +35,12 @@ fn scenario(which: usize, seed: u64, rate: f64) -> Scenario {
     scenario
 }
 
-fn finish(x: &mut Experiment) {
-    while !x.advance(END, u64::MAX).done {}
+fn finish(experiment: &mut Experiment) {
+    while !experiment.advance(END, u64::MAX).done {}
 }
 
-/// Everything that a run can be asked, at its end.
-fn same(a: &Experiment, b: &Experiment) {
+/// Asserts that two finished runs have the same trace, metrics, verdicts, history, charts and log.
+fn assert_same_results(a: &Experiment, b: &Experiment) {
     let name = &a.document().system.algorithm;
     assert_eq!(a.trace_hash(), b.trace_hash(), "{name}");
     let (left, right) = (a.report(), b.report());
@@ -50,47 +58,47 @@ proptest! {
 
     #[test]
     fn seeking_anywhere_and_playing_on_changes_nothing(
-        which in 0usize..1000,
+        algorithm_index in 0usize..1000,
         seed in 0u64..1000,
         rate in 0.5f64..4.0,
         moves in prop::collection::vec((0u8..4, 0u64..4000), 1..16),
     ) {
-        let scenario = scenario(which, seed, rate);
-        let mut straight = Experiment::open(&scenario).expect("valid");
-        finish(&mut straight);
-        let mut x = Experiment::open(&scenario).expect("valid");
+        let scenario = scenario(algorithm_index, seed, rate);
+        let mut reference = Experiment::open(&scenario).expect("valid");
+        finish(&mut reference);
+        let mut experiment = Experiment::open(&scenario).expect("valid");
         let mut fork = None;
-        for (what, share) in moves {
-            match what {
-                0 => x.seek(END / 4000 * share),
+        for (action, amount) in moves {
+            match action {
+                0 => experiment.seek(END / 4000 * amount),
                 1 => {
-                    x.advance(x.now() + share * 100_000, 20_000);
+                    experiment.advance(experiment.now() + amount * 100_000, 20_000);
                 }
-                2 => (0..share % 40).for_each(|_| {
-                    x.step_back();
+                2 => (0..amount % 40).for_each(|_| {
+                    experiment.step_back();
                 }),
-                _ => fork = Some(x.fork()),
+                _ => fork = Some(experiment.fork()),
             }
         }
-        // A fork that changes nothing is the same run.
-        for mut x in [Some(x), fork].into_iter().flatten() {
-            finish(&mut x);
-            same(&straight, &x);
+        // An unmodified fork is the same run.
+        for mut experiment in [Some(experiment), fork].into_iter().flatten() {
+            finish(&mut experiment);
+            assert_same_results(&reference, &experiment);
         }
     }
 }
 
-/// A run of a million events, and how long it takes to go anywhere in it:
-/// `cargo test --release -p netsplit-lab --test all seek:: -- --ignored --nocapture`.
+/// Measures the time to seek to random positions in a run of a million events: `cargo test --release -p
+/// netsplit-lab --test all seek:: -- --ignored --nocapture`.
 #[test]
 #[ignore = "a measurement, for `cargo xtask seek`"]
 fn anywhere_in_a_million_events() {
-    let crowd = |nodes: u32| {
+    let load_balancing = |nodes: u32| {
         let mut scenario = default_scenario("load_balancing", "two_choices");
         scenario.duration = Duration::from_secs(3600);
         scenario.system.nodes = Some(nodes);
         (scenario.workload.mode, scenario.workload.clients) = (Mode::Open, 20);
-        // Four fifths of what they can do: the state stays as small as it is.
+        // At 80% utilization the queues stay short, so the state does not grow.
         scenario.workload.rate = f64::from(nodes) * 40.0;
         scenario
     };
@@ -101,21 +109,23 @@ fn anywhere_in_a_million_events() {
     };
     for (name, scenario) in [
         ("raft", raft()),
-        ("6 backends", crowd(6)),
-        ("200 backends", crowd(200)),
-        ("1,000 backends", crowd(1000)),
+        ("6 backends", load_balancing(6)),
+        ("200 backends", load_balancing(200)),
+        ("1,000 backends", load_balancing(1000)),
     ] {
-        let mut x = Experiment::open(&scenario).expect("valid");
-        x.run_to_event(1_000_000);
-        assert_eq!(x.events(), 1_000_000);
-        let end = x.now();
-        let mut word = 1u64;
+        let mut experiment = Experiment::open(&scenario).expect("valid");
+        experiment.run_to_event(1_000_000);
+        assert_eq!(experiment.events(), 1_000_000);
+        let end = experiment.now();
+        let mut random = 1u64;
         let mut times: Vec<f64> = (0..200)
             .map(|_| {
-                word = word.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+                // A linear congruential generator picks the seek targets.
+                random =
+                    random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
                 #[expect(clippy::disallowed_types, reason = "it measures wall time")]
                 let start = std::time::Instant::now();
-                x.seek(((u128::from(word) * u128::from(end)) >> 64) as u64);
+                experiment.seek(((u128::from(random) * u128::from(end)) >> 64) as u64);
                 start.elapsed().as_secs_f64() * 1e3
             })
             .collect();
@@ -125,9 +135,9 @@ fn anywhere_in_a_million_events() {
             times[100],
             times[190],
             times[199],
-            x.memory_bytes() as f64 / f64::from(1 << 20),
-            x.snapshot_bytes() as f64 / f64::from(1 << 20)
+            experiment.memory_bytes() as f64 / f64::from(1 << 20),
+            experiment.snapshot_bytes() as f64 / f64::from(1 << 20)
         );
-        assert!(times[100] < 50.0 && x.memory_bytes() < 64 << 20);
+        assert!(times[100] < 50.0 && experiment.memory_bytes() < 64 << 20);
     }
 }

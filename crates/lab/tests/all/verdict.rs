@@ -19,8 +19,8 @@ fn operation(at: f64, client: &str, f: &str, key: &str, value: Option<u64>, node
     }
 }
 
-/// x = 7 at the primary, then x = 9 while n3 is cut off, and a read at n3.
-fn stale() -> Scenario {
+/// Writes x = 7, then x = 9 while n3 is partitioned off, and reads x twice at n3.
+fn stale_read_scenario() -> Scenario {
     let mut scenario = Scenario::new("eventual_consistency", "anti_entropy_lww");
     scenario.duration = Duration::from_secs(12);
     scenario.system.nodes = Some(3);
@@ -40,44 +40,44 @@ fn stale() -> Scenario {
     scenario
 }
 
-fn judged(scenario: &Scenario) -> Experiment {
-    let mut x = seek_to_end(scenario);
-    while !x.run_checker(100) {}
-    x
+fn run_and_check(scenario: &Scenario) -> Experiment {
+    let mut experiment = seek_to_end(scenario);
+    while !experiment.run_checker(100) {}
+    experiment
 }
 
 #[test]
 fn a_stale_read_is_found_and_explained() {
-    let mut x = judged(&stale());
-    let verdict = x.checks().consistency().expect("said something about");
+    let mut experiment = run_and_check(&stale_read_scenario());
+    let verdict = experiment.checks().consistency().expect("a consistency verdict");
     assert_eq!((verdict.grade, verdict.promised, verdict.violations), (Grade::NeverPromised, false, 2));
-    let found = x.checks().finding(0).expect("one");
-    assert_eq!(found.kind, "stale_read");
-    assert!((7.0e9..7.1e9).contains(&(found.time as f64)), "{found:?}");
-    let words: Vec<(&str, &str, bool)> =
-        found.shown.iter().map(|op| (op.client.as_str(), op.words.as_str(), op.odd)).collect();
-    assert_eq!(words, [("c1", "x = 7", false), ("c1", "x = 9", false), ("c2", "x = 7", true)]);
-    assert_eq!(found.sentence, "c2 read x = 7 after x = 9.");
+    let finding = experiment.checks().finding(0).expect("it exists");
+    assert_eq!(finding.kind, "stale_read");
+    assert!((7.0e9..7.1e9).contains(&(finding.time as f64)), "{finding:?}");
+    let operations: Vec<(&str, &str, bool)> =
+        finding.shown.iter().map(|op| (op.client.as_str(), op.words.as_str(), op.odd)).collect();
+    assert_eq!(operations, [("c1", "x = 7", false), ("c1", "x = 9", false), ("c2", "x = 7", true)]);
+    assert_eq!(finding.sentence, "c2 read x = 7 after x = 9.");
 
-    // As of the cursor: nothing was wrong before, and the second came later.
-    x.seek(6_900_000_000);
-    let before = x.checks().consistency().expect("still");
+    // The verdict depends on the cursor: no violation before the first read, and one before the second.
+    experiment.seek(6_900_000_000);
+    let before = experiment.checks().consistency().expect("a consistency verdict");
     assert_eq!((before.grade, before.violations), (Grade::Kept, 0));
-    x.seek(7_900_000_000);
-    assert_eq!(x.checks().consistency().expect("still").violations, 1);
+    experiment.seek(7_900_000_000);
+    assert_eq!(experiment.checks().consistency().expect("a consistency verdict").violations, 1);
 
-    // Taking the partition out makes the run again, and the verdict with it.
-    x.remove_fault(0);
-    x.seek(12_000_000_000);
-    while !x.run_checker(7) {}
+    // Removing the partition reruns the scenario and updates the verdict.
+    experiment.remove_fault(0);
+    experiment.seek(12_000_000_000);
+    while !experiment.run_checker(7) {}
     assert_eq!(
-        x.checks().consistency().map(|verdict| (verdict.grade, verdict.violations)),
+        experiment.checks().consistency().map(|verdict| (verdict.grade, verdict.violations)),
         Some((Grade::Kept, 0))
     );
 }
 
 #[test]
-fn unsafe_reads_of_a_deposed_leader_are_found_and_reads_through_the_log_are_not() {
+fn local_reads_at_a_deposed_leader_are_violations_but_reads_through_the_log_are_not() {
     for (reads, grade) in [("log", Grade::Kept), ("leader_local", Grade::NeverPromised)] {
         let mut violations = 0;
         for seed in 0..12 {
@@ -92,54 +92,63 @@ fn unsafe_reads_of_a_deposed_leader_are_found_and_reads_through_the_log_are_not(
             partition.target =
                 Target::Groups(vec![side(&["n1", "n2", "c1", "c2"]), side(&["n3", "n4", "n5", "c3", "c4"])]);
             scenario.faults.push(partition);
-            let x = judged(&scenario);
-            let verdict = x.checks().consistency().expect("said something about");
+            let experiment = run_and_check(&scenario);
+            let verdict = experiment.checks().consistency().expect("a consistency verdict");
             assert!(verdict.operations > 100, "{verdict:?}");
             violations += verdict.violations;
             if verdict.violations > 0 {
                 assert_eq!(verdict.grade, grade);
-                assert!(!x.checks().finding(0).expect("one").shown.is_empty());
+                assert!(!experiment.checks().finding(0).expect("it exists").shown.is_empty());
             }
-            let said = x.report().verdicts.into_iter().find(|v| v.promise == "linearizable").expect("listed");
-            assert_eq!(said.verdict, if reads == "log" { "kept" } else { "never_promised" });
-            assert!(said.found.is_some());
+            let reported = experiment
+                .report()
+                .verdicts
+                .into_iter()
+                .find(|verdict| verdict.promise == "linearizable")
+                .expect("listed");
+            assert_eq!(reported.verdict, if reads == "log" { "kept" } else { "never_promised" });
+            assert!(reported.found.is_some());
         }
         assert_eq!(violations > 0, reads != "log", "{reads}: {violations}");
     }
 }
 
 #[test]
-fn the_picture_of_a_violation_has_the_witness_in_it_and_an_order_for_the_rest() {
-    let x = judged(&stale());
-    let (found, around) = (x.checks().finding(0).expect("one"), x.checks().witness_context(0).expect("one"));
-    assert_eq!(found.clash, Some(1));
-    assert_eq!(found.order.1, "3 saw what was there before 2");
-    assert!(found.because.starts_with("No order explains both 2 and 3."), "{}", found.because);
-    assert!(found.proof.contains("of them on x"), "{}", found.proof);
-    // The bars with numbers are the operations of the sentences.
-    let mut numbered: Vec<_> = around.bars.iter().filter(|bar| bar.number > 0).collect();
+fn the_witness_context_contains_the_witness_and_linearizes_the_rest() {
+    let experiment = run_and_check(&stale_read_scenario());
+    let (finding, context) = (
+        experiment.checks().finding(0).expect("it exists"),
+        experiment.checks().witness_context(0).expect("it exists"),
+    );
+    assert_eq!(finding.clash, Some(1));
+    assert_eq!(finding.order.1, "3 saw what was there before 2");
+    assert!(finding.because.starts_with("No order explains both 2 and 3."), "{}", finding.because);
+    assert!(finding.proof.contains("of them on x"), "{}", finding.proof);
+    // The numbered bars are the operations that the explanation mentions.
+    let mut numbered: Vec<_> = context.bars.iter().filter(|bar| bar.number > 0).collect();
     numbered.sort_by_key(|bar| bar.number);
     let times: Vec<_> = numbered.iter().map(|bar| (bar.from, bar.to, bar.write, bar.odd)).collect();
-    let shown: Vec<_> = found.shown.iter().map(|op| (op.from, op.to, op.write, op.odd)).collect();
+    let shown: Vec<_> = finding.shown.iter().map(|op| (op.from, op.to, op.write, op.odd)).collect();
     assert_eq!(times, shown);
-    assert_eq!((around.key.as_str(), around.clients.join(" ").as_str()), ("x", "c1 c2"));
-    // Everything but the odd one fits, each at an instant between its start and its end, one after the other.
-    assert_eq!(around.fits, (2, 3));
+    assert_eq!((context.key.as_str(), context.clients.join(" ").as_str()), ("x", "c1 c2"));
+    // All operations except the anomalous one are linearized in order, each between its start and its end.
+    assert_eq!(context.fits, (2, 3));
     let mut last = 0;
-    for (bar, instant) in &around.order {
-        let bar = &around.bars[*bar];
-        assert!(
-            !bar.odd && bar.from <= *instant && bar.to.is_none_or(|to| *instant <= to) && last <= *instant
-        );
-        last = *instant;
+    for (bar, time) in &context.order {
+        let bar = &context.bars[*bar];
+        assert!(!bar.odd && bar.from <= *time && bar.to.is_none_or(|to| *time <= to) && last <= *time);
+        last = *time;
     }
-    let held: Vec<&str> = around.held.iter().map(|(_, value)| value.as_str()).collect();
+    let held: Vec<&str> = context.held.iter().map(|(_, value)| value.as_str()).collect();
     assert_eq!(held, ["7", "9"]);
-    assert!(around.spans.len() >= 2 && around.spans.windows(2).all(|two| two[0].1 < two[1].0), "{around:?}");
+    assert!(
+        context.spans.len() >= 2 && context.spans.windows(2).all(|pair| pair[0].1 < pair[1].0),
+        "{context:?}"
+    );
 }
 
 #[test]
-fn every_violation_of_a_long_run_is_explained_by_operations_that_cannot_be_explained() {
+fn every_violation_in_a_long_run_has_a_small_witness() {
     for (id, algorithm) in
         [("replication", "async_primary_backup"), ("eventual_consistency", "anti_entropy_lww")]
     {
@@ -152,27 +161,32 @@ fn every_violation_of_a_long_run_is_explained_by_operations_that_cannot_be_expla
         partition.target =
             Target::Groups(vec![side(&["n1", "c1", "c2"]), side(&["n2", "n3", "c3", "c4", "c5", "c6"])]);
         scenario.faults.push(partition);
-        let x = judged(&scenario);
-        let violations = x.checks().violations();
+        let experiment = run_and_check(&scenario);
+        let violations = experiment.checks().violations();
         assert!(violations.len() > 10, "{algorithm}: {}", violations.len());
         for index in 0..violations.len() {
-            let (found, around) =
-                (x.checks().finding(index).expect("one"), x.checks().witness_context(index).expect("one"));
-            assert_eq!(Some(found.kind), x.checks().finding_kind(index));
-            let odd: Vec<_> = found.shown.iter().filter(|op| op.odd).collect();
-            assert!(odd.len() == 1 && (2..=6).contains(&found.shown.len()), "{algorithm} {index}: {found:?}");
-            if let Some(clash) = found.clash.map(|at| &found.shown[at]) {
-                assert!(clash.to.expect("answered") <= odd[0].from, "{found:?}");
+            let (finding, context) = (
+                experiment.checks().finding(index).expect("it exists"),
+                experiment.checks().witness_context(index).expect("it exists"),
+            );
+            assert_eq!(Some(finding.kind), experiment.checks().finding_kind(index));
+            let anomalous: Vec<_> = finding.shown.iter().filter(|op| op.odd).collect();
+            assert!(
+                anomalous.len() == 1 && (2..=6).contains(&finding.shown.len()),
+                "{algorithm} {index}: {finding:?}"
+            );
+            if let Some(clash) = finding.clash.map(|index| &finding.shown[index]) {
+                assert!(clash.to.expect("answered") <= anomalous[0].from, "{finding:?}");
             }
-            assert_eq!(around.bars.iter().filter(|bar| bar.number > 0).count(), found.shown.len());
-            assert!(around.fits.0 > 0 && !around.order.is_empty(), "{algorithm} {index}: {around:?}");
+            assert_eq!(context.bars.iter().filter(|bar| bar.number > 0).count(), finding.shown.len());
+            assert!(context.fits.0 > 0 && !context.order.is_empty(), "{algorithm} {index}: {context:?}");
         }
     }
 }
 
 #[test]
-fn an_unanswered_request_is_excused_by_a_fault_and_by_the_start_and_by_nothing_else() {
-    // One of three is down from 20 s to 22 s, and felt for ten seconds more.
+fn an_unanswered_request_is_excused_only_by_a_fault_or_by_startup() {
+    // One of three servers is down from 20 s to 22 s. The excuse lasts ten seconds longer.
     let mut scenario = Scenario::new("leader_election", "raft");
     scenario.duration = Duration::from_secs(60);
     scenario.system.nodes = Some(3);
@@ -180,12 +194,12 @@ fn an_unanswered_request_is_excused_by_a_fault_and_by_the_start_and_by_nothing_e
     crash.lasts = Some(seconds(2.0));
     crash.target = Target::Node("n1".to_owned());
     scenario.faults.push(crash);
-    let mut x = Experiment::open(&scenario).expect("valid");
-    let mut at = |time: f64| {
-        x.seek(seconds(time).0);
-        x.checks().unanswered_grade()
+    let mut experiment = Experiment::open(&scenario).expect("valid");
+    let mut grade_at = |time: f64| {
+        experiment.seek(seconds(time).0);
+        experiment.checks().unanswered_grade()
     };
-    let grades = [1.0, 15.0, 21.0, 30.0, 45.0].map(&mut at);
+    let grades = [1.0, 15.0, 21.0, 30.0, 45.0].map(&mut grade_at);
     let (start, broken, excused) = (Grade::Undecided, Grade::Broken, Grade::AssumptionBroken);
     assert_eq!(grades, [start, broken, excused, excused, broken].map(Some));
     let sync = Experiment::open(&Scenario::new("replication", "sync_primary_backup")).expect("valid");

@@ -8,7 +8,7 @@ use netsplit_testkit::stories::story;
 
 const SECOND: u64 = 1_000_000_000;
 
-/// Three Raft servers forget everything: what was committed is overwritten.
+/// Returns a scenario in which all three Raft servers lose their disks, so committed entries get overwritten.
 fn amnesia() -> Scenario {
     let json = r#"{
         "version": 1, "seed": 5, "duration": "12s",
@@ -19,131 +19,157 @@ fn amnesia() -> Scenario {
 }
 
 #[test]
-fn breaches_are_kept_told_and_rewound() {
-    let mut x = Experiment::open(&amnesia()).expect("valid");
-    x.advance(x.duration(), u64::MAX);
-    let found = x.checks().invariant_violations();
-    assert!(!found.is_empty(), "all that was committed is gone");
-    let first = &found[0];
+fn violations_are_recorded_reported_and_rewound() {
+    let mut experiment = Experiment::open(&amnesia()).expect("valid");
+    experiment.advance(experiment.duration(), u64::MAX);
+    let violations = experiment.checks().invariant_violations();
+    assert!(!violations.is_empty(), "the committed entries were lost");
+    let first = &violations[0];
     assert!(first.time >= 6_000_000_000 && !first.nodes.is_empty() && !first.sentence.is_empty());
-    let line =
-        x.event_log().entries(first.event, 100).into_iter().find(|line| line.sentence == first.sentence);
-    assert_eq!(line.map(|line| (line.kind, line.time)), Some(("notable".to_owned(), first.time)));
-    let report = x.report();
-    let row = report.verdicts.iter().find(|row| row.promise == first.invariant).expect("a row");
-    assert_eq!((row.aspect.as_str(), row.verdict.as_str()), ("invariant", "assumption_broken"));
-    assert!(row.found.as_ref().is_some_and(|found| found.contains(&first.sentence)));
-    // Looking back changes nothing.
-    x.seek(2_000_000_000);
-    x.seek(x.duration());
-    assert_eq!(x.checks().invariant_violations(), found);
-    // A fault by hand long before makes another run of it, from a copy of the world.
-    x.seek(5_000_000_000);
+    let entry = experiment
+        .event_log()
+        .entries(first.event, 100)
+        .into_iter()
+        .find(|entry| entry.sentence == first.sentence);
+    assert_eq!(entry.map(|entry| (entry.kind, entry.time)), Some(("notable".to_owned(), first.time)));
+    let report = experiment.report();
+    let result = report.verdicts.iter().find(|result| result.promise == first.invariant).expect("a row");
+    assert_eq!((result.aspect.as_str(), result.verdict.as_str()), ("invariant", "assumption_broken"));
+    assert!(result.found.as_ref().is_some_and(|text| text.contains(&first.sentence)));
+    // Seeking back and forth changes nothing.
+    experiment.seek(2_000_000_000);
+    experiment.seek(experiment.duration());
+    assert_eq!(experiment.checks().invariant_violations(), violations);
+    // Injecting an earlier fault restarts the run from a snapshot.
+    experiment.seek(5_000_000_000);
     let crash = Fault { target: Target::Node("n1".to_owned()), ..Fault::new(Duration(0), "crash") };
-    x.inject(crash).expect("valid");
-    assert!(x.checks().invariant_violations().is_empty(), "what came after the cursor is not known any more");
-    x.advance(x.duration(), u64::MAX);
-    let mut anew = Experiment::open(&x.scenario()).expect("valid");
-    anew.advance(anew.duration(), u64::MAX);
-    assert_eq!(x.checks().invariant_violations(), anew.checks().invariant_violations());
-    assert!(!anew.checks().invariant_violations().is_empty());
+    experiment.inject(crash).expect("valid");
+    assert!(
+        experiment.checks().invariant_violations().is_empty(),
+        "violations after the cursor are discarded"
+    );
+    experiment.advance(experiment.duration(), u64::MAX);
+    let mut fresh = Experiment::open(&experiment.scenario()).expect("valid");
+    fresh.advance(fresh.duration(), u64::MAX);
+    assert_eq!(experiment.checks().invariant_violations(), fresh.checks().invariant_violations());
+    assert!(!fresh.checks().invariant_violations().is_empty());
 }
 
-fn lost(x: &Experiment) -> Vec<netsplit_lab::check::invariants::InvariantViolation> {
-    x.checks()
+fn lost_write_violations(
+    experiment: &Experiment,
+) -> Vec<netsplit_lab::check::invariants::InvariantViolation> {
+    experiment
+        .checks()
         .invariant_violations()
         .into_iter()
-        .filter(|breach| breach.invariant == ACKED_WRITES_SURVIVE)
+        .filter(|violation| violation.invariant == ACKED_WRITES_SURVIVE)
         .collect()
 }
 
 #[test]
-fn acknowledged_writes_that_vanish_are_told_when_they_do() {
-    let mut x = Experiment::open(&story("acknowledged-then-gone")).expect("valid");
-    x.seek(14 * SECOND);
-    assert!(lost(&x).is_empty(), "n1 still has them");
-    x.seek(x.duration());
-    let found = lost(&x);
-    let [gone] = &found[..] else { panic!("{found:?}") };
-    assert_eq!(gone.grade, Grade::NeverPromised);
-    assert!((15 * SECOND..17 * SECOND).contains(&gone.time), "{gone:?}");
-    let number = x.report().metrics.own["lost_writes"];
+fn lost_acknowledged_writes_are_reported_when_they_are_lost() {
+    let mut experiment = Experiment::open(&story("acknowledged-then-gone")).expect("valid");
+    experiment.seek(14 * SECOND);
+    assert!(lost_write_violations(&experiment).is_empty(), "n1 still has them");
+    experiment.seek(experiment.duration());
+    let violations = lost_write_violations(&experiment);
+    let [loss] = &violations[..] else { panic!("{violations:?}") };
+    assert_eq!(loss.grade, Grade::NeverPromised);
+    assert!((15 * SECOND..17 * SECOND).contains(&loss.time), "{loss:?}");
+    let lost_count = experiment.report().metrics.own["lost_writes"];
     assert!(
-        gone.sentence.starts_with(&format!("{number} acknowledged writes are gone: k")),
+        loss.sentence.starts_with(&format!("{lost_count} acknowledged writes are gone: k")),
         "{}",
-        gone.sentence
+        loss.sentence
     );
-    assert!(gone.sentence.contains(" = c1:"), "{}", gone.sentence);
-    // The log has it, and it is worth going to, as is the moment at which n1 gives them up.
-    assert!(x.event_log().entries(gone.event, 100).iter().any(|line| line.sentence == gone.sentence));
-    let marks = x.event_log().landmarks();
-    let discarded =
-        x.event_log().entries(0, 100_000).into_iter().find(|line| line.sentence.starts_with("discards"));
-    assert!(marks.contains(&gone.time) && marks.contains(&discarded.expect("n1 says so").time));
+    assert!(loss.sentence.contains(" = c1:"), "{}", loss.sentence);
+    // The loss is in the log. It is a landmark, as is the moment when n1 discards the writes.
+    assert!(
+        experiment.event_log().entries(loss.event, 100).iter().any(|entry| entry.sentence == loss.sentence)
+    );
+    let landmarks = experiment.event_log().landmarks();
+    let discarded = experiment
+        .event_log()
+        .entries(0, 100_000)
+        .into_iter()
+        .find(|entry| entry.sentence.starts_with("discards"));
+    assert!(
+        landmarks.contains(&loss.time) && landmarks.contains(&discarded.expect("n1 logs the discard").time)
+    );
 
-    // Disks that are lost take acknowledged writes along as well; that is excused.
+    // Lost disks also lose acknowledged writes, but that breaks an assumption of the promise.
     let mut scenario = amnesia();
     scenario.faults[0].target = Target::All;
-    let mut x = Experiment::open(&scenario).expect("valid");
-    x.seek(x.duration());
-    let found = lost(&x);
-    assert!(!found.is_empty() && found.iter().all(|gone| gone.grade == Grade::AssumptionBroken), "{found:?}");
+    let mut experiment = Experiment::open(&scenario).expect("valid");
+    experiment.seek(experiment.duration());
+    let violations = lost_write_violations(&experiment);
+    assert!(
+        !violations.is_empty() && violations.iter().all(|loss| loss.grade == Grade::AssumptionBroken),
+        "{violations:?}"
+    );
 }
 
-/// Spare servers that never joined are no part of the majority that would know better.
+/// Spare servers that never joined must not count toward the majority.
 #[test]
-fn three_servers_that_lose_acknowledged_writes_are_told() {
+fn lost_writes_are_reported_in_a_cluster_of_three() {
     let mut scenario = story("broken-log-not-persisted");
     scenario.system.nodes = Some(3);
-    let told = |scenario: &Scenario| {
-        let mut x = Experiment::open(scenario).expect("valid");
-        x.seek(x.duration());
-        let row = x
+    let check_durability = |scenario: &Scenario| {
+        let mut experiment = Experiment::open(scenario).expect("valid");
+        experiment.seek(experiment.duration());
+        let result = experiment
             .checks()
             .results(netsplit_lab::check::promises::DEFAULT_STEP_BUDGET)
             .into_iter()
-            .find(|row| row.id == "durable");
-        (row.map(|row| row.grade), lost(&x))
+            .find(|result| result.id == "durable");
+        (result.map(|result| result.grade), lost_write_violations(&experiment))
     };
     let seeds = (1..=60).filter(|seed| {
-        let (_, found) = told(&netsplit_lab::batch::sweep::with_seed(&scenario, *seed));
-        assert!(found.iter().all(|gone| gone.grade == Grade::Broken), "{found:?}");
-        !found.is_empty()
+        let (_, violations) = check_durability(&netsplit_lab::batch::sweep::with_seed(&scenario, *seed));
+        assert!(violations.iter().all(|loss| loss.grade == Grade::Broken), "{violations:?}");
+        !violations.is_empty()
     });
     let seeds: Vec<u64> = seeds.take(1).collect();
-    println!("told with seed {seeds:?}");
+    println!("reported with seed {seeds:?}");
     assert!(!seeds.is_empty());
-    // Short enough for a log without snapshots, which has the order of all writes.
+    // Keep the run short enough that the log is not compacted and still orders all writes.
     scenario.system.params.clear();
     scenario.duration = Duration(8 * SECOND);
-    let (grade, found) = told(&scenario);
-    assert!(grade == Some(Grade::Kept) && found.is_empty(), "{grade:?} {found:?}");
+    let (grade, violations) = check_durability(&scenario);
+    assert!(grade == Some(Grade::Kept) && violations.is_empty(), "{grade:?} {violations:?}");
 }
 
 #[test]
-fn no_write_is_said_to_be_gone_that_is_there_in_the_end() {
+fn only_writes_that_stay_lost_are_reported() {
     for entry in netsplit_lab::gallery() {
         let scenario = story(entry.id);
         if !matches!(scenario.system.pattern.as_str(), "leader_election" | "replication") {
             continue;
         }
-        let mut x = Experiment::open(&scenario).expect("valid");
-        x.disable_snapshots();
-        x.seek(x.duration());
-        let row = netsplit_lab::check::promises::check_one(
-            &x,
+        let mut experiment = Experiment::open(&scenario).expect("valid");
+        experiment.disable_snapshots();
+        experiment.seek(experiment.duration());
+        let result = netsplit_lab::check::promises::check_one(
+            &experiment,
             "durable",
             netsplit_lab::check::promises::DEFAULT_STEP_BUDGET,
         );
-        let Some(row) = row.filter(|row| row.grade != Grade::Undecided) else { continue };
-        let told: usize = lost(&x).iter().map(|gone| count(&gone.sentence)).sum();
-        // With a mistake on purpose, what was lost may come back for a while.
-        let mistake = entry.id.starts_with("broken-") && row.number > 0;
-        assert!(mistake || told as u64 == row.number, "{}: {} gone, {:?}", entry.id, row.number, lost(&x));
+        let Some(result) = result.filter(|result| result.grade != Grade::Undecided) else { continue };
+        let reported: usize =
+            lost_write_violations(&experiment).iter().map(|loss| write_count(&loss.sentence)).sum();
+        // With a planted bug, lost writes may reappear temporarily.
+        let has_planted_bug = entry.id.starts_with("broken-") && result.number > 0;
+        assert!(
+            has_planted_bug || reported as u64 == result.number,
+            "{}: {} gone, {:?}",
+            entry.id,
+            result.number,
+            lost_write_violations(&experiment)
+        );
     }
 }
 
-/// "12 acknowledged writes …", or "An acknowledged write …".
-fn count(sentence: &str) -> usize {
+/// Parses the count in "12 acknowledged writes …" or "An acknowledged write …".
+fn write_count(sentence: &str) -> usize {
     sentence.split(' ').next().map_or(0, |first| first.replace(',', "").parse().unwrap_or(1))
 }

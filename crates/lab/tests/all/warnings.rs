@@ -9,7 +9,7 @@ use serde_json::json;
 #[test]
 fn entries_after_the_end_of_the_run_get_a_warning() {
     let crash = |at: &str| json!({"at": at, "kind": "crash", "node": "n1"});
-    let x = stories::open(&documents::validate(&json!({
+    let experiment = stories::open(&documents::validate(&json!({
         "version": 1,
         "duration": "10s",
         "system": {"pattern": "leader_election", "algorithm": "raft"},
@@ -17,7 +17,7 @@ fn entries_after_the_end_of_the_run_get_a_warning() {
         "operations": [{"at": "11s", "client": "c1", "f": "read"}],
         "branches": [{"name": "late", "from": "1s", "faults": [crash("12s")]}],
     })));
-    let warnings = x.diagnostics().document_warnings();
+    let warnings = experiment.diagnostics().document_warnings();
     let paths: Vec<_> = warnings.iter().filter_map(|warning| warning.split(' ').next()).collect();
     assert_eq!(paths, ["faults[1]", "faults[2]", "operations[0]", "branches[0].faults[0]"]);
     assert!(warnings[1].contains("scheduled for 2m, but the run ends at 10s"), "{}", warnings[1]);
@@ -71,23 +71,25 @@ fn a_condition_on_something_that_the_system_lacks_gets_a_warning() {
     }
 }
 
-/// Each system is asked for everything that its nodes show, in a run that is too short to confirm any of it.
+/// Sets a breakpoint on every fact that a system's nodes show, in a run too short to observe any of them.
 #[test]
-fn what_a_system_can_show_gets_no_warning() {
-    let mut wrong = Vec::new();
+fn facts_that_a_system_can_show_get_no_warning() {
+    let mut warnings = Vec::new();
     for algorithm in netsplit_protocols::registry::algorithms() {
         let mut scenario = netsplit_lab::default_scenario(algorithm.pattern.id, algorithm.id);
-        let mut x = Experiment::open(&scenario).expect("valid");
-        x.seek(3_000_000_000);
+        let mut experiment = Experiment::open(&scenario).expect("valid");
+        experiment.seek(3_000_000_000);
         scenario.duration = Duration(1);
-        for node in x.frame().nodes.iter().filter(|node| node.name.ends_with('1')) {
-            for (fact, value) in netsplit_lab::present::breakpoint_choices::fact_choices(&x, node.id) {
-                // Values that clients wrote are confirmed by the run itself.
+        for node in experiment.frame().nodes.iter().filter(|node| node.name.ends_with('1')) {
+            for (fact, value) in netsplit_lab::present::breakpoint_choices::fact_choices(&experiment, node.id)
+            {
+                // Use a number for other facts, because values that clients write are only known during the
+                // run.
                 let value = if fact == "state" { value } else { "1".to_owned() };
                 let (fact, becomes, node) = (Some(fact), Some(value), Some(node.name.clone()));
                 scenario.view.breakpoints =
                     vec![BreakpointSpec { fact, becomes, node, ..Default::default() }];
-                wrong.extend(
+                warnings.extend(
                     Experiment::open_lightweight(&scenario)
                         .iter()
                         .flat_map(|experiment| experiment.diagnostics().condition_warnings()),
@@ -95,17 +97,19 @@ fn what_a_system_can_show_gets_no_warning() {
             }
         }
     }
-    assert!(wrong.is_empty(), "{wrong:#?}");
+    assert!(warnings.is_empty(), "{warnings:#?}");
 }
 
 #[test]
 fn no_story_or_lesson_gets_a_warning() {
     let mut warnings = Vec::new();
     for entry in gallery::gallery().iter().chain(gallery::lessons()) {
-        let x = Experiment::open_lightweight(&read(entry.json, declarations::catalog()).expect("valid"))
-            .expect("it runs");
-        warnings
-            .extend(x.diagnostics().all_warnings().iter().map(|warning| format!("{}: {warning}", entry.id)));
+        let experiment =
+            Experiment::open_lightweight(&read(entry.json, declarations::catalog()).expect("valid"))
+                .expect("it runs");
+        warnings.extend(
+            experiment.diagnostics().all_warnings().iter().map(|warning| format!("{}: {warning}", entry.id)),
+        );
     }
     assert!(warnings.is_empty(), "{warnings:#?}");
 }

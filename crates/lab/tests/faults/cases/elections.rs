@@ -55,10 +55,13 @@ fn acknowledged_writes_survive_killed_processes_and_power_failures() {
         let mut document = documents::leader_election(algorithm, &json!({"sync": "20ms"}));
         document["faults"] =
             on_all_disks(algorithm, json!({"at": "6s", "for": "2s", "kind": "crash", "host": host}));
-        let x = documents::run(&document);
-        assert!(results::successes(&x, 0..6) > 0 && results::successes(&x, 15..25) > 0, "{document}");
+        let experiment = documents::run(&document);
+        assert!(
+            results::successes(&experiment, 0..6) > 0 && results::successes(&experiment, 15..25) > 0,
+            "{document}"
+        );
         let promise = if algorithm == "leases" { "linearizable" } else { "durable" };
-        assert_eq!(results::verdict(&x, promise).verdict, "kept", "{document}");
+        assert_eq!(results::verdict(&experiment, promise).verdict, "kept", "{document}");
     }
 }
 
@@ -89,9 +92,9 @@ fn no_write_succeeds_while_all_disks_are_full_or_hung() {
             document["workload"] = json!({"read_share": 0});
             document["faults"] =
                 on_all_disks(algorithm, json!({"at": "5500ms", "for": "4500ms", "kind": kind}));
-            let x = documents::run(&document);
-            assert_eq!(results::successes(&x, 6..10), 0, "{document}");
-            assert!(results::successes(&x, 20..25) > 0, "{document}");
+            let experiment = documents::run(&document);
+            assert_eq!(results::successes(&experiment, 6..10), 0, "{document}");
+            assert!(results::successes(&experiment, 20..25) > 0, "{document}");
         }
     }
 }

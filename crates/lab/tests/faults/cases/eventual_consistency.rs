@@ -7,13 +7,13 @@ use serde_json::json;
 fn no_write_succeeds_on_a_full_or_hung_disk() {
     for algorithm in ["anti_entropy_lww", "epidemics", "crdt_register", "dynamo"] {
         for kind in ["disk_full", "disk_stalled"] {
-            let x = documents::run(&documents::eventual_writes(
+            let experiment = documents::run(&documents::eventual_writes(
                 algorithm,
                 &json!({}),
                 json!({"kind": kind, "for": "3s"}),
             ));
-            assert_eq!(results::successes(&x, 4..6), 0, "{algorithm} {kind}");
-            assert!(results::successes(&x, 8..10) > 20, "{algorithm} {kind}");
+            assert_eq!(results::successes(&experiment, 4..6), 0, "{algorithm} {kind}");
+            assert!(results::successes(&experiment, 8..10) > 20, "{algorithm} {kind}");
         }
     }
 }

@@ -7,12 +7,12 @@ use serde_json::json;
 fn no_write_succeeds_while_every_disk_is_full_or_hung() {
     for algorithm in ["chain", "multi_leader", "quorum_registers", "two_phase_commit"] {
         for kind in ["disk_full", "disk_stalled"] {
-            let x = documents::run(&documents::replicated_writes(
+            let experiment = documents::run(&documents::replicated_writes(
                 algorithm,
                 &json!([{"at": "3s", "for": "5s", "kind": kind, "role": "server"}]),
             ));
-            assert_eq!(results::successes(&x, 4..8), 0, "{algorithm}, {kind}");
-            assert!(results::successes(&x, 15..20) > 60, "{algorithm}, {kind}");
+            assert_eq!(results::successes(&experiment, 4..8), 0, "{algorithm}, {kind}");
+            assert!(results::successes(&experiment, 15..20) > 60, "{algorithm}, {kind}");
         }
     }
 }

@@ -63,8 +63,8 @@ fn check(cells: fn(&Algorithm) -> Vec<Cell>, default_size: usize) {
         let cells = sample(algorithm, cells(algorithm), default_size);
         for cell in &cells {
             let result = panic::catch_unwind(|| recovery::check(&cell.document));
-            if let Err(why) = result.unwrap_or_else(|_| Err("the run panicked".to_owned())) {
-                let failure = format!("{} [{}]: {why}\n    {}", algorithm.id, cell.name, cell.document);
+            if let Err(reason) = result.unwrap_or_else(|_| Err("the run panicked".to_owned())) {
+                let failure = format!("{} [{}]: {reason}\n    {}", algorithm.id, cell.name, cell.document);
                 failures.lock().unwrap().push(failure);
             }
         }

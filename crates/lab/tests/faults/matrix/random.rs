@@ -27,10 +27,9 @@ fn document(algorithm: &Algorithm, seed: u64) -> Value {
     if !seed.is_multiple_of(4) {
         let params = algorithm.params.iter().filter(|param| param.id != "broken");
         let values = params.filter_map(|param| Some((param.id.to_owned(), value(param, bits(param.id))?)));
-        let (least, most, usual) = algorithm.nodes;
+        let (min, max, default) = algorithm.nodes;
         document["system"]["params"] = Value::Object(values.collect::<Map<_, _>>());
-        document["system"]["nodes"] =
-            json!(least + draw::below(bits("nodes"), most.min(usual + 2) - least + 1));
+        document["system"]["nodes"] = json!(min + draw::below(bits("nodes"), max.min(default + 2) - min + 1));
         document["system"]["restart_time"] =
             json!(["0s", "0s", "2s"][draw::below(bits("restart"), 3) as usize]);
     }
@@ -46,22 +45,23 @@ fn document(algorithm: &Algorithm, seed: u64) -> Value {
     document
 }
 
-/// A random value of a setting, or nothing for its default. A number stays within a factor of four of its default.
+/// Returns a random value for a setting, or `None` to keep its default. A number stays within a factor of
+/// four of its default.
 fn value(param: &Param, bits: u64) -> Option<Value> {
     let pick = |count: usize| draw::below(draw::mix(bits), count as u32) as usize;
     let factor = [0.25, 0.5, 2.0, 4.0][pick(4)];
-    let scaled = |usual: f64, least: f64, most: f64| (usual * factor).clamp(least, most);
+    let scaled = |default: f64, min: f64, max: f64| (default * factor).clamp(min, max);
     match param.kind {
-        Kind::Bool(usual) if bits.is_multiple_of(3) => Some(json!(!usual)),
+        Kind::Bool(default) if bits.is_multiple_of(3) => Some(json!(!default)),
         Kind::Choice(options) if bits.is_multiple_of(2) => Some(json!(options[pick(options.len())].0)),
         _ if !bits.is_multiple_of(4) => None,
         // A count that is off by default is switched on.
-        Kind::Int(0, _, most) => Some(json!(most.min(1 + pick(3) as i64))),
-        Kind::Int(usual, least, most) => Some(json!(scaled(usual as f64, least as f64, most as f64) as i64)),
-        Kind::Real(usual, least, most) => Some(json!(scaled(usual, least, most))),
-        Kind::Duration(usual, least, most) => {
-            let usual = if usual == 0 { SECOND } else { usual };
-            Some(json!(format!("{}ns", scaled(usual as f64, least as f64, most as f64) as u64)))
+        Kind::Int(0, _, max) => Some(json!(max.min(1 + pick(3) as i64))),
+        Kind::Int(default, min, max) => Some(json!(scaled(default as f64, min as f64, max as f64) as i64)),
+        Kind::Real(default, min, max) => Some(json!(scaled(default, min, max))),
+        Kind::Duration(default, min, max) => {
+            let default = if default == 0 { SECOND } else { default };
+            Some(json!(format!("{}ns", scaled(default as f64, min as f64, max as f64) as u64)))
         }
         _ => None,
     }

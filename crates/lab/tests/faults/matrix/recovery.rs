@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 /// The length of a cell's run. It ends earlier once the system serves again.
 pub(super) const RUN_SECONDS: u64 = 240;
-/// Service is judged over periods of this length.
+/// Service is measured over windows of this length.
 const WINDOW: u64 = 4 * SECOND;
 /// A run goes on at least this long after its last fault, so that the verdict on liveness can be "broken".
 const MIN_CALM: u64 = 12 * SECOND;
@@ -25,8 +25,9 @@ struct Service {
 }
 
 impl Service {
-    fn of_last_window(x: &Experiment) -> Self {
-        let operations = results::completed(x, x.now().saturating_sub(WINDOW)..x.now());
+    fn of_last_window(experiment: &Experiment) -> Self {
+        let operations =
+            results::completed(experiment, experiment.now().saturating_sub(WINDOW)..experiment.now());
         let succeeded: Vec<&Completed> = operations.iter().filter(|operation| operation.is_ok()).collect();
         let mut clients: Vec<&str> = succeeded.iter().map(|operation| operation.client.as_str()).collect();
         clients.sort_unstable();
@@ -38,9 +39,9 @@ impl Service {
     fn without_faults(document: &Value, at: u64) -> Self {
         let mut document = document.clone();
         document["faults"] = json!([]);
-        let mut x = documents::open(&document);
-        documents::advance(&mut x, at);
-        Self::of_last_window(&x)
+        let mut experiment = documents::open(&document);
+        documents::advance(&mut experiment, at);
+        Self::of_last_window(&experiment)
     }
 
     fn is_as_good_as(self, other: Self) -> bool {
@@ -51,31 +52,32 @@ impl Service {
 pub(super) fn check(document: &Value) -> Result<(), String> {
     let scenario = documents::validate(document);
     let perfect = Service { success: 1.0, clients: scenario.workload.clients as usize };
-    let mut x = documents::open_scenario(&scenario);
-    let healed = x.faults().iter().map(|fault| fault.to).max().unwrap_or(0);
+    let mut experiment = documents::open_scenario(&scenario);
+    let healed = experiment.faults().iter().map(|fault| fault.to).max().unwrap_or(0);
     let baseline = OnceCell::new();
-    documents::advance(&mut x, healed + MIN_CALM);
+    documents::advance(&mut experiment, healed + MIN_CALM);
     let recovered = loop {
-        let service = Service::of_last_window(&x);
+        let service = Service::of_last_window(&experiment);
         let usual = || *baseline.get_or_init(|| Service::without_faults(document, healed + MIN_CALM));
         if service.is_as_good_as(perfect) || service.is_as_good_as(usual()) {
             break Ok(());
         }
-        if x.now() + WINDOW > x.duration() {
-            let actions = x.document().actions.len();
+        if experiment.now() + WINDOW > experiment.duration() {
+            let actions = experiment.document().actions.len();
             break Err(format!(
                 "does not serve again: {service:?}, usually {:?}, {actions} remedies tried",
                 usual()
             ));
         }
-        if let Some(remedy) = x.remedy() {
-            x.inject_action(remedy.to_action())
+        if let Some(remedy) = experiment.remedy() {
+            experiment
+                .inject_action(remedy.to_action())
                 .map_err(|problems| format!("{remedy:?} is refused: {problems}"))?;
         }
-        let next = x.now() + WINDOW;
-        documents::advance(&mut x, next);
+        let next = experiment.now() + WINDOW;
+        documents::advance(&mut experiment, next);
     };
-    let verdicts = x.report().verdicts;
+    let verdicts = experiment.report().verdicts;
     match verdicts.iter().find(|verdict| verdict.verdict == "broken") {
         Some(broken) => {
             Err(format!("{} is broken: {}", broken.promise, broken.found.as_deref().unwrap_or("")))

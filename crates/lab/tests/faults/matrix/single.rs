@@ -10,8 +10,7 @@ use serde_json::{Value, json};
 
 use super::{Cell, default_document};
 
-/// When the fault begins (s).
-const AT: u64 = 6;
+const FAULT_START_SECONDS: u64 = 6;
 /// One duration that is shorter than most failure detectors' timeouts, and one that is longer.
 const DURATIONS: [&str; 2] = ["3s", "25s"];
 
@@ -26,7 +25,7 @@ pub(super) fn cells(algorithm: &Algorithm) -> Vec<Cell> {
         for (name, mut fault) in variants(declared, algorithm, &probe) {
             let seed = draw::hash_bytes(name.as_bytes()) % 100;
             let mut document = default_document(algorithm, seed);
-            fault["at"] = json!(format!("{AT}s"));
+            fault["at"] = json!(format!("{FAULT_START_SECONDS}s"));
             if declared.target == Target::Message && !aim_at_message(&mut fault, &document) {
                 continue;
             }
@@ -87,19 +86,20 @@ fn targets(
     targets
 }
 
-/// Replaces the fault's node by the first message from or to it after [`AT`]. Returns false if there is none within 5 s.
+/// Replaces the fault's node with the first message from or to it after [`FAULT_START_SECONDS`]. Returns
+/// false if there is none within 5 s.
 fn aim_at_message(fault: &mut Value, document: &Value) -> bool {
     let node = fault.as_object_mut().and_then(|fault| fault.remove("node")).expect("a node");
-    let mut x = documents::open(document);
-    documents::advance(&mut x, AT * SECOND);
-    while x.now() < (AT + 5) * SECOND {
+    let mut experiment = documents::open(document);
+    documents::advance(&mut experiment, FAULT_START_SECONDS * SECOND);
+    while experiment.now() < (FAULT_START_SECONDS + 5) * SECOND {
         let involves = |name: &String| name.split(['>', '@']).any(|end| node == end);
-        if let Some(name) = x.frame().messages.into_iter().map(|message| message.id).find(involves) {
-            (fault["at"], fault["message"]) = (json!(format!("{}ns", x.now() + 1)), json!(name));
+        if let Some(name) = experiment.frame().messages.into_iter().map(|message| message.id).find(involves) {
+            (fault["at"], fault["message"]) = (json!(format!("{}ns", experiment.now() + 1)), json!(name));
             return true;
         }
-        let next = x.now() + SECOND / 50;
-        documents::advance(&mut x, next);
+        let next = experiment.now() + SECOND / 50;
+        documents::advance(&mut experiment, next);
     }
     false
 }
