@@ -140,7 +140,7 @@ fn to_step(experiment: &Experiment, window: &TraceWindow, record: &Record) -> Ca
 fn add_earlier_replies(
     experiment: &Experiment,
     window: &TraceWindow,
-    last: &Record,
+    target: &Record,
     chain: &mut Vec<CausalStep>,
 ) {
     let on_target_node = |step: &&CausalStep| step.node == target.node;

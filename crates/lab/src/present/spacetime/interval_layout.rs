@@ -274,8 +274,8 @@ fn place_bars<'a>(
             } else {
                 (lane_height * 0.35).min(14.0)
             };
-            let tall = whole / count as f64;
-            (y - whole / 2.0 + tall * row as f64, tall)
+            let tall = total_height / count as f64;
+            (y - total_height / 2.0 + tall * row as f64, tall)
         }
     };
     let bar = |(span, row): (&&'a Interval, Option<usize>)| {

@@ -49,7 +49,7 @@ impl Interval {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct ClockReading {
     /// The true time of the reading (ns).
-    pub index: u64,
+    pub at: u64,
     /// The earliest possible time according to the clock (ns).
     pub earliest: u64,
     /// The latest possible time according to the clock (ns).
@@ -138,7 +138,7 @@ impl IntervalTracker {
         let reading = |item: &TimelineInterval, ends: bool| {
             let (date, (earliest, latest)) =
                 (item.until.filter(|_| item.form == IntervalStyle::Wait)?, clock_bounds?);
-            Some(ClockReading { index: now, earliest, latest, date, ends })
+            Some(ClockReading { at: now, earliest, latest, date, ends })
         };
         for mut open in std::mem::take(&mut track.open) {
             let Some(index) = items.iter().position(|item| is_same_interval(item, &open.item)) else {

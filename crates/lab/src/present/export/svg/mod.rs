@@ -12,7 +12,7 @@ use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
 use crate::present::frame::kinds::NodeStatus;
 use crate::present::frame::{Frame, LegendEntry, LinkFrame, MessageFrame, NodeFrame, PartitionFrame};
-use crate::present::spacetime::{SpaceTime, lane_index};
+use crate::present::spacetime::{Lane, MessageArrow, SpaceTime, lane_index};
 use intervals::draw_labels;
 
 const WIDTH: f64 = 1_200.0;
@@ -27,6 +27,8 @@ const INK: &str = "#1c2024";
 const MUTED: &str = "#8b9199";
 const GRID: &str = "#d3d7dc";
 const FAULT: &str = "#c8401f";
+/// The attribute for events and messages outside the highlighted causal past.
+const FADED: &str = " opacity=\"0.2\"";
 /// The color of each message role.
 const ROLE_COLORS: [(&str, &str); 6] = [
     ("append", "#2a6fb8"),
@@ -151,62 +153,17 @@ pub fn space_time(diagram: &SpaceTime, legend: &[LegendEntry], title: &str, past
         out.text((x(time), TOP_MARGIN - 14.0), &format_time(time), MUTED, " text-anchor=\"middle\"");
     }
     for lane in &diagram.lanes {
-        let y = y(lane.node);
-        out.text((LEFT_MARGIN - 12.0, y + 4.0), &lane.name, INK, " text-anchor=\"end\" font-weight=\"600\"");
-        if let Some(born) = lane.born.filter(|born| *born < diagram.to) {
-            out.line((x(born).max(LEFT_MARGIN), y), (WIDTH - RIGHT_MARGIN, y), MUTED, "");
-        }
-        for (from, to) in &lane.down {
-            out.line((x(*from), y), (x(*to), y), "#ffffff", " stroke-width=\"6\"");
-            out.line((x(*from), y), (x(*to), y), FAULT, " stroke-dasharray=\"2 4\"");
-            out.cross((x(*from), y));
-        }
-        for (from, to) in &lane.paused {
-            out.line((x(*from), y), (x(*to), y), FAULT, " stroke-width=\"5\" stroke-opacity=\"0.35\"");
-        }
+        draw_lane(&mut out, lane, diagram.to, &x, y(lane.node));
     }
     let labels = intervals::draw(&mut out, diagram, &x, &y);
     let in_past = |event: u64| past.binary_search(&event).is_ok();
     for arrow in &diagram.arrows {
-        let (from, to) = ((x(arrow.sent), y(arrow.from)), (x(arrow.at), y(arrow.to)));
-        // Clip arrows that start or end outside the diagram.
-        let point_at =
-            |fraction: f64| (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
-        let fraction_at =
-            |edge: f64| if to.0 > from.0 { ((edge - from.0) / (to.0 - from.0)).clamp(0.0, 1.0) } else { 1.0 };
-        let start = point_at(if from.0 < LEFT_MARGIN { fraction_at(LEFT_MARGIN) } else { 0.0 });
-        let end = fraction_at(WIDTH - RIGHT_MARGIN);
         let faded = !past.is_empty() && (!in_past(arrow.event) || !in_past(arrow.cause));
-        let opacity = if faded { " opacity=\"0.2\"" } else { "" };
-        if arrow.held.is_some() {
-            // A held message has up to three legs: to the cut, waiting at the cut, and on to the receiver.
-            let (points, arrives) = arrow.path(x, y);
-            let clip = |(x, y): (f64, f64)| (x.clamp(LEFT_MARGIN, WIDTH - RIGHT_MARGIN), y);
-            let points: Vec<(f64, f64)> = points.into_iter().map(clip).collect();
-            let color = if arrow.lost { MUTED } else { message_color(legend, arrow.kind) };
-            for (leg, ends) in points.windows(2).enumerate() {
-                let head = if arrives && leg == 2 { " marker-end=\"url(#head)\"" } else { "" };
-                let dashes = if leg == 1 { " stroke-dasharray=\"1 3\"" } else { "" };
-                out.line(ends[0], ends[1], color, &format!("{head}{dashes}{opacity}"));
-            }
-            if arrow.lost {
-                points.last().into_iter().for_each(|end| out.cross(*end));
-            }
-            continue;
-        }
-        if arrow.lost {
-            // Stop short of the receiver.
-            let end = point_at(end * 0.85);
-            out.line(start, end, MUTED, &format!(" stroke-dasharray=\"3 3\"{opacity}"));
-            out.cross(end);
-        } else {
-            let head = if end >= 1.0 { " marker-end=\"url(#head)\"" } else { "" };
-            out.line(start, point_at(end), message_color(legend, arrow.kind), &format!("{head}{opacity}"));
-        }
+        draw_arrow(&mut out, arrow, legend, &x, &y, if faded { FADED } else { "" });
     }
     for dot in diagram.events.iter().filter(|dot| dot.node != u32::MAX) {
         let faded = !past.is_empty() && !in_past(dot.event);
-        let attributes = if faded { " opacity=\"0.2\"" } else { "" };
+        let attributes = if faded { FADED } else { "" };
         out.circle((x(dot.time), y(dot.node)), 2.0, INK, "none", attributes);
     }
     // Faults and actions belong to no node, so they cross all lanes.
@@ -222,6 +179,65 @@ pub fn space_time(diagram: &SpaceTime, legend: &[LegendEntry], title: &str, past
     out.finish()
 }
 
+/// Draws a node's name and line at height `y`, marking its downtime and pauses.
+fn draw_lane(out: &mut SvgWriter, lane: &Lane, window_end: u64, x: &dyn Fn(u64) -> f64, y: f64) {
+    out.text((LEFT_MARGIN - 12.0, y + 4.0), &lane.name, INK, " text-anchor=\"end\" font-weight=\"600\"");
+    if let Some(born) = lane.born.filter(|born| *born < window_end) {
+        out.line((x(born).max(LEFT_MARGIN), y), (WIDTH - RIGHT_MARGIN, y), MUTED, "");
+    }
+    for (from, to) in &lane.down {
+        out.line((x(*from), y), (x(*to), y), "#ffffff", " stroke-width=\"6\"");
+        out.line((x(*from), y), (x(*to), y), FAULT, " stroke-dasharray=\"2 4\"");
+        out.cross((x(*from), y));
+    }
+    for (from, to) in &lane.paused {
+        out.line((x(*from), y), (x(*to), y), FAULT, " stroke-width=\"5\" stroke-opacity=\"0.35\"");
+    }
+}
+
+/// Draws one message. `opacity` is [`FADED`] or empty.
+fn draw_arrow(
+    out: &mut SvgWriter,
+    arrow: &MessageArrow,
+    legend: &[LegendEntry],
+    x: &dyn Fn(u64) -> f64,
+    y: &dyn Fn(u32) -> f64,
+    opacity: &str,
+) {
+    let (from, to) = ((x(arrow.sent), y(arrow.from)), (x(arrow.at), y(arrow.to)));
+    // Clip arrows that start or end outside the diagram.
+    let point_at = |fraction: f64| (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
+    let fraction_at =
+        |edge: f64| if to.0 > from.0 { ((edge - from.0) / (to.0 - from.0)).clamp(0.0, 1.0) } else { 1.0 };
+    let start = point_at(if from.0 < LEFT_MARGIN { fraction_at(LEFT_MARGIN) } else { 0.0 });
+    let end = fraction_at(WIDTH - RIGHT_MARGIN);
+    if arrow.held.is_some() {
+        // A held message has up to three legs: to the cut, waiting at the cut, and on to the receiver.
+        let (points, arrives) = arrow.path(x, y);
+        let clip = |(x, y): (f64, f64)| (x.clamp(LEFT_MARGIN, WIDTH - RIGHT_MARGIN), y);
+        let points: Vec<(f64, f64)> = points.into_iter().map(clip).collect();
+        let color = if arrow.lost { MUTED } else { message_color(legend, arrow.kind) };
+        for (leg, ends) in points.windows(2).enumerate() {
+            let head = if arrives && leg == 2 { " marker-end=\"url(#head)\"" } else { "" };
+            let dashes = if leg == 1 { " stroke-dasharray=\"1 3\"" } else { "" };
+            out.line(ends[0], ends[1], color, &format!("{head}{dashes}{opacity}"));
+        }
+        if arrow.lost {
+            points.last().into_iter().for_each(|end| out.cross(*end));
+        }
+        return;
+    }
+    if arrow.lost {
+        // Stop short of the receiver.
+        let end = point_at(end * 0.85);
+        out.line(start, end, MUTED, &format!(" stroke-dasharray=\"3 3\"{opacity}"));
+        out.cross(end);
+    } else {
+        let head = if end >= 1.0 { " marker-end=\"url(#head)\"" } else { "" };
+        out.line(start, point_at(end), message_color(legend, arrow.kind), &format!("{head}{opacity}"));
+    }
+}
+
 /// Renders one frame of the stage: nodes, cut links and messages in flight.
 #[must_use]
 pub fn stage(frame: &Frame, legend: &[LegendEntry], title: &str) -> String {
@@ -234,12 +250,29 @@ pub fn stage(frame: &Frame, legend: &[LegendEntry], title: &str) -> String {
     ];
     let mut out = SvgWriter::new(width, height, title, &translate("svg-stage", &args));
     let placements = placements(frame, width, height);
-    let position_of = |id: u32| placements.get(&id).map_or((0.0, 0.0), |position_of| position_of.at);
+    draw_links(&mut out, frame, &placements);
+    draw_messages(&mut out, frame, legend, &placements);
+    draw_groups(&mut out, frame, &placements);
+    draw_nodes(&mut out, frame, &placements);
+    out.finish()
+}
+
+/// Returns the messages whose sender and receiver are both drawn.
+fn visible_messages<'a>(
+    frame: &'a Frame,
+    placements: &'a BTreeMap<u32, Placement>,
+) -> impl Iterator<Item = &'a MessageFrame> {
+    frame
+        .messages
+        .iter()
+        .filter(|message| placements.contains_key(&message.from) && placements.contains_key(&message.to))
+}
+
+/// Draws the links that carry a message, and those that a fault or a partition has cut.
+fn draw_links(out: &mut SvgWriter, frame: &Frame, placements: &BTreeMap<u32, Placement>) {
+    let position_of = |id: u32| placements.get(&id).map_or((0.0, 0.0), |placement| placement.center);
     let mut links: Vec<(u32, u32)> = Vec::new();
-    let is_visible = |message: &&MessageFrame| {
-        placements.contains_key(&message.from) && placements.contains_key(&message.to)
-    };
-    for message in frame.messages.iter().filter(is_visible) {
+    for message in visible_messages(frame, placements) {
         let link = (message.from.min(message.to), message.from.max(message.to));
         if !links.contains(&link) {
             links.push(link);
@@ -263,11 +296,19 @@ pub fn stage(frame: &Frame, legend: &[LegendEntry], title: &str) -> String {
             }
         }
     }
-    for message in frame.messages.iter().filter(is_visible) {
+}
+
+fn draw_messages(
+    out: &mut SvgWriter,
+    frame: &Frame,
+    legend: &[LegendEntry],
+    placements: &BTreeMap<u32, Placement>,
+) {
+    for message in visible_messages(frame, placements) {
         let span = message.due.saturating_sub(message.sent).max(1) as f64;
         let fraction = (frame.time.saturating_sub(message.sent) as f64 / span).min(1.0);
         let fraction = if message.held { 0.5 } else { fraction };
-        let (from, to) = (position_of(message.from), position_of(message.to));
+        let (from, to) = (placements[&message.from].center, placements[&message.to].center);
         let position = (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
         if message.lost {
             out.cross(position);
@@ -275,20 +316,29 @@ pub fn stage(frame: &Frame, legend: &[LegendEntry], title: &str) -> String {
             out.circle(position, 5.0, message_color(legend, message.kind), "#ffffff", "");
         }
     }
+}
+
+/// Draws a labeled box around each group of nodes in a tiered layout.
+fn draw_groups(out: &mut SvgWriter, frame: &Frame, placements: &BTreeMap<u32, Placement>) {
     for group in frame.groups.iter().filter(|group| frame.layout() == Layout::Tiers && group.nodes.len() > 1)
     {
         let mut members = group.nodes.iter().filter_map(|id| placements.get(id));
-        let Some(Placement { at: first, spacing }) = members.next() else { continue };
-        let last = members.next_back().map_or(first.1, |place| place.at.1);
+        let Some(Placement { center: first, spacing }) = members.next() else { continue };
+        let last_y = members.next_back().map_or(first.1, |member| member.center.1);
         let attributes = if group.awaited { " stroke-dasharray=\"5 4\" stroke-width=\"2\"" } else { "" };
-        let (corner, box_height) =
-            ((first.0 - 34.0, first.1 - spacing * 0.45), last - first.1 + spacing * 0.9);
+        let corner = (first.0 - 34.0, first.1 - spacing * 0.45);
+        let box_height = last_y - first.1 + spacing * 0.9;
         out.rounded_rect(corner, (68.0, box_height), if group.awaited { INK } else { GRID }, attributes);
-        let label_position = (corner.0 - 8.0, (first.1 + last) / 2.0 + 4.0);
+        let label_position = (corner.0 - 8.0, (first.1 + last_y) / 2.0 + 4.0);
         out.text(label_position, &group.label, INK, " text-anchor=\"end\"");
     }
+}
+
+fn draw_nodes(out: &mut SvgWriter, frame: &Frame, placements: &BTreeMap<u32, Placement>) {
     for node in present_nodes(frame) {
-        let Some(Placement { at: position, spacing }) = placements.get(&node.id).copied() else { continue };
+        let Some(Placement { center: position, spacing }) = placements.get(&node.id).copied() else {
+            continue;
+        };
         // Closely spaced nodes shrink and lose their labels.
         let radius = (spacing * 0.42).min(24.0);
         let down = node.status() == NodeStatus::Crashed;
@@ -311,7 +361,6 @@ pub fn stage(frame: &Frame, legend: &[LegendEntry], title: &str) -> String {
             out.text((position.0, position.1 + 58.0), &node.caption, MUTED, " text-anchor=\"middle\"");
         }
     }
-    out.finish()
 }
 
 /// With more servers than this, a partition's cut links are omitted because they would hide the nodes.
@@ -325,7 +374,7 @@ fn present_nodes(frame: &Frame) -> impl Iterator<Item = &NodeFrame> {
 /// A node's center and the distance to its neighbors.
 #[derive(Clone, Copy)]
 struct Placement {
-    at: (f64, f64),
+    center: (f64, f64),
     spacing: f64,
 }
 
@@ -344,15 +393,18 @@ fn placements(frame: &Frame, width: f64, height: f64) -> BTreeMap<u32, Placement
         let spacing = height / tier_size(node.tier);
         let y = spacing * (*row - 0.5);
         if is_tiered {
-            return Placement { at: (80.0 + (width - 160.0) * f64::from(node.tier) / last_tier, y), spacing };
+            return Placement {
+                center: (80.0 + (width - 160.0) * f64::from(node.tier) / last_tier, y),
+                spacing,
+            };
         }
         if node.client {
-            return Placement { at: (70.0, y), spacing };
+            return Placement { center: (70.0, y), spacing };
         }
         let angle = std::f64::consts::TAU * (*row - 1.0) / servers;
         let (sin, cos) = (netsplit_sim::math::sin(angle), netsplit_sim::math::cos(angle));
-        let at = (width * 0.58 + height * 0.36 * sin, height * 0.5 - height * 0.36 * cos);
-        Placement { at, spacing: std::f64::consts::TAU * height * 0.36 / servers }
+        let center = (width * 0.58 + height * 0.36 * sin, height * 0.5 - height * 0.36 * cos);
+        Placement { center, spacing: std::f64::consts::TAU * height * 0.36 / servers }
     };
     present_nodes(frame).map(|node| node.id).zip(present_nodes(frame).map(placement)).collect()
 }
