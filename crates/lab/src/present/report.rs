@@ -279,7 +279,7 @@ mod tests {
     fn every_metric_has_a_label() {
         let mut unlabeled = std::collections::BTreeSet::new();
         for pattern in &registry::PATTERNS {
-            for algorithm in netsplit_protocols::registry::algorithms_of(pattern) {
+            for algorithm in registry::algorithms_of(pattern) {
                 let scenario = default_scenario(pattern.id, algorithm.id);
                 let mut experiment = Experiment::open(&scenario).expect("valid");
                 experiment.seek(2_000_000_000);

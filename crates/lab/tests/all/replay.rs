@@ -2,7 +2,7 @@
 //! it.
 
 use netsplit_lab::catalog::declarations::owned_catalog;
-use netsplit_lab::scenario::{Action, Duration, Fault, LinkName, Scenario, Target, catalog::TargetKind};
+use netsplit_lab::scenario::{Action, Duration, Fault, LinkName, Scenario, Target, catalogue::TargetKind};
 use netsplit_lab::{Experiment, default_scenario};
 use netsplit_testkit::quick_or_soak;
 use proptest::prelude::*;

@@ -272,9 +272,7 @@ mod tests {
 
     #[test]
     fn series_that_share_a_chart_are_compatible() {
-        for algorithm in
-            PATTERNS.iter().flat_map(|pattern| netsplit_protocols::registry::algorithms_of(pattern))
-        {
+        for algorithm in PATTERNS.iter().flat_map(registry::algorithms_of) {
             for series in algorithm.series {
                 let is_builtin = |id: &str| ["throughput", "latency", "queues"].contains(&id);
                 assert!(
@@ -331,7 +329,7 @@ mod tests {
     #[test]
     fn the_timeline_has_at_most_four_lanes() {
         for pattern in &PATTERNS {
-            for algorithm in netsplit_protocols::registry::algorithms_of(pattern) {
+            for algorithm in registry::algorithms_of(pattern) {
                 let experiment = Experiment::open(&Scenario::new(pattern.id, algorithm.id)).expect("valid");
                 let lanes =
                     1 + experiment.instance().lanes().len() + experiment.time_series().amounts().len();

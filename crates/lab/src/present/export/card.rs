@@ -364,6 +364,7 @@ fn draw_links(writer: &mut PathWriter, frame: &Frame, nodes: &[&NodeFrame], plac
     }
 }
 
+/// Draws a node with its status and its leader or candidate mark.
 fn draw_node(writer: &mut PathWriter, node: &NodeFrame, placement: Placement, hue: &str) {
     let Placement { center: (x, y), radius, .. } = placement;
     let crashed = node.status() == NodeStatus::Crashed;
