@@ -89,7 +89,7 @@ struct Draws(u64);
 impl Draws {
     fn word(&mut self) -> u64 {
         self.0 += 1;
-        draw::word(7, self.0)
+        draw::keyed(7, self.0)
     }
 }
 

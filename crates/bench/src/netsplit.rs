@@ -4,7 +4,7 @@ use netsplit_sim::core::NodeMeta;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::network::{Network, Profile, Transport};
-use netsplit_sim::node::{Ctx, Look, Message, Node, NodeId};
+use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Body, Detail, NodeView};
 use netsplit_sim::{Cluster, Simulation, digest};
@@ -96,7 +96,7 @@ impl Node for Player {
     fn digest(&self) -> u64 {
         digest::of(&[self.received])
     }
-    fn observe(&self, _: &Look, _: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
         dot()
     }
 }
@@ -124,7 +124,7 @@ impl Node for Passer {
     fn digest(&self) -> u64 {
         digest::of(&[self.received])
     }
-    fn observe(&self, _: &Look, _: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
         dot()
     }
 }
@@ -188,7 +188,7 @@ impl Node for Station {
             Self::Server { served, .. } => digest::of(&[1, *served]),
         }
     }
-    fn observe(&self, _: &Look, _: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
         dot()
     }
 }

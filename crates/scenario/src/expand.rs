@@ -3,7 +3,7 @@
 //! [`netsplit_chaos`] generates the schedule. Each entry has its own sequence of random draws, so its
 //! incidents do not depend on the scenario's other faults.
 
-use netsplit_chaos::{Aim, Incident, Kind, Plan, Victim};
+use netsplit_chaos::{Incident, Kind, Plan, TargetKind as Aim, Victim};
 
 use crate::catalogue::{Catalogue, TargetKind};
 use crate::timeline::{Chaos, Fault, Target};

@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use cpu_time::ProcessTime;
 use netsplit_checker::linear::{BUDGET, Verdict, check, registers};
-use netsplit_checker::live::Live;
+use netsplit_checker::live::LiveChecker;
 use netsplit_checker::model::Model;
 use workload::{CASES, Case};
 
@@ -107,7 +107,7 @@ fn measure(row: usize, case: Case) -> Option<f64> {
                 verdicts.is_none()
             }
             1 => {
-                let mut live = Live::new();
+                let mut live = LiveChecker::new();
                 while !live.feed(black_box(&history), 1_000_000) {}
                 let seen = live.as_of(u64::MAX);
                 if seen.undecided > 0 {

@@ -38,7 +38,7 @@ impl Run for Nexosim {
 /// A span drawn from this law; 0 cannot be scheduled.
 fn span(law: &Distribution, draws: &mut u64) -> Duration {
     *draws += 1;
-    Duration::from_nanos(law.sample(draw::word(7, *draws)).max(1))
+    Duration::from_nanos(law.sample(draw::keyed(7, *draws)).max(1))
 }
 
 fn ping_pong() -> Result<Simulation, SimulationError> {
@@ -113,7 +113,7 @@ impl Passer {
     async fn receive(&mut self, ball: u64) {
         self.received += 1;
         let key = draw::mix(u64::from(self.me) + 1);
-        self.out.send((draw::below(draw::word(key, self.received), NODES), ball)).await;
+        self.out.send((draw::below(draw::keyed(key, self.received), NODES), ball)).await;
     }
 }
 

@@ -22,7 +22,7 @@ use crate::catalog::params::{declare_param, value_to_json};
 use crate::catalog::promises::promise_ids;
 use crate::i18n::{labels, text};
 
-pub use netsplit_protocols::registry::{ASKED, folder};
+pub use netsplit_protocols::registry::{PROMISE_FUNCTIONS, folder};
 
 /// The version of the simulator's behavior. Increment it whenever the trace of an unchanged scenario changes.
 pub const ENGINE_SEMANTICS: u32 = 5;

@@ -49,7 +49,7 @@
 //! use netsplit_sim::declare::Settings;
 //! use netsplit_sim::distribution::Distribution;
 //! use netsplit_sim::network::{Network, Profile};
-//! use netsplit_sim::node::Look;
+//! use netsplit_sim::node::NodeStatus;
 //! use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 //! use netsplit_sim::view::{Body, ClusterView, Detail, NodeView};
 //! use netsplit_sim::{Ctx, Node, NodeId, Simulation};
@@ -126,7 +126,7 @@
 //!         self.store.digest()
 //!     }
 //!
-//!     fn observe(&self, _look: &Look, _detail: Detail) -> NodeView {
+//!     fn observe(&self, _look: &NodeStatus, _detail: Detail) -> NodeView {
 //!         NodeView::new(Body::Ring, "role-server")
 //!     }
 //! }
@@ -181,7 +181,7 @@
 //!
 //! - Use [`durable::Durable`] to hold back replies until the writes that they depend on are synced.
 //! - Load the disk's contents in `Node::recall`. `Node::observe` should then return a caption and at least
-//!   one item even while the node is down (`Look::up` is false).
+//!   one item even while the node is down (`NodeStatus::up` is false).
 //! - A watch sees a node that is down in its initial state, so it must check `up` before reading the node.
 //! - If the state can grow, report the size of the node and its disk in `Node::heap`.
 //!

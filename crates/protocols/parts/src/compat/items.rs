@@ -151,7 +151,7 @@ pub mod corpus {
 }
 
 pub mod declare {
-    use netsplit_sim::declare::{Law, MessageKind, Role, Shape};
+    use netsplit_sim::declare::{DefaultDistribution, MessageKind, Role, Shape};
     use netsplit_sim::distribution::Distribution;
     use netsplit_sim::time::Nanos;
 
@@ -169,7 +169,7 @@ pub mod declare {
 
     #[deprecated = "use `distribution`"]
     #[doc(hidden)]
-    pub const fn law(default: Law, max: Nanos) -> Parameter<Distribution> {
+    pub const fn law(default: DefaultDistribution, max: Nanos) -> Parameter<Distribution> {
         crate::declare::distribution(default, max)
     }
 
@@ -244,7 +244,7 @@ pub mod keyhash {
 }
 
 pub mod merkle {
-    use netsplit_sim::view::Branch;
+    use netsplit_sim::view::TreeRow;
 
     use crate::merkle::{LEAVES, RingRange};
 
@@ -272,7 +272,7 @@ pub mod merkle {
 
     #[deprecated = "use `diff_trees`"]
     #[doc(hidden)]
-    pub fn branch(range: RingRange, depth: u8, trees: [&[u64]; 2], rows: &mut Vec<Branch>) {
+    pub fn branch(range: RingRange, depth: u8, trees: [&[u64]; 2], rows: &mut Vec<TreeRow>) {
         crate::merkle::diff_trees(range, depth, trees, rows)
     }
 
@@ -360,7 +360,7 @@ pub mod raft {
     #[deprecated = "use `raft::views`"]
     #[doc(hidden)]
     pub mod show {
-        use netsplit_sim::node::{Look, NodeId};
+        use netsplit_sim::node::{NodeId, NodeStatus};
         use netsplit_sim::view::{ClusterView, Detail, NodeView};
 
         pub use crate::raft::views::*;
@@ -390,7 +390,7 @@ pub mod raft {
 
         #[deprecated = "use `node_view`"]
         #[doc(hidden)]
-        pub fn node(replica: &Replica, look: &Look, detail: Detail) -> NodeView {
+        pub fn node(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeView {
             crate::raft::views::node_view(replica, look, detail)
         }
 

@@ -5,7 +5,7 @@ use netsplit_sim::history::Function;
 use netsplit_sim::network::Network;
 use netsplit_sim::node::{Context, Message, NodeId};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::watch::Breach;
+use netsplit_sim::watch::Violation;
 
 use crate::client::ClientConfig;
 use crate::client::lock::{Lock, LockState};
@@ -43,7 +43,7 @@ impl StabilityTracker {
 
     #[deprecated = "use `all_follow_violation`"]
     #[doc(hidden)]
-    pub fn breach(&mut self, text_id: &'static str, node: usize, highest: usize) -> Option<Breach> {
+    pub fn breach(&mut self, text_id: &'static str, node: usize, highest: usize) -> Option<Violation> {
         self.all_follow_violation(text_id, node, highest)
     }
 }
@@ -274,7 +274,7 @@ impl paxos::ChosenValues {
         member_count: usize,
         node: NodeId,
         accepted: impl Iterator<Item = (u64, Ballot, paxos::Value, bool)>,
-    ) -> Option<Breach> {
+    ) -> Option<Violation> {
         self.observe(member_count, node, accepted)
     }
 
@@ -293,13 +293,13 @@ impl paxos::Watch {
         node_count: usize,
         replica_of: impl Fn(usize) -> Option<&'a paxos::Replica>,
         node: NodeId,
-    ) -> Option<Breach> {
+    ) -> Option<Violation> {
         self.check(node_count, replica_of, node)
     }
 
     #[deprecated = "use `check_primary_order`"]
     #[doc(hidden)]
-    pub fn order(&mut self, node: NodeId) -> Option<Breach> {
+    pub fn order(&mut self, node: NodeId) -> Option<Violation> {
         self.check_primary_order(node)
     }
 }
