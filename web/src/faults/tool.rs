@@ -2,9 +2,9 @@
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::frame::NodeStatus;
+use netsplit_lab::scenario::catalogue::{ActionDecl, Catalogue, FaultDecl, ParamDecl, TargetKind};
+use netsplit_lab::scenario::{Duration, Fault, LinkName, Params, Scenario, Target};
 use netsplit_lab::{FaultType, Frame, NodeFrame, StringId, no_op_reason};
-use netsplit_scenario::catalogue::{ActionDecl, Catalogue, FaultDecl, ParamDecl, TargetKind};
-use netsplit_scenario::{Duration, Fault, LinkName, Params, Scenario, Target};
 use serde_json::Value;
 
 /// The kind of the tool that cuts a machine's power. Documents store it as a `crash` with `host` set.

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use netsplit_scenario::Scenario;
-use netsplit_scenario::document::View;
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::document::View;
 
 /// The maximum number of undo steps.
 const MAX_STEPS: usize = 64;
@@ -101,7 +101,7 @@ impl UndoHistory {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_scenario::Seed;
+    use netsplit_lab::scenario::Seed;
 
     use super::*;
 

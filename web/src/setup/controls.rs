@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::scenario::Distribution;
 use netsplit_lab::scenario::ParamKind;
 use netsplit_lab::scenario::catalogue::{Control, ParamDecl};
 use netsplit_lab::scenario::json::parse_number;
-use netsplit_scenario::Distribution;
 use serde_json::Value;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

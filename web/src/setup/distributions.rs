@@ -1,8 +1,8 @@
 //! Converts probability distributions to and from the fields that edit them.
 
 use netsplit_lab::i18n::numbers;
-use netsplit_scenario::json::parse_number;
-use netsplit_scenario::{Distribution, Duration};
+use netsplit_lab::scenario::json::parse_number;
+use netsplit_lab::scenario::{Distribution, Duration};
 
 use crate::util::format::localize_decimal;
 

@@ -1,7 +1,7 @@
 //! The messages that change a scenario's setup, and how they apply to it.
 
-use netsplit_scenario::catalogue::Catalogue;
-use netsplit_scenario::{Duration, Scenario, Seed, limits};
+use netsplit_lab::scenario::catalogue::Catalogue;
+use netsplit_lab::scenario::{Duration, Scenario, Seed, limits};
 use serde_json::Value;
 
 use super::params::{self, Section};

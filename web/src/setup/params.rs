@@ -2,10 +2,10 @@
 
 use netsplit_lab::i18n::numbers;
 use netsplit_lab::i18n::text::translate;
-use netsplit_scenario::catalogue::{AlgorithmDecl, Catalogue, ParamDecl, ParamKind};
-use netsplit_scenario::json::parse_number;
-use netsplit_scenario::record::Field;
-use netsplit_scenario::{Duration, Scenario, from_value, to_value};
+use netsplit_lab::scenario::catalogue::{AlgorithmDecl, Catalogue, ParamDecl, ParamKind};
+use netsplit_lab::scenario::json::parse_number;
+use netsplit_lab::scenario::record::Field;
+use netsplit_lab::scenario::{Duration, Scenario, from_value, to_value};
 use serde_json::Value;
 
 use crate::util::format;
@@ -207,8 +207,8 @@ pub fn parse_input(decl: &ParamDecl, text: &str, unit: &str) -> Option<Value> {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_scenario::catalogue::{Control, PresetDecl, PresetValueDecl};
-    use netsplit_scenario::{Distribution, declarations};
+    use netsplit_lab::scenario::catalogue::{Control, PresetDecl, PresetValueDecl};
+    use netsplit_lab::scenario::{Distribution, declarations};
     use serde_json::json;
 
     use super::*;

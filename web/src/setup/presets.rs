@@ -1,7 +1,7 @@
 //! Presets: the default parameter values of real products.
 
-use netsplit_scenario::Scenario;
-use netsplit_scenario::catalogue::{AlgorithmDecl, PresetValueDecl};
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::catalogue::{AlgorithmDecl, PresetValueDecl};
 
 use super::params::{Section, get};
 

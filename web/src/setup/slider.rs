@@ -1,6 +1,6 @@
 //! Maps parameter values to slider positions and back.
 
-use netsplit_scenario::catalogue::{Control, ParamDecl, ParamKind};
+use netsplit_lab::scenario::catalogue::{Control, ParamDecl, ParamKind};
 use serde_json::Value;
 
 use super::params::{from_number, to_number};

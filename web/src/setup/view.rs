@@ -3,11 +3,11 @@
 use netsplit_lab::advice::{Advice, advice};
 use netsplit_lab::check_membership_changes;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::scenario::Duration;
 use netsplit_lab::scenario::catalogue::{
     AlgorithmDecl, Catalogue, Control, ParamDecl, ParamKind, PatternDecl, PresetValueDecl,
 };
-use netsplit_scenario::Duration;
-use netsplit_scenario::document::Mode;
+use netsplit_lab::scenario::document::Mode;
 use serde_json::Value;
 use yew::prelude::*;
 
