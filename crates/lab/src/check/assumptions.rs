@@ -8,92 +8,106 @@ use crate::run::setup::system_setup;
 use crate::run::timeline::faults::{FaultBlock, cuts_power};
 use crate::run::timeline::recovery::assumed_timeout;
 
-/// The 99.9th percentile, as the argument of a distribution's `sample`.
-const TAIL: u64 = u64::MAX / 1000 * 999;
+// A distribution's `sample` maps a uniform `u64` to the corresponding quantile, so a fixed draw selects a
+// percentile.
+const MEDIAN_DRAW: u64 = 1 << 63;
+const P999_DRAW: u64 = u64::MAX / 1000 * 999;
 
-/// Whether a link between two servers breaks one of these conditions.
-pub(crate) fn is_broken_by_network(x: &Experiment, assuming: &[Condition]) -> bool {
-    let core = x.simulation.core();
-    let is_bad = |link: &Profile| assuming.iter().any(|condition| link_breaks(x, link, *condition));
+/// A promise that relies on a timeout assumes that the timeout is at least this many times the typical delay.
+const MIN_TIMEOUT_TO_DELAY_RATIO: u64 = 10;
+
+/// Whether any link between two servers satisfies `predicate`.
+fn any_server_link(experiment: &Experiment, predicate: &dyn Fn(&Profile) -> bool) -> bool {
+    let core = experiment.simulation.core();
+    // Servers have the system's first role.
     let servers = || (0u32..).zip(core.meta.iter()).filter(|(_, meta)| meta.role == 0);
-    // Profiles are few, so the usual case does not look at every pair of servers.
-    core.network.profiles.iter().any(is_bad)
-        && servers().any(|(a, from)| {
-            servers().any(|(b, to)| a != b && is_bad(core.network.profile(a, b, from.zone, to.zone)))
-        })
-}
-
-fn link_breaks(x: &Experiment, link: &Profile, condition: Condition) -> bool {
-    let is_datagram = link.transport == Transport::Datagram;
-    if condition == Condition::DelaysBounded {
-        // A system's `timeout` is the bound that it assumes for a round trip.
-        let timeout = x.instance().settings().duration("timeout");
-        let reordering = if is_datagram && link.reorder > 0.0 { link.reorder_by } else { 0 };
-        return timeout > 0 && link.latency.sample(TAIL).saturating_add(reordering) > timeout / 2;
-    }
-    // A lossy link is a `loss` fault that never ends. Streams retransmit what it drops.
-    is_datagram && link.loss > 0.0 && condition.broken_by().contains(&"loss")
-}
-
-/// Whether the document's own network and disks are slower than the promise takes for granted; the median of a law is
-/// its delay.
-pub(crate) fn is_network_too_slow(x: &Experiment, promise: &Promise) -> bool {
-    const MIDDLE: u64 = 1 << 63;
-    if is_broken_by_network(x, promise.assuming) {
-        return true;
-    }
-    let Some(least) = assumed_timeout(x, promise.assuming) else { return false };
-    let sync =
-        if let Some(Value::Law(law)) = x.instance().settings().get("sync") { law.sample(MIDDLE) } else { 0 };
-    let core = x.simulation.core();
-    let servers = || (0..core.nodes.len()).filter(|at| core.meta[*at].role == 0);
-    servers().any(|a| {
-        servers().filter(|b| *b != a).any(|b| {
-            let link = core.network.profile(a as u32, b as u32, core.meta[a].zone, core.meta[b].zone);
-            link.latency.sample(MIDDLE).saturating_add(sync).saturating_mul(10) > least
+    servers().any(|(from, from_meta)| {
+        servers().any(|(to, to_meta)| {
+            from != to && predicate(core.network.profile(from, to, from_meta.zone, to_meta.zone))
         })
     })
 }
 
-/// Whether the promise needs working backends and the settings (`error_from`) have made one answer errors by now.
-pub(crate) fn has_failing_backend(x: &Experiment, promise: &Promise) -> bool {
-    let needs_backends =
-        |condition: &Condition| matches!(condition, Condition::BackendsWork | Condition::OthersCarry);
-    let errs = |settings: &Settings| (1..=x.now()).contains(&settings.duration("error_from"));
-    let overridden =
-        || system_setup(&x.scenario, x.instance().algorithm()).overrides.iter().any(|(_, own)| errs(own));
-    promise.assuming.iter().any(needs_backends) && (errs(x.instance().settings()) || overridden())
+/// Whether a link between two servers breaks one of the conditions, even without faults.
+fn is_broken_by_network(experiment: &Experiment, conditions: &[Condition]) -> bool {
+    let breaks = |link: &Profile| conditions.iter().any(|condition| link_breaks(experiment, link, *condition));
+    // There are few profiles, so checking them first usually avoids visiting every pair of servers.
+    experiment.simulation.core().network.profiles.iter().any(breaks) && any_server_link(experiment, &breaks)
 }
 
-/// Whether a fault breaks one of these conditions.
-pub(crate) fn fault_breaks(x: &Experiment, fault: &FaultBlock, assuming: &[Condition]) -> bool {
-    let only_kills = || {
-        let written = x.scenario.faults.get(fault.index).cloned();
-        let drawn = || x.chaos_faults().into_iter().nth(fault.index - x.scenario.faults.len());
-        fault.kind == "crash" && !written.or_else(drawn).is_some_and(|fault| cuts_power(&fault))
+fn link_breaks(experiment: &Experiment, link: &Profile, condition: Condition) -> bool {
+    let is_datagram = link.transport == Transport::Datagram;
+    if condition == Condition::DelaysBounded {
+        // A system's `timeout` is the bound that it assumes for a round trip.
+        let timeout = experiment.instance().settings().duration("timeout");
+        let reorder_delay = if is_datagram && link.reorder > 0.0 { link.reorder_by } else { 0 };
+        return timeout > 0 && link.latency.sample(P999_DRAW).saturating_add(reorder_delay) > timeout / 2;
+    }
+    // A lossy link counts as a permanent `loss` fault, unless a stream transport retransmits what it drops.
+    is_datagram && link.loss > 0.0 && condition.broken_by().contains(&"loss")
+}
+
+/// Whether the scenario's network and disks are too slow or lossy for the promise, even without faults.
+pub(crate) fn is_network_too_slow(experiment: &Experiment, promise: &Promise) -> bool {
+    if is_broken_by_network(experiment, promise.assuming) {
+        return true;
+    }
+    let Some(timeout) = assumed_timeout(experiment, promise.assuming) else { return false };
+    let sync_delay = match experiment.instance().settings().get("sync") {
+        Some(Value::Law(distribution)) => distribution.sample(MEDIAN_DRAW),
+        _ => 0,
     };
-    let stays_down = fault.kind == "crash" && fault.to >= x.duration();
+    any_server_link(experiment, &|link| {
+        let delay = link.latency.sample(MEDIAN_DRAW).saturating_add(sync_delay);
+        delay.saturating_mul(MIN_TIMEOUT_TO_DELAY_RATIO) > timeout
+    })
+}
+
+/// Whether the promise needs working backends, but the `error_from` setting has already made one return errors.
+pub(crate) fn has_failing_backend(experiment: &Experiment, promise: &Promise) -> bool {
+    let instance = experiment.instance();
+    let needs_backends =
+        |condition: &Condition| matches!(condition, Condition::BackendsWork | Condition::OthersCarry);
+    // An `error_from` of 0 means never.
+    let is_failing = |settings: &Settings| (1..=experiment.now()).contains(&settings.duration("error_from"));
+    let any_override_is_failing = || {
+        let setup = system_setup(&experiment.scenario, instance.algorithm());
+        setup.overrides.iter().any(|(_, settings)| is_failing(settings))
+    };
+    promise.assuming.iter().any(needs_backends) && (is_failing(instance.settings()) || any_override_is_failing())
+}
+
+/// Whether a fault breaks one of the conditions.
+pub(crate) fn fault_breaks(experiment: &Experiment, fault: &FaultBlock, conditions: &[Condition]) -> bool {
+    let is_process_kill = || {
+        // Chaos faults are numbered after the scenario's own.
+        let scripted_faults = &experiment.scenario.faults;
+        let scripted = scripted_faults.get(fault.index).cloned();
+        let from_chaos = || experiment.chaos_faults().into_iter().nth(fault.index - scripted_faults.len());
+        fault.kind == "crash" && !scripted.or_else(from_chaos).is_some_and(|fault| cuts_power(&fault))
+    };
+    let stays_down = fault.kind == "crash" && fault.to >= experiment.duration();
     let breaks = |condition: &Condition| {
         condition.broken_by().contains(&fault.kind.as_str())
             && !(*condition == Condition::NoRestart && stays_down)
-            && !(condition.survives_process_kill() && only_kills())
+            && !(condition.survives_process_kill() && is_process_kill())
     };
-    !fault.no_effect && assuming.iter().any(breaks)
+    !fault.no_effect && conditions.iter().any(breaks)
 }
 
-/// Whether a fault before this instant broke one of these conditions.
-pub(crate) fn is_broken_at(x: &Experiment, assuming: &[Condition], time: u64) -> bool {
-    broken_since(x, assuming).is_some_and(|since| since <= time)
+/// Whether one of the conditions was broken at or before `time` (ns).
+pub(crate) fn is_broken_at(experiment: &Experiment, conditions: &[Condition], time: u64) -> bool {
+    broken_since(experiment, conditions).is_some_and(|since| since <= time)
 }
 
-/// When a fault, an action or the document's own network first breaks one of these conditions (ns), if any does.
-pub(crate) fn broken_since(x: &Experiment, assuming: &[Condition]) -> Option<u64> {
-    if is_broken_by_network(x, assuming) {
+/// The time (ns) at which a fault, an action or the network itself first breaks one of the conditions.
+pub(crate) fn broken_since(experiment: &Experiment, conditions: &[Condition]) -> Option<u64> {
+    if is_broken_by_network(experiment, conditions) {
         return Some(0);
     }
-    let faults =
-        x.faults().into_iter().filter(|fault| fault_breaks(x, fault, assuming)).map(|fault| fault.from);
-    let breaks = |kind: &str| assuming.iter().any(|condition| condition.broken_by_actions().contains(&kind));
-    let actions = x.scenario.actions.iter().filter(|action| breaks(&action.kind));
-    faults.chain(actions.map(|action| action.at.0)).min()
+    let faults = experiment.faults().into_iter().filter(|fault| fault_breaks(experiment, fault, conditions));
+    let action_breaks =
+        |kind: &str| conditions.iter().any(|condition| condition.broken_by_actions().contains(&kind));
+    let actions = experiment.scenario.actions.iter().filter(|action| action_breaks(&action.kind));
+    faults.map(|fault| fault.from).chain(actions.map(|action| action.at.0)).min()
 }

@@ -5,15 +5,18 @@ use crate::check::explain;
 use crate::check::explain::context::{WitnessContext, witness_context};
 use crate::check::explain::registers::finding_kind;
 use crate::check::grade::Grade;
-use crate::check::invariants::ViolationText;
-use crate::check::invariants::{self, InvariantViolation};
+use crate::check::invariants::{self, InvariantViolation, ViolationText};
 use crate::check::liveness::unanswered_grade;
 use crate::check::promises::{CheckResult, check_all};
 use crate::run::checker::finding::Finding;
+use crate::run::checker::{OnlineChecker, ViolationMark};
 use crate::run::experiment::Experiment;
+use crate::run::recording::records::ViolationRecord;
 
 /// The grades and violations of an experiment. Returned by [`Experiment::checks`].
 ///
+/// Verdicts describe the run up to the *cursor*, its current position. Lists of violations extend to the
+/// *frontier*, the furthest point simulated so far, so that a timeline can still mark them after a rewind.
 /// Consistency violations appear only as far as [`Experiment::run_checker`] has checked the history.
 #[derive(Clone, Copy)]
 pub struct Checks<'a> {
@@ -28,129 +31,113 @@ impl Experiment {
     }
 }
 
+/// Promises.
 impl Checks<'_> {
-    /// What clients saw up to the cursor, as far as it was judged (see [`Experiment::run_checker`](crate::run::experiment::Experiment::run_checker)); nothing where the
-    /// algorithm says nothing about it.
+    /// Grades every consistency model, promise and violated invariant. See [`check_all`].
     #[must_use]
-    pub fn consistency(&self) -> Option<Consistency> {
-        consistency::consistency(
-            self.experiment,
-            self.experiment.instance().checker(),
-            self.experiment.events(),
-        )
+    pub fn results(&self, step_budget: u64) -> Vec<CheckResult> {
+        check_all(self.experiment, step_budget)
     }
 
-    /// Operations that nothing explains, up to the frontier: number of the event and instant (ns).
-    #[must_use]
-    pub fn violations(&self) -> Vec<(u64, u64)> {
-        self.experiment
-            .instance()
-            .checker()
-            .violations()
-            .iter()
-            .map(|found| (found.event, found.time))
-            .collect()
-    }
-
-    /// What kind of violation one of them is; the cheap part of `Checks::finding`.
-    #[must_use]
-    pub fn finding_kind(&self, index: usize) -> Option<&'static str> {
-        let found = self.experiment.instance().checker().violations().get(index)?;
-        Some(match self.experiment.instance().checker().register_violation(found) {
-            Some(violation) => finding_kind(self.experiment.instance().history().records(), violation),
-            None => explain::finding(self.experiment, self.experiment.instance().checker(), found).kind,
-        })
-    }
-
-    /// One of them, explained.
-    #[must_use]
-    pub fn finding(&self, index: usize) -> Option<Finding> {
-        self.experiment
-            .instance()
-            .checker()
-            .violations()
-            .get(index)
-            .map(|found| explain::finding(self.experiment, self.experiment.instance().checker(), found))
-    }
-
-    /// The operations around one of them.
-    #[must_use]
-    pub fn witness_context(&self, index: usize) -> Option<WitnessContext> {
-        self.experiment
-            .instance()
-            .checker()
-            .violations()
-            .get(index)
-            .and_then(|found| witness_context(self.experiment, self.experiment.instance().checker(), found))
-    }
-
-    /// What it says about the promise to answer that some requests were not answered just now; nothing where there is
-    /// no such promise.
+    /// The grade that the liveness promise gets if requests are going unanswered at the cursor. Returns `None` if
+    /// the system declares nothing about liveness.
     #[must_use]
     pub fn unanswered_grade(&self) -> Option<Grade> {
         unanswered_grade(self.experiment)
     }
+}
 
-    /// What every model says about the run up to the cursor, each within so many steps.
+/// Consistency violations. An `index` refers to the list that [`Self::violations`] returns.
+impl Checks<'_> {
+    /// The online checker's verdict at the cursor. Returns `None` if the system declares nothing about
+    /// consistency.
     #[must_use]
-    pub fn results(&self, steps: u64) -> Vec<CheckResult> {
-        check_all(self.experiment, steps)
+    pub fn consistency(&self) -> Option<Consistency> {
+        consistency::consistency(self.experiment, self.checker(), self.experiment.events())
     }
 
-    /// When invariants were broken, up to the frontier: number of the event and instant (ns).
+    /// The consistency violations up to the frontier, as `(event number, time in ns)`.
     #[must_use]
-    pub fn invariant_violation_marks(&self) -> Vec<(u64, u64)> {
-        self.experiment
-            .recorder
-            .invariant_violations
-            .iter()
-            .map(|broken| (broken.event, broken.time))
-            .collect()
+    pub fn violations(&self) -> Vec<(u64, u64)> {
+        self.checker().violations().iter().map(|mark| (mark.event, mark.time)).collect()
     }
 
-    /// Which invariant one of them broke.
-    #[must_use]
-    pub fn violated_invariant(&self, index: usize) -> Option<&'static str> {
-        self.experiment.recorder.invariant_violations.get(index).map(|broken| broken.violation.invariant)
-    }
-
-    /// What each of them comes to.
-    #[must_use]
-    pub fn invariant_violation_grades(&self) -> Vec<Grade> {
-        invariants::violation_grades(self.experiment)
-    }
-
-    /// What each violation comes to, in the order of `Checks::violations`.
+    /// The grade of each violation, in the order of [`Self::violations`].
     #[must_use]
     pub fn violation_grades(&self) -> Vec<Grade> {
         consistency::violation_grades(self.experiment)
     }
 
-    /// One of them, in words.
+    /// The [`Finding::kind`] of a violation. For registers, this is much cheaper than [`Self::finding`].
     #[must_use]
-    pub fn invariant_violation(&self, index: usize) -> Option<InvariantViolation> {
-        self.experiment
-            .recorder
-            .invariant_violations
-            .get(index)
-            .map(|broken| InvariantViolation::new(self.experiment, broken))
+    pub fn finding_kind(&self, index: usize) -> Option<&'static str> {
+        let mark = self.violation_mark(index)?;
+        Some(match self.checker().register_violation(mark) {
+            Some(violation) => finding_kind(self.experiment.instance().history().records(), violation),
+            None => explain::finding(self.experiment, self.checker(), mark).kind,
+        })
     }
 
-    /// Invariants of the algorithm that the run broke, up to the frontier, the first thousand in order.
+    /// Explains a violation.
+    #[must_use]
+    pub fn finding(&self, index: usize) -> Option<Finding> {
+        Some(explain::finding(self.experiment, self.checker(), self.violation_mark(index)?))
+    }
+
+    /// The operations surrounding a violation, laid out for a diagram.
+    #[must_use]
+    pub fn witness_context(&self, index: usize) -> Option<WitnessContext> {
+        witness_context(self.experiment, self.checker(), self.violation_mark(index)?)
+    }
+
+    fn checker(&self) -> &OnlineChecker {
+        self.experiment.instance().checker()
+    }
+
+    fn violation_mark(&self, index: usize) -> Option<&ViolationMark> {
+        self.checker().violations().get(index)
+    }
+}
+
+/// Invariant violations. An `index` refers to the list that [`Self::invariant_violations`] returns.
+impl Checks<'_> {
+    /// The invariant violations up to the frontier, in order. Only the first 1,000 are recorded.
     #[must_use]
     pub fn invariant_violations(&self) -> Vec<InvariantViolation> {
-        self.experiment
-            .recorder
-            .invariant_violations
-            .iter()
-            .map(|broken| InvariantViolation::new(self.experiment, broken))
-            .collect()
+        self.invariant_records().iter().map(|record| InvariantViolation::new(self.experiment, record)).collect()
     }
 
-    /// The sentence of the invariant violation with this index, as a headline and a detail.
+    /// When each invariant violation occurred, as `(event number, time in ns)`.
+    #[must_use]
+    pub fn invariant_violation_marks(&self) -> Vec<(u64, u64)> {
+        self.invariant_records().iter().map(|record| (record.event, record.time)).collect()
+    }
+
+    /// The grade of each invariant violation.
+    #[must_use]
+    pub fn invariant_violation_grades(&self) -> Vec<Grade> {
+        invariants::violation_grades(self.experiment)
+    }
+
+    /// The id of the invariant that a violation concerns.
+    #[must_use]
+    pub fn violated_invariant(&self, index: usize) -> Option<&'static str> {
+        self.invariant_records().get(index).map(|record| record.violation.invariant)
+    }
+
+    /// Grades and describes one invariant violation.
+    #[must_use]
+    pub fn invariant_violation(&self, index: usize) -> Option<InvariantViolation> {
+        self.invariant_records().get(index).map(|record| InvariantViolation::new(self.experiment, record))
+    }
+
+    /// The description of an invariant violation, as a headline and a detail.
     #[must_use]
     pub fn invariant_violation_text(&self, index: usize) -> Option<ViolationText> {
-        let record = self.experiment.recorder.invariant_violations.get(index)?;
-        Some(ViolationText::new(self.experiment, record))
+        self.invariant_records().get(index).map(|record| ViolationText::new(self.experiment, record))
+    }
+
+    fn invariant_records(&self) -> &[ViolationRecord] {
+        &self.experiment.recorder.invariant_violations
     }
 }

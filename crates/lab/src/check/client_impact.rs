@@ -1,68 +1,76 @@
-//! What the clients of a run lived through.
+//! Measures a run from the clients' point of view: waiting times, the longest outage, and lost writes.
+//!
+//! An *outage* is a period in which clients wait unusually long and no request succeeds.
 
 use netsplit_checker::{Call, Cause, Event, Outcome};
 use netsplit_sim::small;
 use serde::Serialize;
 
-use crate::check::liveness;
+use crate::check::liveness::find_stalls;
 use crate::check::models::ModelChecker;
+use crate::check::period::Period;
 use crate::i18n::numbers::format_decimal;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 
-/// Who waits for less than so many usual waits is not said to wait …
-const USUAL: u64 = 4;
-/// … nor who waits for less than this (ns).
-const SHORT: u64 = 50_000_000;
-/// So many requests in a row that are kept waiting show an outage, whoever asks them.
-const MANY: usize = 8;
-/// So many requests are shown.
-const SHOWN: usize = 160;
+/// A wait is unusually long if it exceeds both this multiple of the median latency and [`MIN_LONG_WAIT`].
+const LONG_WAIT_FACTOR: u64 = 4;
+const MIN_LONG_WAIT: u64 = 50_000_000;
+/// A stall that delays at least this many new requests is an outage, no matter which clients sent them.
+const MIN_DELAYED_REQUESTS: usize = 8;
+/// The approximate limit on the length of [`ClientImpact::waits`].
+const MAX_PLOTTED_WAITS: usize = 160;
 
-/// A request.
+/// How long one request waited.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct RequestWait {
-    /// When it was asked (ns).
+    /// The time at which the client sent the request (ns).
     pub at: u64,
-    /// How long it waited for its end (ns).
+    /// The time until the request ended, or until the cursor if it is still pending (ns).
     pub lasted: u64,
-    /// It got an answer.
+    /// Whether the request succeeded.
     pub answered: bool,
 }
 
-/// What clients lived through from an instant to another.
+impl RequestWait {
+    fn end(self) -> u64 {
+        self.at + self.lasted
+    }
+}
+
+/// The clients' experience during a period of the run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct ClientImpact {
-    /// In a sentence or two.
+    /// A summary in one or two sentences.
     pub sentence: String,
-    /// From (ns).
+    /// The start of the period (ns).
     pub from: u64,
-    /// To (ns).
+    /// The end of the period (ns).
     pub to: u64,
-    /// Requests of the whole run, without those of the warm-up and those that had hardly begun at the end.
+    /// The number of requests in the whole run, excluding the warm-up and requests that have only just begun.
     pub asked: u64,
-    /// Those of them that were answered.
+    /// The number of those requests that succeeded.
     pub answered: u64,
-    /// The longest wait (ns).
+    /// The longest wait in the period (ns).
     pub longest: u64,
-    /// Acknowledged writes.
+    /// The number of acknowledged writes in the whole run.
     pub acknowledged: u64,
-    /// Those of them that were lost; nothing where nobody can tell.
+    /// The number of acknowledged writes that were lost, or `None` if that cannot be determined.
     pub lost: Option<u64>,
-    /// The longest time in which somebody waited, for longer than usual, and nobody was served: from, to (ns).
+    /// The longest outage in the period, as `(from, to)` in ns.
     pub outage: Option<(u64, u64)>,
-    /// Whether it ended because a request was answered, and not because the run or its requests ended.
+    /// Whether that outage ended with a successful request, rather than with the end of the run or the workload.
     pub recovered: bool,
-    /// Requests that waited in it.
+    /// The number of requests that were pending during the outage.
     pub waited: u64,
-    /// Those of them that got no answer.
+    /// The number of those requests that did not succeed.
     pub refused: u64,
-    /// Requests around it, or of the whole time, in the order in which they were asked: where there are too many, those that
-    /// waited longest.
+    /// The requests to plot, in the order sent. They surround the outage, or cover the whole period if there is
+    /// none. If there are too many, the longest waits are kept.
     pub waits: Vec<RequestWait>,
 }
 
-/// A time for people who were waiting: "0.9 s", "40 ms", "12 s".
+/// Formats a waiting time with low precision, such as "40 ms", "0.9 s" or "12 s".
 #[must_use]
 pub fn format_wait(nanos: u64) -> String {
     match nanos {
@@ -72,168 +80,203 @@ pub fn format_wait(nanos: u64) -> String {
     }
 }
 
-/// The requests of a run so far, in the order in which they were asked, the client of each, and how many writes were
-/// acknowledged. A client that crashed waits for nothing.
-fn requests(x: &Experiment, from: u64) -> (Vec<RequestWait>, Vec<usize>, u64) {
-    let (records, end) = (x.instance().history().records(), x.now());
-    let mut waits: Vec<Option<RequestWait>> = vec![None; records.len()];
-    let mut acknowledged = 0;
-    for (at, record) in records.iter().enumerate() {
-        match &record.what {
-            Event::Invoke(_) if record.time >= from && x.instance().history().is_load(record) => {
-                waits[at] = Some(RequestWait { at: record.time, lasted: end - record.time, answered: false });
-            }
-            Event::Invoke(_) => {}
-            Event::Complete { invoke, outcome } => {
-                let Some(wait) = &mut waits[*invoke] else { continue };
-                (wait.lasted, wait.answered) = (record.time - wait.at, matches!(outcome, Outcome::Ok(_)));
-                match outcome {
-                    Outcome::Fail(Cause::ClientCrash) | Outcome::Unknown(Cause::ClientCrash) => {
-                        waits[*invoke] = None;
-                    }
-                    Outcome::Ok(said) => {
-                        let written = match x.instance().history().call(record) {
-                            Some(Call::Write { .. }) => true,
-                            Some(Call::Cas { .. }) => *said != Some(0),
-                            _ => false,
-                        };
-                        acknowledged += u64::from(written);
-                    }
-                    _ => {}
-                }
-            }
-        }
-    }
-    let asked = records.iter().zip(&waits).filter(|(_, wait)| wait.is_some());
-    let clients =
-        asked.map(|(record, _)| x.recorder.process_owners[record.process as usize] as usize).collect();
-    (waits.into_iter().flatten().collect(), clients, acknowledged)
-}
+/// Measures the clients' experience between `from` (ns) and the cursor.
+pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact {
+    let to = experiment.now();
+    let requests = Requests::since(experiment, from);
+    let long_wait = requests.long_wait_threshold();
+    let mut waits = requests.waits;
+    // Drop the pending requests that may yet be answered in the usual time.
+    waits.retain(|wait| wait.answered || wait.end() < to || wait.lasted > long_wait);
 
-/// A wait that is longer than usual (ns): by the median of those that ended well.
-fn long(waits: &[RequestWait]) -> u64 {
-    let mut spans: Vec<u64> = waits.iter().filter(|wait| wait.answered).map(|wait| wait.lasted).collect();
-    small::sort_by_key(&mut spans, |span| *span);
-    spans.get(spans.len() / 2).map_or(SHORT, |usual| (usual * USUAL).max(SHORT))
-}
-
-/// When somebody had waited for longer than usual and nobody was served: from, to (ns).
-pub(crate) fn outages(x: &Experiment, from: u64) -> Vec<(u64, u64)> {
-    let (waits, clients, _) = requests(x, from);
-    let long = long(&waits);
-    let spells = waiting_periods(x).into_iter().map(|(begin, end)| (begin.max(from), end));
-    let lull = lulls(&waits, &clients, long);
-    spells.filter(|(begin, end)| *end > begin + long && !lull(*begin, *end)).collect()
-}
-
-/// Whether a request was answered at this instant (ns).
-pub(crate) fn is_answered_at(x: &Experiment, time: u64) -> bool {
-    let records = x.instance().history().records();
-    let at_time = records[records.partition_point(|record| record.time < time)..].iter();
-    at_time.take_while(|record| record.time == time).any(|record| record.ended() == Some(true))
-}
-
-/// Tells whether a time without answers (from, to) may be a mere pause of those who are served: few asked in it, and some
-/// client that asked before and after it was not kept waiting (for more than `long` ns).
-fn lulls(waits: &[RequestWait], clients: &[usize], long: u64) -> impl Fn(u64, u64) -> bool {
-    // By client: its first request, and its last answer (ns).
-    let mut active = vec![(u64::MAX, 0); clients.iter().max().map_or(0, |last| last + 1)];
-    let (mut kept, mut longest) = (Vec::new(), 0);
-    for (wait, client) in waits.iter().zip(clients) {
-        let (first, last) = &mut active[*client];
-        *first = wait.at.min(*first);
-        if wait.answered {
-            *last = (wait.at + wait.lasted).max(*last);
-        }
-        if !wait.answered || wait.lasted > long {
-            kept.push((*wait, *client));
-            longest = wait.lasted.max(longest);
-        }
-    }
-    move |begin, end| {
-        let before = |time: u64| kept.partition_point(|(wait, _)| wait.at < time);
-        let mut spared: Vec<bool> =
-            active.iter().map(|(first, last)| *first <= begin && *last >= end).collect();
-        for (wait, client) in &kept[before(begin.saturating_sub(longest))..before(end)] {
-            spared[*client] &= wait.at + wait.lasted < begin;
-        }
-        before(end) - before(begin) < MANY && spared.contains(&true)
-    }
-}
-
-/// So many of them: of those that were asked at about the same time the one that waited longest.
-fn shown(waits: Vec<RequestWait>, from: u64, to: u64) -> Vec<RequestWait> {
-    let wide = (to - from) / SHOWN as u64 + 1;
-    let mut shown: Vec<RequestWait> = Vec::new();
-    for wait in waits.into_iter().filter(|wait| (from..=to).contains(&wait.at)) {
-        match shown.last_mut().filter(|last| last.at / wide == wait.at / wide) {
-            Some(last) if wait.lasted > last.lasted => *last = wait,
-            Some(_) => {}
-            None => shown.push(wait),
-        }
-    }
-    shown
-}
-
-/// From an instant (ns) to the cursor.
-pub(crate) fn client_impact(x: &Experiment, from: u64) -> ClientImpact {
-    let (mut waits, ..) = requests(x, from);
     // The totals cover the whole run, so that they agree with the verdict and the report.
-    let (_, _, acknowledged) = requests(x, 0);
-    let (answered, failed, overdue) = x.operation_counts();
-    let (long, to) = (long(&waits), x.now());
-    waits.retain(|wait| wait.answered || wait.at + wait.lasted < to || wait.lasted > long);
-    let mut outage: Option<(u64, u64)> = None;
-    for (begin, end) in outages(x, from) {
-        if outage.is_none_or(|(from, to)| end - begin > to - from) {
-            outage = Some((begin, end));
-        }
-    }
-    let within = |wait: &&RequestWait| {
-        outage.is_some_and(|(begin, end)| wait.at <= end && wait.at + wait.lasted >= begin && wait.lasted > 0)
-    };
-    let lost = if acknowledged > 0 { lost_write_count(x) } else { None };
+    let acked_writes = Requests::since(experiment, 0).acked_writes;
+    let lost_writes = if acked_writes > 0 { ModelChecker::new(experiment).lost_write_count() } else { None };
+    let (answered, failed, overdue) = experiment.operation_counts();
     let unanswered = failed + overdue;
-    let recovered = outage.is_some_and(|(_, end)| is_answered_at(x, end));
-    let mut said = vec![match outage {
-        Some((begin, end)) if recovered => translate("ending-outage", &[("time", format_wait(end - begin))]),
-        Some((begin, end)) => translate("ending-outage-open", &[("time", format_wait(end - begin))]),
+
+    let outage = outages(experiment, from)
+        .into_iter()
+        .reduce(|longest, other| if other.length() > longest.length() { other } else { longest });
+    let recovered = outage.is_some_and(|outage| is_answered_at(experiment, outage.to));
+    let overlaps_outage = |wait: &&RequestWait| {
+        outage.is_some_and(|outage| wait.at <= outage.to && wait.end() >= outage.from && wait.lasted > 0)
+    };
+
+    let mut sentences = vec![match outage {
+        Some(outage) => {
+            let message_id = if recovered { "ending-outage" } else { "ending-outage-open" };
+            translate(message_id, &[("time", format_wait(outage.length()))])
+        }
         None => translate("ending-served", &[("count", unanswered.to_string())]),
     }];
-    if lost.unwrap_or(0) == 0 && x.checks().violations().iter().any(|(_, time)| *time >= from) {
-        said.push(translate("ending-contradicted", &[]));
+    let has_violation = || experiment.checks().violations().iter().any(|(_, time)| *time >= from);
+    if lost_writes.unwrap_or(0) == 0 && has_violation() {
+        sentences.push(translate("ending-contradicted", &[]));
     } else {
-        said.extend(lost.map(|lost| translate("ending-lost", &[("count", lost.to_string())])));
+        sentences.extend(lost_writes.map(|count| translate("ending-lost", &[("count", count.to_string())])));
     }
-    let (first, last) = outage.map_or((from, to), |(begin, end)| {
-        let beside = (end - begin) / 3;
-        (begin.saturating_sub(beside).max(from), (end + beside).min(to))
+
+    let plotted_period = outage.map_or(Period { from, to }, |outage| {
+        let margin = outage.length() / 3;
+        Period { from: outage.from.saturating_sub(margin).max(from), to: (outage.to + margin).min(to) }
     });
     ClientImpact {
-        sentence: said.join(" "),
+        sentence: sentences.join(" "),
         from,
         to,
         asked: answered + unanswered,
         answered,
         longest: waits.iter().map(|wait| wait.lasted).max().unwrap_or(0),
-        acknowledged,
-        lost,
-        outage,
+        acknowledged: acked_writes,
+        lost: lost_writes,
+        outage: outage.map(|outage| (outage.from, outage.to)),
         recovered,
-        waited: waits.iter().filter(within).count() as u64,
-        refused: waits.iter().filter(within).filter(|wait| !wait.answered).count() as u64,
-        waits: shown(waits, first, last),
+        waited: waits.iter().filter(overlaps_outage).count() as u64,
+        refused: waits.iter().filter(overlaps_outage).filter(|wait| !wait.answered).count() as u64,
+        waits: downsample(waits, plotted_period),
     }
 }
 
-/// The spells between answers in which somebody waited, up to the cursor: from, to (ns).
-pub(crate) fn waiting_periods(x: &Experiment) -> Vec<(u64, u64)> {
-    liveness::waiting_periods(x).0.into_iter().map(|spell| (spell.from, spell.to)).collect()
+/// The outages between `from` (ns) and the cursor.
+pub(crate) fn outages(experiment: &Experiment, from: u64) -> Vec<Period> {
+    let requests = Requests::since(experiment, from);
+    let long_wait = requests.long_wait_threshold();
+    let lulls = LullDetector::new(&requests, long_wait);
+    let (stalls, _) = find_stalls(experiment);
+    stalls
+        .into_iter()
+        .map(|stall| Period { from: stall.period.from.max(from), to: stall.period.to })
+        .filter(|stall| stall.to > stall.from + long_wait && !lulls.is_lull(*stall))
+        .collect()
 }
 
-/// How many acknowledged writes were lost up to the cursor, in whatever way; nothing where nobody can tell.
-pub(crate) fn lost_write_count(x: &Experiment) -> Option<u64> {
-    ModelChecker::new(x).lost_write_count()
+/// Whether a request succeeded at exactly this time (ns).
+pub(crate) fn is_answered_at(experiment: &Experiment, time: u64) -> bool {
+    let records = experiment.instance().history().records();
+    let start = records.partition_point(|record| record.time < time);
+    records[start..].iter().take_while(|record| record.time == time).any(|record| record.succeeded() == Some(true))
+}
+
+/// The workload's requests in the order sent, except those that ended because their client crashed.
+struct Requests {
+    waits: Vec<RequestWait>,
+    /// The node that sent each request in `waits`.
+    clients: Vec<usize>,
+    acked_writes: u64,
+}
+
+impl Requests {
+    /// Collects the requests sent at or after `from` (ns).
+    fn since(experiment: &Experiment, from: u64) -> Self {
+        let history = experiment.instance().history();
+        let records = history.records();
+        let now = experiment.now();
+        // Indexed like `records`, with an entry at each invocation that counts.
+        let mut waits: Vec<Option<RequestWait>> = vec![None; records.len()];
+        let mut acked_writes = 0;
+        for (index, record) in records.iter().enumerate() {
+            match &record.what {
+                Event::Invoke(_) if record.time >= from && history.is_workload(record) => {
+                    waits[index] = Some(RequestWait { at: record.time, lasted: now - record.time, answered: false });
+                }
+                Event::Invoke(_) => {}
+                Event::Complete { invoke, outcome } => {
+                    let Some(wait) = &mut waits[*invoke] else { continue };
+                    wait.lasted = record.time - wait.at;
+                    match outcome {
+                        Outcome::Fail(Cause::ClientCrash) | Outcome::Unknown(Cause::ClientCrash) => {
+                            waits[*invoke] = None;
+                        }
+                        Outcome::Ok(result) => {
+                            wait.answered = true;
+                            let has_written = match history.call(record) {
+                                Some(Call::Write { .. }) => true,
+                                // A compare-and-set returns 0 if the comparison failed.
+                                Some(Call::Cas { .. }) => *result != Some(0),
+                                _ => false,
+                            };
+                            acked_writes += u64::from(has_written);
+                        }
+                        _ => {}
+                    }
+                }
+            }
+        }
+        let invocations = records.iter().zip(&waits).filter(|(_, wait)| wait.is_some());
+        let owners = &experiment.recorder.process_owners;
+        let clients = invocations.map(|(record, _)| owners[record.process as usize] as usize).collect();
+        Self { waits: waits.into_iter().flatten().collect(), clients, acked_writes }
+    }
+
+    /// The latency (ns) above which a wait is unusually long.
+    fn long_wait_threshold(&self) -> u64 {
+        let mut latencies: Vec<u64> =
+            self.waits.iter().filter(|wait| wait.answered).map(|wait| wait.lasted).collect();
+        small::sort_by_key(&mut latencies, |latency| *latency);
+        let median = latencies.get(latencies.len() / 2).copied().unwrap_or(0);
+        (median * LONG_WAIT_FACTOR).max(MIN_LONG_WAIT)
+    }
+}
+
+/// Tells outages from *lulls*. In a lull, some client is stuck, but no request succeeds only because the healthy
+/// clients happen to send none.
+struct LullDetector {
+    /// For each node, the time from its first request to its last successful response.
+    active_periods: Vec<Period>,
+    /// The requests that did not succeed or took unusually long, in the order sent, each with its client.
+    delayed: Vec<(RequestWait, usize)>,
+    longest_delay: u64,
+}
+
+impl LullDetector {
+    fn new(requests: &Requests, long_wait: u64) -> Self {
+        let node_count = requests.clients.iter().max().map_or(0, |last| last + 1);
+        let mut active_periods = vec![Period { from: u64::MAX, to: 0 }; node_count];
+        let mut delayed = Vec::new();
+        let mut longest_delay = 0;
+        for (wait, client) in requests.waits.iter().zip(&requests.clients) {
+            let active = &mut active_periods[*client];
+            active.from = active.from.min(wait.at);
+            if wait.answered {
+                active.to = active.to.max(wait.end());
+            }
+            if !wait.answered || wait.lasted > long_wait {
+                delayed.push((*wait, *client));
+                longest_delay = longest_delay.max(wait.lasted);
+            }
+        }
+        Self { active_periods, delayed, longest_delay }
+    }
+
+    /// A stall is a lull if it delayed few new requests, and some client that was active both before and after it
+    /// was not delayed at all.
+    fn is_lull(&self, stall: Period) -> bool {
+        let delayed_before = |time: u64| self.delayed.partition_point(|(wait, _)| wait.at < time);
+        let mut is_unaffected: Vec<bool> =
+            self.active_periods.iter().map(|active| active.from <= stall.from && active.to >= stall.to).collect();
+        // A request that began more than `longest_delay` before the stall cannot overlap it.
+        let first_candidate = delayed_before(stall.from.saturating_sub(self.longest_delay));
+        for (wait, client) in &self.delayed[first_candidate..delayed_before(stall.to)] {
+            is_unaffected[*client] &= wait.end() < stall.from;
+        }
+        let newly_delayed = delayed_before(stall.to) - delayed_before(stall.from);
+        newly_delayed < MIN_DELAYED_REQUESTS && is_unaffected.contains(&true)
+    }
+}
+
+/// Divides `period` into about [`MAX_PLOTTED_WAITS`] buckets, and keeps the longest wait that began in each.
+fn downsample(waits: Vec<RequestWait>, period: Period) -> Vec<RequestWait> {
+    let bucket_width = period.length() / MAX_PLOTTED_WAITS as u64 + 1;
+    let mut sampled: Vec<RequestWait> = Vec::new();
+    for wait in waits.into_iter().filter(|wait| (period.from..=period.to).contains(&wait.at)) {
+        match sampled.last_mut().filter(|last| last.at / bucket_width == wait.at / bucket_width) {
+            Some(last) if wait.lasted > last.lasted => *last = wait,
+            Some(_) => {}
+            None => sampled.push(wait),
+        }
+    }
+    sampled
 }
 
 #[cfg(test)]
@@ -241,20 +284,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn spans_are_as_somebody_would_say_them() {
-        let of = |ms: u64| format_wait(ms * 1_000_000);
-        assert_eq!(
-            [of(7), of(100), of(918), of(9_940), of(12_480)],
-            ["7 ms", "0.1 s", "0.9 s", "9.9 s", "12 s"]
-        );
+    fn waits_are_formatted_with_low_precision() {
+        let formatted = [7, 100, 918, 9_940, 12_480].map(|ms| format_wait(ms * 1_000_000));
+        assert_eq!(formatted, ["7 ms", "0.1 s", "0.9 s", "9.9 s", "12 s"]);
     }
 
     #[test]
-    fn of_many_requests_the_longest_are_shown() {
+    fn downsampling_keeps_the_longest_waits() {
         let wait = |at: u64| RequestWait { at, lasted: at % 97, answered: true };
-        let all = shown((0..10_000).map(wait).collect(), 0, 9_999);
-        assert!(all.len() <= SHOWN + 1 && all.len() > SHOWN / 2, "{}", all.len());
-        assert!(all.iter().map(|wait| wait.lasted).sum::<u64>() > 80 * all.len() as u64);
-        assert_eq!(shown((0..9).map(wait).collect(), 0, 8_000_000_000).len(), 1);
+        let sampled = downsample((0..10_000).map(wait).collect(), Period { from: 0, to: 9_999 });
+        let count = sampled.len();
+        assert!(count <= MAX_PLOTTED_WAITS + 1 && count > MAX_PLOTTED_WAITS / 2, "{count}");
+        assert!(sampled.iter().map(|wait| wait.lasted).sum::<u64>() > 80 * count as u64);
+        assert_eq!(downsample((0..9).map(wait).collect(), Period { from: 0, to: 8_000_000_000 }).len(), 1);
     }
 }

@@ -1,119 +1,142 @@
-//! What the run so far says about what its algorithm promised clients: whether the answers that they got can be
-//! explained by some order of the operations (`explain` tells why not), and whether they were answered.
+//! Summarizes the online checker's progress as a single verdict: does some valid order of the operations explain
+//! the responses that clients received?
 
 use netsplit_sim::declare::Promise;
 use serde::Serialize;
 
 use crate::check::assumptions::broken_since;
 use crate::check::explain;
-use crate::check::grade::{self, Grade, grade_violation};
+use crate::check::grade::{Grade, grade_violation, severity};
 use crate::i18n::labels;
 use crate::i18n::numbers::format_count;
 use crate::i18n::text::translate;
 use crate::run::checker::{ObjectSummary, OnlineChecker, ViolationMark};
 use crate::run::experiment::Experiment;
 
-/// The verdict on what clients saw, up to the cursor.
+/// The consistency verdict on the clients' history up to the cursor.
+///
+/// If the system offers several kinds of object, the counts cover all of them, and the other fields describe the
+/// kind with the worst grade.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Consistency {
-    /// What became of the promise.
+    /// The grade of the consistency promise.
     pub grade: Grade,
-    /// Whether every read was promised to see the latest write.
+    /// Whether the system promises the checked property. For registers, that property is linearizability.
     pub promised: bool,
-    /// Operations that were checked.
+    /// The number of operations checked.
     pub operations: u64,
-    /// Operations of unknown outcome among those that ended.
+    /// The number of operations that ended with an unknown outcome.
     pub unknown: u64,
-    /// Operations that nothing explains.
+    /// The number of operations that no valid order explains.
     pub violations: usize,
-    /// In a few words: the latest violation, if there is one.
+    /// A short heading, which names the latest violation if there is one.
     pub title: String,
-    /// In a sentence.
+    /// A sentence that describes the latest violation, or says how many operations were checked.
     pub sentence: String,
-    /// What was promised.
+    /// A sentence about what the system promises.
     pub promise: String,
 }
 
-/// The promise that reads see the latest write.
+/// The id of the promise that every read sees the latest write.
 pub(crate) const LINEARIZABLE: &str = "linearizable";
 
-/// What a violation at an instant comes to.
-fn of(x: &Experiment, promise: &Promise, time: u64) -> Grade {
-    let since = broken_since(x, promise.assuming).filter(|_| promise.promised);
-    grade_violation(promise.promised, since, time)
+/// The verdict on one kind of object.
+struct ObjectVerdict<'a> {
+    /// `None` for registers.
+    object_index: Option<usize>,
+    summary: ObjectSummary,
+    promise: &'a Promise,
+    grade: Grade,
 }
 
-/// The verdict as of an event, as far as this check has come.
-pub(crate) fn consistency(x: &Experiment, judge: &OnlineChecker, event: u64) -> Option<Consistency> {
-    let promises = x.instance().promises();
-    let mut all = Vec::new();
-    for (kind, known) in judge.summaries(x.instance().history(), event) {
-        let Some(promise) = promises.iter().find(|promise| promise.id == known.promise) else { continue };
-        let grade = match &known.first {
-            Some(first) => of(x, promise, first.time),
-            None if known.undecided => Grade::Undecided,
-            None => Grade::Kept,
-        };
-        all.push((kind, known, promise, grade));
-    }
-    let mut worst = all.first()?;
-    for other in &all {
-        if grade::severity(other.3) > grade::severity(worst.3) {
-            worst = other;
+/// The first violation decides the grade.
+fn grade_object(experiment: &Experiment, promise: &Promise, summary: &ObjectSummary) -> Grade {
+    match &summary.first {
+        Some(first) => {
+            let broken_since = broken_since(experiment, promise.assuming).filter(|_| promise.promised);
+            grade_violation(promise.promised, broken_since, first.time)
         }
+        None if summary.undecided => Grade::Undecided,
+        None => Grade::Kept,
     }
-    let (kind, _, promise, grade) = worst;
-    let sum =
-        |count: fn(&ObjectSummary) -> usize| all.iter().map(|(_, known, ..)| count(known)).sum::<usize>();
-    let (operations, unknown) = (sum(|known| known.operations), sum(|known| known.unknown));
-    let count = |operations: usize| format_count(operations as u64);
-    let args = [("count", count(operations)), ("unknown", count(unknown))];
-    // The first one decides what became of the promise; the latest one is what somebody sees happen.
-    let latest =
-        judge.violations().iter().rev().find(|found| found.object_index == *kind && found.event <= event);
-    let own = |id: &str| match kind {
-        Some(_) => labels::promise(x.instance().algorithm(), promise),
-        None => translate(id, &[]),
+}
+
+/// The verdict as of `event`, based on as much of the history as `checker` has processed.
+pub(crate) fn consistency(experiment: &Experiment, checker: &OnlineChecker, event: u64) -> Option<Consistency> {
+    let promises = experiment.instance().promises();
+    let mut verdicts = Vec::new();
+    for (object_index, summary) in checker.summaries(experiment.instance().history(), event) {
+        let Some(promise) = promises.iter().find(|promise| promise.id == summary.promise) else { continue };
+        let grade = grade_object(experiment, promise, &summary);
+        verdicts.push(ObjectVerdict { object_index, summary, promise, grade });
+    }
+    let &ObjectVerdict { object_index, promise, grade, .. } = verdicts
+        .iter()
+        .reduce(|worst, other| if severity(other.grade) > severity(worst.grade) { other } else { worst })?;
+
+    let total =
+        |count: fn(&ObjectSummary) -> usize| verdicts.iter().map(|verdict| count(&verdict.summary)).sum::<usize>();
+    let operations = total(|summary| summary.operations) as u64;
+    let unknown = total(|summary| summary.unknown) as u64;
+
+    // The generic messages talk about reads and writes, so other objects use the system's own description.
+    let describe_promise = |register_message: &str| match object_index {
+        Some(_) => labels::promise(experiment.instance().algorithm(), promise),
+        None => translate(register_message, &[]),
     };
-    let (title, sentence, words) = match latest.map(|found| explain::finding(x, judge, found)) {
-        Some(latest) => {
+    // The text describes the latest violation, because that is the one the user has just watched.
+    let latest_violation =
+        checker.violations().iter().rev().find(|mark| mark.object_index == object_index && mark.event <= event);
+    let (title, sentence, promise_text) = match latest_violation {
+        Some(mark) => {
+            let finding = explain::finding(experiment, checker, mark);
             let id = format!("verdict-{}", grade.id().replace('_', "-"));
-            let words = if *grade == Grade::NeverPromised { own(&id) } else { translate(&id, &[]) };
-            (latest.title, latest.sentence, words)
+            let promise_text =
+                if grade == Grade::NeverPromised { describe_promise(&id) } else { translate(&id, &[]) };
+            (finding.title, finding.sentence, promise_text)
         }
         None => {
-            let id = if *grade == Grade::Undecided { "verdict-undecided" } else { "verdict-kept" };
-            let promised = if promise.promised { "verdict-promised" } else { "verdict-not-promised" };
-            (translate(id, &args), translate("verdict-checked", &args), own(promised))
+            let args = [("count", format_count(operations)), ("unknown", format_count(unknown))];
+            let title_id = if grade == Grade::Undecided { "verdict-undecided" } else { "verdict-kept" };
+            let promise_id = if promise.promised { "verdict-promised" } else { "verdict-not-promised" };
+            (translate(title_id, &args), translate("verdict-checked", &args), describe_promise(promise_id))
         }
     };
     Some(Consistency {
-        grade: *grade,
+        grade,
         promised: promise.promised,
-        operations: operations as u64,
-        unknown: unknown as u64,
-        violations: sum(|known| known.violations),
+        operations,
+        unknown,
+        violations: total(|summary| summary.violations),
         title,
         sentence,
-        promise: words,
+        promise: promise_text,
     })
 }
 
-/// What each violation comes to, in their order.
-pub(crate) fn violation_grades(x: &Experiment) -> Vec<Grade> {
-    let judge = x.instance().checker();
-    if judge.violations().is_empty() {
+/// The grade of each consistency violation, in order.
+pub(crate) fn violation_grades(experiment: &Experiment) -> Vec<Grade> {
+    /// A kind of object whose consistency is promised. Computed once, because there can be many violations.
+    struct PromisedObject {
+        object_index: Option<usize>,
+        broken_since: Option<u64>,
+    }
+
+    let checker = experiment.instance().checker();
+    if checker.violations().is_empty() {
         return Vec::new();
     }
-    let promises = x.instance().promises();
-    let terms = |(kind, known): (Option<usize>, ObjectSummary)| {
-        let promise = promises.iter().find(|promise| promise.id == known.promise && promise.promised);
-        (kind, promise.is_some(), promise.and_then(|promise| broken_since(x, promise.assuming)))
+    let promises = experiment.instance().promises();
+    let mut promised_objects = Vec::new();
+    for (object_index, summary) in checker.summaries(experiment.instance().history(), 0) {
+        if let Some(promise) = promises.iter().find(|promise| promise.id == summary.promise && promise.promised) {
+            let broken_since = broken_since(experiment, promise.assuming);
+            promised_objects.push(PromisedObject { object_index, broken_since });
+        }
+    }
+    let grade = |mark: &ViolationMark| {
+        let object = promised_objects.iter().find(|object| object.object_index == mark.object_index);
+        grade_violation(object.is_some(), object.and_then(|object| object.broken_since), mark.time)
     };
-    let terms: Vec<_> = judge.summaries(x.instance().history(), 0).into_iter().map(terms).collect();
-    let grade = |found: &ViolationMark| {
-        let of = terms.iter().find(|(kind, ..)| *kind == found.object_index);
-        of.map_or(Grade::NeverPromised, |(_, promised, since)| grade_violation(*promised, *since, found.time))
-    };
-    judge.violations().iter().map(grade).collect()
+    checker.violations().iter().map(grade).collect()
 }

@@ -1,27 +1,28 @@
 //! The five grades that a promise can get in a run.
 
-use crate::catalog::ids::{StringId, impl_string_id};
 use serde::Serialize;
 
-/// What became of a promise.
+use crate::catalog::ids::{StringId, impl_string_id};
+
+/// The outcome of checking a promise against a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Grade {
-    /// Nothing in this run speaks against it.
+    /// This run contains no violation. That does not prove the promise for other runs.
     Kept,
-    /// It was promised, and this run shows that it does not hold.
+    /// The run violates a property that the system promises.
     Broken,
-    /// It does not hold, and nobody said that it would.
+    /// The run violates the property, but the system does not promise it.
     NeverPromised,
-    /// It does not hold, and a condition of the promise was broken before.
+    /// The run violates the property, but only after one of the promise's assumptions stopped holding.
     AssumptionBroken,
-    /// The check has not come to an end.
+    /// The check is unfinished, ran out of budget, or lacks the information to decide.
     #[default]
     Undecided,
 }
 
 impl Grade {
-    /// Its name in reports.
+    /// The id used in reports, such as `"never_promised"`.
     #[must_use]
     pub fn id(self) -> &'static str {
         StringId::id(self)
@@ -36,7 +37,7 @@ impl_string_id!(Grade {
     Undecided = "undecided",
 });
 
-/// How much a grade matters: the worst of several objects is what a run is said to have come to.
+/// Ranks grades from best to worst. A run with several kinds of object gets the worst of their grades.
 pub(super) fn severity(grade: Grade) -> u8 {
     match grade {
         Grade::Kept => 0,
@@ -47,8 +48,8 @@ pub(super) fn severity(grade: Grade) -> u8 {
     }
 }
 
-/// What it comes to that something does not hold at an instant: by whether it is promised, and since when one of the
-/// promise's conditions is broken.
+/// Grades a violation that occurred at `time`. `broken_since` is when the promise's assumptions stopped holding,
+/// if they ever did. Both are in ns.
 pub(crate) fn grade_violation(promised: bool, broken_since: Option<u64>, time: u64) -> Grade {
     match broken_since {
         Some(since) if since <= time => Grade::AssumptionBroken,

@@ -1,11 +1,16 @@
-//! Whether clients were answered. A run that ends cannot refute that an answer comes some day; what it can show is a spell in
-//! which somebody waited and nobody was answered, for longer than a fault is felt after its end ([`recovery_time`]).
+//! Checks the promise that requests are eventually answered.
+//!
+//! A finite run cannot refute "eventually". This module looks for *stalls* instead: periods in which at least one
+//! request is pending and none succeeds. A stall is a violation if it goes on, with no fault to excuse it, for
+//! longer than the system needs to recover ([`recovery_time`]).
 
 use netsplit_checker::{Event, Outcome};
 use netsplit_sim::declare::{Aspect, Condition};
+use netsplit_sim::small;
 
 use crate::check::assumptions::{fault_breaks, has_failing_backend, is_network_too_slow};
 use crate::check::grade::Grade;
+use crate::check::period::Period;
 use crate::check::promises::Evidence;
 use crate::check::remedy::operator_waits;
 use crate::i18n::numbers::{format_duration, format_time};
@@ -14,157 +19,188 @@ use crate::run::experiment::Experiment;
 use crate::run::timeline::faults::FaultBlock;
 use crate::run::timeline::recovery::{MIN_RECOVERY_TIME, recovery_time};
 
-/// Who asks nothing for so long waits for nothing (ns).
-const IDLE: u64 = 1_000_000_000;
+/// If no request is pending for longer than this (ns), the clients have given up, which ends a stall.
+const MAX_RETRY_GAP: u64 = 1_000_000_000;
 
-/// A spell in which somebody waited.
+/// A period in which clients waited and no request succeeded.
 #[derive(Clone, Copy)]
-pub(super) struct WaitingPeriod {
-    pub from: u64,
-    pub to: u64,
-    /// The first that was asked for in it, and not before.
-    asked: Option<usize>,
+pub(super) struct Stall {
+    pub period: Period,
+    /// The history index of the first request that began during the stall.
+    first_invoke: Option<usize>,
 }
 
-/// The spells between answers in which somebody waited, and how many answers there were.
-pub(super) fn waiting_periods(x: &Experiment) -> (Vec<WaitingPeriod>, usize) {
-    let (mut spells, mut answers) = (Vec::new(), 0);
-    let (mut waiting, mut ended) = (0_usize, 0);
-    let mut open: Option<WaitingPeriod> = None;
-    for (index, record) in x.instance().history().prefix(x.events()).iter().enumerate() {
-        if !x.instance().history().is_load(record) {
+impl Stall {
+    fn starting_at(time: u64) -> Self {
+        Self { period: Period { from: time, to: time }, first_invoke: None }
+    }
+
+    fn ended_at(mut self, time: u64) -> Self {
+        self.period.to = time;
+        self
+    }
+}
+
+/// Returns all stalls up to the cursor, however short, and the number of successful requests.
+pub(super) fn find_stalls(experiment: &Experiment) -> (Vec<Stall>, usize) {
+    let history = experiment.instance().history();
+    let mut stalls = Vec::new();
+    let mut current: Option<Stall> = None;
+    let mut success_count = 0;
+    let mut pending_count = 0_usize;
+    let mut last_completion = 0;
+    for (index, record) in history.prefix(experiment.events()).iter().enumerate() {
+        if !history.is_workload(record) {
             continue;
         }
         let time = record.time;
         match &record.what {
             Event::Invoke(_) => {
-                if waiting == 0 && time.saturating_sub(ended) > IDLE {
-                    // They had given up; the spell has ended with that.
-                    spells.extend(open.take().map(|spell| WaitingPeriod { to: ended, ..spell }));
+                if pending_count == 0 && time.saturating_sub(last_completion) > MAX_RETRY_GAP {
+                    stalls.extend(current.take().map(|stall| stall.ended_at(last_completion)));
                 }
-                let spell = open.get_or_insert(WaitingPeriod { from: time, to: time, asked: None });
-                spell.asked.get_or_insert(index);
-                waiting += 1;
+                current.get_or_insert(Stall::starting_at(time)).first_invoke.get_or_insert(index);
+                pending_count += 1;
             }
             Event::Complete { outcome, .. } => {
-                (waiting, ended) = (waiting.saturating_sub(1), time);
+                pending_count = pending_count.saturating_sub(1);
+                last_completion = time;
                 if matches!(outcome, Outcome::Ok(_)) {
-                    answers += 1;
-                    spells.extend(open.take().map(|spell| WaitingPeriod { to: time, ..spell }));
-                    open = (waiting > 0).then_some(WaitingPeriod { from: time, to: time, asked: None });
+                    success_count += 1;
+                    stalls.extend(current.take().map(|stall| stall.ended_at(time)));
+                    current = (pending_count > 0).then_some(Stall::starting_at(time));
                 }
             }
         }
     }
-    let to = if waiting > 0 { x.now() } else { ended };
-    spells.extend(open.map(|spell| WaitingPeriod { to, ..spell }));
-    (spells, answers)
+    let end = if pending_count > 0 { experiment.now() } else { last_completion };
+    stalls.extend(current.map(|stall| stall.ended_at(end)));
+    (stalls, success_count)
 }
 
-/// The longest part of a spell without a fault in force; `faults` are in the order in which they begin.
-fn calm(spell: WaitingPeriod, faults: &[(u64, u64)]) -> u64 {
-    let (mut longest, mut from) = (0, spell.from);
-    for (begin, end) in faults.iter().filter(|(begin, end)| *begin < spell.to && *end > spell.from) {
-        longest = longest.max(begin.saturating_sub(from));
-        from = from.max(*end);
+/// The length (ns) of the longest part of `stall` that no excuse covers. `excuses` must be sorted by start time.
+fn longest_unexcused(stall: Period, excuses: &[Period]) -> u64 {
+    let mut longest = 0;
+    let mut gap_start = stall.from;
+    for excuse in excuses.iter().filter(|excuse| excuse.from < stall.to && excuse.to > stall.from) {
+        longest = longest.max(excuse.from.saturating_sub(gap_start));
+        gap_start = gap_start.max(excuse.to);
     }
-    longest.max(spell.to.saturating_sub(from))
+    longest.max(stall.to.saturating_sub(gap_start))
 }
 
-/// The periods up to the cursor in which only clients were running (ns). No system can answer then.
-fn total_outages(x: &Experiment) -> Vec<(u64, u64)> {
-    let meta = &x.simulation.core().meta;
-    let is_server = |node: u32| {
-        x.instance()
-            .algorithm()
-            .roles
-            .get(usize::from(meta[node as usize].role))
-            .is_none_or(|role| !role.client)
-    };
-    let (mut outages, mut running, mut since) = (Vec::new(), 0_usize, None);
-    for turn in x.recorder.lifecycle.iter().filter(|turn| turn.event <= x.events() && is_server(turn.node)) {
-        if turn.crash_lost_writes.is_some() {
-            running = running.saturating_sub(1);
-            since = (running == 0).then_some(turn.time);
+/// The periods up to the cursor in which every server was down.
+fn total_outages(experiment: &Experiment) -> Vec<Period> {
+    let meta = &experiment.simulation.core().meta;
+    let roles = experiment.instance().algorithm().roles;
+    let is_server = |node: u32| roles.get(usize::from(meta[node as usize].role)).is_none_or(|role| !role.client);
+    let mut outages = Vec::new();
+    let mut running_count = 0_usize;
+    let mut outage_start = None;
+    let changes = experiment.recorder.lifecycle.iter();
+    for change in changes.filter(|change| change.event <= experiment.events() && is_server(change.node)) {
+        let is_crash = change.crash_lost_writes.is_some();
+        if is_crash {
+            running_count = running_count.saturating_sub(1);
+            outage_start = (running_count == 0).then_some(change.time);
         } else {
-            running += 1;
-            outages.extend(since.take().map(|since| (since, turn.time)));
+            running_count += 1;
+            outages.extend(outage_start.take().map(|from| Period { from, to: change.time }));
         }
     }
-    outages.extend(since.map(|since| (since, x.now())));
+    outages.extend(outage_start.map(|from| Period { from, to: experiment.now() }));
     outages
 }
 
-/// What the run says about the promise to answer under these conditions; nothing where nobody was answered, and nobody waited for long.
-pub(super) fn liveness_evidence(x: &Experiment, assuming: &[Condition]) -> Option<Evidence> {
-    let (spells, answers) = waiting_periods(x);
-    let recent = recovery_time(x, assuming);
-    let all = x.faults();
-    let excuses = all.iter().filter(|fault| fault_breaks(x, fault, assuming));
-    let mut faults: Vec<(u64, u64)> = excuses.map(|fault| (fault.from, fault.to)).collect();
-    // No system promises to answer while it waits for an operator.
-    faults.extend(operator_waits(x).into_iter().map(|wait| (wait.start, wait.end)));
-    faults.extend(total_outages(x));
-    netsplit_sim::small::sort_by_key(&mut faults, |fault| fault.0);
-    let long = |spell: &&WaitingPeriod| spell.to - spell.from > MIN_RECOVERY_TIME;
-    // Where no fault is to blame, no long timeout is an excuse either.
-    let felt = |spell: &WaitingPeriod| {
-        faults.iter().any(|(from, to)| *from < spell.to && spell.from < to.saturating_add(recent))
-    };
-    let enough = |spell: &WaitingPeriod| if felt(spell) { recent } else { MIN_RECOVERY_TIME };
-    let all: Vec<WaitingPeriod> = spells.iter().filter(long).copied().collect();
-    let bare: Vec<WaitingPeriod> =
-        all.iter().filter(|spell| calm(**spell, &faults) > enough(spell)).copied().collect();
-    // No system promises to answer under settings that it warns about.
-    let misconfigured = !bare.is_empty() && !x.diagnostics().setting_warnings().is_empty();
-    let (shown, id) = match (bare.is_empty(), misconfigured) {
-        (true, _) => (&all, "judged-live-excused"),
-        (false, true) => (&bare, "judged-live-misconfigured"),
-        (false, false) => (&bare, "judged-live"),
-    };
-    let Some(first) = shown.first() else {
-        let longest = spells.iter().map(|spell| calm(*spell, &faults)).max().unwrap_or(0);
-        let args = [("count", answers.to_string()), ("longest", format_duration(longest))];
-        return (answers > 0)
+/// The periods in which the system is not expected to answer, sorted by start time: a fault breaks one of the
+/// conditions, the system is waiting for an operator, or every server is down.
+fn excuses(experiment: &Experiment, conditions: &[Condition]) -> Vec<Period> {
+    let faults = experiment.faults().into_iter().filter(|fault| fault_breaks(experiment, fault, conditions));
+    let mut excuses: Vec<Period> = faults.map(|fault| Period { from: fault.from, to: fault.to }).collect();
+    excuses.extend(operator_waits(experiment));
+    excuses.extend(total_outages(experiment));
+    small::sort_by_key(&mut excuses, |excuse| excuse.from);
+    excuses
+}
+
+/// Checks a liveness promise that assumes `conditions`. Returns `None` if there is no evidence yet, because no
+/// request has succeeded and no stall is long.
+pub(super) fn liveness_evidence(experiment: &Experiment, conditions: &[Condition]) -> Option<Evidence> {
+    let (stalls, success_count) = find_stalls(experiment);
+    let excuses = excuses(experiment, conditions);
+    let long_stalls: Vec<Stall> =
+        stalls.iter().filter(|stall| stall.period.length() > MIN_RECOVERY_TIME).copied().collect();
+    if long_stalls.is_empty() {
+        let longest = stalls.iter().map(|stall| longest_unexcused(stall.period, &excuses)).max().unwrap_or(0);
+        let args = [("count", success_count.to_string()), ("longest", format_duration(longest))];
+        return (success_count > 0)
             .then(|| Evidence { sentence: translate("judged-live-kept", &args), ..Evidence::default() });
+    }
+
+    let recovery_time = recovery_time(experiment, conditions);
+    let is_unexcused = |stall: &&Stall| {
+        let Period { from, to } = stall.period;
+        // Long timeouts justify a slow recovery only if there was something to recover from.
+        let is_recovering =
+            excuses.iter().any(|excuse| excuse.from < to && from < excuse.to.saturating_add(recovery_time));
+        let allowance = if is_recovering { recovery_time } else { MIN_RECOVERY_TIME };
+        longest_unexcused(stall.period, &excuses) > allowance
     };
-    let number = shown.len() as u64;
-    let args = [("count", number.to_string()), ("time", format_time(first.from))];
-    let records = x.instance().history().records();
+    let unexcused_stalls: Vec<Stall> = long_stalls.iter().filter(is_unexcused).copied().collect();
+    let all_excused = unexcused_stalls.is_empty();
+    // No system promises to answer under settings that it warns about.
+    let is_misconfigured = !all_excused && !experiment.diagnostics().setting_warnings().is_empty();
+    let (reported, message_id) = if all_excused {
+        (long_stalls, "judged-live-excused")
+    } else if is_misconfigured {
+        (unexcused_stalls, "judged-live-misconfigured")
+    } else {
+        (unexcused_stalls, "judged-live")
+    };
+
+    let first = reported.first()?;
+    let count = reported.len() as u64;
+    let args = [("count", count.to_string()), ("time", format_time(first.period.from))];
+    let records = experiment.instance().history().records();
     Some(Evidence {
-        number,
-        excused: bare.is_empty() || misconfigured,
-        sentence: translate(id, &args),
-        first: first.asked.map(|asked| (records[asked].event, records[asked].time)),
-        operations: shown.iter().filter_map(|spell| spell.asked).collect(),
+        count,
+        excused: all_excused || is_misconfigured,
+        sentence: translate(message_id, &args),
+        first: first.first_invoke.map(|invoke| (records[invoke].event, records[invoke].time)),
+        operations: reported.iter().filter_map(|stall| stall.first_invoke).collect(),
         ..Evidence::default()
     })
 }
 
-/// What became of the promise that requests are answered, where some were not; nothing where the algorithm says nothing
-/// about it. What the conditions say of load is not looked at: a fault may have broken them, and without one they hold.
-pub(crate) fn unanswered_grade(x: &Experiment) -> Option<Grade> {
-    let promises = x.instance().promises();
+/// Grades the liveness promise, given that requests are going unanswered at the cursor. Returns `None` if the
+/// system declares nothing about liveness.
+///
+/// The load is not measured. Assumptions about load are taken to hold unless a fault breaks them.
+pub(crate) fn unanswered_grade(experiment: &Experiment) -> Option<Grade> {
+    let promises = experiment.instance().promises();
     let promise = promises.iter().find(|promise| promise.aspect == Aspect::Liveness)?;
-    let recent = recovery_time(x, promise.assuming);
-    let recently = |fault: &FaultBlock| {
-        let felt = fault.from <= x.now() && x.now() <= fault.to.saturating_add(recent);
-        felt && fault_breaks(x, fault, promise.assuming)
+    if !promise.promised {
+        return Some(Grade::NeverPromised);
+    }
+    let now = experiment.now();
+    let recovery_time = recovery_time(experiment, promise.assuming);
+    let is_recent = |end: u64| now <= end.saturating_add(recovery_time);
+    let is_excusing_fault = |fault: &FaultBlock| {
+        fault.from <= now && is_recent(fault.to) && fault_breaks(experiment, fault, promise.assuming)
     };
-    let down = || x.simulation.core().nodes.iter().any(|node| !node.up && !node.absent);
-    Some(match promise.promised {
-        false => Grade::NeverPromised,
-        true if x.faults().iter().any(recently) || down() || is_network_too_slow(x, promise) => {
-            Grade::AssumptionBroken
-        }
-        true if has_failing_backend(x, promise) => Grade::AssumptionBroken,
-        true if operator_waits(x).last().is_some_and(|wait| x.now() <= wait.end.saturating_add(recent)) => {
-            Grade::AssumptionBroken
-        }
-        true if !x.diagnostics().setting_warnings().is_empty() => Grade::AssumptionBroken,
-        // Whoever has just been started has to find together first.
-        true if x.now() < recent => Grade::Undecided,
-        true => Grade::Broken,
+    let is_excused = experiment.faults().iter().any(is_excusing_fault)
+        || experiment.simulation.core().nodes.iter().any(|node| !node.up && !node.absent)
+        || is_network_too_slow(experiment, promise)
+        || has_failing_backend(experiment, promise)
+        || operator_waits(experiment).last().is_some_and(|wait| is_recent(wait.to))
+        || !experiment.diagnostics().setting_warnings().is_empty();
+    Some(if is_excused {
+        Grade::AssumptionBroken
+    } else if now < recovery_time {
+        // The cluster may still be forming.
+        Grade::Undecided
+    } else {
+        Grade::Broken
     })
 }
 
@@ -173,13 +209,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_calm_of_a_spell_is_between_the_faults() {
-        let spell = |from: u64, to: u64| WaitingPeriod { from, to, asked: None };
-        assert_eq!(calm(spell(5, 25), &[]), 20);
-        assert_eq!(calm(spell(5, 25), &[(0, 10)]), 15);
-        assert_eq!(calm(spell(5, 25), &[(0, 8), (9, 12), (10, 11), (20, 99)]), 8);
-        assert_eq!(calm(spell(5, 25), &[(0, 30)]), 0);
-        assert_eq!(calm(spell(5, 25), &[(0, 5), (25, 30)]), 20);
-        assert_eq!(calm(spell(5, 25), &[(6, 22), (7, 9)]), 3);
+    fn the_unexcused_part_of_a_stall_is_the_longest_gap_between_excuses() {
+        let period = |from: u64, to: u64| Period { from, to };
+        let stall = period(5, 25);
+        assert_eq!(longest_unexcused(stall, &[]), 20);
+        assert_eq!(longest_unexcused(stall, &[period(0, 10)]), 15);
+        assert_eq!(longest_unexcused(stall, &[period(0, 8), period(9, 12), period(10, 11), period(20, 99)]), 8);
+        assert_eq!(longest_unexcused(stall, &[period(0, 30)]), 0);
+        assert_eq!(longest_unexcused(stall, &[period(0, 5), period(25, 30)]), 20);
+        assert_eq!(longest_unexcused(stall, &[period(6, 22), period(7, 9)]), 3);
     }
 }

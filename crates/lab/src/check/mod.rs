@@ -1,8 +1,15 @@
 //! Grades a run against what its system promises, and explains the violations.
 //!
-//! [`checks`] is the entry point. [`promises`] and [`invariants`] produce one result for each promise and invariant,
-//! [`consistency`] sums up the online checker's verdict, and [`explain`] shows why an operation is a violation.
-//! [`client_impact`] measures outages, and [`remedy`] and [`warnings`] report what needs the user's attention.
+//! A *promise* is a guarantee that a system declares, such as linearizability, together with the conditions that
+//! it assumes, such as "no disk is lost". An *invariant* is a property of the nodes' internal state that is
+//! checked after every event. Each gets a [`grade::Grade`].
+//!
+//! - [`checks`] is the entry point.
+//! - [`promises`] and [`invariants`] produce one result for each promise and invariant.
+//! - [`consistency`] summarizes the online checker's verdict, and [`explain`] shows why an operation is a
+//!   violation.
+//! - [`client_impact`] measures outages.
+//! - [`remedy`] and [`warnings`] report what needs the user's attention.
 
 mod assumptions;
 pub mod checks;
@@ -13,6 +20,7 @@ pub mod grade;
 pub mod invariants;
 mod liveness;
 mod models;
+pub(crate) mod period;
 pub mod promises;
 pub mod remedy;
 pub mod warnings;

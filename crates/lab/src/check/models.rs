@@ -1,16 +1,19 @@
-//! The checker's models, asked about what clients saw up to the cursor.
+//! Checks the clients' register operations up to the cursor against each consistency model.
+//!
+//! The algorithms are in `netsplit_checker`. This module supplies their input, including what only the servers
+//! know (the order of versions and the contents of replicas), and turns their results into [`Evidence`].
 
 use std::cell::OnceCell;
 
-use netsplit_checker::live::{Live, Prefix};
+use netsplit_checker::live::{LiveChecker, PrefixSummary};
 use netsplit_checker::model::Model;
-use netsplit_checker::session::{self, Answer, Guarantee, Undecidable};
-use netsplit_checker::staleness::{self, Building, Loss, Replica, Staleness};
+use netsplit_checker::session::{self, Guarantee, Undecidable, Verdict};
+use netsplit_checker::staleness::{self, Loss, Replica, UpdateScope};
 use netsplit_checker::versions::Order;
 use netsplit_checker::witness::witness;
-use netsplit_checker::{Record, linear, sequential};
-use netsplit_protocols::operations::{self, Object};
-use netsplit_sim::view::Data;
+use netsplit_checker::{History, Record, linear, sequential};
+use netsplit_protocols::operations;
+use netsplit_sim::view::StoredData;
 
 use crate::check::promises::Evidence;
 use crate::i18n::numbers::{format_duration, format_time};
@@ -18,7 +21,7 @@ use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::{missing_writes, surviving_versions, vanished_reads};
 
-/// All models, the strongest first.
+/// The ids of all models, strongest first.
 pub(super) const MODEL_IDS: [&str; 10] = [
     "linearizable",
     "sequential",
@@ -32,160 +35,138 @@ pub(super) const MODEL_IDS: [&str; 10] = [
     "eventual",
 ];
 
-/// What there is to judge.
+/// Checks one state of a run against any number of models.
 pub(super) struct ModelChecker<'a> {
-    x: &'a Experiment,
+    experiment: &'a Experiment,
+    /// The history up to the cursor.
     records: &'a [Record],
-    data: Data,
-    order: Option<Order>,
-    /// Operations on keys that were answered.
-    answered: usize,
-    /// See [`Self::real`].
-    real: OnceCell<Option<Prefix>>,
+    data: StoredData,
+    /// The order of each key's versions, if the system reports it.
+    version_order: Option<Order>,
+    /// The number of successful register operations.
+    answered_count: usize,
+    /// The cached result of [`Self::linearizability_summary`], which several models use.
+    linearizability: OnceCell<Option<PrefixSummary>>,
 }
 
 impl<'a> ModelChecker<'a> {
-    pub(super) fn new(x: &'a Experiment) -> Self {
-        let records = x.instance().history().prefix(x.events());
-        let data = x.simulation.data();
-        let order = data.versions.clone().and_then(Order::new);
-        let keyed = |record: &&Record| {
-            record.ended() == Some(true)
-                && x.instance().history().call(record).is_some_and(|call| call.key().is_some())
+    pub(super) fn new(experiment: &'a Experiment) -> Self {
+        let history = experiment.instance().history();
+        let records = history.prefix(experiment.events());
+        let data = experiment.simulation.data();
+        let version_order = data.versions.clone().and_then(Order::new);
+        let is_register_response = |record: &&Record| {
+            record.succeeded() == Some(true) && history.call(record).is_some_and(|call| call.key().is_some())
         };
-        let answered = records.iter().filter(keyed).count();
-        Self { x, records, data, order, answered, real: OnceCell::new() }
+        let answered_count = records.iter().filter(is_register_response).count();
+        Self { experiment, records, data, version_order, answered_count, linearizability: OnceCell::new() }
     }
 
-    /// What a model says; nothing where there is nothing that it could be about.
-    pub(super) fn check(&self, model: &str, steps: u64) -> Option<Evidence> {
-        // Replicas that hold no keys with values may differ as well, and who publishes to a topic reads nothing.
-        let any = |of: fn(&Object) -> bool| self.x.instance().algorithm().operations.iter().any(of);
-        let (keys, topic) =
-            (any(|object| !object.is_special()), any(|object| object.model == operations::Model::Topic));
-        if self.answered == 0 && (keys || model != "eventual") || topic && model != "durable" {
+    /// Checks the model with this id. Returns `None` if the model does not apply to the run.
+    pub(super) fn check(&self, model: &str, step_budget: u64) -> Option<Evidence> {
+        if !self.applies(model) {
             return None;
         }
         match model {
-            "linearizable" => Some(self.linearizable(steps)),
-            "sequential" => Some(self.sequential(steps)),
-            "fresh_reads" => Some(self.fresh()),
-            "lost_updates" => Some(self.lost(false)),
-            "durable" => Some(self.lost(true)),
-            "eventual" => self.converged(),
+            "linearizable" => Some(self.check_linearizable(step_budget)),
+            "sequential" => Some(self.check_sequential(step_budget)),
+            "fresh_reads" => Some(self.check_fresh_reads()),
+            "lost_updates" => Some(self.check_lost_writes(LossCheck::LostUpdates)),
+            "durable" => Some(self.check_lost_writes(LossCheck::Durability)),
+            "eventual" => self.check_convergence(),
             _ => {
                 let guarantee = Guarantee::ALL.into_iter().find(|guarantee| guarantee.id() == model)?;
-                Some(self.session(guarantee, steps))
+                Some(self.check_session_guarantee(guarantee, step_budget))
             }
         }
     }
 
-    fn checked(&self) -> String {
-        translate("judged-kept", &[("count", self.answered.to_string())])
-    }
-
-    fn undecided(why: &str) -> Evidence {
-        Evidence {
-            undecided: true,
-            sentence: translate(&format!("judged-undecided-{why}"), &[]),
-            ..Evidence::default()
+    fn applies(&self, model: &str) -> bool {
+        // Producers only write to a topic, so the models about reads say nothing.
+        if self.has_topic() && model != "durable" {
+            return false;
         }
+        let objects = self.experiment.instance().algorithm().operations;
+        let has_registers = objects.iter().any(|object| !object.is_special());
+        // A system without registers still has replicas that can diverge.
+        self.answered_count > 0 || (!has_registers && model == "eventual")
     }
 
-    fn kept(&self) -> Evidence {
-        Evidence { sentence: self.checked(), ..Evidence::default() }
+    fn check_linearizable(&self, step_budget: u64) -> Evidence {
+        let Some(summary) = self.linearizability_summary(step_budget) else { return Self::undecided("budget") };
+        let Some(first) = summary.first else { return self.kept() };
+        let witness = self.find_witness(first.key, first.record, step_budget);
+        let args = [("time", format_time(first.time))];
+        let evidence = self.evidence("linearizable", summary.violations as u64, witness, &args);
+        Evidence { first: Some((first.event, first.time)), ..evidence }
     }
 
-    /// When the operation with this invocation began.
-    fn moment(&self, invoke: usize) -> Option<(u64, u64)> {
-        self.records.get(invoke).map(|record| (record.event, record.time))
-    }
-
-    fn found(&self, id: &str, number: u64, operations: Vec<usize>, more: &[(&str, String)]) -> Evidence {
-        let mut args = vec![("count", number.to_string())];
-        args.extend(more.iter().cloned());
-        Evidence {
-            number,
-            sentence: translate(&format!("judged-{id}"), &args),
-            first: operations.last().and_then(|last| self.moment(*last)),
-            operations,
-            ..Evidence::default()
-        }
-    }
-
-    /// What the checker says of the order of real time; nothing where the steps did not do.
-    fn real(&self, steps: u64) -> Option<&Prefix> {
-        let known = self.real.get_or_init(|| {
-            let mut live = Live::new();
-            let caught_up =
-                live.feed(self.x.instance().history(), steps.saturating_add(self.records.len() as u64));
-            let known = live.as_of(self.x.events());
-            (known.first.is_some() || caught_up && known.undecided == 0).then_some(known)
+    /// Runs the linearizability checker. Returns `None` if the budget runs out before it can decide.
+    fn linearizability_summary(&self, step_budget: u64) -> Option<&PrefixSummary> {
+        let summary = self.linearizability.get_or_init(|| {
+            let mut checker = LiveChecker::new();
+            let caught_up = checker.feed(self.history(), step_budget.saturating_add(self.records.len() as u64));
+            let summary = checker.as_of(self.experiment.events());
+            let is_decided = summary.first.is_some() || (caught_up && summary.undecided == 0);
+            is_decided.then_some(summary)
         });
-        known.as_ref()
+        summary.as_ref()
     }
 
-    /// Whether an order explains all answers that keeps real time. It keeps that of each process as well.
-    fn is_linearizable(&self, steps: u64) -> bool {
-        self.real(steps).is_some_and(|known| known.first.is_none())
+    /// Whether the history is known to be linearizable, which implies sequential consistency and all session
+    /// guarantees.
+    fn is_linearizable(&self, step_budget: u64) -> bool {
+        self.linearizability_summary(step_budget).is_some_and(|summary| summary.first.is_none())
     }
 
-    fn linearizable(&self, steps: u64) -> Evidence {
-        let Some(known) = self.real(steps) else { return Self::undecided("budget") };
-        let Some(first) = known.first else { return self.kept() };
-        let shown = self.witness(first.key, first.record, steps);
-        let mut found =
-            self.found("linearizable", known.violations as u64, shown, &[("time", format_time(first.time))]);
-        found.first = Some((first.event, first.time));
-        found
-    }
-
-    /// The few operations that no order explains, where the search for them comes to an end.
-    fn witness(&self, key: u64, record: usize, steps: u64) -> Vec<usize> {
-        let registers = linear::registers(&self.records[..=record]);
-        let ops =
-            registers.into_iter().find(|(other, _)| *other == key).map(|(_, ops)| ops).unwrap_or_default();
-        let last = ops.list().iter().position(|op| op.end.at() == Some(record as u32));
-        let found = last.and_then(|last| witness(&ops, Model::Register, last, (steps / 10).max(1)));
-        match (found, last) {
-            (Some(found), _) => found.ops.list().iter().map(|op| op.begin as usize).collect(),
-            (None, last) => last.iter().map(|op| ops.list()[*op].begin as usize).collect(),
+    /// The invocations of a minimal witness for the violation that ends at `record`. Falls back to the culprit
+    /// alone if the search runs out of budget.
+    fn find_witness(&self, key: u64, record: usize, step_budget: u64) -> Vec<usize> {
+        let mut registers = linear::registers(&self.records[..=record]).into_iter();
+        let ops = registers.find(|(register, _)| *register == key).map(|(_, ops)| ops).unwrap_or_default();
+        let Some(culprit) = ops.list().iter().position(|op| op.end.position() == Some(record as u32)) else {
+            return Vec::new();
+        };
+        match witness(&ops, Model::Register, culprit, (step_budget / 10).max(1)) {
+            Some(witness) => witness.ops.list().iter().map(|op| op.begin as usize).collect(),
+            None => vec![ops.list()[culprit].begin as usize],
         }
     }
 
-    fn sequential(&self, steps: u64) -> Evidence {
-        if self.is_linearizable(steps) {
+    fn check_sequential(&self, step_budget: u64) -> Evidence {
+        if self.is_linearizable(step_budget) {
             return self.kept();
         }
-        match sequential::check(self.records, steps) {
+        match sequential::check(self.records, step_budget) {
             sequential::Verdict::Consistent => self.kept(),
             sequential::Verdict::Undecided => Self::undecided("budget"),
             sequential::Verdict::Violated => {
-                let shown = sequential::witness(self.records, steps).unwrap_or_default();
-                self.found("sequential", 1, shown.clone(), &[("shown", shown.len().to_string())])
+                let witness = sequential::witness(self.records, step_budget).unwrap_or_default();
+                let args = [("shown", witness.len().to_string())];
+                self.evidence("sequential", 1, witness, &args)
             }
         }
     }
 
-    fn session(&self, guarantee: Guarantee, steps: u64) -> Evidence {
-        let versions = self.order.as_ref().map_or(session::Versions::Unknown, session::Versions::Known);
-        let mut report = session::check(self.records, versions, steps);
-        if report.why == Some(Undecidable::ValueFromNowhere) && self.order.is_some() {
-            report = session::check(self.records, session::Versions::Unknown, steps);
+    fn check_session_guarantee(&self, guarantee: Guarantee, step_budget: u64) -> Evidence {
+        let versions = self.version_order.as_ref().map_or(session::Versions::Unknown, session::Versions::Known);
+        let mut report = session::check(self.records, versions, step_budget);
+        // A client may have read a value that is missing from the version order. Try again without the order.
+        if report.why == Some(Undecidable::ValueFromNowhere) && self.version_order.is_some() {
+            report = session::check(self.records, session::Versions::Unknown, step_budget);
         }
-        let alone = |breach: &&session::Breach| breach.guarantees == [guarantee];
-        let breaches: Vec<&session::Breach> = report.breaches.iter().filter(alone).collect();
-        match (report.answer(guarantee), breaches.first()) {
-            (Answer::Broken, Some(first)) => {
-                let shown = first.operations.clone();
-                let client = shown
-                    .last()
-                    .map_or_else(String::new, |at| self.x.process_name(self.records[*at].process));
-                let id = format!("session-{}", guarantee.id().replace('_', "-"));
-                self.found(&id, breaches.len() as u64, shown, &[("client", client)])
+        // A violation that lists several guarantees does not prove which of them was violated.
+        let violations: Vec<&session::Violation> =
+            report.breaches.iter().filter(|violation| violation.guarantees == [guarantee]).collect();
+        match (report.verdict(guarantee), violations.first()) {
+            (Verdict::Broken, Some(first)) => {
+                let client_of = |invoke: &usize| self.experiment.process_name(self.records[*invoke].process);
+                let client = first.operations.last().map_or_else(String::new, client_of);
+                let message = format!("session-{}", guarantee.id().replace('_', "-"));
+                self.evidence(&message, violations.len() as u64, first.operations.clone(), &[("client", client)])
             }
-            (Answer::Kept, _) => self.kept(),
-            _ if report.why == Some(Undecidable::Budget) && self.is_linearizable(steps) => self.kept(),
+            (Verdict::Kept, _) => self.kept(),
+            _ if report.why == Some(Undecidable::Budget) && self.is_linearizable(step_budget) => self.kept(),
             _ => Self::undecided(match report.why {
                 Some(Undecidable::ValueWrittenTwice) => "values",
                 Some(Undecidable::ValueFromNowhere) => "nowhere",
@@ -197,102 +178,141 @@ impl<'a> ModelChecker<'a> {
         }
     }
 
-    /// Stale reads, by the order of versions where it is known, otherwise as real time shows at least.
-    fn fresh(&self) -> Evidence {
-        let known = self.order.as_ref().and_then(|order| staleness::staleness(self.records, order));
-        // What is gone is no version any more, but whoever read what was before it read what was stale.
-        let stale = |found: &Staleness| !found.stale.is_empty();
-        let shown = if known.as_ref().is_some_and(stale) { None } else { staleness::at_least(self.records) };
-        let Some(found) = shown.filter(|shown| stale(shown) || known.is_none()).or(known) else {
-            return Self::undecided("values");
+    /// Counts stale reads, using the version order if possible and otherwise a lower bound from real time.
+    fn check_fresh_reads(&self) -> Evidence {
+        let by_version = self.version_order.as_ref().and_then(|order| staleness::staleness(self.records, order));
+        let report = match by_version {
+            Some(report) if !report.stale.is_empty() => Some(report),
+            // A lost write is missing from the version order, so only real time reveals the reads that missed it.
+            Some(report) => {
+                staleness::lower_bound(self.records).filter(|bound| !bound.stale.is_empty()).or(Some(report))
+            }
+            None => staleness::lower_bound(self.records),
         };
-        let Some(worst) = found.stale.iter().max_by_key(|stale| stale.time) else { return self.kept() };
+        let Some(report) = report else { return Self::undecided("values") };
+        let Some(stalest) = report.stale.iter().max_by_key(|stale| stale.time) else { return self.kept() };
         let args = [
-            ("reads", found.reads.to_string()),
-            ("longest", format_duration(worst.time)),
-            ("versions", found.most_versions().to_string()),
+            ("reads", report.reads.to_string()),
+            ("longest", format_duration(stalest.time)),
+            ("versions", report.max_versions().to_string()),
         ];
-        let mut told = self.found("fresh-reads", found.stale.len() as u64, vec![worst.read], &args);
-        told.first = found.stale.first().and_then(|stale| self.moment(stale.read));
-        told
+        let evidence = self.evidence("fresh-reads", report.stale.len() as u64, vec![stalest.read], &args);
+        Evidence { first: report.stale.first().and_then(|stale| self.event_and_time(stale.read)), ..evidence }
     }
 
-    /// Acknowledged writes that nobody was ever to see, or (`gone`) that are not there any more.
-    fn lost(&self, gone: bool) -> Evidence {
-        let Some(order) = &self.order else { return Self::undecided("order") };
-        let Some(all) = staleness::lost_updates(self.records, order, Building::Comparisons, &[]) else {
+    fn check_lost_writes(&self, check: LossCheck) -> Evidence {
+        let Some(order) = &self.version_order else { return Self::undecided("order") };
+        let Some(losses) = staleness::lost_updates(self.records, order, UpdateScope::Comparisons, &[]) else {
             return Self::undecided("values");
         };
-        let lost: Vec<usize> = match surviving_versions(&self.data).filter(|_| gone) {
-            Some(versions) => missing_writes(self.x.instance().history(), self.records, &versions),
-            None => all.iter().filter(|lost| lost.how != Loss::Gone).map(|lost| lost.write).collect(),
+        let is_durability = check == LossCheck::Durability;
+        let lost_writes: Vec<usize> = match surviving_versions(&self.data) {
+            Some(versions) if is_durability => missing_writes(self.history(), self.records, &versions),
+            _ => losses.iter().filter(|loss| loss.how != Loss::Gone).map(|loss| loss.write).collect(),
         };
-        if lost.is_empty() {
-            return self.kept();
+        let Some(&first_write) = lost_writes.first() else { return self.kept() };
+        let message = if is_durability { "durable" } else { "lost-updates" };
+        Evidence {
+            first: self.event_and_time(first_write),
+            undecided: is_durability && self.has_unreadable_disk(),
+            ..self.evidence(message, lost_writes.len() as u64, lost_writes, &[])
         }
-        let number = lost.len() as u64;
-        let mut found = self.found(if gone { "durable" } else { "lost-updates" }, number, lost.clone(), &[]);
-        found.first = lost.first().and_then(|write| self.moment(*write));
-        // It may be on the disk of a server that is down.
-        found.undecided = gone && self.away();
-        found
     }
 
-    /// Writes that a client has read and that are lost now; nothing if the system does not order its versions.
+    /// Finds writes that a client has read and that were lost afterward. Returns `None` if the system does not
+    /// report the order of its versions.
     pub(super) fn check_reads_survive(&self) -> Option<Evidence> {
-        let reads =
-            vanished_reads(self.x.instance().history(), self.records, &surviving_versions(&self.data)?);
-        let Some(first) = reads.first().copied() else { return Some(self.kept()) };
-        let found = self.found("read-lasts", reads.len() as u64, reads, &[]);
-        Some(Evidence { first: self.moment(first), undecided: self.away(), ..found })
-    }
-
-    /// A server is down and its disk is unknown: what nobody else has may be there.
-    fn away(&self) -> bool {
-        if self.x.simulation.data_covers_disks() {
-            return false;
-        }
-        let core = self.x.simulation.core();
-        core.nodes.iter().zip(core.meta.iter()).any(|(node, meta)| {
-            let client = self
-                .x
-                .instance()
-                .algorithm()
-                .roles
-                .get(usize::from(meta.role))
-                .is_some_and(|role| role.client);
-            !node.up && !node.absent && !client
+        let reads = vanished_reads(self.history(), self.records, &surviving_versions(&self.data)?);
+        let Some(&first_read) = reads.first() else { return Some(self.kept()) };
+        Some(Evidence {
+            first: self.event_and_time(first_read),
+            undecided: self.has_unreadable_disk(),
+            ..self.evidence("read-lasts", reads.len() as u64, reads, &[])
         })
     }
 
-    /// How many acknowledged writes were lost, in whatever way; nothing where nobody can tell.
+    /// Counts the acknowledged writes that were lost in any way. Returns `None` if that cannot be determined.
     pub(super) fn lost_write_count(&self) -> Option<u64> {
-        let mut all =
-            staleness::lost_updates(self.records, self.order.as_ref()?, Building::Comparisons, &[])?;
-        if self
-            .x
-            .instance()
-            .algorithm()
-            .operations
-            .iter()
-            .any(|object| object.model == operations::Model::Topic)
-        {
+        let order = self.version_order.as_ref()?;
+        let mut losses = staleness::lost_updates(self.records, order, UpdateScope::Comparisons, &[])?;
+        if self.has_topic() {
             // Messages do not overwrite each other, so a late duplicate loses nothing.
-            all.retain(|lost| lost.how == Loss::Gone);
+            losses.retain(|loss| loss.how == Loss::Gone);
         }
-        let gone = all.iter().any(|lost| lost.how == Loss::Gone);
-        (!gone || !self.away()).then_some(all.len() as u64)
+        let is_uncertain = losses.iter().any(|loss| loss.how == Loss::Gone) && self.has_unreadable_disk();
+        (!is_uncertain).then_some(losses.len() as u64)
     }
 
-    fn converged(&self) -> Option<Evidence> {
+    /// Counts the keys on which the replicas currently differ.
+    fn check_convergence(&self) -> Option<Evidence> {
         if self.data.replicas.len() < 2 {
             return None;
         }
-        let replicas: Vec<Replica> = self.data.replicas.iter().map(|held| staleness::replica(held)).collect();
-        let differ = staleness::divergences(&replicas).len() as u64;
-        let id = if differ == 0 { "eventual-none" } else { "eventual" };
-        let replicas = [("replicas", replicas.len().to_string())];
-        // That they differ now says nothing about the end.
-        Some(Evidence { undecided: differ > 0, ..self.found(id, differ, Vec::new(), &replicas) })
+        let replicas: Vec<Replica> = self.data.replicas.iter().map(|entries| staleness::replica(entries)).collect();
+        let divergent_keys = staleness::divergences(&replicas).len() as u64;
+        let message = if divergent_keys == 0 { "eventual-none" } else { "eventual" };
+        let args = [("replicas", replicas.len().to_string())];
+        // Replicas that differ now may still converge, so this is never a violation.
+        Some(Evidence { undecided: divergent_keys > 0, ..self.evidence(message, divergent_keys, Vec::new(), &args) })
     }
+
+    /// Whether a server is down and the system does not report what is on its disk. A write that seems lost may
+    /// have survived there.
+    fn has_unreadable_disk(&self) -> bool {
+        if self.experiment.simulation.data_covers_disks() {
+            return false;
+        }
+        let core = self.experiment.simulation.core();
+        let roles = self.experiment.instance().algorithm().roles;
+        core.nodes.iter().zip(core.meta.iter()).any(|(node, meta)| {
+            let is_client = roles.get(usize::from(meta.role)).is_some_and(|role| role.client);
+            !node.up && !node.absent && !is_client
+        })
+    }
+
+    fn has_topic(&self) -> bool {
+        let objects = self.experiment.instance().algorithm().operations;
+        objects.iter().any(|object| object.model == operations::Model::Topic)
+    }
+
+    fn history(&self) -> &History {
+        self.experiment.instance().history()
+    }
+
+    fn event_and_time(&self, record: usize) -> Option<(u64, u64)> {
+        self.records.get(record).map(|record| (record.event, record.time))
+    }
+
+    fn kept(&self) -> Evidence {
+        let sentence = translate("judged-kept", &[("count", self.answered_count.to_string())]);
+        Evidence { sentence, ..Evidence::default() }
+    }
+
+    /// An undecided result, explained by the message `judged-undecided-{reason}`.
+    fn undecided(reason: &str) -> Evidence {
+        let sentence = translate(&format!("judged-undecided-{reason}"), &[]);
+        Evidence { undecided: true, sentence, ..Evidence::default() }
+    }
+
+    /// Evidence of `count` violations, described by `judged-{message}` and dated at the last of `operations`.
+    fn evidence(&self, message: &str, count: u64, operations: Vec<usize>, extra_args: &[(&str, String)]) -> Evidence {
+        let mut args = vec![("count", count.to_string())];
+        args.extend(extra_args.iter().cloned());
+        Evidence {
+            count,
+            sentence: translate(&format!("judged-{message}"), &args),
+            first: operations.last().and_then(|invoke| self.event_and_time(*invoke)),
+            operations,
+            ..Evidence::default()
+        }
+    }
+}
+
+/// The two ways in which an acknowledged write can be lost.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LossCheck {
+    /// The write was stored, but another write wrongly superseded it.
+    LostUpdates,
+    /// The write is no longer stored anywhere.
+    Durability,
 }

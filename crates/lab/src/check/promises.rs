@@ -1,10 +1,11 @@
-//! What the run so far says about every promise of its algorithm, every consistency model that the checker knows, and
-//! every invariant that is watched: one graded row each, with a number and a sentence. Plain data for reports and the page.
+//! Produces one graded [`CheckResult`] for each consistency model, declared promise and violated invariant.
 //!
-//! Clients cannot know everything that a row needs, such as the order of versions or what replicas hold. That comes from
-//! `Node::data`. The rows are computed when a face asks for them, with a budget in steps. An invariant holds under the
-//! conditions of the promise that names it (`Algorithm::invariants`); without such a promise it holds always, except
-//! after a lost disk.
+//! A result takes two steps. A checker first collects evidence: how many violations there are, and which
+//! operations show them. Grading then compares the evidence with what the system promises and assumes.
+//!
+//! Results are computed on demand, for the run up to the cursor. Some checks are exponential in the worst case,
+//! so each has a budget of search steps and is [`Grade::Undecided`] if the budget runs out. Facts that clients
+//! cannot observe, such as the order of versions and the contents of replicas, come from `Node::data`.
 
 use netsplit_protocols::operations::Object;
 use netsplit_sim::declare::{Aspect, Promise};
@@ -19,35 +20,36 @@ use crate::check::models::{MODEL_IDS, ModelChecker};
 use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::{self, translate};
+use crate::run::checker::ObjectSummary;
 use crate::run::checker::objects::{IsolationResult, ObjectCheckers, weaker_isolation_results};
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
 
-/// Steps that each model may take unless told otherwise: a second or so at most.
+/// The default number of search steps for each model, which takes about a second at most.
 pub const DEFAULT_STEP_BUDGET: u64 = 2_000_000;
 
-/// What became of a promise, a model or an invariant.
+/// The result of checking one property: a promise, a consistency model or an invariant.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct CheckResult {
-    /// The promise's id, as in `expect`, or the model's or invariant's own ("monotonic_reads", "election_safety").
+    /// The property's id, such as `"monotonic_reads"`. A scenario's `expect` uses the same ids.
     pub id: String,
-    /// "consistency", "durability", "liveness"; "invariant" for one that was watched and broken.
+    /// `"consistency"`, `"durability"` or `"liveness"`, or `"invariant"` for a violated invariant.
     pub aspect: &'static str,
-    /// Whether it is promised, itself or by a stronger promise.
+    /// Whether the system promises the property, either directly or through a stronger promise.
     pub promised: bool,
-    /// Conditions of that promise.
+    /// The display names of the conditions that the promise assumes.
     pub assuming: Vec<String>,
-    /// What became of it.
+    /// The outcome.
     pub grade: Grade,
-    /// How many violations, stale reads, lost writes, breaches … there are.
+    /// The number of violations, such as stale reads or lost writes.
     pub number: u64,
-    /// Its name, in a few words.
+    /// The property's display name.
     pub title: String,
-    /// What was found.
+    /// A sentence that describes what the check found.
     pub sentence: String,
-    /// Number of the event that shows it first, and when (ns).
+    /// The first violation, as `(event number, time in ns)`.
     pub first: Option<(u64, u64)>,
-    /// The operations that show it: indices of their invocations in the history.
+    /// The operations that demonstrate the violation, as the indices of their invocations in the history.
     pub operations: Vec<usize>,
 }
 
@@ -59,20 +61,32 @@ impl CheckResult {
     }
 }
 
-/// What a judge found, before it is graded.
+/// What a checker found, before grading. The last three fields are copied to the [`CheckResult`].
 #[derive(Clone, Debug, Default)]
 pub(super) struct Evidence {
-    pub(super) number: u64,
+    /// The number of violations.
+    pub(super) count: u64,
     pub(super) undecided: bool,
-    /// Whatever was found was to be expected: what the promise takes for granted did not hold.
+    /// Whether the checker already knows that the promise's assumptions did not hold.
     pub(super) excused: bool,
     pub(super) sentence: String,
     pub(super) first: Option<(u64, u64)>,
     pub(super) operations: Vec<usize>,
 }
 
-/// Promises that say as much as a model or more.
-const STRONGER: [(&str, &[&str]); 7] = [
+impl Evidence {
+    /// Combines two checks of the same promise. The counts add up, and the description comes from the worse
+    /// result, or from `self` in a tie.
+    fn merge(self, other: Self) -> Self {
+        let count = self.count + other.count;
+        let undecided = count == 0 && (self.undecided || other.undecided);
+        let other_is_worse = self.count == 0 && (other.count > 0 || (other.undecided && !self.undecided));
+        Self { count, undecided, ..if other_is_worse { other } else { self } }
+    }
+}
+
+/// For each model, the stronger promises that imply it.
+const IMPLIED_BY: [(&str, &[&str]); 7] = [
     ("sequential", &["linearizable"]),
     ("read_your_writes", &["linearizable", "sequential", "causal"]),
     ("monotonic_reads", &["linearizable", "sequential", "causal"]),
@@ -82,189 +96,214 @@ const STRONGER: [(&str, &[&str]); 7] = [
     ("lost_updates", &["linearizable", "sequential"]),
 ];
 
-/// All rows, as of the cursor; each judge may take so many steps, and says "undecided" where they do not do.
+/// Checks every applicable consistency model and every declared promise, and lists the violated invariants. Each
+/// check may take `step_budget` search steps.
 #[must_use]
-pub fn check_all(x: &Experiment, steps: u64) -> Vec<CheckResult> {
-    some(x, steps, false, None)
+pub fn check_all(experiment: &Experiment, step_budget: u64) -> Vec<CheckResult> {
+    run_checks(experiment, step_budget, Scope::AllModels, None)
 }
 
-/// The rows about what the algorithm itself says something about, and the invariants that broke.
+/// Like [`check_all`], but skips the models that the system does not mention in its promises.
 #[must_use]
-pub fn check_declared(x: &Experiment, steps: u64) -> Vec<CheckResult> {
-    some(x, steps, true, None)
+pub fn check_declared(experiment: &Experiment, step_budget: u64) -> Vec<CheckResult> {
+    run_checks(experiment, step_budget, Scope::Declared, None)
 }
 
-/// One of [`check_all`], by the id of its model, promise or invariant; nobody else judges.
+/// Returns the result of [`check_all`] that has this id, without running unrelated checks.
 #[must_use]
-pub fn check_one(x: &Experiment, id: &str, steps: u64) -> Option<CheckResult> {
-    some(x, steps, false, Some(id)).into_iter().find(|row| row.id == id)
+pub fn check_one(experiment: &Experiment, id: &str, step_budget: u64) -> Option<CheckResult> {
+    run_checks(experiment, step_budget, Scope::AllModels, Some(id)).into_iter().find(|result| result.id == id)
 }
 
-/// What became of one of the algorithm's promises; nothing while there is nothing to judge.
-pub(crate) fn promise_grade(x: &Experiment, promise: &str, steps: u64) -> Option<Grade> {
-    some(x, steps, true, Some(promise)).into_iter().find(|row| row.id == promise).map(|row| row.grade)
+impl Experiment {
+    /// Evaluates a breakpoint on a promise. `wanted` is a grade's id, or `"violated"` for any grade that means a
+    /// violation.
+    pub(crate) fn promise_has_grade(&self, promise_id: &str, wanted: &str, step_budget: u64) -> bool {
+        let results = run_checks(self, step_budget, Scope::Declared, Some(promise_id));
+        results.iter().find(|result| result.id == promise_id).is_some_and(|result| match wanted {
+            "violated" => !matches!(result.grade, Grade::Kept | Grade::Undecided),
+            _ => result.grade.id() == wanted,
+        })
+    }
 }
 
-/// With `only`, models and promises that have no part in that row are not judged.
-fn some(x: &Experiment, steps: u64, only_declared: bool, only: Option<&str>) -> Vec<CheckResult> {
-    let wanted = |id: &str| only.is_none_or(|only| only == id);
-    let promises = x.instance().promises();
-    let mut rows: Vec<CheckResult> = Vec::new();
-    let models = ModelChecker::new(x);
+/// Which consistency models to check.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Scope {
+    AllModels,
+    /// Only those that appear in the system's promises.
+    Declared,
+}
+
+/// Runs the checks in `scope`. With `only_id`, it skips the checks that cannot produce that result, but may still
+/// return other results.
+fn run_checks(experiment: &Experiment, step_budget: u64, scope: Scope, only_id: Option<&str>) -> Vec<CheckResult> {
+    let is_wanted = |id: &str| only_id.is_none_or(|only_id| only_id == id);
+    let promises = experiment.instance().promises();
+    let model_checker = ModelChecker::new(experiment);
+    let mut results: Vec<CheckResult> = Vec::new();
+
     for model in MODEL_IDS {
         let declared = promises.iter().find(|promise| promise.id == model);
-        if !wanted(model) || only_declared && declared.is_none() {
+        if !is_wanted(model) || (scope == Scope::Declared && declared.is_none()) {
             continue;
         }
-        let Some(found) = together(models.check(model, steps), objects(x, model, steps)) else { continue };
-        let stronger = STRONGER.iter().find(|(id, _)| *id == model).map_or(&[][..], |(_, stronger)| stronger);
-        let by = promises.iter().find(|it| it.promised && (it.id == model || stronger.contains(&it.id)));
+        let on_registers = model_checker.check(model, step_budget);
+        let on_objects = object_evidence(experiment, model, step_budget);
+        let Some(evidence) = on_registers.into_iter().chain(on_objects).reduce(Evidence::merge) else { continue };
         let aspect = if model == "durable" { Aspect::Durability } else { Aspect::Consistency };
-        rows.push(graded(x, model, aspect, by.or(declared), found));
+        let promise = promise_implying(&promises, model).or(declared);
+        results.push(grade_evidence(experiment, model, aspect, promise, evidence));
     }
+
+    // The promises that no model has covered.
     for promise in &promises {
-        let with_weaker = !only_declared && promise.id == Object::LISTS.promise;
-        if (wanted(promise.id) || with_weaker) && !rows.iter().any(|row| row.id == promise.id) {
-            let said = match promise.aspect {
-                Aspect::Liveness => liveness_evidence(x, promise.assuming).map(|found| {
-                    let excused =
-                        found.excused || is_network_too_slow(x, promise) || has_failing_backend(x, promise);
-                    Evidence { excused, ..found }
-                }),
-                _ if promise.id == "read_lasts" => {
-                    models.check_reads_survive().or_else(|| evidence_for_promise(x, promise.id))
-                }
-                _ => objects(x, promise.id, steps).or_else(|| evidence_for_promise(x, promise.id)),
-            };
-            let unknown = || Evidence {
-                undecided: true,
-                sentence: labels::promise(x.instance().algorithm(), promise),
-                ..Evidence::default()
-            };
-            let found = said.unwrap_or_else(unknown);
-            rows.push(graded(x, promise.id, promise.aspect, Some(promise), found));
-            if with_weaker {
-                rows.extend(weaker(x, promise));
-            }
+        let with_weaker_levels = scope == Scope::AllModels && promise.id == Object::LISTS.promise;
+        let is_needed = is_wanted(promise.id) || with_weaker_levels;
+        if !is_needed || results.iter().any(|result| result.id == promise.id) {
+            continue;
+        }
+        let evidence = promise_evidence(experiment, &model_checker, promise, step_budget);
+        results.push(grade_evidence(experiment, promise.id, promise.aspect, Some(promise), evidence));
+        if with_weaker_levels {
+            results.extend(check_weaker_isolation_levels(experiment, promise));
         }
     }
-    rows.extend(invariant_results(x));
-    rows
+
+    results.extend(invariant_results(experiment));
+    results
 }
 
-/// What transactions say about the models that are weaker than the one of which this promise speaks.
-fn weaker(x: &Experiment, promise: &Promise) -> Vec<CheckResult> {
-    let records = x.instance().history().records();
-    let row = |said: IsolationResult| {
-        let first = said.last.map(|record| (records[record].event, records[record].time));
+/// Finds a promise that guarantees `model`, either directly or by being stronger.
+fn promise_implying<'a>(promises: &'a [Promise], model: &str) -> Option<&'a Promise> {
+    let stronger = IMPLIED_BY.iter().find(|(id, _)| *id == model).map_or(&[][..], |(_, stronger)| stronger);
+    promises.iter().find(|promise| promise.promised && (promise.id == model || stronger.contains(&promise.id)))
+}
+
+/// Checks a promise that no consistency model covers. The result is undecided if no checker has evidence.
+fn promise_evidence(
+    experiment: &Experiment,
+    model_checker: &ModelChecker<'_>,
+    promise: &Promise,
+    step_budget: u64,
+) -> Evidence {
+    let from_invariant = || evidence_for_promise(experiment, promise.id);
+    let evidence = match promise.aspect {
+        Aspect::Liveness => liveness_evidence(experiment, promise.assuming).map(|evidence| {
+            let excused = evidence.excused
+                || is_network_too_slow(experiment, promise)
+                || has_failing_backend(experiment, promise);
+            Evidence { excused, ..evidence }
+        }),
+        _ if promise.id == "read_lasts" => model_checker.check_reads_survive().or_else(from_invariant),
+        _ => object_evidence(experiment, promise.id, step_budget).or_else(from_invariant),
+    };
+    evidence.unwrap_or_else(|| Evidence {
+        undecided: true,
+        sentence: labels::promise(experiment.instance().algorithm(), promise),
+        ..Evidence::default()
+    })
+}
+
+/// Checks the run's transactions against each isolation level that is weaker than the one in `promise`.
+fn check_weaker_isolation_levels(experiment: &Experiment, promise: &Promise) -> Vec<CheckResult> {
+    let records = experiment.instance().history().records();
+    let grade_level = |level: IsolationResult| {
+        let first = level.last.map(|record| (records[record].event, records[record].time));
         let time = first.map_or_else(String::new, |(_, time)| format_time(time));
-        let args = [("count", said.count.to_string()), ("names", said.anomaly_names), ("time", time)];
-        let id = match said.count {
-            0 if said.undecided => "judged-undecided-budget",
+        let args = [("count", level.count.to_string()), ("names", level.anomaly_names), ("time", time)];
+        let message_id = match level.count {
+            0 if level.undecided => "judged-undecided-budget",
             0 => "judged-model-kept",
             _ => "judged-anomalies",
         };
-        let found = Evidence {
-            number: said.count,
-            undecided: said.undecided && said.count == 0,
-            sentence: translate(id, &args),
+        let evidence = Evidence {
+            count: level.count,
+            undecided: level.undecided && level.count == 0,
+            sentence: translate(message_id, &args),
             first,
-            operations: said.witness,
+            operations: level.witness,
             ..Evidence::default()
         };
-        graded(x, &said.model.replace('-', "_"), Aspect::Consistency, Some(promise), found)
+        grade_evidence(experiment, &level.model.replace('-', "_"), Aspect::Consistency, Some(promise), evidence)
     };
-    weaker_isolation_results(x).into_iter().map(row).collect()
+    weaker_isolation_results(experiment).into_iter().map(grade_level).collect()
 }
 
-/// What the run says about the objects of which something is promised, beside keys with values; nothing where there are none.
-fn objects(x: &Experiment, promise: &str, steps: u64) -> Option<Evidence> {
-    let of = |object: &&Object| object.promise == promise && object.is_special();
-    x.instance().algorithm().operations.iter().find(of)?;
-    let mut others = ObjectCheckers::new(x.instance().algorithm());
-    let done = others
-        .feed(x.instance().history(), steps.saturating_add(x.instance().history().records().len() as u64));
-    let all = others.summaries(x.instance().history(), x.events());
-    let found = all.iter().filter(|known| known.promise == promise).map(|known| {
-        let Some(first) = known.first else {
-            let undecided = known.undecided || !done;
-            let id = if undecided { "judged-undecided-budget" } else { "judged-kept" };
-            let sentence = translate(id, &[("count", known.operations.to_string())]);
+/// Checks the objects other than registers that a promise covers. Returns `None` if there are none.
+fn object_evidence(experiment: &Experiment, promise_id: &str, step_budget: u64) -> Option<Evidence> {
+    let algorithm = experiment.instance().algorithm();
+    if !algorithm.operations.iter().any(|object| object.promise == promise_id && object.is_special()) {
+        return None;
+    }
+    let history = experiment.instance().history();
+    let mut checkers = ObjectCheckers::new(algorithm);
+    let caught_up = checkers.feed(history, step_budget.saturating_add(history.records().len() as u64));
+    let to_evidence = |summary: &ObjectSummary| {
+        let Some(first) = summary.first else {
+            let undecided = summary.undecided || !caught_up;
+            let message_id = if undecided { "judged-undecided-budget" } else { "judged-kept" };
+            let sentence = translate(message_id, &[("count", summary.operations.to_string())]);
             return Evidence { undecided, sentence, ..Evidence::default() };
         };
-        let number = known.violations as u64;
-        let args = [("count", number.to_string()), ("time", format_time(first.time))];
+        let count = summary.violations as u64;
+        let args = [("count", count.to_string()), ("time", format_time(first.time))];
         Evidence {
-            number,
+            count,
             sentence: translate("judged-linearizable", &args),
             first: Some((first.event, first.time)),
-            operations: others.witness(x, &first),
+            operations: checkers.witness(experiment, &first),
             ..Evidence::default()
         }
-    });
-    found.map(Some).reduce(together).flatten()
-}
-
-/// What two judges of one promise found.
-fn together(a: Option<Evidence>, b: Option<Evidence>) -> Option<Evidence> {
-    let (a, b) = match (a, b) {
-        (Some(a), Some(b)) => (a, b),
-        (a, b) => return a.or(b),
     };
-    let (number, undecided) = (a.number + b.number, a.undecided || b.undecided);
-    let worse = b.number > 0 && a.number == 0 || b.undecided && a.number == 0 && !a.undecided;
-    let told = if worse { b } else { a };
-    Some(Evidence { number, undecided: undecided && number == 0, ..told })
+    let summaries = checkers.summaries(history, experiment.events());
+    summaries.iter().filter(|summary| summary.promise == promise_id).map(to_evidence).reduce(Evidence::merge)
 }
 
-fn graded(
-    x: &Experiment,
+/// Grades the evidence about the property `id`. `promise` is the system's declaration that covers it, if any.
+fn grade_evidence(
+    experiment: &Experiment,
     id: &str,
     aspect: Aspect,
     promise: Option<&Promise>,
-    found: Evidence,
+    evidence: Evidence,
 ) -> CheckResult {
     let promised = promise.is_some_and(|promise| promise.promised);
-    let assuming = promise.filter(|promise| promise.promised).map_or(&[][..], |promise| promise.assuming);
-    let grade = match found.number {
-        _ if found.undecided => Grade::Undecided,
-        0 => Grade::Kept,
-        _ if !promised => Grade::NeverPromised,
-        _ if found.excused => Grade::AssumptionBroken,
-        _ => {
-            let until = match aspect {
-                // A write is lost after it was made: what counts is when that showed.
-                Aspect::Durability => {
-                    let mut breaches = x.recorder.invariant_violations.iter();
-                    let shown = breaches.find(|broken| broken.violation.invariant == ACKED_WRITES_SURVIVE);
-                    shown.map_or(x.now(), |broken| broken.time)
-                }
-                _ => found.first.map_or(x.now(), |(_, time)| time),
-            };
-            if is_broken_at(x, assuming, until) { Grade::AssumptionBroken } else { Grade::Broken }
-        }
+    let conditions = promise.filter(|promise| promise.promised).map_or(&[][..], |promise| promise.assuming);
+    let grade = if evidence.undecided {
+        Grade::Undecided
+    } else if evidence.count == 0 {
+        Grade::Kept
+    } else if !promised {
+        Grade::NeverPromised
+    } else if evidence.excused || is_broken_at(experiment, conditions, violation_time(experiment, aspect, &evidence)) {
+        Grade::AssumptionBroken
+    } else {
+        Grade::Broken
     };
-    let label = format!("judge-{}", id.replace('_', "-"));
+    let title_id = format!("judge-{}", id.replace('_', "-"));
     CheckResult {
         id: id.to_owned(),
         aspect: aspect.id(),
         promised,
-        assuming: assuming.iter().copied().map(text::condition_name).collect(),
+        assuming: conditions.iter().copied().map(text::condition_name).collect(),
         grade,
-        number: found.number,
-        title: if text::has_message(&label) { translate(&label, &[]) } else { id.replace('_', " ") },
-        sentence: found.sentence,
-        first: found.first,
-        operations: found.operations,
+        number: evidence.count,
+        title: if text::has_message(&title_id) { translate(&title_id, &[]) } else { id.replace('_', " ") },
+        sentence: evidence.sentence,
+        first: evidence.first,
+        operations: evidence.operations,
     }
 }
 
-impl Experiment {
-    /// Evaluates a breakpoint on a promise. `wanted` is a grade's id, or `"violated"` for any grade that means a violation.
-    pub(crate) fn promise_has_grade(&self, promise: &str, wanted: &str, steps: u64) -> bool {
-        promise_grade(self, promise, steps).is_some_and(|grade| match wanted {
-            "violated" => !matches!(grade, Grade::Kept | Grade::Undecided),
-            wanted => grade.id() == wanted,
-        })
-    }
+/// The time (ns) of the first violation. Only an assumption that was broken by then can excuse it.
+fn violation_time(experiment: &Experiment, aspect: Aspect, evidence: &Evidence) -> u64 {
+    let time = if aspect == Aspect::Durability {
+        // The evidence says when the write was made, but what matters is when it disappeared.
+        let mut records = experiment.recorder.invariant_violations.iter();
+        records.find(|record| record.violation.invariant == ACKED_WRITES_SURVIVE).map(|record| record.time)
+    } else {
+        evidence.first.map(|(_, time)| time)
+    };
+    time.unwrap_or(experiment.now())
 }

@@ -1,19 +1,18 @@
-//! A system's messages to its operator: the step it needs before it can serve again, and settings that conflict.
-
-use std::ops::Range;
+//! Reports when a system cannot recover on its own, and which operator action would fix it.
 
 use netsplit_scenario::Action;
 use serde::Serialize;
 
+use crate::check::period::Period;
 use crate::i18n::text;
 use crate::run::experiment::Experiment;
 
-/// The step that an operator has to take before the system serves again.
+/// The step that an operator has to take before the system can serve requests again.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Remedy {
     /// Why the system is stuck, and what to do about it.
     pub sentence: String,
-    /// The `kind` of the action that does it.
+    /// The `kind` of the action to perform.
     pub action: String,
     /// The node to apply the action to, if it takes one.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -41,20 +40,21 @@ impl Experiment {
     }
 }
 
-/// The periods up to the cursor in which the system waited for an operator (ns), to the resolution of the samples.
-pub(crate) fn operator_waits(x: &Experiment) -> Vec<Range<u64>> {
-    let (samples, tick) = (x.recorder.samples_between(0, x.now()), x.recorder.sample_interval);
-    let mut waits: Vec<Range<u64>> = Vec::new();
-    let mut add = |period: Range<u64>| match waits.last_mut() {
-        Some(last) if last.end >= period.start => last.end = period.end,
+/// The periods up to the cursor in which the system waited for an operator, accurate to one sample interval.
+pub(crate) fn operator_waits(experiment: &Experiment) -> Vec<Period> {
+    let samples = experiment.recorder.samples_between(0, experiment.now());
+    let interval = experiment.recorder.sample_interval;
+    let mut waits: Vec<Period> = Vec::new();
+    let mut add_or_extend = |period: Period| match waits.last_mut() {
+        Some(last) if last.to >= period.from => last.to = period.to,
         _ => waits.push(period),
     };
-    for (at, _) in (0u64..).zip(samples).filter(|(_, sample)| sample.awaits_operator) {
-        add(at * tick..(at + 1) * tick);
+    for (index, _) in (0u64..).zip(samples).filter(|(_, sample)| sample.awaits_operator) {
+        add_or_extend(Period { from: index * interval, to: (index + 1) * interval });
     }
-    // A sweep takes no samples, so there a wait that is still open reaches back to the start.
-    if x.simulation.overview().remedy.is_some() {
-        add(samples.len() as u64 * tick..x.now());
+    // Covers the time since the last sample. A sweep takes no samples, so there this is the whole run.
+    if experiment.simulation.overview().remedy.is_some() {
+        add_or_extend(Period { from: samples.len() as u64 * interval, to: experiment.now() });
     }
     waits
 }

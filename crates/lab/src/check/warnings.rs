@@ -27,11 +27,22 @@ impl Diagnostics<'_> {
     #[must_use]
     pub fn document_warnings(&self) -> Vec<String> {
         let mut warnings = self.setting_warnings();
-        warnings.extend(late_entries(&self.experiment.scenario));
+        warnings.extend(late_entry_warnings(&self.experiment.scenario));
         if self.experiment.instance().algorithm().leader == Leader::None {
-            warnings.extend(leader_faults(&self.experiment.scenario));
+            warnings.extend(leader_fault_warnings(&self.experiment.scenario));
         }
         warnings
+    }
+
+    /// One sentence for each combination of settings that the system warns about.
+    #[must_use]
+    pub fn setting_warnings(&self) -> Vec<String> {
+        let algorithm = self.experiment.instance().algorithm();
+        let setup = system_setup(&self.experiment.scenario, algorithm);
+        (algorithm.warnings)(&setup)
+            .iter()
+            .map(|warning| text::render_text(warning, |node| self.experiment.node_name(node)))
+            .collect()
     }
 }
 
@@ -55,7 +66,7 @@ fn timelines(scenario: &Scenario) -> impl Iterator<Item = Timeline<'_>> {
     std::iter::once(Timeline { prefix: String::new(), faults, actions, operations }).chain(branches)
 }
 
-fn leader_faults(scenario: &Scenario) -> Vec<String> {
+fn leader_fault_warnings(scenario: &Scenario) -> Vec<String> {
     let mut warnings = Vec::new();
     for timeline in timelines(scenario) {
         for (index, _) in timeline.faults.iter().enumerate().filter(|(_, fault)| fault.target.names_leader())
@@ -70,34 +81,19 @@ fn leader_faults(scenario: &Scenario) -> Vec<String> {
     warnings
 }
 
-fn late_entries(scenario: &Scenario) -> Vec<String> {
+fn late_entry_warnings(scenario: &Scenario) -> Vec<String> {
     let mut warnings = Vec::new();
     for timeline in timelines(scenario) {
-        let mut check = |list: &str, times: &mut dyn Iterator<Item = Duration>| {
+        let mut warn_if_late = |list_name: &str, times: &mut dyn Iterator<Item = Duration>| {
             for (index, at) in times.enumerate().filter(|(_, at)| *at >= scenario.duration) {
-                let path = format!("{}{list}[{index}]", timeline.prefix);
+                let path = format!("{}{list_name}[{index}]", timeline.prefix);
                 let args = [("path", path), ("at", at.to_string()), ("end", scenario.duration.to_string())];
                 warnings.push(text::translate("warning-late", &args));
             }
         };
-        check("faults", &mut timeline.faults.iter().map(|fault| fault.at));
-        check("actions", &mut timeline.actions.iter().map(|action| action.at));
-        check("operations", &mut timeline.operations.iter().map(|operation| operation.at));
+        warn_if_late("faults", &mut timeline.faults.iter().map(|fault| fault.at));
+        warn_if_late("actions", &mut timeline.actions.iter().map(|action| action.at));
+        warn_if_late("operations", &mut timeline.operations.iter().map(|operation| operation.at));
     }
     warnings
-}
-
-impl Diagnostics<'_> {
-    /// One sentence for each combination of settings that makes no sense in this system.
-    #[must_use]
-    pub fn setting_warnings(&self) -> Vec<String> {
-        let warnings = (self.experiment.instance().algorithm().warnings)(&system_setup(
-            &self.experiment.scenario,
-            self.experiment.instance().algorithm(),
-        ));
-        warnings
-            .iter()
-            .map(|warning| text::render_text(warning, |node| self.experiment.node_name(node)))
-            .collect()
-    }
 }

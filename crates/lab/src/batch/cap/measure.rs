@@ -2,7 +2,7 @@
 
 use netsplit_checker::staleness::{self, Replica};
 use netsplit_checker::{Call, Event, Outcome};
-use netsplit_protocols::parts::words;
+use netsplit_protocols::parts::{names};
 use netsplit_scenario::{Duration, Operation, Scenario};
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
@@ -204,7 +204,7 @@ impl MeasuredRun {
         let before = copy.instance().history().records().len();
         copy.advance(copy.now() + patience.min(PATIENCE), PROBE);
         let records = copy.instance().history().records();
-        let key = words::name(KEY);
+        let key = names::pack(KEY);
         let begun = records
             .iter()
             .enumerate()

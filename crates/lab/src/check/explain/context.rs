@@ -1,156 +1,150 @@
-//! The operations on one key around a violation, as a picture of them needs them: a lane for each client, the order that
-//! explains all but one, what the key held along it, and the parts of time in which there is something to see.
+//! Lays out the operations surrounding a violation for a diagram.
+//!
+//! The diagram has one lane per client and one bar per operation on the key. It also shows a linearization of
+//! all operations except the culprit, and the key's value along that order. The operations of a witness can be
+//! far apart, so only *spans* of time around them are shown, and the gaps between spans are collapsed.
 
+use netsplit_checker::Record;
 use netsplit_checker::linear::{End, Op};
 use netsplit_checker::model::Model;
-use netsplit_checker::witness;
+use netsplit_checker::witness::{self, LinearizedOp};
 use netsplit_sim::small;
 use serde::Serialize;
 
 use crate::check::explain;
 use crate::check::explain::registers::{KeyHistory, WITNESS_STEP_BUDGET};
+use crate::check::period::Period;
 use crate::run::checker::{OnlineChecker, ViolationMark};
 use crate::run::experiment::Experiment;
 
-/// Longest and shortest time that is shown on either side of an operation (ns).
-const BESIDE: (u64, u64) = (2_000_000, 2_000_000_000);
+// Limits on the time shown before and after each operation of the witness (ns).
+const MIN_MARGIN: u64 = 2_000_000;
+const MAX_MARGIN: u64 = 2_000_000_000;
 
-/// The operations around a violation.
+/// The operations surrounding a violation, laid out for a diagram. All times are in ns.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct WitnessContext {
-    /// The key.
+    /// The key's name. Empty if the object is not a register, as are `order` and `held`.
     pub key: String,
-    /// The clients that asked for it in the time shown, in the order of their names.
+    /// The names of the clients that have a bar, in lane order.
     pub clients: Vec<String>,
-    /// Operations, by their beginnings.
+    /// The visible operations, sorted by start time.
     pub bars: Vec<OperationBar>,
-    /// An order that explains all but one: indices in `bars` with an instant at which each may have taken effect.
+    /// A valid order of the operations without the culprit, as `(index in bars, linearization point)`.
     pub order: Vec<(usize, u64)>,
-    /// What the key holds along it: from when (ns), and the value.
+    /// The changes to the key's value along that order, as `(time, new value)`.
     pub held: Vec<(u64, String)>,
-    /// How many operations on the key the order explains, and how many there are.
+    /// The operation counts for this key, as `(explained by the order, total)`.
     pub fits: (usize, usize),
-    /// The parts of time that are shown (ns), in order, with the operations that the fold behind each hides.
+    /// The visible spans of time in order, as `(from, to, operations hidden in the gap that follows)`.
     pub spans: Vec<(u64, u64, usize)>,
 }
 
-/// An operation as an interval.
+/// One operation in a [`WitnessContext`], drawn from its invocation to its response.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct OperationBar {
-    /// Its client: index in [`WitnessContext::clients`].
+    /// The client's index in [`WitnessContext::clients`].
     pub client: usize,
-    /// When it asked (ns).
+    /// The time of the invocation (ns).
     pub from: u64,
-    /// When it was answered (ns); nothing if it was not by then.
+    /// The time of the response (ns), or `None` if there was none before the violation.
     pub to: Option<u64>,
-    /// Whether it wrote.
+    /// Whether the operation is a write.
     pub write: bool,
-    /// The value.
+    /// The value that was read or written.
     pub label: String,
-    /// Its number in the witness, from 1; 0 for all others.
+    /// The operation's position in the witness, counting from 1, or 0 if it is not part of the witness.
     pub number: usize,
-    /// Nothing explains it.
+    /// Whether this is the culprit, the operation that no valid order explains.
     pub odd: bool,
 }
 
-/// The picture of a violation.
+/// Lays out the operations surrounding a violation.
 pub(crate) fn witness_context(
-    x: &Experiment,
-    judge: &OnlineChecker,
-    found: &ViolationMark,
+    experiment: &Experiment,
+    checker: &OnlineChecker,
+    mark: &ViolationMark,
 ) -> Option<WitnessContext> {
-    let Some(violation) = judge.register_violation(found) else { return Some(objects(x, judge, found)) };
-    let (live, records) = (judge.registers(), x.instance().history().records());
-    let on_key = KeyHistory::new(records, live, violation)?;
-    let list = on_key.ops.list();
-    let time = |at: u32| records[at as usize].time;
-    let end = |op: &Op| match op.end {
-        End::Done(at) => Some(time(at)),
-        End::Failed(_) | End::Unknown => None,
+    let Some(violation) = checker.register_violation(mark) else {
+        return Some(object_context(experiment, checker, mark));
     };
-    let witness = on_key.witness();
-    let sources = witness.map_or_else(|| vec![on_key.culprit], |found| found.sources);
-    let spans = spans(sources.iter().map(|at| (time(list[*at].begin), end(&list[*at]))), violation.time);
-    let within = |from: u64, to: u64| spans.iter().any(|(a, b)| from <= *b && to >= *a);
-    let mut around = WitnessContext { key: on_key.key().to_owned(), ..WitnessContext::default() };
-    let mut places = vec![None; list.len()];
-    let mut owners: Vec<u32> = Vec::new();
-    for (at, op) in list.iter().enumerate().filter(|(_, op)| op.counts() && !matches!(op.end, End::Failed(_)))
-    {
-        around.fits.1 += 1;
-        let (from, to) = (time(op.begin), end(op));
-        let number = sources.iter().position(|source| *source == at).map_or(0, |place| place + 1);
-        // What has no answer is shown where it begins.
-        if number == 0 && !within(from, to.unwrap_or(from)) {
+    let records = experiment.instance().history().records();
+    let key_history = KeyHistory::new(records, checker.registers(), violation)?;
+    let ops = key_history.ops.list();
+    let witness_ops = key_history.witness().map_or_else(|| vec![key_history.culprit], |witness| witness.sources);
+    let witness_periods: Vec<Period> = witness_ops.iter().map(|index| op_period(records, &ops[*index])).collect();
+    let spans = visible_spans(&witness_periods, violation.time);
+
+    let mut bars = Vec::new();
+    let mut bar_of_op = vec![None; ops.len()];
+    let mut client_nodes: Vec<u32> = Vec::new();
+    let mut total_ops = 0;
+    for (index, op) in ops.iter().enumerate() {
+        if !op.is_relevant() || matches!(op.end, End::Failed(_)) {
             continue;
         }
-        let owner = x.recorder.process_owners.get(op.process as usize).copied().unwrap_or(0);
-        if !owners.contains(&owner) {
-            owners.push(owner);
+        total_ops += 1;
+        let period = op_period(records, op);
+        let witness_position = witness_ops.iter().position(|witness_op| *witness_op == index);
+        let is_in_span = spans.iter().any(|span| period.from <= span.to && period.to >= span.from);
+        if witness_position.is_none() && !is_in_span {
+            continue;
         }
-        places[at] = Some(around.bars.len());
-        let write = !op.action.observes();
-        let label = on_key.label(op.action);
-        around.bars.push(OperationBar {
-            client: owner as usize,
-            from,
-            to,
-            write,
-            label,
-            number,
-            odd: at == on_key.culprit,
+        let client_node = experiment.recorder.process_owners.get(op.process as usize).copied().unwrap_or(0);
+        if !client_nodes.contains(&client_node) {
+            client_nodes.push(client_node);
+        }
+        bar_of_op[index] = Some(bars.len());
+        bars.push(OperationBar {
+            // Replaced by the lane's index below, once all clients are known.
+            client: client_node as usize,
+            from: period.from,
+            to: response_time(records, op),
+            write: !op.action.observes(),
+            label: key_history.label(op.action),
+            number: witness_position.map_or(0, |position| position + 1),
+            odd: index == key_history.culprit,
         });
     }
-    small::sort(&mut owners);
-    for bar in &mut around.bars {
-        bar.client = owners.iter().position(|owner| *owner as usize == bar.client).unwrap_or(0);
+    small::sort(&mut client_nodes);
+    for bar in &mut bars {
+        bar.client = client_nodes.iter().position(|node| *node as usize == bar.client).unwrap_or(0);
     }
-    around.clients = owners.iter().map(|owner| x.node_name(*owner)).collect();
-    let turns =
-        witness::order(&on_key.ops, Model::Register, on_key.culprit, WITNESS_STEP_BUDGET).unwrap_or_default();
-    // Each takes effect between its start and its end, and none before the one before it.
-    let mut earliest = 0;
-    let mut latest = violation.time;
-    let mut instants: Vec<u64> = turns
-        .iter()
-        .map(|turn| {
-            earliest = earliest.max(time(list[turn.op].begin));
-            earliest
-        })
-        .collect();
-    for (instant, turn) in instants.iter_mut().zip(&turns).rev() {
-        latest = latest.min(end(&list[turn.op]).unwrap_or(latest));
-        *instant = u64::midpoint(*instant, latest.max(*instant));
-    }
+
+    let linearization =
+        witness::linearize_without(&key_history.ops, Model::Register, key_history.culprit, WITNESS_STEP_BUDGET)
+            .unwrap_or_default();
+    let points = linearization_points(records, ops, &linearization, violation.time);
+    let mut order = Vec::new();
+    let mut value_changes = Vec::new();
     let mut value = None;
-    for (turn, instant) in turns.iter().zip(&instants) {
-        if turn.state != value {
-            value = turn.state;
-            around.held.push((*instant, on_key.value(value.unwrap_or(0))));
+    for (step, point) in linearization.iter().zip(points) {
+        if step.state != value {
+            value = step.state;
+            value_changes.push((point, key_history.format_value(value.unwrap_or(0))));
         }
-        if let Some(bar) = places[turn.op] {
-            around.order.push((bar, *instant));
+        if let Some(bar) = bar_of_op[step.op] {
+            order.push((bar, point));
         }
     }
-    around.fits.0 = turns.len().min(around.fits.1 - 1);
-    around.spans = (0..spans.len())
-        .map(|at| {
-            let (from, to) = spans[at];
-            let next = spans.get(at + 1).map_or(to, |next| next.0);
-            let hidden =
-                |op: &&Op| op.counts() && time(op.begin) > to && end(op).is_some_and(|end| end < next);
-            (from, to, list.iter().filter(hidden).count())
-        })
-        .collect();
-    Some(around)
+
+    Some(WitnessContext {
+        key: key_history.key().to_owned(),
+        clients: client_nodes.iter().map(|node| experiment.node_name(*node)).collect(),
+        bars,
+        order,
+        held: value_changes,
+        fits: (linearization.len().min(total_ops - 1), total_ops),
+        spans: with_hidden_counts(records, ops, &spans),
+    })
 }
 
-/// The picture of a violation of another object than a key: the operations that show it.
-fn objects(x: &Experiment, judge: &OnlineChecker, found: &ViolationMark) -> WitnessContext {
-    let shown = explain::finding(x, judge, found).shown;
+/// The context of a violation on an object other than a register. It contains only the witness itself.
+fn object_context(experiment: &Experiment, checker: &OnlineChecker, mark: &ViolationMark) -> WitnessContext {
+    let witness_ops = explain::finding(experiment, checker, mark).shown;
     let mut clients: Vec<String> = Vec::new();
     let mut bars = Vec::new();
-    for (at, op) in shown.iter().enumerate() {
+    for (index, op) in witness_ops.iter().enumerate() {
         let client = clients.iter().position(|client| *client == op.client).unwrap_or_else(|| {
             clients.push(op.client.clone());
             clients.len() - 1
@@ -161,50 +155,106 @@ fn objects(x: &Experiment, judge: &OnlineChecker, found: &ViolationMark) -> Witn
             to: op.to,
             write: op.write,
             label: op.words.clone(),
-            number: at + 1,
+            number: index + 1,
             odd: op.odd,
         });
     }
-    let spans = spans(shown.iter().map(|op| (op.from, op.to)), found.time);
+    let periods: Vec<Period> =
+        witness_ops.iter().map(|op| Period { from: op.from, to: op.to.unwrap_or(op.from) }).collect();
     WitnessContext {
         clients,
-        fits: (shown.len().saturating_sub(1), shown.len()),
-        spans: spans.into_iter().map(|(from, to)| (from, to, 0)).collect(),
+        fits: (witness_ops.len().saturating_sub(1), witness_ops.len()),
+        spans: visible_spans(&periods, mark.time).into_iter().map(|span| (span.from, span.to, 0)).collect(),
         bars,
         ..WitnessContext::default()
     }
 }
 
-/// The parts of time around these operations; those that nearly touch are one.
-fn spans(ops: impl Iterator<Item = (u64, Option<u64>)>, until: u64) -> Vec<(u64, u64)> {
-    let ops: Vec<(u64, u64)> = ops.map(|(from, to)| (from, to.unwrap_or(from))).collect();
-    let longest = ops.iter().map(|(from, to)| to - from).max().unwrap_or(0);
-    // As much as an operation lasts; but the odd one is seen beside what it contradicts, if that is not far away.
-    let beside = longest.saturating_mul(2).clamp(BESIDE.0, BESIDE.1);
-    let mut spans: Vec<(u64, u64)> = Vec::new();
-    for (from, to) in ops {
-        let (from, to) = (from.saturating_sub(beside), to.saturating_add(beside));
-        match spans.last_mut().filter(|last| from <= last.1.saturating_add(beside)) {
-            Some(last) => last.1 = last.1.max(to),
-            None => spans.push((from, to)),
+fn response_time(records: &[Record], op: &Op) -> Option<u64> {
+    match op.end {
+        End::Done(record) => Some(records[record as usize].time),
+        End::Failed(_) | End::Unknown => None,
+    }
+}
+
+/// The time from invocation to response. An operation without a response has length zero.
+fn op_period(records: &[Record], op: &Op) -> Period {
+    let from = records[op.begin as usize].time;
+    Period { from, to: response_time(records, op).unwrap_or(from) }
+}
+
+/// Picks a time at which each step of a linearization takes effect: between the operation's invocation and its
+/// response, and not before the previous step.
+///
+/// A forward pass computes the earliest possible times and a backward pass the latest. The result is their
+/// midpoint.
+fn linearization_points(
+    records: &[Record],
+    ops: &[Op],
+    linearization: &[LinearizedOp],
+    violation_time: u64,
+) -> Vec<u64> {
+    let mut points = Vec::new();
+    let mut earliest = 0;
+    for step in linearization {
+        earliest = earliest.max(op_period(records, &ops[step.op]).from);
+        points.push(earliest);
+    }
+    let mut latest = violation_time;
+    for (point, step) in points.iter_mut().zip(linearization).rev() {
+        latest = latest.min(response_time(records, &ops[step.op]).unwrap_or(latest));
+        *point = u64::midpoint(*point, latest.max(*point));
+    }
+    points
+}
+
+/// Pads each operation with a margin, and merges the results if they are at most another margin apart.
+/// `operations` must be sorted by start time.
+fn visible_spans(operations: &[Period], violation_time: u64) -> Vec<Period> {
+    let longest = operations.iter().map(|operation| operation.length()).max().unwrap_or(0);
+    // Scaling the margin with the operations keeps the culprit in the same span as a nearby conflicting one.
+    let margin = longest.saturating_mul(2).clamp(MIN_MARGIN, MAX_MARGIN);
+    let mut spans: Vec<Period> = Vec::new();
+    for operation in operations {
+        let padded =
+            Period { from: operation.from.saturating_sub(margin), to: operation.to.saturating_add(margin) };
+        match spans.last_mut().filter(|last| padded.from <= last.to.saturating_add(margin)) {
+            Some(last) => last.to = last.to.max(padded.to),
+            None => spans.push(padded),
         }
     }
+    // The diagram ends shortly after the violation.
     if let Some(last) = spans.last_mut() {
-        last.1 = last.1.min(until.saturating_add(beside / 2)).max(until);
+        last.to = last.to.clamp(violation_time, violation_time.saturating_add(margin / 2));
     }
     spans
+}
+
+/// Builds [`WitnessContext::spans`] by counting the operations that lie entirely in the gap after each span.
+fn with_hidden_counts(records: &[Record], ops: &[Op], spans: &[Period]) -> Vec<(u64, u64, usize)> {
+    let with_count = |(index, span): (usize, &Period)| {
+        let gap_end = spans.get(index + 1).map_or(span.to, |next| next.from);
+        let is_hidden = |op: &&Op| {
+            op.is_relevant()
+                && op_period(records, op).from > span.to
+                && response_time(records, op).is_some_and(|time| time < gap_end)
+        };
+        (span.from, span.to, ops.iter().filter(is_hidden).count())
+    };
+    spans.iter().enumerate().map(with_count).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    const MS: u64 = 1_000_000;
+
     #[test]
-    fn quiet_time_is_folded_and_near_operations_share_a_part() {
-        let ms = |ms: u64| ms * 1_000_000;
-        let ops = [(ms(1000), Some(ms(1100))), (ms(6000), Some(ms(6050))), (ms(6300), Some(ms(6400)))];
-        let found = spans(ops.into_iter(), ms(6400));
-        assert_eq!(found, [(ms(800), ms(1300)), (ms(5800), ms(6500))]);
-        assert_eq!(spans([(ms(5), None)].into_iter(), ms(5)), [(ms(3), ms(6))]);
+    fn gaps_are_collapsed_and_nearby_operations_share_a_span() {
+        let ms = |from: u64, to: u64| Period { from: from * MS, to: to * MS };
+        let operations = [ms(1000, 1100), ms(6000, 6050), ms(6300, 6400)];
+        assert_eq!(visible_spans(&operations, 6400 * MS), [ms(800, 1300), ms(5800, 6500)]);
+        assert_eq!(visible_spans(&[ms(5, 5)], 5 * MS), [ms(3, 6)]);
     }
 }

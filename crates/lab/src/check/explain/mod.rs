@@ -1,11 +1,15 @@
 //! Explains consistency violations with a *witness*: a minimal set of operations that no valid order can explain.
+//!
+//! The operation whose response completes the violation is the *culprit*. `registers` explains violations on
+//! key-value registers, `objects` on everything else (queues, locks, transactions), and `context` lays out the
+//! surrounding operations for a diagram.
 
 pub(crate) mod context;
 pub(crate) mod objects;
 pub(crate) mod registers;
 
 use netsplit_checker::{Call, Event, Outcome};
-use netsplit_protocols::parts::words;
+use netsplit_protocols::parts::names;
 
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
@@ -16,52 +20,42 @@ use registers::register_finding;
 
 pub use context::{OperationBar, WitnessContext};
 
-/// The operation whose invocation is this record of the history, in a sentence.
-pub(crate) fn describe_operation(x: &Experiment, invoke: usize) -> String {
-    let records = x.instance().history().records();
-    let Some(record) = records.get(invoke) else { return String::new() };
-    let answer = records[invoke..].iter().find_map(|other| match &other.what {
-        Event::Complete { invoke: of, outcome } if *of == invoke => Some((other.time, *outcome)),
+/// Describes an operation in a sentence. `invoke` is the index of its invocation in the history.
+pub(crate) fn describe_operation(experiment: &Experiment, invoke: usize) -> String {
+    let history = experiment.instance().history();
+    let Some(record) = history.records().get(invoke) else { return String::new() };
+    let Some(call) = history.call(record) else { return String::new() };
+    let completion = history.records()[invoke..].iter().find_map(|later| match &later.what {
+        Event::Complete { invoke: completed, outcome } if *completed == invoke => Some((later.time, *outcome)),
         _ => None,
     });
-    let ok = match answer {
-        Some((time, Outcome::Ok(value))) => Some((time, value)),
-        _ => None,
+    let (answered_at, returned_value) = match completion {
+        Some((time, Outcome::Ok(value))) => (Some(time), value),
+        _ => (None, None),
     };
-    let Some(call) = x.instance().history().call(record) else { return String::new() };
-    if let Call::Other(_) = call {
-        return objects::describe_operation(x, invoke);
-    }
-    let (value, id) = match (call, ok) {
-        (Call::Write { value, .. } | Call::Cas { new: value, .. }, Some(_)) => (Some(*value), "shown-write"),
-        (Call::Write { value, .. } | Call::Cas { new: value, .. }, None) => {
-            (Some(*value), "shown-write-open")
+    let (value, message_id) = match call {
+        Call::Write { value, .. } | Call::Cas { new: value, .. } => {
+            (Some(*value), if answered_at.is_some() { "shown-write" } else { "shown-write-open" })
         }
-        (Call::Read { .. } | Call::Work | Call::Other(_), ok) => {
-            (ok.and_then(|(_, value)| value), "shown-read")
-        }
+        Call::Read { .. } | Call::Work => (returned_value, "shown-read"),
+        Call::Other(_) => return objects::describe_operation(experiment, invoke),
     };
+    let key = call.key().map_or_else(String::new, names::format_key);
+    let value = value.map_or_else(|| translate("value-none", &[]), names::format_value);
     let args = [
-        ("client", x.process_name(record.process)),
-        (
-            "what",
-            format!(
-                "{} = {}",
-                call.key().map_or_else(String::new, words::key),
-                value.map_or_else(|| translate("value-none", &[]), words::value)
-            ),
-        ),
+        ("client", experiment.process_name(record.process)),
+        ("what", format!("{key} = {value}")),
         ("from", format_time(record.time)),
-        ("to", ok.map_or_else(String::new, |(time, _)| format_time(time))),
+        ("to", answered_at.map_or_else(String::new, format_time)),
     ];
-    translate(id, &args)
+    translate(message_id, &args)
 }
 
-/// A violation, explained.
-pub(crate) fn finding(x: &Experiment, judge: &OnlineChecker, of: &ViolationMark) -> Finding {
-    x.caches.finding(of.record, || match (judge.register_violation(of), judge.objects()) {
-        (Some(violation), _) => register_finding(x, judge.registers(), violation),
-        (None, Some(others)) => others.finding(x, of),
+/// Explains a violation. The result is cached, because finding a witness takes a search.
+pub(crate) fn finding(experiment: &Experiment, checker: &OnlineChecker, mark: &ViolationMark) -> Finding {
+    experiment.caches.finding(mark.record, || match (checker.register_violation(mark), checker.objects()) {
+        (Some(violation), _) => register_finding(experiment, checker.registers(), violation),
+        (None, Some(object_checkers)) => object_checkers.finding(experiment, mark),
         (None, None) => Finding::default(),
     })
 }

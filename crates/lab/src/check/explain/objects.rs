@@ -1,8 +1,8 @@
-//! Operations on objects and what is odd about them, in sentences.
+//! Describes operations and violations on objects other than registers, such as queues, locks and transactions.
 
-use netsplit_checker::{Asked, Call, Event, History, Outcome};
+use netsplit_checker::{Call, Event, History, ObjectCall, Outcome};
 use netsplit_protocols::operations::{Model, Object};
-use netsplit_protocols::parts::words;
+use netsplit_protocols::parts::names;
 use netsplit_sim::history::{Function, Step};
 
 use crate::catalog::ids::StringId;
@@ -10,191 +10,218 @@ use crate::i18n::labels::{self, MAX_LIST_ELEMENTS, value_list};
 use crate::i18n::numbers::{format_count, format_time};
 use crate::i18n::text::translate;
 use crate::run::checker::ViolationMark;
-use crate::run::checker::finding::FindingKind;
-use crate::run::checker::finding::{Finding, WitnessOperation};
+use crate::run::checker::finding::{Finding, FindingKind, WitnessOperation};
 use crate::run::checker::objects::{Counterexample, ObjectCheckers, function_of};
 use crate::run::experiment::Experiment;
 
-/// The steps of a transaction: "x [1 2], y + 3".
-fn steps(history: &History, invoke: usize, end: Option<usize>) -> String {
-    let mut seen = end.map(|end| Step::seen(history.list(end))).unwrap_or_default().into_iter();
-    let step = |step: Step| match step.append {
-        0 => format!("{} {}", words::key(step.key), seen.next().map_or_else(|| "?".to_owned(), value_list)),
-        element => format!("{} + {}", words::key(step.key), words::value(element)),
-    };
-    Step::of(history.list(invoke)).map(step).collect::<Vec<String>>().join(", ")
-}
-
-/// What a search found: the first documents, and from how many of the shards, where some are missing.
-fn found(answer: &[u64]) -> (String, String) {
-    let (head, documents) = answer.split_at(answer.len().min(2));
-    let mut named: Vec<String> = documents.iter().take(MAX_LIST_ELEMENTS).map(u64::to_string).collect();
-    if documents.len() > MAX_LIST_ELEMENTS {
-        named.push("…".to_owned());
+impl ObjectCheckers {
+    /// Explains a violation.
+    pub(crate) fn finding(&self, experiment: &Experiment, mark: &ViolationMark) -> Finding {
+        let counterexample = self.counterexample(experiment.instance().history(), mark);
+        object_finding(experiment, self.object_of(mark), mark, &counterexample, self.answered_count(mark.event))
     }
-    let part = if let [some, all] = head { (some < all).then(|| format!("{some}/{all}")) } else { None };
-    (named.join(" "), part.unwrap_or_default())
+
+    /// The operations that demonstrate a violation, as the indices of their invocations in the history.
+    pub(crate) fn witness(&self, experiment: &Experiment, mark: &ViolationMark) -> Vec<usize> {
+        self.counterexample(experiment.instance().history(), mark).operations
+    }
 }
 
-/// What an operation did, as its client was answered: the record that ended it, and the answer.
-fn did(history: &History, invoke: usize, asked: &Asked, end: usize, answer: Option<u64>) -> String {
-    let what = function_of(asked);
-    let (documents, part) =
-        if what == Function::Search { found(history.list(end)) } else { Default::default() };
-    let value = match what {
-        Function::Search => documents,
-        Function::Poll => value_list(history.list(end)),
+/// Describes an operation in a sentence. `invoke` is the index of its invocation in the history.
+pub(crate) fn describe_operation(experiment: &Experiment, invoke: usize) -> String {
+    witness_operation(experiment, invoke).sentence
+}
+
+/// The successful completion of an operation.
+#[derive(Clone, Copy)]
+struct Response {
+    /// The index of the completion in the history.
+    record: usize,
+    time: u64,
+    value: Option<u64>,
+}
+
+fn find_response(history: &History, invoke: usize) -> Option<Response> {
+    history.records()[invoke..].iter().enumerate().find_map(|(offset, later)| match &later.what {
+        Event::Complete { invoke: completed, outcome: Outcome::Ok(value) } if *completed == invoke => {
+            Some(Response { record: invoke + offset, time: later.time, value: *value })
+        }
+        _ => None,
+    })
+}
+
+/// Formats a transaction's steps. "x [1 2], y + 3" read the list `x` and appended 3 to the list `y`.
+fn format_transaction(history: &History, invoke: usize, response: Response) -> String {
+    let mut reads = Step::decode_reads(history.list(response.record)).into_iter();
+    let format_step = |step: Step| {
+        let key = names::format_key(step.key);
+        match step.append {
+            0 => format!("{key} {}", reads.next().map_or_else(|| "?".to_owned(), value_list)),
+            element => format!("{key} + {}", names::format_value(element)),
+        }
+    };
+    Step::decode(history.list(invoke)).map(format_step).collect::<Vec<String>>().join(", ")
+}
+
+/// The response to a search, formatted.
+#[derive(Default)]
+struct SearchResult {
+    /// The ids of the first few documents.
+    documents: String,
+    /// "2/3" if only two of three shards responded. Empty if all did.
+    partial_shards: String,
+}
+
+impl SearchResult {
+    /// Decodes `[shards that responded, total shards, document ids…]`.
+    fn new(response: &[u64]) -> Self {
+        let (header, documents) = response.split_at(response.len().min(2));
+        let mut ids: Vec<String> = documents.iter().take(MAX_LIST_ELEMENTS).map(u64::to_string).collect();
+        if documents.len() > MAX_LIST_ELEMENTS {
+            ids.push("…".to_owned());
+        }
+        let partial_shards = match header {
+            [responded, total] if responded < total => format!("{responded}/{total}"),
+            _ => String::new(),
+        };
+        Self { documents: ids.join(" "), partial_shards }
+    }
+}
+
+/// Describes a completed operation and its result, as a phrase in the past tense.
+fn describe_completed(history: &History, invoke: usize, call: &ObjectCall, response: Response) -> String {
+    let function = function_of(call);
+    let search = match function {
+        Function::Search => SearchResult::new(history.list(response.record)),
+        _ => SearchResult::default(),
+    };
+    let value = match function {
+        Function::Search => search.documents,
+        Function::Poll => value_list(history.list(response.record)),
         Function::Balances => {
-            let all = history.list(end).chunks_exact(2);
-            all.map(|pair| format!("{} = {}", words::key(pair[0]), pair[1] as i64))
+            // The list alternates between accounts and their signed balances.
+            let pairs = history.list(response.record).chunks_exact(2);
+            pairs
+                .map(|pair| format!("{} = {}", names::format_key(pair[0]), pair[1] as i64))
                 .collect::<Vec<_>>()
                 .join(", ")
         }
-        Function::Transact => steps(history, invoke, Some(end)),
-        Function::Dequeue | Function::Read => answer.map(words::value).unwrap_or_default(),
-        // People count from one.
-        Function::Erase => (asked.value + 1).to_string(),
-        _ => words::value(asked.value),
+        Function::Transact => format_transaction(history, invoke, response),
+        Function::Dequeue | Function::Read => response.value.map(names::format_value).unwrap_or_default(),
+        // Positions are displayed counting from 1.
+        Function::Erase => (call.value + 1).to_string(),
+        _ => names::format_value(call.value),
     };
-    let none = match (what, answer) {
-        (Function::Dequeue, None) => "-none",
-        (Function::Search, _) if !part.is_empty() => "-part",
-        (Function::Transfer | Function::Remove | Function::Erase, Some(0)) => "-none",
+    let id_suffix = match (function, response.value) {
+        (Function::Dequeue, None) | (Function::Transfer | Function::Remove | Function::Erase, Some(0)) => "-none",
+        (Function::Search, _) if !search.partial_shards.is_empty() => "-part",
         _ => "",
     };
-    let other = if what == Function::Search { part } else { words::key(asked.other) };
-    let args = [("key", labels::operation_target(what, asked.key)), ("value", value), ("other", other)];
-    translate(&format!("did-{}{none}", what.id()), &args)
+    let other = if function == Function::Search { search.partial_shards } else { names::format_key(call.other) };
+    let args = [("key", labels::operation_target(function, call.key)), ("value", value), ("other", other)];
+    translate(&format!("did-{}{id_suffix}", function.id()), &args)
 }
 
-/// An operation as a person sees it.
-pub(super) fn witness_operation(x: &Experiment, invoke: usize, odd: bool) -> WitnessOperation {
-    let history = x.instance().history();
+/// Describes an operation for display, without marking it as the culprit.
+fn witness_operation(experiment: &Experiment, invoke: usize) -> WitnessOperation {
+    let history = experiment.instance().history();
     let record = &history.records()[invoke];
-    let ended = history.records()[invoke..].iter().enumerate().find_map(|(at, other)| match &other.what {
-        Event::Complete { invoke: of, outcome: Outcome::Ok(answer) } if *of == invoke => {
-            Some((invoke + at, other.time, *answer))
-        }
-        _ => None,
-    });
-    let Some(Call::Other(asked)) = history.call(record) else {
-        return WitnessOperation {
-            client: x.process_name(record.process),
-            from: record.time,
-            to: None,
-            write: false,
-            words: String::new(),
-            sentence: String::new(),
-            odd,
-        };
+    let undescribed = WitnessOperation {
+        client: experiment.process_name(record.process),
+        from: record.time,
+        to: None,
+        write: false,
+        words: String::new(),
+        sentence: String::new(),
+        odd: false,
     };
-    let words = match ended {
-        Some((end, _, answer)) => did(history, invoke, asked, end, answer),
-        None => labels::operation(function_of(asked), asked.key),
+    let Some(Call::Other(call)) = history.call(record) else { return undescribed };
+    let response = find_response(history, invoke);
+    let summary = match response {
+        Some(response) => describe_completed(history, invoke, call, response),
+        None => labels::operation(function_of(call), call.key),
     };
-    let to = ended.map(|(_, time, _)| time);
+    let to = response.map(|response| response.time);
     let args = [
-        ("client", x.process_name(record.process)),
-        ("what", words.clone()),
+        ("client", undescribed.client.clone()),
+        ("what", summary.clone()),
         ("from", format_time(record.time)),
         ("to", to.map(format_time).unwrap_or_default()),
     ];
     WitnessOperation {
-        client: x.process_name(record.process),
-        from: record.time,
         to,
-        write: function_of(asked).changes(),
+        write: function_of(call).may_write(),
         sentence: translate(if to.is_some() { "shown-object" } else { "shown-object-open" }, &args),
-        words,
-        odd,
+        words: summary,
+        ..undescribed
     }
 }
 
-/// A violation, explained.
-pub(super) fn object_finding(
-    x: &Experiment,
+/// Puts a counterexample into words. `checked_count` is the number of operations checked on all objects.
+fn object_finding(
+    experiment: &Experiment,
     object: &Object,
-    found: &ViolationMark,
-    why: &Counterexample,
-    all: usize,
+    mark: &ViolationMark,
+    counterexample: &Counterexample,
+    checked_count: usize,
 ) -> Finding {
-    let operations: Vec<WitnessOperation> = why
-        .operations
-        .iter()
-        .enumerate()
-        .map(|(at, invoke)| witness_operation(x, *invoke, at == why.culprit))
-        .collect();
-    let odd = operations.get(why.culprit);
-    let other = operations.iter().enumerate().find(|(at, op)| *at != why.culprit && op.to.is_some());
-    let key = why
-        .operations
-        .get(why.culprit)
-        .and_then(|invoke| x.instance().history().call(&x.instance().history().records()[*invoke]));
-    let key = if let Some(Call::Other(asked)) = key {
-        labels::operation_target(function_of(asked), asked.key)
-    } else {
-        String::new()
+    let history = experiment.instance().history();
+    let mut operations: Vec<WitnessOperation> =
+        counterexample.operations.iter().map(|invoke| witness_operation(experiment, *invoke)).collect();
+    if let Some(culprit) = operations.get_mut(counterexample.culprit) {
+        culprit.odd = true;
+    }
+    let culprit = operations.get(counterexample.culprit);
+    let conflicting = operations.iter().find(|op| !op.odd && op.to.is_some());
+    let culprit_invoke = counterexample.operations.get(counterexample.culprit);
+    let key = match culprit_invoke.and_then(|invoke| history.call(&history.records()[*invoke])) {
+        Some(Call::Other(call)) => labels::operation_target(function_of(call), call.key),
+        _ => String::new(),
     };
+    let args = [
+        ("client", culprit.map_or_else(String::new, |op| op.client.clone())),
+        ("what", culprit.map_or_else(String::new, |op| op.words.clone())),
+        ("newer", conflicting.map_or_else(String::new, |op| op.client.clone())),
+        ("time", format_time(mark.time)),
+        ("count", operations.len().to_string()),
+        ("all", format_count(checked_count as u64)),
+        ("own", format_count(counterexample.object_operations as u64)),
+        ("key", key),
+        ("beside", counterexample.redundant.map_or_else(String::new, |index| (index + 1).to_string())),
+    ];
+
     let kind = match object.model {
-        _ if !why.kind.is_empty() => why.kind,
+        _ if !counterexample.kind.is_empty() => counterexample.kind,
         Model::Lock => FindingKind::TwoHolders.id(),
         _ => FindingKind::NoOrder.id(),
     };
-    let args = [
-        ("client", odd.map_or_else(String::new, |op| op.client.clone())),
-        ("what", odd.map_or_else(String::new, |op| op.words.clone())),
-        ("newer", other.map_or_else(String::new, |(_, op)| op.client.clone())),
-        ("time", format_time(found.time)),
-        ("count", operations.len().to_string()),
-        ("all", format_count(all as u64)),
-        ("own", format_count(why.object_operations as u64)),
-        ("key", key),
-        ("beside", why.redundant.map_or_else(String::new, |at| (at + 1).to_string())),
-    ];
-    let proof = match operations.len() {
-        0 | 1 => "finding-checked",
-        _ if why.redundant.is_some() => "finding-beside",
-        _ => "finding-proof",
-    };
-    let id = kind.replace('_', "-");
-    let because = match why.reason.is_empty() {
-        true => translate(&format!("finding-{id}-because"), &args),
-        false => why.reason.clone(),
-    };
-    let sentence = if kind == FindingKind::NoOrder.id() {
+    let title_id = format!("finding-{}", kind.replace('_', "-"));
+    let sentence_id = if kind == FindingKind::NoOrder.id() {
         "finding-object-sentence".to_owned()
     } else {
-        format!("finding-{id}-sentence")
+        format!("{title_id}-sentence")
+    };
+    let proof_id = match operations.len() {
+        0 | 1 => "finding-checked",
+        _ if counterexample.redundant.is_some() => "finding-beside",
+        _ => "finding-proof",
+    };
+    let because = if counterexample.reason.is_empty() {
+        translate(&format!("{title_id}-because"), &args)
+    } else {
+        counterexample.reason.clone()
     };
     Finding {
-        event: found.event,
-        time: found.time,
+        event: mark.event,
+        time: mark.time,
         kind,
-        title: translate(&format!("finding-{id}"), &args),
-        sentence: translate(&sentence, &args),
+        title: translate(&title_id, &args),
+        sentence: translate(&sentence_id, &args),
         order: (String::new(), String::new()),
         because,
-        proof: translate(proof, &args),
+        proof: translate(proof_id, &args),
         clash: None,
         shown: operations,
-        links: why.dependencies.clone(),
-    }
-}
-
-/// The operation that a record begins, in a sentence.
-pub(crate) fn describe_operation(x: &Experiment, invoke: usize) -> String {
-    witness_operation(x, invoke, false).sentence
-}
-
-impl ObjectCheckers {
-    /// A violation, explained.
-    pub(crate) fn finding(&self, x: &Experiment, found: &ViolationMark) -> Finding {
-        let counterexample = self.counterexample(x.instance().history(), found);
-        object_finding(x, self.object_of(found), found, &counterexample, self.answered_count(found.event))
-    }
-
-    /// The operations that show it: the records that begin them.
-    pub(crate) fn witness(&self, x: &Experiment, found: &ViolationMark) -> Vec<usize> {
-        self.counterexample(x.instance().history(), found).operations
+        links: counterexample.dependencies.clone(),
     }
 }

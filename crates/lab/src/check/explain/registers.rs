@@ -1,227 +1,242 @@
-//! Why an operation cannot be explained, in words: the checker's witness (`netsplit_checker::witness`), which the page,
-//! the command line and reports all tell.
+//! Explains linearizability violations on registers, that is, keys with reads, writes and compare-and-set.
+//!
+//! [`netsplit_checker::witness`] finds the operations involved. This module puts them into words for the page,
+//! the command line and reports.
 
 use netsplit_checker::linear::{End, Op, Ops};
-use netsplit_checker::live::{Live, Violation};
+use netsplit_checker::live::{LiveChecker, Violation};
 use netsplit_checker::model::{Action, Model};
 use netsplit_checker::witness::{self, Witness};
 use netsplit_checker::{Call, Event, Outcome, Record};
-use netsplit_protocols::parts::words;
+use netsplit_protocols::parts::names;
 
 use crate::catalog::ids::StringId;
 use crate::i18n::numbers::{format_count, format_duration, format_time};
 use crate::i18n::text::translate;
-use crate::run::checker::finding::FindingKind;
-use crate::run::checker::finding::{Finding, WitnessOperation};
+use crate::run::checker::finding::{Finding, FindingKind, WitnessOperation};
 use crate::run::experiment::Experiment;
 
-/// Steps for each of the checks that a witness takes.
+/// The step budget for each linearizability check during the search for a witness.
 pub(crate) const WITNESS_STEP_BUDGET: u64 = 100_000;
 
-/// What kind of violation it is, by the operation that ends it; cheap, for every one that is met.
+/// Classifies a violation by its culprit, and returns the id of a [`FindingKind`]. This needs no witness, so it
+/// is cheap enough to call for every violation.
 pub(crate) fn finding_kind(records: &[Record], violation: &Violation) -> &'static str {
-    let Some(Event::Complete { invoke, outcome: Outcome::Ok(seen) }) =
+    let Some(Event::Complete { invoke, outcome: Outcome::Ok(read_value) }) =
         records.get(violation.record).map(|record| &record.what)
     else {
         return FindingKind::NoOrder.id();
     };
-    match records.get(*invoke).map(|record| &record.what) {
-        Some(Event::Invoke(Call::Read { key })) => {
-            let wrote = |record: &Record| match &record.what {
-                Event::Invoke(
-                    Call::Write { key: other, value } | Call::Cas { key: other, new: value, .. },
-                ) => key == other && Some(*value) == *seen,
-                _ => false,
-            };
-            let known = seen.is_none() || records[..violation.record].iter().rev().any(wrote);
-            if known { FindingKind::StaleRead.id() } else { FindingKind::UnwrittenValue.id() }
+    let Some(Event::Invoke(Call::Read { key: read_key })) = records.get(*invoke).map(|record| &record.what) else {
+        return FindingKind::NoOrder.id();
+    };
+    let writes_read_value = |record: &Record| match &record.what {
+        Event::Invoke(Call::Write { key, value } | Call::Cas { key, new: value, .. }) => {
+            key == read_key && Some(*value) == *read_value
         }
-        _ => FindingKind::NoOrder.id(),
-    }
+        _ => false,
+    };
+    let value_existed = read_value.is_none() || records[..violation.record].iter().rev().any(writes_read_value);
+    if value_existed { FindingKind::StaleRead.id() } else { FindingKind::UnwrittenValue.id() }
 }
 
-/// The operations on the key of a violation, up to it.
+/// The operations on one key, up to a violation.
 pub(crate) struct KeyHistory {
     pub ops: Ops,
-    /// The operation that nothing explains.
+    /// The index in `ops` of the operation that no valid order explains.
     pub culprit: usize,
     key: String,
-    /// Values by their numbers in `ops`; 0 is what a key holds initially.
+    /// The checker replaces values with small ids. This maps each id back to its value. Id 0 is the key's initial
+    /// state.
     values: Vec<u64>,
 }
 
 impl KeyHistory {
-    pub(crate) fn new(records: &[Record], live: &Live, violation: &Violation) -> Option<Self> {
-        let ops = live.operations(records, violation);
-        let violated = ops.list().iter().position(|op| op.end.at() == Some(violation.record as u32))?;
+    pub(crate) fn new(records: &[Record], checker: &LiveChecker, violation: &Violation) -> Option<Self> {
+        let ops = checker.operations(records, violation);
+        let culprit = ops.list().iter().position(|op| op.end.position() == Some(violation.record as u32))?;
         let mut values = vec![0];
-        let mut note = |number: u32, value: u64| {
-            let number = number as usize;
-            values.resize(values.len().max(number + 1), 0);
-            values[number] = value;
+        let mut set_value = |value_id: u32, value: u64| {
+            let index = value_id as usize;
+            values.resize(values.len().max(index + 1), 0);
+            values[index] = value;
         };
         for op in ops.list() {
             match (op.action, &records[op.begin as usize].what) {
-                (Action::Write(number), Event::Invoke(Call::Write { value, .. })) => note(number, *value),
-                (Action::Cas(from, to), Event::Invoke(Call::Cas { old, new, .. })) => {
-                    note(from, old.unwrap_or(0));
-                    note(to, *new);
+                (Action::Write(value_id), Event::Invoke(Call::Write { value, .. })) => set_value(value_id, *value),
+                (Action::Cas(old_id, new_id), Event::Invoke(Call::Cas { old, new, .. })) => {
+                    set_value(old_id, old.unwrap_or(0));
+                    set_value(new_id, *new);
                 }
-                (Action::Read(number), _) => {
-                    let seen = op.end.at().map(|at| &records[at as usize].what);
-                    if let Some(Event::Complete { outcome: Outcome::Ok(Some(value)), .. }) = seen {
-                        note(number, *value);
+                (Action::Read(value_id), _) => {
+                    let completion = op.end.position().map(|record| &records[record as usize].what);
+                    if let Some(Event::Complete { outcome: Outcome::Ok(Some(value)), .. }) = completion {
+                        set_value(value_id, *value);
                     }
                 }
                 _ => {}
             }
         }
-        Some(Self { ops, culprit: violated, key: words::key(violation.key), values })
+        Some(Self { ops, culprit, key: names::format_key(violation.key), values })
     }
 
-    /// How many of the operations were answered.
-    fn answered(&self) -> u64 {
+    fn answered_count(&self) -> u64 {
         self.ops.list().iter().filter(|op| matches!(op.end, End::Done(_))).count() as u64
     }
 
-    /// The key in words.
+    /// The key's display name.
     pub(crate) fn key(&self) -> &str {
         &self.key
     }
 
-    /// A value in words.
-    pub(crate) fn value(&self, number: u32) -> String {
-        match number {
+    pub(crate) fn format_value(&self, value_id: u32) -> String {
+        match value_id {
             0 => translate("value-none", &[]),
-            _ => words::value(self.values.get(number as usize).copied().unwrap_or(0)),
+            _ => names::format_value(self.values.get(value_id as usize).copied().unwrap_or(0)),
         }
     }
 
-    /// What an operation did, without the key: the value that it wrote or read.
+    /// Formats the value that an operation read or wrote, without the key.
     pub(crate) fn label(&self, action: Action) -> String {
         match action {
-            Action::Read(value) | Action::Write(value) | Action::Append(value) => self.value(value),
-            Action::Cas(old, new) => format!("{} → {}", self.value(old), self.value(new)),
-            Action::Differs(value) => format!("≠ {}", self.value(value)),
+            Action::Read(value) | Action::Write(value) | Action::Append(value) => self.format_value(value),
+            Action::Cas(old, new) => format!("{} → {}", self.format_value(old), self.format_value(new)),
+            Action::Differs(value) => format!("≠ {}", self.format_value(value)),
         }
     }
 
+    /// Searches for a minimal witness. Returns `None` if the search does not find one within its budget.
     pub(crate) fn witness(&self) -> Option<Witness> {
         witness::witness(&self.ops, Model::Register, self.culprit, WITNESS_STEP_BUDGET)
     }
 
-    fn shown(&self, x: &Experiment, op: &Op, clash: Option<(usize, &Op)>, odd: bool) -> WitnessOperation {
-        let records = x.instance().history().records();
-        let time = |at: u32| records[at as usize].time;
-        let (from, to) = (time(op.begin), op.end.at().map(time));
-        let client = x.process_name(op.process);
-        let words = match op.action {
-            Action::Differs(_) => format!("{} {}", self.key, self.label(op.action)),
-            _ => format!("{} = {}", self.key, self.label(op.action)),
+    /// Describes `ops` for display. `culprit` and `conflict` (see [`find_conflict`]) are indices in `ops`.
+    fn describe(
+        &self,
+        experiment: &Experiment,
+        ops: &[Op],
+        culprit: usize,
+        conflict: Option<usize>,
+    ) -> Vec<WitnessOperation> {
+        let records = experiment.instance().history().records();
+        let time_of = |record: u32| records[record as usize].time;
+        let describe_op = |(index, op): (usize, &Op)| {
+            let from = time_of(op.begin);
+            let to = op.end.position().map(time_of);
+            let client = experiment.process_name(op.process);
+            let summary = match op.action {
+                Action::Differs(_) => format!("{} {}", self.key, self.label(op.action)),
+                _ => format!("{} = {}", self.key, self.label(op.action)),
+            };
+            let args = [
+                ("client", client.clone()),
+                ("what", summary.clone()),
+                ("from", format_time(from)),
+                ("to", to.map(format_time).unwrap_or_default()),
+                ("other", conflict.map_or_else(String::new, |conflict| (conflict + 1).to_string())),
+            ];
+            let is_write = !op.action.observes();
+            let is_culprit = index == culprit;
+            let message_id = match to {
+                Some(_) if is_write => "shown-write",
+                None if is_write => "shown-write-open",
+                _ if is_culprit && conflict.is_some() => "shown-read-after",
+                _ => "shown-read",
+            };
+            let sentence = translate(message_id, &args);
+            WitnessOperation { client, from, to, write: is_write, words: summary, sentence, odd: is_culprit }
         };
-        let args = [
-            ("client", client.clone()),
-            ("what", words.clone()),
-            ("from", format_time(from)),
-            ("to", to.map(format_time).unwrap_or_default()),
-            ("other", clash.map_or_else(String::new, |(at, _)| (at + 1).to_string())),
-        ];
-        let write = !op.action.observes();
-        let id = match (write, to.is_some()) {
-            (true, true) => "shown-write",
-            (true, false) => "shown-write-open",
-            _ if odd && clash.is_some() => "shown-read-after",
-            _ => "shown-read",
-        };
-        WitnessOperation { from, to, write, words, sentence: translate(id, &args), odd, client }
+        ops.iter().enumerate().map(describe_op).collect()
     }
 }
 
-/// The latest operation that ended before this one began and has another value.
-fn clash(ops: &Ops, last: usize) -> Option<(usize, &Op)> {
-    let op = ops.list()[last];
-    let Action::Read(seen) = op.action else { return None };
-    let left = |action| match action {
-        Action::Read(value) | Action::Write(value) | Action::Cas(_, value) => value,
-        Action::Differs(_) | Action::Append(_) => 0,
+/// If the culprit is a read, finds the operation that shows it to be stale: the latest one that completed before
+/// the read began, and that wrote or read a different value.
+fn find_conflict(ops: &[Op], culprit: usize) -> Option<usize> {
+    let read = ops[culprit];
+    let Action::Read(read_value) = read.action else { return None };
+    let conflicts = |op: &Op| {
+        let (Action::Read(value) | Action::Write(value) | Action::Cas(_, value)) = op.action else { return false };
+        let completed_earlier = matches!(op.end, End::Done(record) if record < read.begin);
+        completed_earlier && value != 0 && value != read_value
     };
-    let before = |other: &&(usize, &Op)| {
-        let (_, other) = *other;
-        let ended = matches!(other.end, End::Done(at) if at < op.begin);
-        ended && left(other.action) != 0 && left(other.action) != seen
-    };
-    let all: Vec<(usize, &Op)> = ops.list().iter().enumerate().collect();
-    all.iter().filter(before).max_by_key(|(_, other)| other.end.at()).copied()
+    (0..ops.len()).filter(|index| conflicts(&ops[*index])).max_by_key(|index| ops[*index].end.position())
 }
 
-/// Three digits are enough.
-fn rounded(span: u64) -> u64 {
-    let unit = [10_000_000_000, 1_000_000_000, 100_000_000, 10_000_000, 1_000_000]
-        .into_iter()
-        .find(|unit| span >= *unit);
-    unit.map_or(span, |unit| span / (unit / 100) * (unit / 100))
+/// Truncates a duration (ns) to three significant digits. Durations under 1 ms stay exact, and the precision is
+/// never coarser than 100 ms.
+fn truncate_duration(duration: u64) -> u64 {
+    let magnitudes = [10_000_000_000, 1_000_000_000, 100_000_000, 10_000_000, 1_000_000];
+    let precision = magnitudes.into_iter().find(|magnitude| duration >= *magnitude).map_or(1, |magnitude| magnitude / 100);
+    duration / precision * precision
 }
 
-pub(super) fn register_finding(x: &Experiment, live: &Live, violation: &Violation) -> Finding {
-    let records = x.instance().history().records();
+/// Explains a violation on a register.
+pub(super) fn register_finding(experiment: &Experiment, checker: &LiveChecker, violation: &Violation) -> Finding {
+    let records = experiment.instance().history().records();
     let kind = finding_kind(records, violation);
-    let on_key = KeyHistory::new(records, live, violation);
-    let witness = on_key.as_ref().and_then(KeyHistory::witness);
-    let mut shown = Vec::new();
-    let mut against = None;
-    if let Some(on_key) = &on_key {
-        match &witness {
-            // What nobody wrote needs no other operation to be odd.
-            Some(witness) if kind != FindingKind::UnwrittenValue.id() => {
-                let clash = clash(&witness.ops, witness.last);
-                against = clash.map(|(at, _)| at);
-                let list = witness.ops.list().iter().enumerate();
-                shown = list.map(|(at, op)| on_key.shown(x, op, clash, at == witness.last)).collect();
-            }
-            _ => shown.push(on_key.shown(x, &on_key.ops.list()[on_key.culprit], None, true)),
+    let key_history = KeyHistory::new(records, checker, violation);
+    let witness = key_history.as_ref().and_then(KeyHistory::witness);
+    let (operations, conflict_index) = match (&key_history, &witness) {
+        (Some(key_history), Some(witness)) if kind != FindingKind::UnwrittenValue.id() => {
+            let conflict = find_conflict(witness.ops.list(), witness.last);
+            (key_history.describe(experiment, witness.ops.list(), witness.last, conflict), conflict)
         }
-    }
-    let odd = shown.iter().position(|op| op.odd).unwrap_or(0);
-    let client = shown
-        .get(odd)
-        .map_or_else(|| x.process_name(records[violation.record].process), |op| op.client.clone());
-    let key = words::key(violation.key);
-    let other = against.and_then(|at| shown.get(at));
-    let gap =
-        other.zip(shown.get(odd)).map(|(other, odd)| odd.from.saturating_sub(other.to.unwrap_or(odd.from)));
+        // Show only the culprit. Either no witness was found, or it read a value that was never written, which
+        // is a violation on its own.
+        (Some(key_history), _) => {
+            let culprit = key_history.ops.list()[key_history.culprit];
+            (key_history.describe(experiment, &[culprit], 0, None), None)
+        }
+        (None, _) => (Vec::new(), None),
+    };
+
+    let culprit_index = operations.iter().position(|op| op.odd).unwrap_or(0);
+    let culprit = operations.get(culprit_index);
+    let conflict = conflict_index.and_then(|index| operations.get(index));
+    let client =
+        culprit.map_or_else(|| experiment.process_name(records[violation.record].process), |op| op.client.clone());
+    let key = names::format_key(violation.key);
+    // The time from the end of the conflicting operation to the start of the culprit.
+    let gap = match (conflict.and_then(|conflict| conflict.to), culprit) {
+        (Some(conflict_end), Some(culprit)) => culprit.from.saturating_sub(conflict_end),
+        _ => 0,
+    };
     let args = [
         ("client", client),
-        ("what", shown.get(odd).map_or_else(|| key.clone(), |op| op.words.clone())),
-        ("newer", other.map_or_else(String::new, |op| op.words.clone())),
+        ("what", culprit.map_or_else(|| key.clone(), |op| op.words.clone())),
+        ("newer", conflict.map_or_else(String::new, |op| op.words.clone())),
         ("time", format_time(violation.time)),
-        ("last", (odd + 1).to_string()),
-        ("other", against.map_or_else(String::new, |at| (at + 1).to_string())),
-        ("gap", format_duration(rounded(gap.unwrap_or(0)))),
-        ("count", shown.len().to_string()),
-        ("all", format_count(live.as_of(violation.event).operations as u64)),
-        ("own", format_count(on_key.as_ref().map_or(0, KeyHistory::answered))),
+        ("last", (culprit_index + 1).to_string()),
+        ("other", conflict_index.map_or_else(String::new, |index| (index + 1).to_string())),
+        ("gap", format_duration(truncate_duration(gap))),
+        ("count", operations.len().to_string()),
+        ("all", format_count(checker.as_of(violation.event).operations as u64)),
+        ("own", format_count(key_history.as_ref().map_or(0, KeyHistory::answered_count))),
         ("key", key),
     ];
-    let id = kind.replace('_', "-");
-    let apart = against.is_some();
-    let pair = |id: &str| if apart { translate(id, &args) } else { String::new() };
-    let because = if kind == FindingKind::StaleRead.id() && !apart {
+
+    let title_id = format!("finding-{}", kind.replace('_', "-"));
+    let has_conflict = conflict_index.is_some();
+    let translate_if_conflict = |id: &str| if has_conflict { translate(id, &args) } else { String::new() };
+    // The explanation of a stale read refers to the conflicting operation.
+    let because_id = if kind == FindingKind::StaleRead.id() && !has_conflict {
         "finding-no-order-because"
     } else {
-        &format!("finding-{id}-because")
+        &format!("{title_id}-because")
     };
-    let proof = if witness.is_some() && shown.len() > 1 { "finding-proof" } else { "finding-checked" };
+    let proof_id = if witness.is_some() && operations.len() > 1 { "finding-proof" } else { "finding-checked" };
     Finding {
         event: violation.event,
         time: violation.time,
         kind,
-        title: translate(&format!("finding-{id}"), &args),
-        sentence: translate(&format!("finding-{id}-sentence"), &args),
-        order: (pair("finding-real-time"), pair("finding-by-value")),
-        because: translate(because, &args),
-        proof: translate(proof, &args),
-        clash: against,
-        shown,
+        title: translate(&title_id, &args),
+        sentence: translate(&format!("{title_id}-sentence"), &args),
+        order: (translate_if_conflict("finding-real-time"), translate_if_conflict("finding-by-value")),
+        because: translate(because_id, &args),
+        proof: translate(proof_id, &args),
+        clash: conflict_index,
+        shown: operations,
         links: Vec::new(),
     }
 }

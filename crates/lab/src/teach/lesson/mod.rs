@@ -14,9 +14,7 @@ use netsplit_scenario::{Params, Scenario, from_value, lesson, to_value};
 use serde_json::{Map, Value};
 
 pub use edits::{LearnerEdits, learner_edits};
-pub use netsplit_scenario::lesson::{
-    Answer, Goal, Lesson, Question, Solution, Step, lesson as from_scenario,
-};
+pub use netsplit_scenario::lesson::{Answer, Goal, Lesson, Question, Solution, Step, from_scenario};
 pub use solve::{scenario_at_step, solve};
 pub use validate::{StepReport, validate_lesson};
 
@@ -30,7 +28,7 @@ pub fn opening_scenario(file: &Scenario, lesson: &Lesson, step: usize) -> Option
     let Value::Object(document) = to_value(file) else { return None };
     let object = |run: &Params| run.iter().map(|(name, value)| (name.clone(), value.clone())).collect();
     let run: Map<String, Value> = last_run(lesson, step).map(object).unwrap_or_default();
-    let mut scenario: Scenario = from_value(&Value::Object(lesson::run(&document, &run))).ok()?;
+    let mut scenario: Scenario = from_value(&Value::Object(lesson::step_document(&document, &run))).ok()?;
     scenario.view = View { cursor: here.at.map(|time| Cursor { time, events: 0 }), ..View::default() };
     Some(scenario)
 }
