@@ -30,7 +30,8 @@ fn any_server_link(experiment: &Experiment, predicate: &dyn Fn(&Profile) -> bool
 
 /// Whether a link between two servers breaks one of the conditions, even without faults.
 fn is_broken_by_network(experiment: &Experiment, conditions: &[Condition]) -> bool {
-    let breaks = |link: &Profile| conditions.iter().any(|condition| link_breaks(experiment, link, *condition));
+    let breaks =
+        |link: &Profile| conditions.iter().any(|condition| link_breaks(experiment, link, *condition));
     // There are few profiles, so checking them first usually avoids visiting every pair of servers.
     experiment.simulation.core().network.profiles.iter().any(breaks) && any_server_link(experiment, &breaks)
 }
@@ -63,7 +64,8 @@ pub(crate) fn is_network_too_slow(experiment: &Experiment, promise: &Promise) ->
     })
 }
 
-/// Whether the promise needs working backends, but the `error_from` setting has already made one return errors.
+/// Whether the promise needs working backends, but the `error_from` setting has already made one return
+/// errors.
 pub(crate) fn has_failing_backend(experiment: &Experiment, promise: &Promise) -> bool {
     let instance = experiment.instance();
     let needs_backends =
@@ -74,7 +76,8 @@ pub(crate) fn has_failing_backend(experiment: &Experiment, promise: &Promise) ->
         let setup = system_setup(&experiment.scenario, instance.algorithm());
         setup.overrides.iter().any(|(_, settings)| is_failing(settings))
     };
-    promise.assuming.iter().any(needs_backends) && (is_failing(instance.settings()) || any_override_is_failing())
+    promise.assuming.iter().any(needs_backends)
+        && (is_failing(instance.settings()) || any_override_is_failing())
 }
 
 /// Whether a fault breaks one of the conditions.

@@ -39,8 +39,8 @@ impl Checks<'_> {
         check_all(self.experiment, step_budget)
     }
 
-    /// The grade that the liveness promise gets if requests are going unanswered at the cursor. Returns `None` if
-    /// the system declares nothing about liveness.
+    /// The grade that the liveness promise gets if requests are going unanswered at the cursor. Returns
+    /// `None` if the system declares nothing about liveness.
     #[must_use]
     pub fn unanswered_grade(&self) -> Option<Grade> {
         unanswered_grade(self.experiment)
@@ -104,7 +104,10 @@ impl Checks<'_> {
     /// The invariant violations up to the frontier, in order. Only the first 1,000 are recorded.
     #[must_use]
     pub fn invariant_violations(&self) -> Vec<InvariantViolation> {
-        self.invariant_records().iter().map(|record| InvariantViolation::new(self.experiment, record)).collect()
+        self.invariant_records()
+            .iter()
+            .map(|record| InvariantViolation::new(self.experiment, record))
+            .collect()
     }
 
     /// When each invariant violation occurred, as `(event number, time in ns)`.

@@ -59,14 +59,15 @@ pub struct ClientImpact {
     pub lost: Option<u64>,
     /// The longest outage in the period, as `(from, to)` in ns.
     pub outage: Option<(u64, u64)>,
-    /// Whether that outage ended with a successful request, rather than with the end of the run or the workload.
+    /// Whether that outage ended with a successful request, rather than with the end of the run or the
+    /// workload.
     pub recovered: bool,
     /// The number of requests that were pending during the outage.
     pub waited: u64,
     /// The number of those requests that did not succeed.
     pub refused: u64,
-    /// The requests to plot, in the order sent. They surround the outage, or cover the whole period if there is
-    /// none. If there are too many, the longest waits are kept.
+    /// The requests to plot, in the order sent. They surround the outage, or cover the whole period if there
+    /// is none. If there are too many, the longest waits are kept.
     pub waits: Vec<RequestWait>,
 }
 
@@ -155,7 +156,10 @@ pub(crate) fn outages(experiment: &Experiment, from: u64) -> Vec<Period> {
 pub(crate) fn is_answered_at(experiment: &Experiment, time: u64) -> bool {
     let records = experiment.instance().history().records();
     let start = records.partition_point(|record| record.time < time);
-    records[start..].iter().take_while(|record| record.time == time).any(|record| record.succeeded() == Some(true))
+    records[start..]
+        .iter()
+        .take_while(|record| record.time == time)
+        .any(|record| record.succeeded() == Some(true))
 }
 
 /// The workload's requests in the order sent, except those that ended because their client crashed.
@@ -178,7 +182,8 @@ impl Requests {
         for (index, record) in records.iter().enumerate() {
             match &record.what {
                 Event::Invoke(_) if record.time >= from && history.is_workload(record) => {
-                    waits[index] = Some(RequestWait { at: record.time, lasted: now - record.time, answered: false });
+                    waits[index] =
+                        Some(RequestWait { at: record.time, lasted: now - record.time, answered: false });
                 }
                 Event::Invoke(_) => {}
                 Event::Complete { invoke, outcome } => {
@@ -219,8 +224,8 @@ impl Requests {
     }
 }
 
-/// Tells outages from *lulls*. In a lull, some client is stuck, but no request succeeds only because the healthy
-/// clients happen to send none.
+/// Tells outages from *lulls*. In a lull, some client is stuck, but no request succeeds only because the
+/// healthy clients happen to send none.
 struct LullDetector {
     /// For each node, the time from its first request to its last successful response.
     active_periods: Vec<Period>,
@@ -249,12 +254,15 @@ impl LullDetector {
         Self { active_periods, delayed, longest_delay }
     }
 
-    /// A stall is a lull if it delayed few new requests, and some client that was active both before and after it
-    /// was not delayed at all.
+    /// A stall is a lull if it delayed few new requests, and some client that was active both before and
+    /// after it was not delayed at all.
     fn is_lull(&self, stall: Period) -> bool {
         let delayed_before = |time: u64| self.delayed.partition_point(|(wait, _)| wait.at < time);
-        let mut is_unaffected: Vec<bool> =
-            self.active_periods.iter().map(|active| active.from <= stall.from && active.to >= stall.to).collect();
+        let mut is_unaffected: Vec<bool> = self
+            .active_periods
+            .iter()
+            .map(|active| active.from <= stall.from && active.to >= stall.to)
+            .collect();
         // A request that began more than `longest_delay` before the stall cannot overlap it.
         let first_candidate = delayed_before(stall.from.saturating_sub(self.longest_delay));
         for (wait, client) in &self.delayed[first_candidate..delayed_before(stall.to)] {

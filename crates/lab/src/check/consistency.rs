@@ -1,5 +1,5 @@
-//! Summarizes the online checker's progress as a single verdict: does some valid order of the operations explain
-//! the responses that clients received?
+//! Summarizes the online checker's progress as a single verdict: does some valid order of the operations
+//! explain the responses that clients received?
 
 use netsplit_sim::declare::Promise;
 use serde::Serialize;
@@ -15,8 +15,8 @@ use crate::run::experiment::Experiment;
 
 /// The consistency verdict on the clients' history up to the cursor.
 ///
-/// If the system offers several kinds of object, the counts cover all of them, and the other fields describe the
-/// kind with the worst grade.
+/// If the system offers several kinds of object, the counts cover all of them, and the other fields describe
+/// the kind with the worst grade.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Consistency {
     /// The grade of the consistency promise.
@@ -62,7 +62,11 @@ fn grade_object(experiment: &Experiment, promise: &Promise, summary: &ObjectSumm
 }
 
 /// The verdict as of `event`, based on as much of the history as `checker` has processed.
-pub(crate) fn consistency(experiment: &Experiment, checker: &OnlineChecker, event: u64) -> Option<Consistency> {
+pub(crate) fn consistency(
+    experiment: &Experiment,
+    checker: &OnlineChecker,
+    event: u64,
+) -> Option<Consistency> {
     let promises = experiment.instance().promises();
     let mut verdicts = Vec::new();
     for (object_index, summary) in checker.summaries(experiment.instance().history(), event) {
@@ -74,8 +78,9 @@ pub(crate) fn consistency(experiment: &Experiment, checker: &OnlineChecker, even
         .iter()
         .reduce(|worst, other| if severity(other.grade) > severity(worst.grade) { other } else { worst })?;
 
-    let total =
-        |count: fn(&ObjectSummary) -> usize| verdicts.iter().map(|verdict| count(&verdict.summary)).sum::<usize>();
+    let total = |count: fn(&ObjectSummary) -> usize| {
+        verdicts.iter().map(|verdict| count(&verdict.summary)).sum::<usize>()
+    };
     let operations = total(|summary| summary.operations) as u64;
     let unknown = total(|summary| summary.unknown) as u64;
 
@@ -85,8 +90,11 @@ pub(crate) fn consistency(experiment: &Experiment, checker: &OnlineChecker, even
         None => translate(register_message, &[]),
     };
     // The text describes the latest violation, because that is the one the user has just watched.
-    let latest_violation =
-        checker.violations().iter().rev().find(|mark| mark.object_index == object_index && mark.event <= event);
+    let latest_violation = checker
+        .violations()
+        .iter()
+        .rev()
+        .find(|mark| mark.object_index == object_index && mark.event <= event);
     let (title, sentence, promise_text) = match latest_violation {
         Some(mark) => {
             let finding = explain::finding(experiment, checker, mark);
@@ -129,7 +137,9 @@ pub(crate) fn violation_grades(experiment: &Experiment) -> Vec<Grade> {
     let promises = experiment.instance().promises();
     let mut promised_objects = Vec::new();
     for (object_index, summary) in checker.summaries(experiment.instance().history(), 0) {
-        if let Some(promise) = promises.iter().find(|promise| promise.id == summary.promise && promise.promised) {
+        if let Some(promise) =
+            promises.iter().find(|promise| promise.id == summary.promise && promise.promised)
+        {
             let broken_since = broken_since(experiment, promise.assuming);
             promised_objects.push(PromisedObject { object_index, broken_since });
         }

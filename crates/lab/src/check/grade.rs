@@ -48,8 +48,8 @@ pub(super) fn severity(grade: Grade) -> u8 {
     }
 }
 
-/// Grades a violation that occurred at `time`. `broken_since` is when the promise's assumptions stopped holding,
-/// if they ever did. Both are in ns.
+/// Grades a violation that occurred at `time`. `broken_since` is when the promise's assumptions stopped
+/// holding, if they ever did. Both are in ns.
 pub(crate) fn grade_violation(promised: bool, broken_since: Option<u64>, time: u64) -> Grade {
     match broken_since {
         Some(since) if since <= time => Grade::AssumptionBroken,

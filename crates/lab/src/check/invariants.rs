@@ -1,7 +1,10 @@
 //! Grades and describes violations of a system's invariants.
+//!
+//! A system can tie an invariant to one of its promises (`Algorithm::invariants`). The invariant then shares
+//! that promise's assumptions. Any other invariant must hold under every fault except the loss of a disk.
 
 use netsplit_protocols::registry::Invariant;
-use netsplit_sim::declare::{Aspect, Condition, Promise};
+use netsplit_sim::declare::{Aspect, Condition};
 use serde::Serialize;
 
 use crate::check::assumptions::broken_since;
@@ -14,173 +17,178 @@ use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
 use crate::run::monitors::unreachable_keys::EVERY_KEY_REACHED;
 use crate::run::recording::records::ViolationRecord;
 
-/// An invariant of the algorithm that the run broke.
+/// The condition that every invariant assumes.
+const BASE_ASSUMPTION: Condition = Condition::NoDiskLost;
+
+/// The invariant that the lab itself monitors in every system that stores data.
+const DURABILITY_INVARIANT: Invariant = Invariant::implied_by("durable", ACKED_WRITES_SURVIVE);
+
+/// One violation of an invariant, graded and described.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct InvariantViolation {
-    /// Number of the event that broke it.
+    /// The number of the event that caused the violation.
     pub event: u64,
-    /// When (ns).
+    /// The time of that event (ns).
     pub time: u64,
-    /// Which invariant ("election_safety").
+    /// The invariant's id, such as `"election_safety"`.
     pub invariant: &'static str,
-    /// The nodes whose states contradict it.
+    /// The names of the nodes whose states violate the invariant.
     pub nodes: Vec<String>,
-    /// In a sentence.
+    /// A sentence that describes the violation.
     pub sentence: String,
-    /// What it comes to: a broken promise, one whose condition was broken before, or none.
+    /// [`Grade::Broken`], [`Grade::AssumptionBroken`] or [`Grade::NeverPromised`].
     pub grade: Grade,
-    /// What the invariant takes for granted.
+    /// The conditions that the invariant assumes.
     #[serde(skip)]
     pub assuming: Vec<Condition>,
 }
 
 impl InvariantViolation {
+    pub(crate) fn new(experiment: &Experiment, record: &ViolationRecord) -> Self {
+        let terms = InvariantTerms::new(experiment, record.violation.invariant);
+        Self {
+            event: record.event,
+            time: record.time,
+            invariant: record.violation.invariant,
+            nodes: record.violation.nodes.iter().map(|node| experiment.node_name(node.0)).collect(),
+            sentence: text::render_text(&record.violation.text, |node| experiment.node_name(node)),
+            grade: terms.grade_at(record.time),
+            assuming: terms.conditions,
+        }
+    }
+
     /// Whether the violation is the loss of acknowledged writes.
     #[must_use]
     pub fn is_lost_write(&self) -> bool {
         self.invariant == ACKED_WRITES_SURVIVE
     }
-}
 
-impl InvariantViolation {
-    pub(crate) fn new(x: &Experiment, broken: &ViolationRecord) -> Self {
-        let (grade, assuming) = graded_breach(x, broken.violation.invariant, broken.time);
-        Self {
-            grade,
-            assuming,
-            event: broken.event,
-            time: broken.time,
-            invariant: broken.violation.invariant,
-            nodes: broken.violation.nodes.iter().map(|node| x.node_name(node.0)).collect(),
-            sentence: text::render_text(&broken.violation.text, |node| x.node_name(node)),
-        }
+    /// The description together with the time, event and nodes.
+    fn full_sentence(&self) -> String {
+        let args = [
+            ("time", format_time(self.time)),
+            ("event", self.event.to_string()),
+            ("nodes", self.nodes.join(", ")),
+            ("what", self.sentence.clone()),
+        ];
+        translate("invariant-broken", &args)
     }
 }
 
-/// What every invariant takes for granted.
-const ASSUMED: Condition = Condition::NoDiskLost;
-
-/// The invariant that `losses` looks at itself, in every system with data.
-const DURABILITY_INVARIANT: Invariant = Invariant::of("durable", ACKED_WRITES_SURVIVE);
-
-/// The promise of which an invariant says something, under whose conditions it holds. Any other holds whatever happens, but
-/// for what is [`ASSUMED`].
-fn promise_of(x: &Experiment, invariant: &str) -> Option<&'static str> {
-    let mut all = x.instance().algorithm().invariants.iter().chain([&DURABILITY_INVARIANT]);
-    all.find(|known| known.id == invariant).map(|known| known.promise)
+/// Whether an invariant is promised in this run, and under which conditions.
+struct InvariantTerms {
+    invariant: &'static str,
+    promised: bool,
+    conditions: Vec<Condition>,
+    /// The time (ns) at which one of the conditions is first broken.
+    broken_since: Option<u64>,
 }
 
-/// What an invariant's breach at an instant comes to, and what it takes for granted.
-fn graded_breach(x: &Experiment, invariant: &str, time: u64) -> (Grade, Vec<Condition>) {
-    let (promised, assumed) = terms(x, invariant);
-    (grade_violation(promised, broken_since(x, &assumed), time), assumed)
+impl InvariantTerms {
+    fn new(experiment: &Experiment, invariant: &'static str) -> Self {
+        let (promised, conditions) = promised_and_conditions(experiment, invariant);
+        Self { invariant, promised, broken_since: broken_since(experiment, &conditions), conditions }
+    }
+
+    fn grade_at(&self, time: u64) -> Grade {
+        grade_violation(self.promised, self.broken_since, time)
+    }
 }
 
-/// What each breach of the run comes to, in their order.
-pub(crate) fn violation_grades(x: &Experiment) -> Vec<Grade> {
-    let mut known: Vec<(&str, bool, Option<u64>)> = Vec::new();
-    let grade = |broken: &ViolationRecord| {
-        let invariant = broken.violation.invariant;
-        let at = known.iter().position(|(of, ..)| *of == invariant).unwrap_or_else(|| {
-            let (promised, assumed) = terms(x, invariant);
-            known.push((invariant, promised, broken_since(x, &assumed)));
-            known.len() - 1
-        });
-        grade_violation(known[at].1, known[at].2, broken.time)
-    };
-    x.recorder.invariant_violations.iter().map(grade).collect()
-}
-
-/// Whether requests are promised to be answered, and what that takes for granted of a key that nobody reaches: it is looked for only
-/// where no fault is felt.
-fn reached(promises: &[Promise]) -> (bool, Vec<Condition>) {
-    let live = promises.iter().find(|promise| promise.aspect == Aspect::Liveness);
-    (live.is_some_and(|live| live.promised), vec![ASSUMED])
-}
-
-/// Whether an invariant is promised, and what it takes for granted. One that is not promised may still follow from what is
-/// (only one holds the lease, so nobody writes with an old token): then the conditions of that excuse it, and where they
-/// held nobody had promised it.
-fn terms(x: &Experiment, invariant: &str) -> (bool, Vec<Condition>) {
-    let promises = x.instance().promises();
+fn promised_and_conditions(experiment: &Experiment, invariant: &str) -> (bool, Vec<Condition>) {
+    let promises = experiment.instance().promises();
+    let mut conditions = vec![BASE_ASSUMPTION];
     if invariant == EVERY_KEY_REACHED {
-        return reached(&promises);
+        // This invariant belongs to the liveness promise. It needs none of that promise's conditions, because
+        // it is only checked when no fault is active or recent.
+        let liveness = promises.iter().find(|promise| promise.aspect == Aspect::Liveness);
+        return (liveness.is_some_and(|promise| promise.promised), conditions);
     }
-    let by = promise_of(x, invariant);
-    let own = promises.iter().find(|promise| Some(promise.id) == by);
-    let promised = own.is_none_or(|own| own.promised);
-    // What survives a failure does not follow from what is read.
-    let may = !promised && own.is_none_or(|own| own.aspect == Aspect::Consistency);
-    let stands = |promise: &&Promise| {
-        let follows = may && promise.promised && promise.aspect == Aspect::Consistency;
-        follows || own.is_some_and(|own| own.id == promise.id)
+    let mut declarations = experiment.instance().algorithm().invariants.iter().chain([&DURABILITY_INVARIANT]);
+    let parent_id = declarations.find(|declared| declared.id == invariant).map(|declared| declared.promise);
+    let Some(parent) = promises.iter().find(|promise| Some(promise.id) == parent_id) else {
+        return (true, conditions);
     };
-    let mut assumed = vec![ASSUMED];
-    for condition in promises.iter().filter(stands).flat_map(|promise| promise.assuming) {
-        if !assumed.contains(condition) {
-            assumed.push(*condition);
+    // A consistency invariant that is not promised itself may still follow from another consistency promise.
+    // For example, if only one client holds a lease, no write carries an old fencing token. It therefore
+    // inherits the conditions of those promises, so that breaking one of them explains the violation.
+    let inherits_conditions = !parent.promised && parent.aspect == Aspect::Consistency;
+    let relevant_promises = promises.iter().filter(|promise| {
+        promise.id == parent.id
+            || (inherits_conditions && promise.promised && promise.aspect == Aspect::Consistency)
+    });
+    for condition in relevant_promises.flat_map(|promise| promise.assuming) {
+        if !conditions.contains(condition) {
+            conditions.push(*condition);
         }
     }
-    (promised, assumed)
+    (parent.promised, conditions)
 }
 
-/// A promise that is judged by an invariant, where invariants are watched.
-pub(super) fn evidence_for_promise(x: &Experiment, promise: &str) -> Option<Evidence> {
-    let by =
-        x.instance().algorithm().invariants.iter().find(|known| known.whole && known.promise == promise)?;
-    if !x.options.watch_invariants {
+/// The grade of each invariant violation, in order.
+pub(crate) fn violation_grades(experiment: &Experiment) -> Vec<Grade> {
+    // There can be many violations of few invariants.
+    let mut cache: Vec<InvariantTerms> = Vec::new();
+    let grade = |record: &ViolationRecord| {
+        let invariant = record.violation.invariant;
+        let index = cache.iter().position(|terms| terms.invariant == invariant).unwrap_or_else(|| {
+            cache.push(InvariantTerms::new(experiment, invariant));
+            cache.len() - 1
+        });
+        cache[index].grade_at(record.time)
+    };
+    experiment.recorder.invariant_violations.iter().map(grade).collect()
+}
+
+/// Checks a promise that is equivalent to an invariant. Returns `None` if there is no such invariant, or if
+/// invariants are not being monitored.
+pub(super) fn evidence_for_promise(experiment: &Experiment, promise_id: &str) -> Option<Evidence> {
+    let declarations = experiment.instance().algorithm().invariants;
+    let invariant = declarations.iter().find(|declared| declared.whole && declared.promise == promise_id)?;
+    if !experiment.options.watch_invariants {
         return None;
     }
-    let so_far = x.recorder.invariant_violations.iter().filter(|broken| broken.event <= x.events());
-    let of: Vec<&ViolationRecord> = so_far.filter(|broken| broken.violation.invariant == by.id).collect();
-    let Some(first) = of.first() else {
+    let all_records = experiment.recorder.invariant_violations.iter();
+    let records: Vec<&ViolationRecord> = all_records
+        .filter(|record| record.event <= experiment.events() && record.violation.invariant == invariant.id)
+        .collect();
+    let Some(first) = records.first() else {
         return Some(Evidence { sentence: translate("judged-watched", &[]), ..Evidence::default() });
     };
     Some(Evidence {
-        number: of.len() as u64,
-        sentence: told_breach(&InvariantViolation::new(x, first)),
+        count: records.len() as u64,
+        sentence: InvariantViolation::new(experiment, first).full_sentence(),
         first: Some((first.event, first.time)),
         ..Evidence::default()
     })
 }
 
-fn told_breach(breach: &InvariantViolation) -> String {
-    translate(
-        "invariant-broken",
-        &[
-            ("time", format_time(breach.time)),
-            ("event", breach.event.to_string()),
-            ("nodes", breach.nodes.join(", ")),
-            ("what", breach.sentence.clone()),
-        ],
-    )
-}
-
-/// The invariants that the run broke up to the cursor, each with its first breach.
-pub(crate) fn invariant_results(x: &Experiment) -> Vec<CheckResult> {
-    let mut rows: Vec<CheckResult> = Vec::new();
-    // Acknowledged writes that are gone have a row of their own, by what the algorithm promises of them.
-    let own =
-        |breach: &InvariantViolation| breach.event <= x.events() && breach.invariant != ACKED_WRITES_SURVIVE;
-    for found in x.checks().invariant_violations().into_iter().filter(own) {
-        if let Some(row) = rows.iter_mut().find(|row| row.id == found.invariant) {
-            row.number += 1;
+/// One result for each invariant that was violated up to the cursor, describing its first violation.
+pub(crate) fn invariant_results(experiment: &Experiment) -> Vec<CheckResult> {
+    let mut results: Vec<CheckResult> = Vec::new();
+    for violation in experiment.checks().invariant_violations() {
+        // Lost writes are already reported under the `durable` model.
+        if violation.event > experiment.events() || violation.is_lost_write() {
             continue;
         }
-        rows.push(CheckResult {
-            id: found.invariant.to_owned(),
+        if let Some(result) = results.iter_mut().find(|result| result.id == violation.invariant) {
+            result.number += 1;
+            continue;
+        }
+        results.push(CheckResult {
+            id: violation.invariant.to_owned(),
             aspect: "invariant",
-            promised: found.grade != Grade::NeverPromised,
-            assuming: found.assuming.iter().copied().map(text::condition_name).collect(),
-            grade: found.grade,
+            promised: violation.grade != Grade::NeverPromised,
+            assuming: violation.assuming.iter().copied().map(text::condition_name).collect(),
+            grade: violation.grade,
             number: 1,
-            title: text::invariant_name(found.invariant),
-            sentence: told_breach(&found),
-            first: Some((found.event, found.time)),
+            title: text::invariant_name(violation.invariant),
+            sentence: violation.full_sentence(),
+            first: Some((violation.event, violation.time)),
             operations: Vec::new(),
         });
     }
-    rows
+    results
 }
 
 /// The sentence of an [`InvariantViolation`], in parts that a frontend can place separately.
@@ -211,11 +219,11 @@ mod tests {
 
     #[test]
     fn headline_and_detail_add_up_to_the_sentence() {
-        let lost = |count: u64, more: u64| {
+        let lost_writes = |count: u64, more: u64| {
             Text::new("lost-writes").with("count", count).with("which", "x = 1".to_owned()).with("more", more)
         };
         let unreachable = Text::new("unreached").with("key", "x".to_owned()).with("count", 7u64);
-        for message in [lost(1, 0), lost(5, 3), unreachable] {
+        for message in [lost_writes(1, 0), lost_writes(5, 3), unreachable] {
             let part = |name| {
                 text::render_attribute(&message, name, |_| String::new()).expect("the attribute exists")
             };

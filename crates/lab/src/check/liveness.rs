@@ -1,8 +1,8 @@
 //! Checks the promise that requests are eventually answered.
 //!
-//! A finite run cannot refute "eventually". This module looks for *stalls* instead: periods in which at least one
-//! request is pending and none succeeds. A stall is a violation if it goes on, with no fault to excuse it, for
-//! longer than the system needs to recover ([`recovery_time`]).
+//! A finite run cannot refute "eventually". This module looks for *stalls* instead: periods in which at least
+//! one request is pending and none succeeds. A stall is a violation if it goes on, with no fault to excuse
+//! it, for longer than the system needs to recover ([`recovery_time`]).
 
 use netsplit_checker::{Event, Outcome};
 use netsplit_sim::declare::{Aspect, Condition};
@@ -78,7 +78,8 @@ pub(super) fn find_stalls(experiment: &Experiment) -> (Vec<Stall>, usize) {
     (stalls, success_count)
 }
 
-/// The length (ns) of the longest part of `stall` that no excuse covers. `excuses` must be sorted by start time.
+/// The length (ns) of the longest part of `stall` that no excuse covers. `excuses` must be sorted by start
+/// time.
 fn longest_unexcused(stall: Period, excuses: &[Period]) -> u64 {
     let mut longest = 0;
     let mut gap_start = stall.from;
@@ -93,7 +94,8 @@ fn longest_unexcused(stall: Period, excuses: &[Period]) -> u64 {
 fn total_outages(experiment: &Experiment) -> Vec<Period> {
     let meta = &experiment.simulation.core().meta;
     let roles = experiment.instance().algorithm().roles;
-    let is_server = |node: u32| roles.get(usize::from(meta[node as usize].role)).is_none_or(|role| !role.client);
+    let is_server =
+        |node: u32| roles.get(usize::from(meta[node as usize].role)).is_none_or(|role| !role.client);
     let mut outages = Vec::new();
     let mut running_count = 0_usize;
     let mut outage_start = None;
@@ -123,8 +125,8 @@ fn excuses(experiment: &Experiment, conditions: &[Condition]) -> Vec<Period> {
     excuses
 }
 
-/// Checks a liveness promise that assumes `conditions`. Returns `None` if there is no evidence yet, because no
-/// request has succeeded and no stall is long.
+/// Checks a liveness promise that assumes `conditions`. Returns `None` if there is no evidence yet, because
+/// no request has succeeded and no stall is long.
 pub(super) fn liveness_evidence(experiment: &Experiment, conditions: &[Condition]) -> Option<Evidence> {
     let (stalls, success_count) = find_stalls(experiment);
     let excuses = excuses(experiment, conditions);
@@ -214,7 +216,10 @@ mod tests {
         let stall = period(5, 25);
         assert_eq!(longest_unexcused(stall, &[]), 20);
         assert_eq!(longest_unexcused(stall, &[period(0, 10)]), 15);
-        assert_eq!(longest_unexcused(stall, &[period(0, 8), period(9, 12), period(10, 11), period(20, 99)]), 8);
+        assert_eq!(
+            longest_unexcused(stall, &[period(0, 8), period(9, 12), period(10, 11), period(20, 99)]),
+            8
+        );
         assert_eq!(longest_unexcused(stall, &[period(0, 30)]), 0);
         assert_eq!(longest_unexcused(stall, &[period(0, 5), period(25, 30)]), 20);
         assert_eq!(longest_unexcused(stall, &[period(6, 22), period(7, 9)]), 3);

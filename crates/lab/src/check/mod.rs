@@ -1,8 +1,8 @@
 //! Grades a run against what its system promises, and explains the violations.
 //!
-//! A *promise* is a guarantee that a system declares, such as linearizability, together with the conditions that
-//! it assumes, such as "no disk is lost". An *invariant* is a property of the nodes' internal state that is
-//! checked after every event. Each gets a [`grade::Grade`].
+//! A *promise* is a guarantee that a system declares, such as linearizability, together with the conditions
+//! that it assumes, such as "no disk is lost". An *invariant* is a property of the nodes' internal state that
+//! is checked after every event. Each gets a [`grade::Grade`].
 //!
 //! - [`checks`] is the entry point.
 //! - [`promises`] and [`invariants`] produce one result for each promise and invariant.

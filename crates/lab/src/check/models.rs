@@ -1,7 +1,8 @@
 //! Checks the clients' register operations up to the cursor against each consistency model.
 //!
-//! The algorithms are in `netsplit_checker`. This module supplies their input, including what only the servers
-//! know (the order of versions and the contents of replicas), and turns their results into [`Evidence`].
+//! The algorithms are in `netsplit_checker`. This module supplies their input, including what only the
+//! servers know (the order of versions and the contents of replicas), and turns their results into
+//! [`Evidence`].
 
 use std::cell::OnceCell;
 
@@ -93,7 +94,9 @@ impl<'a> ModelChecker<'a> {
     }
 
     fn check_linearizable(&self, step_budget: u64) -> Evidence {
-        let Some(summary) = self.linearizability_summary(step_budget) else { return Self::undecided("budget") };
+        let Some(summary) = self.linearizability_summary(step_budget) else {
+            return Self::undecided("budget");
+        };
         let Some(first) = summary.first else { return self.kept() };
         let witness = self.find_witness(first.key, first.record, step_budget);
         let args = [("time", format_time(first.time))];
@@ -105,7 +108,8 @@ impl<'a> ModelChecker<'a> {
     fn linearizability_summary(&self, step_budget: u64) -> Option<&PrefixSummary> {
         let summary = self.linearizability.get_or_init(|| {
             let mut checker = LiveChecker::new();
-            let caught_up = checker.feed(self.history(), step_budget.saturating_add(self.records.len() as u64));
+            let caught_up =
+                checker.feed(self.history(), step_budget.saturating_add(self.records.len() as u64));
             let summary = checker.as_of(self.experiment.events());
             let is_decided = summary.first.is_some() || (caught_up && summary.undecided == 0);
             is_decided.then_some(summary)
@@ -119,8 +123,8 @@ impl<'a> ModelChecker<'a> {
         self.linearizability_summary(step_budget).is_some_and(|summary| summary.first.is_none())
     }
 
-    /// The invocations of a minimal witness for the violation that ends at `record`. Falls back to the culprit
-    /// alone if the search runs out of budget.
+    /// The invocations of a minimal witness for the violation that ends at `record`. Falls back to the
+    /// culprit alone if the search runs out of budget.
     fn find_witness(&self, key: u64, record: usize, step_budget: u64) -> Vec<usize> {
         let mut registers = linear::registers(&self.records[..=record]).into_iter();
         let ops = registers.find(|(register, _)| *register == key).map(|(_, ops)| ops).unwrap_or_default();
@@ -149,7 +153,8 @@ impl<'a> ModelChecker<'a> {
     }
 
     fn check_session_guarantee(&self, guarantee: Guarantee, step_budget: u64) -> Evidence {
-        let versions = self.version_order.as_ref().map_or(session::Versions::Unknown, session::Versions::Known);
+        let versions =
+            self.version_order.as_ref().map_or(session::Versions::Unknown, session::Versions::Known);
         let mut report = session::check(self.records, versions, step_budget);
         // A client may have read a value that is missing from the version order. Try again without the order.
         if report.why == Some(Undecidable::ValueFromNowhere) && self.version_order.is_some() {
@@ -163,7 +168,12 @@ impl<'a> ModelChecker<'a> {
                 let client_of = |invoke: &usize| self.experiment.process_name(self.records[*invoke].process);
                 let client = first.operations.last().map_or_else(String::new, client_of);
                 let message = format!("session-{}", guarantee.id().replace('_', "-"));
-                self.evidence(&message, violations.len() as u64, first.operations.clone(), &[("client", client)])
+                self.evidence(
+                    &message,
+                    violations.len() as u64,
+                    first.operations.clone(),
+                    &[("client", client)],
+                )
             }
             (Verdict::Kept, _) => self.kept(),
             _ if report.why == Some(Undecidable::Budget) && self.is_linearizable(step_budget) => self.kept(),
@@ -180,10 +190,12 @@ impl<'a> ModelChecker<'a> {
 
     /// Counts stale reads, using the version order if possible and otherwise a lower bound from real time.
     fn check_fresh_reads(&self) -> Evidence {
-        let by_version = self.version_order.as_ref().and_then(|order| staleness::staleness(self.records, order));
+        let by_version =
+            self.version_order.as_ref().and_then(|order| staleness::staleness(self.records, order));
         let report = match by_version {
             Some(report) if !report.stale.is_empty() => Some(report),
-            // A lost write is missing from the version order, so only real time reveals the reads that missed it.
+            // A lost write is missing from the version order, so only real time reveals the reads that missed
+            // it.
             Some(report) => {
                 staleness::lower_bound(self.records).filter(|bound| !bound.stale.is_empty()).or(Some(report))
             }
@@ -219,8 +231,8 @@ impl<'a> ModelChecker<'a> {
         }
     }
 
-    /// Finds writes that a client has read and that were lost afterward. Returns `None` if the system does not
-    /// report the order of its versions.
+    /// Finds writes that a client has read and that were lost afterward. Returns `None` if the system does
+    /// not report the order of its versions.
     pub(super) fn check_reads_survive(&self) -> Option<Evidence> {
         let reads = vanished_reads(self.history(), self.records, &surviving_versions(&self.data)?);
         let Some(&first_read) = reads.first() else { return Some(self.kept()) };
@@ -248,16 +260,20 @@ impl<'a> ModelChecker<'a> {
         if self.data.replicas.len() < 2 {
             return None;
         }
-        let replicas: Vec<Replica> = self.data.replicas.iter().map(|entries| staleness::replica(entries)).collect();
+        let replicas: Vec<Replica> =
+            self.data.replicas.iter().map(|entries| staleness::replica(entries)).collect();
         let divergent_keys = staleness::divergences(&replicas).len() as u64;
         let message = if divergent_keys == 0 { "eventual-none" } else { "eventual" };
         let args = [("replicas", replicas.len().to_string())];
         // Replicas that differ now may still converge, so this is never a violation.
-        Some(Evidence { undecided: divergent_keys > 0, ..self.evidence(message, divergent_keys, Vec::new(), &args) })
+        Some(Evidence {
+            undecided: divergent_keys > 0,
+            ..self.evidence(message, divergent_keys, Vec::new(), &args)
+        })
     }
 
-    /// Whether a server is down and the system does not report what is on its disk. A write that seems lost may
-    /// have survived there.
+    /// Whether a server is down and the system does not report what is on its disk. A write that seems lost
+    /// may have survived there.
     fn has_unreadable_disk(&self) -> bool {
         if self.experiment.simulation.data_covers_disks() {
             return false;
@@ -295,7 +311,13 @@ impl<'a> ModelChecker<'a> {
     }
 
     /// Evidence of `count` violations, described by `judged-{message}` and dated at the last of `operations`.
-    fn evidence(&self, message: &str, count: u64, operations: Vec<usize>, extra_args: &[(&str, String)]) -> Evidence {
+    fn evidence(
+        &self,
+        message: &str,
+        count: u64,
+        operations: Vec<usize>,
+        extra_args: &[(&str, String)],
+    ) -> Evidence {
         let mut args = vec![("count", count.to_string())];
         args.extend(extra_args.iter().cloned());
         Evidence {
@@ -311,7 +333,7 @@ impl<'a> ModelChecker<'a> {
 /// The two ways in which an acknowledged write can be lost.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum LossCheck {
-    /// The write was stored, but another write wrongly superseded it.
+    /// An update overwrote the write without seeing it, or it was ordered behind an older version.
     LostUpdates,
     /// The write is no longer stored anywhere.
     Durability,

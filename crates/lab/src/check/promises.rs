@@ -3,9 +3,10 @@
 //! A result takes two steps. A checker first collects evidence: how many violations there are, and which
 //! operations show them. Grading then compares the evidence with what the system promises and assumes.
 //!
-//! Results are computed on demand, for the run up to the cursor. Some checks are exponential in the worst case,
-//! so each has a budget of search steps and is [`Grade::Undecided`] if the budget runs out. Facts that clients
-//! cannot observe, such as the order of versions and the contents of replicas, come from `Node::data`.
+//! Results are computed on demand, for the run up to the cursor. Some checks are exponential in the worst
+//! case, so each has a budget of search steps and is [`Grade::Undecided`] if the budget runs out. Facts that
+//! clients cannot observe, such as the order of versions and the contents of replicas, come from
+//! `Node::data`.
 
 use netsplit_protocols::operations::Object;
 use netsplit_sim::declare::{Aspect, Promise};
@@ -96,8 +97,8 @@ const IMPLIED_BY: [(&str, &[&str]); 7] = [
     ("lost_updates", &["linearizable", "sequential"]),
 ];
 
-/// Checks every applicable consistency model and every declared promise, and lists the violated invariants. Each
-/// check may take `step_budget` search steps.
+/// Checks every applicable consistency model and every declared promise, and lists the violated invariants.
+/// Each check may take `step_budget` search steps.
 #[must_use]
 pub fn check_all(experiment: &Experiment, step_budget: u64) -> Vec<CheckResult> {
     run_checks(experiment, step_budget, Scope::AllModels, None)
@@ -116,8 +117,8 @@ pub fn check_one(experiment: &Experiment, id: &str, step_budget: u64) -> Option<
 }
 
 impl Experiment {
-    /// Evaluates a breakpoint on a promise. `wanted` is a grade's id, or `"violated"` for any grade that means a
-    /// violation.
+    /// Evaluates a breakpoint on a promise. `wanted` is a grade's id, or `"violated"` for any grade that
+    /// means a violation.
     pub(crate) fn promise_has_grade(&self, promise_id: &str, wanted: &str, step_budget: u64) -> bool {
         let results = run_checks(self, step_budget, Scope::Declared, Some(promise_id));
         results.iter().find(|result| result.id == promise_id).is_some_and(|result| match wanted {
@@ -135,9 +136,14 @@ enum Scope {
     Declared,
 }
 
-/// Runs the checks in `scope`. With `only_id`, it skips the checks that cannot produce that result, but may still
-/// return other results.
-fn run_checks(experiment: &Experiment, step_budget: u64, scope: Scope, only_id: Option<&str>) -> Vec<CheckResult> {
+/// Runs the checks in `scope`. With `only_id`, it skips the checks that cannot produce that result, but may
+/// still return other results.
+fn run_checks(
+    experiment: &Experiment,
+    step_budget: u64,
+    scope: Scope,
+    only_id: Option<&str>,
+) -> Vec<CheckResult> {
     let is_wanted = |id: &str| only_id.is_none_or(|only_id| only_id == id);
     let promises = experiment.instance().promises();
     let model_checker = ModelChecker::new(experiment);
@@ -150,7 +156,9 @@ fn run_checks(experiment: &Experiment, step_budget: u64, scope: Scope, only_id: 
         }
         let on_registers = model_checker.check(model, step_budget);
         let on_objects = object_evidence(experiment, model, step_budget);
-        let Some(evidence) = on_registers.into_iter().chain(on_objects).reduce(Evidence::merge) else { continue };
+        let Some(evidence) = on_registers.into_iter().chain(on_objects).reduce(Evidence::merge) else {
+            continue;
+        };
         let aspect = if model == "durable" { Aspect::Durability } else { Aspect::Consistency };
         let promise = promise_implying(&promises, model).or(declared);
         results.push(grade_evidence(experiment, model, aspect, promise, evidence));
@@ -177,7 +185,9 @@ fn run_checks(experiment: &Experiment, step_budget: u64, scope: Scope, only_id: 
 /// Finds a promise that guarantees `model`, either directly or by being stronger.
 fn promise_implying<'a>(promises: &'a [Promise], model: &str) -> Option<&'a Promise> {
     let stronger = IMPLIED_BY.iter().find(|(id, _)| *id == model).map_or(&[][..], |(_, stronger)| stronger);
-    promises.iter().find(|promise| promise.promised && (promise.id == model || stronger.contains(&promise.id)))
+    promises
+        .iter()
+        .find(|promise| promise.promised && (promise.id == model || stronger.contains(&promise.id)))
 }
 
 /// Checks a promise that no consistency model covers. The result is undecided if no checker has evidence.
@@ -225,7 +235,13 @@ fn check_weaker_isolation_levels(experiment: &Experiment, promise: &Promise) -> 
             operations: level.witness,
             ..Evidence::default()
         };
-        grade_evidence(experiment, &level.model.replace('-', "_"), Aspect::Consistency, Some(promise), evidence)
+        grade_evidence(
+            experiment,
+            &level.model.replace('-', "_"),
+            Aspect::Consistency,
+            Some(promise),
+            evidence,
+        )
     };
     weaker_isolation_results(experiment).into_iter().map(grade_level).collect()
 }
@@ -276,7 +292,9 @@ fn grade_evidence(
         Grade::Kept
     } else if !promised {
         Grade::NeverPromised
-    } else if evidence.excused || is_broken_at(experiment, conditions, violation_time(experiment, aspect, &evidence)) {
+    } else if evidence.excused
+        || is_broken_at(experiment, conditions, violation_time(experiment, aspect, &evidence))
+    {
         Grade::AssumptionBroken
     } else {
         Grade::Broken

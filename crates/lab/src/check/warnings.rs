@@ -22,8 +22,8 @@ impl Experiment {
 }
 
 impl Diagnostics<'_> {
-    /// The warnings that need no simulation: conflicting settings, entries scheduled after the end of the run, and faults on
-    /// the leader of a system that has none.
+    /// The warnings that need no simulation: conflicting settings, entries scheduled after the end of the
+    /// run, and faults on the leader of a system that has none.
     #[must_use]
     pub fn document_warnings(&self) -> Vec<String> {
         let mut warnings = self.setting_warnings();

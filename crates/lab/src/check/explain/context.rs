@@ -1,8 +1,8 @@
 //! Lays out the operations surrounding a violation for a diagram.
 //!
 //! The diagram has one lane per client and one bar per operation on the key. It also shows a linearization of
-//! all operations except the culprit, and the key's value along that order. The operations of a witness can be
-//! far apart, so only *spans* of time around them are shown, and the gaps between spans are collapsed.
+//! all operations except the culprit, and the key's value along that order. The operations of a witness can
+//! be far apart, so only *spans* of time around them are shown, and the gaps between spans are collapsed.
 
 use netsplit_checker::Record;
 use netsplit_checker::linear::{End, Op};
@@ -71,8 +71,10 @@ pub(crate) fn witness_context(
     let records = experiment.instance().history().records();
     let key_history = KeyHistory::new(records, checker.registers(), violation)?;
     let ops = key_history.ops.list();
-    let witness_ops = key_history.witness().map_or_else(|| vec![key_history.culprit], |witness| witness.sources);
-    let witness_periods: Vec<Period> = witness_ops.iter().map(|index| op_period(records, &ops[*index])).collect();
+    let witness_ops =
+        key_history.witness().map_or_else(|| vec![key_history.culprit], |witness| witness.sources);
+    let witness_periods: Vec<Period> =
+        witness_ops.iter().map(|index| op_period(records, &ops[*index])).collect();
     let spans = visible_spans(&witness_periods, violation.time);
 
     let mut bars = Vec::new();
@@ -111,9 +113,13 @@ pub(crate) fn witness_context(
         bar.client = client_nodes.iter().position(|node| *node as usize == bar.client).unwrap_or(0);
     }
 
-    let linearization =
-        witness::linearize_without(&key_history.ops, Model::Register, key_history.culprit, WITNESS_STEP_BUDGET)
-            .unwrap_or_default();
+    let linearization = witness::linearize_without(
+        &key_history.ops,
+        Model::Register,
+        key_history.culprit,
+        WITNESS_STEP_BUDGET,
+    )
+    .unwrap_or_default();
     let points = linearization_points(records, ops, &linearization, violation.time);
     let mut order = Vec::new();
     let mut value_changes = Vec::new();
@@ -183,8 +189,8 @@ fn op_period(records: &[Record], op: &Op) -> Period {
     Period { from, to: response_time(records, op).unwrap_or(from) }
 }
 
-/// Picks a time at which each step of a linearization takes effect: between the operation's invocation and its
-/// response, and not before the previous step.
+/// Picks a time at which each step of a linearization takes effect: between the operation's invocation and
+/// its response, and not before the previous step.
 ///
 /// A forward pass computes the earliest possible times and a backward pass the latest. The result is their
 /// midpoint.

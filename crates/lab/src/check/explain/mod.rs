@@ -1,8 +1,9 @@
-//! Explains consistency violations with a *witness*: a minimal set of operations that no valid order can explain.
+//! Explains consistency violations with a *witness*: a minimal set of operations that no valid order can
+//! explain.
 //!
 //! The operation whose response completes the violation is the *culprit*. `registers` explains violations on
-//! key-value registers, `objects` on everything else (queues, locks, transactions), and `context` lays out the
-//! surrounding operations for a diagram.
+//! key-value registers, `objects` on everything else (queues, locks, transactions), and `context` lays out
+//! the surrounding operations for a diagram.
 
 pub(crate) mod context;
 pub(crate) mod objects;
@@ -26,7 +27,9 @@ pub(crate) fn describe_operation(experiment: &Experiment, invoke: usize) -> Stri
     let Some(record) = history.records().get(invoke) else { return String::new() };
     let Some(call) = history.call(record) else { return String::new() };
     let completion = history.records()[invoke..].iter().find_map(|later| match &later.what {
-        Event::Complete { invoke: completed, outcome } if *completed == invoke => Some((later.time, *outcome)),
+        Event::Complete { invoke: completed, outcome } if *completed == invoke => {
+            Some((later.time, *outcome))
+        }
         _ => None,
     });
     let (answered_at, returned_value) = match completion {

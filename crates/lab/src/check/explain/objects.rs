@@ -1,4 +1,5 @@
-//! Describes operations and violations on objects other than registers, such as queues, locks and transactions.
+//! Describes operations and violations on objects other than registers, such as queues, locks and
+//! transactions.
 
 use netsplit_checker::{Call, Event, History, ObjectCall, Outcome};
 use netsplit_protocols::operations::{Model, Object};
@@ -18,7 +19,13 @@ impl ObjectCheckers {
     /// Explains a violation.
     pub(crate) fn finding(&self, experiment: &Experiment, mark: &ViolationMark) -> Finding {
         let counterexample = self.counterexample(experiment.instance().history(), mark);
-        object_finding(experiment, self.object_of(mark), mark, &counterexample, self.answered_count(mark.event))
+        object_finding(
+            experiment,
+            self.object_of(mark),
+            mark,
+            &counterexample,
+            self.answered_count(mark.event),
+        )
     }
 
     /// The operations that demonstrate a violation, as the indices of their invocations in the history.
@@ -113,11 +120,14 @@ fn describe_completed(history: &History, invoke: usize, call: &ObjectCall, respo
         _ => names::format_value(call.value),
     };
     let id_suffix = match (function, response.value) {
-        (Function::Dequeue, None) | (Function::Transfer | Function::Remove | Function::Erase, Some(0)) => "-none",
+        (Function::Dequeue, None) | (Function::Transfer | Function::Remove | Function::Erase, Some(0)) => {
+            "-none"
+        }
         (Function::Search, _) if !search.partial_shards.is_empty() => "-part",
         _ => "",
     };
-    let other = if function == Function::Search { search.partial_shards } else { names::format_key(call.other) };
+    let other =
+        if function == Function::Search { search.partial_shards } else { names::format_key(call.other) };
     let args = [("key", labels::operation_target(function, call.key)), ("value", value), ("other", other)];
     translate(&format!("did-{}{id_suffix}", function.id()), &args)
 }

@@ -1,7 +1,7 @@
 //! Explains linearizability violations on registers, that is, keys with reads, writes and compare-and-set.
 //!
-//! [`netsplit_checker::witness`] finds the operations involved. This module puts them into words for the page,
-//! the command line and reports.
+//! [`netsplit_checker::witness`] finds the operations involved. This module puts them into words for the
+//! page, the command line and reports.
 
 use netsplit_checker::linear::{End, Op, Ops};
 use netsplit_checker::live::{LiveChecker, Violation};
@@ -19,15 +19,16 @@ use crate::run::experiment::Experiment;
 /// The step budget for each linearizability check during the search for a witness.
 pub(crate) const WITNESS_STEP_BUDGET: u64 = 100_000;
 
-/// Classifies a violation by its culprit, and returns the id of a [`FindingKind`]. This needs no witness, so it
-/// is cheap enough to call for every violation.
+/// Classifies a violation by its culprit, and returns the id of a [`FindingKind`]. This needs no witness, so
+/// it is cheap enough to call for every violation.
 pub(crate) fn finding_kind(records: &[Record], violation: &Violation) -> &'static str {
     let Some(Event::Complete { invoke, outcome: Outcome::Ok(read_value) }) =
         records.get(violation.record).map(|record| &record.what)
     else {
         return FindingKind::NoOrder.id();
     };
-    let Some(Event::Invoke(Call::Read { key: read_key })) = records.get(*invoke).map(|record| &record.what) else {
+    let Some(Event::Invoke(Call::Read { key: read_key })) = records.get(*invoke).map(|record| &record.what)
+    else {
         return FindingKind::NoOrder.id();
     };
     let writes_read_value = |record: &Record| match &record.what {
@@ -36,7 +37,8 @@ pub(crate) fn finding_kind(records: &[Record], violation: &Violation) -> &'stati
         }
         _ => false,
     };
-    let value_existed = read_value.is_none() || records[..violation.record].iter().rev().any(writes_read_value);
+    let value_existed =
+        read_value.is_none() || records[..violation.record].iter().rev().any(writes_read_value);
     if value_existed { FindingKind::StaleRead.id() } else { FindingKind::UnwrittenValue.id() }
 }
 
@@ -46,8 +48,8 @@ pub(crate) struct KeyHistory {
     /// The index in `ops` of the operation that no valid order explains.
     pub culprit: usize,
     key: String,
-    /// The checker replaces values with small ids. This maps each id back to its value. Id 0 is the key's initial
-    /// state.
+    /// The checker replaces values with small ids. This maps each id back to its value. Id 0 is the key's
+    /// initial state.
     values: Vec<u64>,
 }
 
@@ -63,7 +65,9 @@ impl KeyHistory {
         };
         for op in ops.list() {
             match (op.action, &records[op.begin as usize].what) {
-                (Action::Write(value_id), Event::Invoke(Call::Write { value, .. })) => set_value(value_id, *value),
+                (Action::Write(value_id), Event::Invoke(Call::Write { value, .. })) => {
+                    set_value(value_id, *value)
+                }
                 (Action::Cas(old_id, new_id), Event::Invoke(Call::Cas { old, new, .. })) => {
                     set_value(old_id, old.unwrap_or(0));
                     set_value(new_id, *new);
@@ -150,29 +154,38 @@ impl KeyHistory {
     }
 }
 
-/// If the culprit is a read, finds the operation that shows it to be stale: the latest one that completed before
-/// the read began, and that wrote or read a different value.
+/// If the culprit is a read, finds the operation that shows it to be stale: the latest one that completed
+/// before the read began, and that wrote or read a different value.
 fn find_conflict(ops: &[Op], culprit: usize) -> Option<usize> {
     let read = ops[culprit];
     let Action::Read(read_value) = read.action else { return None };
     let conflicts = |op: &Op| {
-        let (Action::Read(value) | Action::Write(value) | Action::Cas(_, value)) = op.action else { return false };
+        let (Action::Read(value) | Action::Write(value) | Action::Cas(_, value)) = op.action else {
+            return false;
+        };
         let completed_earlier = matches!(op.end, End::Done(record) if record < read.begin);
         completed_earlier && value != 0 && value != read_value
     };
     (0..ops.len()).filter(|index| conflicts(&ops[*index])).max_by_key(|index| ops[*index].end.position())
 }
 
-/// Truncates a duration (ns) to three significant digits. Durations under 1 ms stay exact, and the precision is
-/// never coarser than 100 ms.
+/// Truncates a duration (ns) to three significant digits. Durations under 1 ms stay exact, and the precision
+/// is never coarser than 100 ms.
 fn truncate_duration(duration: u64) -> u64 {
     let magnitudes = [10_000_000_000, 1_000_000_000, 100_000_000, 10_000_000, 1_000_000];
-    let precision = magnitudes.into_iter().find(|magnitude| duration >= *magnitude).map_or(1, |magnitude| magnitude / 100);
+    let precision = magnitudes
+        .into_iter()
+        .find(|magnitude| duration >= *magnitude)
+        .map_or(1, |magnitude| magnitude / 100);
     duration / precision * precision
 }
 
 /// Explains a violation on a register.
-pub(super) fn register_finding(experiment: &Experiment, checker: &LiveChecker, violation: &Violation) -> Finding {
+pub(super) fn register_finding(
+    experiment: &Experiment,
+    checker: &LiveChecker,
+    violation: &Violation,
+) -> Finding {
     let records = experiment.instance().history().records();
     let kind = finding_kind(records, violation);
     let key_history = KeyHistory::new(records, checker, violation);
@@ -182,8 +195,8 @@ pub(super) fn register_finding(experiment: &Experiment, checker: &LiveChecker, v
             let conflict = find_conflict(witness.ops.list(), witness.last);
             (key_history.describe(experiment, witness.ops.list(), witness.last, conflict), conflict)
         }
-        // Show only the culprit. Either no witness was found, or it read a value that was never written, which
-        // is a violation on its own.
+        // Show only the culprit. Either no witness was found, or it read a value that was never written,
+        // which is a violation on its own.
         (Some(key_history), _) => {
             let culprit = key_history.ops.list()[key_history.culprit];
             (key_history.describe(experiment, &[culprit], 0, None), None)
@@ -194,8 +207,8 @@ pub(super) fn register_finding(experiment: &Experiment, checker: &LiveChecker, v
     let culprit_index = operations.iter().position(|op| op.odd).unwrap_or(0);
     let culprit = operations.get(culprit_index);
     let conflict = conflict_index.and_then(|index| operations.get(index));
-    let client =
-        culprit.map_or_else(|| experiment.process_name(records[violation.record].process), |op| op.client.clone());
+    let client = culprit
+        .map_or_else(|| experiment.process_name(records[violation.record].process), |op| op.client.clone());
     let key = names::format_key(violation.key);
     // The time from the end of the conflicting operation to the start of the culprit.
     let gap = match (conflict.and_then(|conflict| conflict.to), culprit) {
@@ -225,7 +238,8 @@ pub(super) fn register_finding(experiment: &Experiment, checker: &LiveChecker, v
     } else {
         &format!("{title_id}-because")
     };
-    let proof_id = if witness.is_some() && operations.len() > 1 { "finding-proof" } else { "finding-checked" };
+    let proof_id =
+        if witness.is_some() && operations.len() > 1 { "finding-proof" } else { "finding-checked" };
     Finding {
         event: violation.event,
         time: violation.time,
