@@ -1,4 +1,5 @@
-//! Analyses that take several runs: a [`sweep`] over seeds, a side-by-side [`compare`], and the [`cap`] trade-off.
+//! Analyses that take several runs: a [`sweep`] over seeds, a side-by-side comparison ([`compare`]), and the
+//! trade-off between consistency and availability ([`cap`]).
 
 pub mod cap;
 pub mod compare;

@@ -1,8 +1,11 @@
-//! The settings that a run is compared with: one that promises more and one that promises less, derived from what
-//! algorithms promise. The nearest counts: what the scenario itself names, then another value of one parameter, then
-//! another algorithm of the pattern, then one of another pattern.
+//! Chooses the configurations to compare a run with: ideally one that promises more and one that promises
+//! less.
+//!
+//! Candidates that are closer to the original take priority. The order is: the scenario's own `compare`, the
+//! same system with one parameter changed, another system of the same pattern, and a system of another
+//! pattern.
 
-use netsplit_protocols::registry::{Algorithm, PATTERNS};
+use netsplit_protocols::registry::{self, Algorithm, PATTERNS, Pattern};
 use netsplit_scenario::{Params, Scenario};
 use netsplit_sim::declare::{Aspect, Kind, Promise};
 
@@ -12,126 +15,173 @@ use crate::i18n::labels;
 use crate::run::branches::compared_scenario;
 use crate::run::experiment::Experiment;
 
-/// How much is promised: how strong reads are, whether acknowledged writes survive, and that any node answers.
+/// The number of columns that fit in the table, including the original run.
+const MAX_RUNS: usize = 3;
+
+/// Consistency models, weakest first.
+const RANKED_MODELS: [&str; 4] = ["monotonic_reads", "causal", "sequential", LINEARIZABLE];
+
+/// A scenario to measure, and the title of its column.
+pub(super) struct Candidate {
+    pub title: String,
+    pub scenario: Scenario,
+}
+
+/// The strength of a configuration's safety promises. The derived order compares consistency first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Strength {
-    reads: u8,
+    /// The position of the strongest promised model in [`RANKED_MODELS`], or `None` if none of them is
+    /// promised.
+    consistency: Option<usize>,
     durable: bool,
 }
 
-/// Models of reads, weakest first; what is not named is below all of them.
-const MODELS: [&str; 4] = ["monotonic_reads", "causal", "sequential", LINEARIZABLE];
-
-fn strength(promises: &[Promise]) -> (Strength, bool) {
-    let kept = |aspect: Aspect| promises.iter().filter(move |p| p.promised && p.aspect == aspect);
-    let rank = |p: &Promise| MODELS.iter().position(|model| *model == p.id).map_or(0, |at| at as u8 + 1);
-    let reads = kept(Aspect::Consistency).map(rank).max().unwrap_or(0);
-    let durable = kept(Aspect::Durability).next().is_some();
-    (Strength { reads, durable }, kept(Aspect::Liveness).any(|p| p.id == "available"))
+/// The promises of a configuration that matter for the comparison.
+struct Guarantees {
+    strength: Strength,
+    /// Whether every live node promises to answer.
+    available: bool,
 }
 
-fn promises(algorithm: &Algorithm, params: &Params) -> Vec<Promise> {
-    (algorithm.promises)(&resolve_settings(algorithm.params, &[params]))
+impl Guarantees {
+    /// Returns `None` if the system does not say whether it is linearizable, which means that CAP does not
+    /// apply.
+    fn new(algorithm: &Algorithm, params: &Params) -> Option<Self> {
+        let promises = (algorithm.promises)(&resolve_settings(algorithm.params, &[params]));
+        promises.iter().find(|promise| promise.id == LINEARIZABLE)?;
+        let promised = |aspect: Aspect| {
+            promises.iter().filter(move |promise| promise.promised && promise.aspect == aspect)
+        };
+        let rank = |promise: &Promise| RANKED_MODELS.iter().position(|model| *model == promise.id);
+        Some(Self {
+            strength: Strength {
+                consistency: promised(Aspect::Consistency).filter_map(rank).max(),
+                durable: promised(Aspect::Durability).next().is_some(),
+            },
+            available: promised(Aspect::Liveness).any(|promise| promise.id == "available"),
+        })
+    }
 }
 
-/// The run in hand, and what it is compared with: titles and scenarios.
-pub(super) fn scenarios_to_compare(x: &Experiment) -> Option<Vec<(String, Scenario)>> {
-    let mut here = x.expanded_scenario();
-    here.view.leave_moment();
-    here.semantics = None;
-    let own = promises(x.instance().algorithm(), &here.system.params);
-    own.iter().find(|promise| promise.id == LINEARIZABLE)?;
-    let (strength_here, available_here) = strength(&own);
-    let mut runs = vec![(labels::system_name(x.instance().algorithm()), here.clone())];
-    let (mut stronger, mut durable, mut weaker, mut available) = (None, None, None, None);
-    for (at, (title, scenario)) in candidates(x, &here).into_iter().enumerate() {
-        let Some(algorithm) =
-            netsplit_protocols::registry::find(&scenario.system.pattern, &scenario.system.algorithm)
-        else {
+/// The experiment's own scenario, followed by the alternatives. Returns `None` if CAP does not apply to its
+/// system.
+pub(super) fn scenarios_to_compare(experiment: &Experiment) -> Option<Vec<Candidate>> {
+    let algorithm = experiment.instance().algorithm();
+    let mut base = experiment.expanded_scenario();
+    base.view.clear_cursor();
+    base.semantics = None;
+    let baseline = Guarantees::new(algorithm, &base.system.params)?;
+
+    let mut candidates = Vec::from_iter(explicit_candidate(&base));
+    candidates.extend(parameter_variants(algorithm, &base));
+    candidates.extend(other_systems(algorithm, &base));
+
+    // Each slot takes the first valid candidate of its kind.
+    let [mut stronger, mut more_durable, mut more_available, mut weaker] = [None, None, None, None];
+    for (index, candidate) in candidates.into_iter().enumerate() {
+        let system = &candidate.scenario.system;
+        let Some(algorithm) = registry::find(&system.pattern, &system.algorithm) else { continue };
+        let Some(Guarantees { strength, available }) = Guarantees::new(algorithm, &system.params) else {
             continue;
         };
-        let said = promises(algorithm, &scenario.system.params);
-        if !said.iter().any(|promise| promise.id == LINEARIZABLE) {
-            continue;
-        }
-        let (strength, any) = strength(&said);
-        let named = at == 0 && here.compare.is_some();
-        let place = if strength.reads > strength_here.reads || named && strength > strength_here {
+        let is_explicit = index == 0 && base.compare.is_some();
+        let is_more_consistent = strength.consistency > baseline.strength.consistency;
+        let slot = if is_more_consistent || (is_explicit && strength > baseline.strength) {
             &mut stronger
-        } else if strength > strength_here {
-            &mut durable
-        } else if any && !available_here {
-            &mut available
-        } else if strength < strength_here {
+        } else if strength > baseline.strength {
+            &mut more_durable
+        } else if available && !baseline.available {
+            &mut more_available
+        } else if strength < baseline.strength {
             &mut weaker
         } else {
             continue;
         };
-        if place.is_none() && Experiment::is_valid(&scenario) {
-            *place = Some((title, scenario));
+        if slot.is_none() && Experiment::is_valid(&candidate.scenario) {
+            *slot = Some(candidate);
         }
     }
-    // Three columns fit; who promises an answer at any node says most about partitions.
-    runs.extend(stronger.or(durable));
-    runs.extend(available);
+
+    let mut runs = vec![Candidate { title: labels::system_name(algorithm), scenario: base }];
+    runs.extend(stronger.or(more_durable));
+    // An always-available system teaches more about partitions than one that is merely weaker.
+    runs.extend(more_available);
     runs.extend(weaker);
-    runs.truncate(3);
+    runs.truncate(MAX_RUNS);
     Some(runs)
 }
 
-fn candidates(x: &Experiment, here: &Scenario) -> Vec<(String, Scenario)> {
-    let mut all = Vec::new();
-    if let Some(said) = here.compare.as_ref().filter(|compare| compare.branch.is_none())
-        && let Ok(other) = compared_scenario(here)
-    {
-        all.push((said.title.clone(), other));
-    }
-    for param in x.instance().algorithm().params {
-        let mut with = |label: &str, value: serde_json::Value| {
-            let mut other = here.clone();
-            other.system.params.insert(param.id.to_owned(), value);
-            all.push((format!("{}: {label}", labels::param(x.instance().algorithm(), param)), other));
+/// The configuration in the scenario's `compare`, unless that names a branch, which would change the faults.
+fn explicit_candidate(base: &Scenario) -> Option<Candidate> {
+    let compare = base.compare.as_ref().filter(|compare| compare.branch.is_none())?;
+    Some(Candidate { title: compare.title.clone(), scenario: compared_scenario(base).ok()? })
+}
+
+/// One candidate for each value of each choice or Boolean parameter.
+fn parameter_variants(algorithm: &'static Algorithm, base: &Scenario) -> Vec<Candidate> {
+    let mut variants = Vec::new();
+    for param in algorithm.params {
+        let mut add_variant = |label: &str, value: serde_json::Value| {
+            let mut scenario = base.clone();
+            scenario.system.params.insert(param.id.to_owned(), value);
+            variants
+                .push(Candidate { title: format!("{}: {label}", labels::param(algorithm, param)), scenario });
         };
         match param.kind {
             Kind::Choice(options) => {
-                options.iter().for_each(|option| {
-                    with(&labels::param_option(x.instance().algorithm(), param, *option), option.0.into())
-                });
+                for option in options {
+                    add_variant(&labels::param_option(algorithm, param, *option), option.0.into());
+                }
             }
             Kind::Bool(_) => {
-                [(true, "on"), (false, "off")].iter().for_each(|(on, label)| with(label, (*on).into()))
+                add_variant("on", true.into());
+                add_variant("off", false.into());
             }
             _ => {}
         }
     }
-    let own = |pattern: &&netsplit_protocols::registry::Pattern| pattern.id == here.system.pattern;
-    // Sharding is about many keys, not about what one of them promises.
-    let others = PATTERNS.iter().filter(|pattern| !own(pattern) && pattern.id != "sharding");
-    let patterns = PATTERNS.iter().filter(own).chain(others);
-    for (pattern, algorithm) in patterns
-        .flat_map(|pattern| netsplit_protocols::registry::algorithms_of(pattern).map(move |a| (pattern, a)))
-    {
-        // Faults and clients name nodes, and clients have to ask the same.
-        let prefixes =
-            |algorithm: &Algorithm| algorithm.roles.iter().map(|role| role.prefix).collect::<Vec<_>>();
-        let models = |algorithm: &Algorithm| {
-            let asked = algorithm.operations.iter().filter(|object| !object.aside);
-            asked.map(|object| object.model).collect::<Vec<_>>()
-        };
-        let alike = prefixes(algorithm) == prefixes(x.instance().algorithm())
-            && models(algorithm) == models(x.instance().algorithm());
-        if algorithm.id == here.system.algorithm || !alike || !algorithm.instead.is_empty() {
-            continue;
+    variants
+}
+
+/// One candidate for each other system that can run the scenario, starting with those of the same pattern.
+fn other_systems(base_algorithm: &Algorithm, base: &Scenario) -> Vec<Candidate> {
+    let is_base_pattern = |pattern: &&Pattern| pattern.id == base.system.pattern;
+    // Sharding is about distributing many keys, not about the guarantees for one key.
+    let other_patterns =
+        PATTERNS.iter().filter(|pattern| !is_base_pattern(pattern) && pattern.id != "sharding");
+    let (_, _, default_node_count) = base_algorithm.nodes;
+    let mut candidates = Vec::new();
+    for pattern in PATTERNS.iter().filter(is_base_pattern).chain(other_patterns) {
+        for algorithm in registry::algorithms_of(pattern) {
+            let is_superseded = !algorithm.instead.is_empty();
+            if algorithm.id == base.system.algorithm
+                || is_superseded
+                || !is_compatible(algorithm, base_algorithm)
+            {
+                continue;
+            }
+            let mut scenario = base.clone();
+            scenario.system.pattern = pattern.id.to_owned();
+            scenario.system.algorithm = algorithm.id.to_owned();
+            scenario.system.params.clear();
+            scenario.system.overrides.clear();
+            scenario.system.nodes = Some(base.system.nodes.unwrap_or(default_node_count));
+            scenario.actions.clear();
+            scenario.expect.clear();
+            scenario.compare = None;
+            candidates.push(Candidate { title: labels::system_name(algorithm), scenario });
         }
-        let mut other = here.clone();
-        (other.system.pattern, other.system.algorithm) = (pattern.id.to_owned(), algorithm.id.to_owned());
-        other.system.params.clear();
-        other.system.overrides.clear();
-        other.system.nodes = Some(here.system.nodes.unwrap_or(x.instance().algorithm().nodes.2));
-        other.actions.clear();
-        other.expect.clear();
-        other.compare = None;
-        all.push((labels::system_name(algorithm), other));
     }
-    all
+    candidates
+}
+
+/// Whether two systems can share faults and a workload: their nodes have the same names, and their clients
+/// use the same kinds of object.
+fn is_compatible(a: &Algorithm, b: &Algorithm) -> bool {
+    let prefixes = |algorithm: &Algorithm| algorithm.roles.iter().map(|role| role.prefix).collect::<Vec<_>>();
+    let models = |algorithm: &Algorithm| {
+        let workload_objects = algorithm.operations.iter().filter(|object| !object.aside);
+        workload_objects.map(|object| object.model).collect::<Vec<_>>()
+    };
+    prefixes(a) == prefixes(b) && models(a) == models(b)
 }

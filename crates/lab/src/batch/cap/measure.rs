@@ -1,327 +1,332 @@
-//! One run of a comparison: made without anything that only a picture needs, and measured at its partitions.
+//! Simulates and measures one configuration of a CAP analysis.
+//!
+//! The run pauses during each partition to probe the servers, and after each partition to see whether the
+//! replicas have converged. At the end, it counts requests and violations in the history.
 
 use netsplit_checker::staleness::{self, Replica};
-use netsplit_checker::{Call, Event, Outcome};
-use netsplit_protocols::parts::{names};
-use netsplit_scenario::{Duration, Operation, Scenario};
+use netsplit_checker::{Call, Event, Outcome, Record};
+use netsplit_scenario::Scenario;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
 
-use crate::batch::cap::{FaultFreeStats, GivenUp, Impact, Measurement, PartitionCost, Side};
+use crate::batch::cap::probe::{MAX_RESPONSE_TIME, probe};
+use crate::batch::cap::{FaultFreeStats, GivenUp, Impact, Measurement, PartitionCost};
 use crate::catalog::ids::FaultType;
 use crate::check::client_impact::client_impact;
 use crate::i18n::labels;
-use crate::present::frame::kinds::NodeStatus;
-use crate::run::checker::ViolationMark;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::bookmark::default_opening_time;
 
-/// A run is followed for so long after its last partition, or as far as the run in hand (ns).
-const AFTER: u64 = 10_000_000_000;
-/// Without partitions at least for so long (ns).
-const LEAST: u64 = 15_000_000_000;
-/// How often replicas are compared after a partition (ns).
-const POLL: u64 = 20_000_000;
-/// Nobody waits longer for an answer (ns).
-const PATIENCE: u64 = 30_000_000_000;
-/// Most servers that are asked in the midst of a partition.
-const ASKED: usize = 60;
-/// A fault is felt for so long after its end (ns).
-const FELT: u64 = 2_000_000_000;
-/// When live nodes are asked, in tenths of a partition: soon after it began, in its midst, shortly before its end.
-const PROBES: [u64; 3] = [1, 5, 9];
-/// Key that they are asked for.
-const KEY: &str = "probe";
-/// Events of a copy of the world at most.
-const PROBE: u64 = 2_000_000;
+/// The minimum time to keep running after a partition heals, or to observe one that never does (ns).
+const OBSERVATION_TIME: u64 = 10_000_000_000;
+/// The minimum length of a measurement (ns), unless the scenario is shorter.
+const MIN_DURATION: u64 = 15_000_000_000;
+/// The interval at which replicas are compared after a partition heals (ns).
+const CONVERGENCE_POLL_INTERVAL: u64 = 20_000_000;
+/// The time after the end of a fault that still does not count as fault-free (ns).
+const SETTLING_TIME: u64 = 2_000_000_000;
+/// The times at which to probe, in tenths of the partition's length.
+const PROBE_TENTHS: [u64; 3] = [1, 5, 9];
 
 pub(super) struct MeasuredRun {
-    x: Experiment,
+    experiment: Experiment,
     title: String,
+    /// The time at which the measurement ends (ns).
     until: u64,
-    cuts: Vec<PartitionCost>,
-    /// Sides of each, by numbers of nodes.
-    parted: Vec<Vec<Vec<u32>>>,
-    /// Instants at which nodes were asked, and cuts whose end was looked at.
-    probed: usize,
-    healed: usize,
-    measured: Option<FaultFreeStats>,
+    partitions: Vec<PartitionCost>,
+    /// The node ids on each side, indexed by partition and then by side.
+    side_members: Vec<Vec<Vec<u32>>>,
+    /// The number of probes completed, over all partitions.
+    probes_done: usize,
+    /// The index of the first partition whose convergence is not yet known.
+    next_to_converge: usize,
+    /// Set when the measurement is complete.
+    fault_free: Option<FaultFreeStats>,
     impact: Option<Impact>,
 }
 
 impl MeasuredRun {
-    pub(super) fn new(of: &Experiment, title: String, scenario: &Scenario) -> Option<Self> {
-        let x = Experiment::open_lightweight(scenario).ok()?;
-        let partitions = |x: &Experiment| -> Vec<(u64, u64)> {
-            let blocks = x.faults().into_iter();
-            let mut cuts: Vec<(u64, u64)> = blocks
-                .filter(|block| block.fault_type() == Some(FaultType::Partition))
-                .map(|block| (block.from, block.to))
-                .collect();
-            small::sort(&mut cuts);
-            cuts
-        };
-        let mut cuts = partitions(&x);
-        cuts.retain(|(from, to)| to > from && *from < of.frontier().max(1));
-        let mut until = of.frontier().max(LEAST);
-        for (from, to) in &mut cuts {
-            // One that is not healed is looked at for as long as the run in hand went on.
-            if *to >= x.duration() {
-                *to = (*from + AFTER).max(of.frontier()).min(x.duration());
-            }
-            until = until.max(*to + AFTER);
-        }
-        let cuts: Vec<PartitionCost> = cuts
-            .iter()
-            .map(|(from, to)| PartitionCost { from: *from, to: *to, ..PartitionCost::default() })
+    /// `frontier` is how far the user has run the original experiment (ns). The measurement goes at least
+    /// that far, and ignores partitions that start later.
+    pub(super) fn new(title: String, scenario: &Scenario, frontier: u64) -> Option<Self> {
+        let experiment = Experiment::open_lightweight(scenario).ok()?;
+        let duration = experiment.duration();
+        let mut periods: Vec<(u64, u64)> = experiment
+            .faults()
+            .into_iter()
+            .filter(|fault| fault.fault_type() == Some(FaultType::Partition))
+            .filter(|fault| fault.to > fault.from && fault.from < frontier.max(1))
+            .map(|fault| (fault.from, fault.to))
             .collect();
-        let until = until.min(x.duration());
+        small::sort(&mut periods);
+
+        let mut until = frontier.max(MIN_DURATION);
+        let mut partitions = Vec::new();
+        for (from, mut to) in periods {
+            let never_heals = to >= duration;
+            if never_heals {
+                to = (from + OBSERVATION_TIME).max(frontier).min(duration);
+            }
+            until = until.max(to + OBSERVATION_TIME);
+            partitions.push(PartitionCost { from, to, ..PartitionCost::default() });
+        }
         Some(Self {
-            x,
+            experiment,
             title,
-            until,
-            cuts,
-            parted: Vec::new(),
-            probed: 0,
-            healed: 0,
-            measured: None,
+            until: until.min(duration),
+            partitions,
+            side_members: Vec::new(),
+            probes_done: 0,
+            next_to_converge: 0,
+            fault_free: None,
             impact: None,
         })
     }
 
     pub(super) fn is_done(&self) -> bool {
-        self.measured.is_some()
+        self.fault_free.is_some()
     }
 
+    /// The progress, from 0 to 1,000. The last 50 stand for checking the history.
     pub(super) fn progress(&self) -> u64 {
-        if self.is_done() { 1000 } else { 950 * self.x.now().min(self.until) / self.until.max(1) }
+        if self.is_done() { 1000 } else { 950 * self.experiment.now().min(self.until) / self.until.max(1) }
     }
 
     pub(super) fn measurement(&self) -> Measurement {
-        let promises = self.x.instance().promises();
-        let reads = promises.iter().filter(|promise| promise.aspect == Aspect::Consistency);
-        let said = reads.clone().find(|promise| promise.promised).or(reads.clone().next());
+        let instance = self.experiment.instance();
+        let promises = instance.promises();
+        let consistency = || promises.iter().filter(|promise| promise.aspect == Aspect::Consistency);
+        let promise = consistency().find(|promise| promise.promised).or(consistency().next());
         Measurement {
             title: self.title.clone(),
-            promise: said
-                .map_or_else(String::new, |promise| labels::promise(self.x.instance().algorithm(), promise)),
-            cuts: self.cuts.clone(),
-            calm: self.measured.clone().unwrap_or_default(),
+            promise: promise
+                .map_or_else(String::new, |promise| labels::promise(instance.algorithm(), promise)),
+            cuts: self.partitions.clone(),
+            calm: self.fault_free.clone().unwrap_or_default(),
             impact: self.impact.clone(),
         }
     }
 
-    /// Goes on, by about so many events.
-    pub(super) fn advance(&mut self, events: u64) {
-        let due = |cut: &PartitionCost, tenths: u64| cut.from + (cut.to - cut.from) / 10 * tenths;
-        let probe =
-            self.cuts.get(self.probed / PROBES.len()).map(|cut| due(cut, PROBES[self.probed % PROBES.len()]));
-        let waits = self.cuts.get(self.healed).map(|cut| {
-            let due = cut.to + POLL * ((self.x.now() + 1).saturating_sub(cut.to).div_ceil(POLL));
-            if self.x.now() < cut.to { cut.to } else { due }
-        });
-        let goal = [probe, waits].into_iter().flatten().fold(self.until, u64::min);
-        if self.x.now() < goal {
-            if !self.x.advance(goal, events).done {
+    /// Simulates about `event_budget` more events, stopping early at the next probe or poll.
+    pub(super) fn advance(&mut self, event_budget: u64) {
+        let next_probe = self.next_probe_time();
+        let next_poll = self.next_poll_time();
+        let next_stop = [next_probe, next_poll].into_iter().flatten().fold(self.until, u64::min);
+        if self.experiment.now() < next_stop {
+            if !self.experiment.advance(next_stop, event_budget).done {
                 return;
             }
-        } else if self.x.now() >= self.until && !self.x.run_checker(events * 4) {
+        } else if self.experiment.now() >= self.until && !self.experiment.run_checker(event_budget * 4) {
             return;
         }
-        let now = self.x.now();
-        if probe.is_some_and(|due| now >= due) {
-            self.probe();
+        let now = self.experiment.now();
+        if next_probe.is_some_and(|due| now >= due) {
+            self.probe_partition();
         }
-        if waits.is_some_and(|due| now >= due) {
-            self.compare();
+        if next_poll.is_some_and(|due| now >= due) {
+            self.poll_convergence();
         }
-        if now >= self.until && self.x.run_checker(events) {
-            self.count();
+        if now >= self.until && self.experiment.run_checker(event_budget) {
+            self.finish();
         }
     }
 
-    /// During a partition: who is on which side, and who answers.
-    fn probe(&mut self) {
-        let (at, first) = (self.probed / PROBES.len(), self.probed.is_multiple_of(PROBES.len()));
-        let cut = &mut self.cuts[at];
-        self.probed += 1;
-        let frame = self.x.frame();
-        let node = |id: u32| frame.nodes.iter().find(|node| node.id == id);
-        // Nodes that have not joined are on no side.
-        let there = |id: &u32| node(*id).filter(|node| node.is_present());
-        let servers =
-            |side: &Vec<u32>| side.iter().filter(|id| there(id).is_some_and(|node| !node.client)).count();
-        let mut sides = frame.partitions.first().map_or_else(Vec::new, |partition| partition.sides.clone());
-        sides.retain(|side| side.iter().any(|id| there(id).is_some()));
-        small::sort_by_key(&mut sides, |side| u64::MAX - servers(side) as u64);
-        let named: Vec<Side> = sides
-            .iter()
-            .map(|side| {
-                let of =
-                    side.iter().filter_map(|id| node(*id)).filter(|node| !node.client && node.is_present());
-                Side { servers: of.map(|node| node.name.clone()).collect(), ..Side::default() }
-            })
-            .collect();
-        let mut asked = Vec::new();
-        let mut copy = self.x.fork();
-        for side in &sides {
-            let up = |id: &&u32| node(**id).is_some_and(|node| node.status() == NodeStatus::Up);
-            let clients: Vec<&u32> =
-                side.iter().filter(up).filter(|id| node(**id).is_some_and(|node| node.client)).collect();
-            for (at, id) in side.iter().filter(up).enumerate() {
-                let (Some(server), false) = (node(*id).filter(|node| !node.client), clients.is_empty())
-                else {
-                    continue;
-                };
-                let client =
-                    node(*clients[at % clients.len()]).map_or_else(String::new, |node| node.name.clone());
-                if asked.len() < ASKED {
-                    asked.push((server.name.clone(), client));
-                }
-            }
+    fn next_probe_time(&self) -> Option<u64> {
+        let partition = self.partitions.get(self.probes_done / PROBE_TENTHS.len())?;
+        let tenths = PROBE_TENTHS[self.probes_done % PROBE_TENTHS.len()];
+        Some(partition.from + (partition.to - partition.from) / 10 * tenths)
+    }
+
+    /// The first poll is when the partition heals. The others follow at fixed intervals.
+    fn next_poll_time(&self) -> Option<u64> {
+        let healed_at = self.partitions.get(self.next_to_converge)?.to;
+        let intervals =
+            (self.experiment.now() + 1).saturating_sub(healed_at).div_ceil(CONVERGENCE_POLL_INTERVAL);
+        Some(healed_at + intervals * CONVERGENCE_POLL_INTERVAL)
+    }
+
+    fn probe_partition(&mut self) {
+        let result = probe(&self.experiment);
+        let partition = &mut self.partitions[self.probes_done / PROBE_TENTHS.len()];
+        let is_first_probe = self.probes_done.is_multiple_of(PROBE_TENTHS.len());
+        self.probes_done += 1;
+        if is_first_probe {
+            partition.sides = result.sides;
+            self.side_members.push(result.side_members);
         }
-        if first {
-            cut.sides = named;
-            self.parted.push(sides);
-        }
-        cut.live = cut.live.max(asked.len() as u64);
-        for (server, client) in &asked {
-            for f in ["write", "read"] {
-                copy.scenario.operations.push(Operation {
-                    at: Duration(copy.now() + 1),
-                    client: client.clone(),
-                    f: f.to_owned(),
-                    key: Some(KEY.to_owned()),
-                    value: None,
-                    node: Some(server.clone()),
-                });
-            }
-        }
-        copy.rebuild_timeline();
-        let workload = &copy.scenario.workload;
-        let timeout = if workload.timeout.0 == 0 { AFTER } else { workload.timeout.0 };
-        let patience = (timeout + workload.backoff.0) * (u64::from(workload.retries) + 1) + 1_000_000;
-        let before = copy.instance().history().records().len();
-        copy.advance(copy.now() + patience.min(PATIENCE), PROBE);
-        let records = copy.instance().history().records();
-        let key = names::pack(KEY);
-        let begun = records
-            .iter()
-            .enumerate()
-            .skip(before)
-            .filter(|(_, record)| matches!(&record.what, Event::Invoke(call) if call.key() == key));
-        let answered = |invoke: usize| {
-            records[invoke..].iter().any(|record| {
-                matches!(&record.what, Event::Complete { invoke: of, outcome: Outcome::Ok(_) } if *of == invoke)
-            })
-        };
-        // Two for each server, in the order in which they were given.
-        let answers: Vec<bool> = begun.map(|(at, _)| answered(at)).collect();
-        for ((server, _), both) in asked.into_iter().zip(answers.chunks(2)) {
-            if both.contains(&false) && !cut.silent.contains(&server) {
-                cut.silent.push(server);
+        partition.live = partition.live.max(result.probed_count);
+        for server in result.failed_servers {
+            if !partition.silent.contains(&server) {
+                partition.silent.push(server);
             }
         }
     }
 
-    /// When it healed, and again and again until replicas agree.
-    fn compare(&mut self) {
-        let data = self.x.simulation.data();
-        let replicas: Vec<Replica> = data.replicas.iter().map(|held| staleness::replica(held)).collect();
-        let differ = (replicas.len() > 1).then(|| staleness::divergences(&replicas).len() as u64);
-        let cut = &mut self.cuts[self.healed];
-        let now = self.x.now();
-        if now <= cut.to {
-            cut.differing = differ;
+    /// Compares the replicas. Polling stops once they agree, the next partition starts, or the measurement
+    /// ends.
+    fn poll_convergence(&mut self) {
+        let data = self.experiment.simulation.data();
+        let replicas: Vec<Replica> =
+            data.replicas.iter().map(|entries| staleness::replica(entries)).collect();
+        let divergent_keys = (replicas.len() > 1).then(|| staleness::divergences(&replicas).len() as u64);
+        let now = self.experiment.now();
+        let next_has_started =
+            self.partitions.get(self.next_to_converge + 1).is_some_and(|next| now >= next.from);
+        let partition = &mut self.partitions[self.next_to_converge];
+        if now <= partition.to {
+            partition.differing = divergent_keys;
         }
-        if differ.is_none_or(|differ| differ == 0) {
-            cut.converged = differ.map(|_| now - cut.to);
-            self.healed += 1;
-        } else if now >= self.until || self.cuts.get(self.healed + 1).is_some_and(|next| now >= next.from) {
-            self.healed += 1;
+        if divergent_keys == Some(0) {
+            partition.converged = Some(now - partition.to);
+        }
+        if matches!(divergent_keys, None | Some(0)) || next_has_started || now >= self.until {
+            self.next_to_converge += 1;
         }
     }
 
-    /// What was answered, and what nothing explains.
-    fn count(&mut self) {
-        let records = self.x.instance().history().records();
-        let mut ends: Vec<Option<(u64, Outcome)>> = vec![None; records.len()];
-        for record in records {
-            if let Event::Complete { invoke, outcome } = &record.what {
-                ends[*invoke] = Some((record.time, *outcome));
+    /// Computes the results from the complete history.
+    fn finish(&mut self) {
+        let requests = workload_requests(&self.experiment);
+        let violation_times = workload_violation_times(&self.experiment);
+        self.count_requests_by_side(&requests);
+        for time in requests.iter().filter_map(|request| request.succeeded_at) {
+            if let Some(partition) = self.latest_partition(time) {
+                partition.operations += 1;
             }
         }
-        let load = |found: &&ViolationMark| self.x.instance().history().is_load(&records[found.record]);
-        let violations: Vec<u64> =
-            self.x.instance().checker().violations().iter().filter(load).map(|found| found.time).collect();
-        let owner =
-            |process: u64| self.x.recorder.process_owners.get(process as usize).copied().unwrap_or(u32::MAX);
-        let blocks = self.x.faults();
-        let calm = |from: u64, to: u64| {
-            !blocks
-                .iter()
-                .any(|fault| from <= fault.to.saturating_add(FELT) && to >= fault.from && !fault.no_effect)
-        };
-        let (mut reads, mut writes) = (Vec::new(), Vec::new());
-        let mut quiet = FaultFreeStats::default();
-        let starts: Vec<u64> = self.cuts.iter().map(|cut| cut.from).collect();
-        for (at, record) in records.iter().enumerate() {
-            let Event::Invoke(call) = &record.what else { continue };
-            if !self.x.instance().history().is_load(record) {
-                continue;
-            }
-            let end = ends[at];
-            let ok = end.filter(|(_, outcome)| matches!(outcome, Outcome::Ok(_))).map(|(time, _)| time);
-            if let Some(time) = ok {
-                if calm(record.time, time) {
-                    quiet.violations.1 += 1;
-                    let list = if matches!(call, Call::Read { .. }) { &mut reads } else { &mut writes };
-                    list.push(time - record.time);
-                }
-                if let Some(cut) = starts.partition_point(|from| *from <= time).checked_sub(1) {
-                    self.cuts[cut].operations += 1;
-                }
-            }
-            // Whoever asked shortly before the end of the measurement may still get an answer.
-            if end.is_none() && record.time + PATIENCE > self.until {
-                continue;
-            }
-            for (cut, sides) in self.cuts.iter_mut().zip(&self.parted) {
-                let side = sides.iter().position(|side| side.contains(&owner(record.process)));
-                if let Some(side) = side.filter(|_| (cut.from..cut.to).contains(&record.time)) {
-                    cut.sides[side].asked += 1;
-                    cut.sides[side].answered += u64::from(ok.is_some());
-                }
+        for time in &violation_times {
+            if let Some(partition) = self.latest_partition(*time) {
+                partition.violations += 1;
             }
         }
-        for time in violations {
-            quiet.violations.0 += u64::from(calm(time, time));
-            if let Some(cut) = starts.partition_point(|from| *from <= time).checked_sub(1) {
-                self.cuts[cut].violations += 1;
-            }
-        }
-        for cut in &mut self.cuts {
-            // What reached no node is the network's fault, and is counted with the rest.
-            let (c, a) = (cut.violations > 0, !cut.silent.is_empty());
-            cut.given_up = match (c, a) {
-                (false, false) => GivenUp::Neither,
-                (true, false) => GivenUp::Consistency,
-                (false, true) => GivenUp::Availability,
-                (true, true) => GivenUp::Both,
+        for partition in &mut self.partitions {
+            // Only probes decide availability. A request that reached no server is the network's failure.
+            let is_consistent = partition.violations == 0;
+            let is_available = partition.silent.is_empty();
+            partition.given_up = match (is_consistent, is_available) {
+                (true, true) => GivenUp::Neither,
+                (false, true) => GivenUp::Consistency,
+                (true, false) => GivenUp::Availability,
+                (false, false) => GivenUp::Both,
             };
         }
-        let median = |list: &mut Vec<u64>| {
-            small::sort_by_key(list, |span| *span);
-            list.get(list.len() / 2).copied()
-        };
-        (quiet.read, quiet.write) = (median(&mut reads), median(&mut writes));
-        self.measured = Some(quiet);
-        self.impact = self.x.faults().iter().any(|fault| fault.from < self.until).then(|| {
-            let document = self.x.document();
-            let ending =
-                client_impact(&self.x, default_opening_time(document).max(document.workload.warm_up.0));
-            let outage = ending.outage.map(|(from, to)| to - from);
-            Impact { until: self.until, asked: ending.asked, answered: ending.answered, outage }
-        });
+        self.fault_free = Some(fault_free_stats(&self.experiment, &requests, &violation_times));
+        self.impact = self.measure_impact();
     }
+
+    /// The last partition that started at or before `time`, whether or not it has healed.
+    fn latest_partition(&mut self, time: u64) -> Option<&mut PartitionCost> {
+        let started_count = self.partitions.partition_point(|partition| partition.from <= time);
+        self.partitions[..started_count].last_mut()
+    }
+
+    fn count_requests_by_side(&mut self, requests: &[Request]) {
+        for request in requests {
+            let may_still_succeed = request.is_pending && request.sent_at + MAX_RESPONSE_TIME > self.until;
+            if may_still_succeed {
+                continue;
+            }
+            for (partition, sides) in self.partitions.iter_mut().zip(&self.side_members) {
+                if (partition.from..partition.to).contains(&request.sent_at)
+                    && let Some(side) = sides.iter().position(|members| members.contains(&request.client))
+                {
+                    partition.sides[side].asked += 1;
+                    partition.sides[side].answered += u64::from(request.succeeded_at.is_some());
+                }
+            }
+        }
+    }
+
+    fn measure_impact(&self) -> Option<Impact> {
+        let has_faults = self.experiment.faults().iter().any(|fault| fault.from < self.until);
+        has_faults.then(|| {
+            let document = self.experiment.document();
+            let from = default_opening_time(document).max(document.workload.warm_up.0);
+            let impact = client_impact(&self.experiment, from);
+            let outage = impact.outage.map(|(from, to)| to - from);
+            Impact { until: self.until, asked: impact.asked, answered: impact.answered, outage }
+        })
+    }
+}
+
+/// A request of the scenario's workload. Times are in ns.
+struct Request {
+    /// The id of the node that sent it.
+    client: u32,
+    is_read: bool,
+    sent_at: u64,
+    succeeded_at: Option<u64>,
+    is_pending: bool,
+}
+
+fn workload_requests(experiment: &Experiment) -> Vec<Request> {
+    let history = experiment.instance().history();
+    // Indexed by invocation.
+    let mut completions: Vec<Option<&Record>> = vec![None; history.records().len()];
+    for record in history.records() {
+        if let Event::Complete { invoke, .. } = &record.what {
+            completions[*invoke] = Some(record);
+        }
+    }
+    let is_success =
+        |record: &&Record| matches!(record.what, Event::Complete { outcome: Outcome::Ok(_), .. });
+    let mut requests = Vec::new();
+    for (record, completion) in history.records().iter().zip(completions) {
+        if let Event::Invoke(call) = &record.what
+            && history.is_workload(record)
+        {
+            requests.push(Request {
+                client: experiment
+                    .recorder
+                    .process_owners
+                    .get(record.process as usize)
+                    .copied()
+                    .unwrap_or(u32::MAX),
+                is_read: matches!(call, Call::Read { .. }),
+                sent_at: record.time,
+                succeeded_at: completion.filter(is_success).map(|completion| completion.time),
+                is_pending: completion.is_none(),
+            });
+        }
+    }
+    requests
+}
+
+fn workload_violation_times(experiment: &Experiment) -> Vec<u64> {
+    let history = experiment.instance().history();
+    let marks = experiment.instance().checker().violations().iter();
+    marks.filter(|mark| history.is_workload(&history.records()[mark.record])).map(|mark| mark.time).collect()
+}
+
+fn fault_free_stats(
+    experiment: &Experiment,
+    requests: &[Request],
+    violation_times: &[u64],
+) -> FaultFreeStats {
+    let faults = experiment.faults();
+    let is_fault_free = |from: u64, to: u64| {
+        faults
+            .iter()
+            .all(|fault| fault.no_effect || to < fault.from || from > fault.to.saturating_add(SETTLING_TIME))
+    };
+    let mut read_latencies = Vec::new();
+    let mut write_latencies = Vec::new();
+    for request in requests {
+        if let Some(end) = request.succeeded_at.filter(|end| is_fault_free(request.sent_at, *end)) {
+            let latencies = if request.is_read { &mut read_latencies } else { &mut write_latencies };
+            latencies.push(end - request.sent_at);
+        }
+    }
+    let violation_count = violation_times.iter().filter(|time| is_fault_free(**time, **time)).count();
+    let operation_count = read_latencies.len() + write_latencies.len();
+    FaultFreeStats {
+        read: median(read_latencies),
+        write: median(write_latencies),
+        violations: (violation_count as u64, operation_count as u64),
+    }
+}
+
+fn median(mut values: Vec<u64>) -> Option<u64> {
+    small::sort_by_key(&mut values, |value| *value);
+    values.get(values.len() / 2).copied()
 }

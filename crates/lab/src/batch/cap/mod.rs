@@ -1,18 +1,21 @@
-//! What each partition of a run cost: consistency, availability, both or neither (Gilbert and Lynch, "Brewer's
-//! Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services", 2002), for the run in hand
-//! and, with the same seed and faults, for a stronger and a weaker setting; and what the choice costs where no fault is
-//! (Abadi, "Consistency Tradeoffs in Modern Distributed Database System Design", 2012: PACELC).
+//! Measures what each network partition cost: consistency, availability, both or neither.
 //!
-//! Consistency is linearizability. Availability is that every request to a node that is up gets an answer that is no
-//! error: three times in each partition a copy of the world is taken in which every live node is asked to write and to
-//! read, by a client on its side. How many of the run's own requests were answered within the client's timeout is counted
-//! besides: some of them reach no node at all.
+//! The analysis reruns the current scenario, and then up to two alternatives with stronger or weaker
+//! guarantees, all with the same seed and faults. It uses the definitions of Gilbert and Lynch ("Brewer's
+//! Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services", 2002):
 //!
-//! - `alternatives`: which other settings the run is compared with;
-//! - `measure`: one run, measured.
+//! - *Consistency* is linearizability.
+//! - *Availability* means that every request to a live node gets a response that is not an error. To test it,
+//!   the simulation is forked three times during each partition. In the fork, a client on the same side
+//!   *probes* each live server with a write and a read. The success rate of the scenario's own requests is
+//!   reported separately, because some of those never reach a server.
+//!
+//! The analysis also measures latency and consistency outside of faults, which is the "else" of PACELC
+//! (Abadi, "Consistency Tradeoffs in Modern Distributed Database System Design", 2012).
 
 mod alternatives;
 mod measure;
+mod probe;
 
 use netsplit_scenario::Scenario;
 use serde::Serialize;
@@ -21,144 +24,146 @@ use crate::run::experiment::Experiment;
 use alternatives::scenarios_to_compare;
 use measure::MeasuredRun;
 
-/// What was given up during a partition.
+/// The property that a system gave up during a partition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum GivenUp {
-    /// Every live node answered, and an order explains all answers.
+    /// Every live server answered, and the history is linearizable.
     #[default]
     Neither,
-    /// Some answers contradict each other.
+    /// The history is not linearizable.
     Consistency,
-    /// Some live node did not answer.
+    /// A live server failed to answer a probe.
     Availability,
-    /// Both.
+    /// Both consistency and availability.
     Both,
 }
 
-/// Requests of the clients on one side of a partition.
+/// One side of a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Side {
-    /// Its servers, by name.
+    /// The names of the servers on this side.
     pub servers: Vec<String>,
-    /// Requests.
+    /// The number of requests that clients on this side sent during the partition.
     pub asked: u64,
-    /// Those that were answered in time.
+    /// The number of those requests that succeeded.
     pub answered: u64,
 }
 
-/// A partition in one run.
+/// The effects of one partition in one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct PartitionCost {
-    /// From (ns).
+    /// The start of the partition (ns).
     pub from: u64,
-    /// To (ns).
+    /// The time at which it healed (ns). For a partition that never heals, the end of the observation.
     pub to: u64,
-    /// What was given up.
+    /// The property that the system gave up.
     pub given_up: GivenUp,
-    /// Sides, the one with the most servers first.
+    /// The sides, sorted by number of servers, largest first.
     pub sides: Vec<Side>,
-    /// Live servers that a client could ask during it.
+    /// The number of live servers that were probed. A server is probed only if a client is on its side.
     pub live: u64,
-    /// Those of them that once did not answer.
+    /// The names of the servers that failed at least one probe.
     pub silent: Vec<String>,
-    /// Operations that were answered from its beginning until the next one.
+    /// The number of operations that succeeded between the start of this partition and the start of the next.
     pub operations: u64,
-    /// Those of them that nothing explains.
+    /// The number of those operations that violate consistency.
     pub violations: u64,
-    /// Keys on which replicas differed when it healed; nothing where the algorithm does not show its replicas.
+    /// The number of keys on which replicas differed when the partition healed. `None` if the system does not
+    /// expose its replicas.
     pub differing: Option<u64>,
-    /// How long after that they agreed again (ns), if they did.
+    /// The time from healing until the replicas converged (ns), if they did.
     pub converged: Option<u64>,
 }
 
 impl PartitionCost {
-    /// Requests, and those that were answered in time.
+    /// The totals over all sides, as `(requests sent, requests that succeeded)`.
     #[must_use]
     pub fn request_counts(&self) -> (u64, u64) {
-        self.sides
-            .iter()
-            .fold((0, 0), |(asked, answered), side| (asked + side.asked, answered + side.answered))
+        (self.sides.iter().map(|side| side.asked).sum(), self.sides.iter().map(|side| side.answered).sum())
     }
 }
 
-/// The time without any fault.
+/// Latency and consistency in the parts of a run that no fault affects.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct FaultFreeStats {
-    /// Median latency of reads (ns).
+    /// The median read latency (ns).
     pub read: Option<u64>,
-    /// Median latency of writes (ns).
+    /// The median write latency (ns).
     pub write: Option<u64>,
-    /// Operations that nothing explains, and all.
+    /// The operation counts, as `(violations, successful operations)`.
     pub violations: (u64, u64),
 }
 
-/// The clients' experience of the run so far, faults included. The numbers are those of a story's end card.
+/// The clients' experience of the whole run, faults included. The numbers match those on a story's end card.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Impact {
     /// The time up to which the run was measured (ns).
     pub until: u64,
-    /// Requests.
+    /// The number of requests.
     pub asked: u64,
-    /// Requests that were answered.
+    /// The number of requests that succeeded.
     pub answered: u64,
-    /// The longest time in which clients waited and nobody was served (ns).
+    /// The length of the longest outage (ns), if there was one.
     pub outage: Option<u64>,
 }
 
-/// A run, measured.
+/// The results for one configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Measurement {
-    /// What it is called: an algorithm, or a parameter and its value.
+    /// The configuration's name: a system, or a parameter and its value.
     pub title: String,
-    /// What it promises readers, in a sentence.
+    /// A sentence that describes its consistency promise.
     pub promise: String,
-    /// Its partitions.
+    /// The cost of each partition, in time order.
     pub cuts: Vec<PartitionCost>,
-    /// The time without faults.
+    /// The behavior outside of faults.
     pub calm: FaultFreeStats,
-    /// The whole run, if it has any fault.
+    /// The impact on clients, or `None` if the run has no faults.
     pub impact: Option<Impact>,
 }
 
-/// The runs that are compared, on their way.
+/// An analysis in progress. Call [`Self::advance`] until it returns `true`, then read [`Self::measurements`].
 pub struct CapAnalysis {
     runs: Vec<MeasuredRun>,
 }
 
 impl CapAnalysis {
-    /// What would be compared: the scenarios of these runs, none of which is built yet.
+    /// The scenarios that [`Self::new`] would compare, without running them.
     #[must_use]
-    pub fn scenarios(x: &Experiment) -> Vec<Scenario> {
-        scenarios_to_compare(x).into_iter().flatten().map(|(_, scenario)| scenario).collect()
+    pub fn scenarios(experiment: &Experiment) -> Vec<Scenario> {
+        scenarios_to_compare(experiment).into_iter().flatten().map(|candidate| candidate.scenario).collect()
     }
 
-    /// For the run in hand, as far as it goes; nothing where the algorithm keeps no data.
+    /// Starts analyzing the partitions that `experiment` has reached so far. Returns `None` if
+    /// linearizability does not apply to its system.
     #[must_use]
-    pub fn new(x: &Experiment) -> Option<Self> {
-        let runs: Vec<MeasuredRun> = scenarios_to_compare(x)?
+    pub fn new(experiment: &Experiment) -> Option<Self> {
+        let runs: Vec<MeasuredRun> = scenarios_to_compare(experiment)?
             .into_iter()
-            .filter_map(|(title, s)| MeasuredRun::new(x, title, &s))
+            .filter_map(|candidate| {
+                MeasuredRun::new(candidate.title, &candidate.scenario, experiment.frontier())
+            })
             .collect();
         (!runs.is_empty()).then_some(Self { runs })
     }
 
-    /// Goes on, by about so many events; true when all is measured.
-    pub fn advance(&mut self, events: u64) -> bool {
+    /// Simulates about `event_budget` more events. Returns `true` once every run has been measured.
+    pub fn advance(&mut self, event_budget: u64) -> bool {
         match self.runs.iter_mut().find(|run| !run.is_done()) {
-            Some(run) => run.advance(events),
+            Some(run) => run.advance(event_budget),
             None => return true,
         }
         self.runs.iter().all(MeasuredRun::is_done)
     }
 
-    /// How much of the way is behind it, in thousandths.
+    /// The progress, from 0 to 1,000.
     #[must_use]
     pub fn progress(&self) -> u64 {
         self.runs.iter().map(MeasuredRun::progress).sum::<u64>() / self.runs.len().max(1) as u64
     }
 
-    /// What was measured so far: a run is there once it is done. The first is the run in hand.
+    /// The results of the runs that have finished, starting with the experiment's own configuration.
     #[must_use]
     pub fn measurements(&self) -> Vec<Measurement> {
         self.runs.iter().filter(|run| run.is_done()).map(MeasuredRun::measurement).collect()

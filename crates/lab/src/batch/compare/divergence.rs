@@ -1,4 +1,8 @@
 //! Finds the first event at which two runs differ.
+//!
+//! Runs of the same system are compared by their trace hashes. A hash also covers the contents of messages,
+//! so for different systems it would differ almost immediately. Those runs are compared event by event
+//! instead.
 
 use netsplit_sim::trace::Record;
 use serde::Serialize;
@@ -10,107 +14,116 @@ use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
 
-/// Events that are compared at once, where two runs are compared event by event.
-const SLICE: u64 = 4_096;
+/// The number of events to replay at a time in an event-by-event comparison.
+const BATCH_SIZE: u64 = 4_096;
 
 /// The first event at which two runs differ.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Divergence {
-    /// Its number, in both.
+    /// The event's number, which is the same in both runs.
     pub event: u64,
-    /// When it happened in the earlier one (ns).
+    /// The earlier of the event's times in the two runs (ns).
     pub time: u64,
-    /// What happened in the first run; nothing where it ended before.
+    /// A description of the event in the first run. Empty if that run ended before it.
     pub a: String,
-    /// What happened in the second run.
+    /// The same for the second run.
     pub b: String,
-    /// All events are the same in both, and from this one on messages say something else.
+    /// Whether the runs have the same sequence of events, and differ only in the contents of messages.
     pub contents: bool,
 }
 
 impl Comparison<'_> {
-    /// The first event at which they differ, as far as both have been simulated; nothing where they are the same so far.
+    /// The first event at which the runs differ, or `None` if they are identical as far as they were
+    /// simulated.
     #[must_use]
     pub fn divergence(&self) -> Option<Divergence> {
-        let (a, b) = (self.a, self.b);
-        let same_system = a.scenario.system == b.scenario.system;
-        let events = if same_system { by_hash(a, b) } else { by_events(a, b) };
-        let same_algorithm = a.scenario.system.algorithm == b.scenario.system.algorithm;
-        let contents = events.is_none() && same_algorithm;
-        let event = events.or_else(|| if contents { by_hash(a, b) } else { None })?;
-        let at = |x: &Experiment| -> (Option<u64>, String) {
-            let window = TraceWindow::replay(x, event, event);
-            let Some(record) = window.event(event) else { return (None, String::new()) };
-            let subject = if record.node == u32::MAX { String::new() } else { x.node_name(record.node) };
-            let sentence = window.sentence(x, record);
-            (Some(record.time), format!("{subject} {sentence}").trim_start().to_owned())
+        let Self { a, b, .. } = *self;
+        let (event, contents) = if a.scenario.system == b.scenario.system {
+            (first_different_hash(a, b)?, false)
+        } else if let Some(event) = first_different_event(a, b) {
+            (event, false)
+        } else if a.scenario.system.algorithm == b.scenario.system.algorithm {
+            (first_different_hash(a, b)?, true)
+        } else {
+            return None;
         };
-        let ((a_time, a), (b_time, b)) = (at(a), at(b));
-        let time = a_time.into_iter().chain(b_time).min().unwrap_or(self.a.now().min(self.b.now()));
-        Some(Divergence { event, time, a, b, contents })
+        let (a_time, a_description) = describe_event(a, event);
+        let (b_time, b_description) = describe_event(b, event);
+        let time = a_time.into_iter().chain(b_time).min().unwrap_or(a.now().min(b.now()));
+        Some(Divergence { event, time, a: a_description, b: b_description, contents })
     }
 }
 
-/// Where two runs of the same algorithm differ: the hash of everything so far, by halving.
-fn by_hash(a: &Experiment, b: &Experiment) -> Option<u64> {
-    let hash = |x: &Experiment, event: u64| {
-        let mut replay = Replay::before_event(x, event + 1);
-        replay.run_to_event(x, event, x.frontier());
+/// An event's time and description, or `(None, "")` if the run does not have the event.
+fn describe_event(experiment: &Experiment, event: u64) -> (Option<u64>, String) {
+    let window = TraceWindow::replay(experiment, event, event);
+    let Some(record) = window.event(event) else { return (None, String::new()) };
+    let has_node = record.node != u32::MAX;
+    let subject = if has_node { experiment.node_name(record.node) } else { String::new() };
+    let sentence = window.sentence(experiment, record);
+    (Some(record.time), format!("{subject} {sentence}").trim_start().to_owned())
+}
+
+/// Finds the first event after which the trace hashes differ. The hash is cumulative, so binary search works.
+fn first_different_hash(a: &Experiment, b: &Experiment) -> Option<u64> {
+    let state_after = |experiment: &Experiment, event: u64| {
+        let mut replay = Replay::before_event(experiment, event + 1);
+        replay.run_to_event(experiment, event, experiment.frontier());
         (replay.simulation.events(), replay.simulation.trace_hash())
     };
-    let differs = |event: u64| hash(a, event) != hash(b, event);
-    let last = a.time_travel.frontier.events.max(b.time_travel.frontier.events);
-    if !differs(last) {
+    let differs_after = |event: u64| state_after(a, event) != state_after(b, event);
+    let last_event = a.time_travel.frontier.events.max(b.time_travel.frontier.events);
+    if !differs_after(last_event) {
         return None;
     }
-    let (mut same, mut other) = (0, last);
-    if differs(0) {
+    if differs_after(0) {
         return Some(1);
     }
-    while other - same > 1 {
-        let middle = same.midpoint(other);
-        if differs(middle) { other = middle } else { same = middle }
+    let mut last_equal = 0;
+    let mut first_different = last_event;
+    while first_different - last_equal > 1 {
+        let middle = last_equal.midpoint(first_different);
+        if differs_after(middle) { first_different = middle } else { last_equal = middle }
     }
-    Some(other)
+    Some(first_different)
 }
 
-/// Where two runs of different systems differ: the first event that is another, by time, kind, place and message.
-fn by_events(a: &Experiment, b: &Experiment) -> Option<u64> {
-    let key = |x: &Experiment, record: &Record| {
-        let message = if record.sent > 0 { TraceWindow::message_label(x, record) } else { String::new() };
-        (
-            record.event,
-            record.time,
-            record.kind as u8,
-            x.node_name(record.node),
-            x.node_name(record.peer),
-            message,
-        )
+/// Finds the first event that differs in its time, kind, nodes or type of message.
+fn first_different_event(a: &Experiment, b: &Experiment) -> Option<u64> {
+    // Compares names, because two systems can number their nodes and messages differently.
+    let comparison_key = |experiment: &Experiment, record: &Record| {
+        let message =
+            if record.sent > 0 { TraceWindow::message_label(experiment, record) } else { String::new() };
+        let node = experiment.node_name(record.node);
+        let peer = experiment.node_name(record.peer);
+        (record.event, record.time, record.kind as u8, node, peer, message)
     };
-    let mut sides = [a, b].map(|x| (x, Replay::before_event(x, 0), Vec::new()));
-    let mut event = 0;
+    let mut a_replay = Replay::before_event(a, 0);
+    let mut b_replay = Replay::before_event(b, 0);
+    let mut batch_end = 0;
     loop {
-        event += SLICE;
-        for (x, replay, records) in &mut sides {
-            replay.run_traced(x, event, x.frontier(), records, None);
+        batch_end += BATCH_SIZE;
+        let mut a_records = Vec::new();
+        let mut b_records = Vec::new();
+        a_replay.run_traced(a, batch_end, a.frontier(), &mut a_records, None);
+        b_replay.run_traced(b, batch_end, b.frontier(), &mut b_records, None);
+        for (a_record, b_record) in a_records.iter().zip(&b_records) {
+            if comparison_key(a, a_record) != comparison_key(b, b_record) {
+                return Some(a_record.event);
+            }
         }
-        let [(_, _, left), (_, _, right)] = &sides;
-        let pairs = left.iter().zip(right);
-        if let Some((one, _)) = pairs.into_iter().find(|(one, other)| key(a, one) != key(b, other)) {
-            return Some(one.event);
+        // If one run has ended, the other run's next event is the first difference.
+        let common_len = a_records.len().min(b_records.len());
+        if let Some(extra) = a_records.get(common_len).or(b_records.get(common_len)) {
+            return Some(extra.event);
         }
-        if left.len() != right.len() {
-            let both = left.len().min(right.len());
-            return left.get(both).or(right.get(both)).map(|record| record.event);
-        }
-        if left.is_empty() {
+        if common_len == 0 {
             return None;
         }
-        sides.iter_mut().for_each(|(_, _, records)| records.clear());
     }
 }
 
-/// A divergence in one sentence.
+/// Describes a divergence in one sentence.
 #[must_use]
 pub fn describe_divergence(divergence: &Divergence) -> String {
     let args = [

@@ -1,5 +1,8 @@
-//! Two runs locked to one clock. They differ in what the document's `compare` says (an algorithm, parameters, a branch's
-//! faults); seed, traffic and the remaining faults are the same.
+//! Compares two runs side by side.
+//!
+//! A scenario's `compare` field describes the second run as a change to the first: another algorithm, other
+//! parameters, or the faults of a branch. Everything else is shared, including the seed and the workload.
+//! [`Pair`] advances both runs in lockstep, and [`Comparison`] reports how they differ.
 
 mod divergence;
 
@@ -17,233 +20,261 @@ use crate::run::experiment::stepping::Advance;
 
 pub use divergence::{Divergence, describe_divergence};
 
-/// A run and the one that it is compared with.
+/// Two runs that advance in lockstep.
 pub struct Pair {
-    /// The document's own run.
+    /// The scenario's own run.
     pub a: Experiment,
-    /// The other one.
+    /// The run that it is compared with.
     pub b: Experiment,
-    /// What each is called.
+    /// The display names of `a` and `b`.
     pub titles: (String, String),
 }
 
-/// Two runs, to be asked how they differ.
+/// A borrowed view of two runs, which reports how they differ.
 #[derive(Clone, Copy)]
 pub struct Comparison<'a> {
-    /// The document's own run.
+    /// The scenario's own run.
     pub a: &'a Experiment,
-    /// The other one.
+    /// The run that it is compared with.
     pub b: &'a Experiment,
-    /// What each is called.
+    /// The display names of `a` and `b`.
     pub titles: (&'a str, &'a str),
 }
 
-/// A number of both runs.
+/// The values of one metric in both runs.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct MetricComparison {
-    /// Its id in reports.
+    /// The metric's id in reports.
     pub id: String,
-    /// In words.
+    /// The metric's display name.
     pub label: String,
-    /// "ms", "/s" or "".
+    /// `"ms"`, `"/s"`, or empty if the metric has no unit.
     pub unit: &'static str,
-    /// In the first run.
+    /// The value in the first run.
     pub a: Option<f64>,
-    /// In the second run.
+    /// The value in the second run.
     pub b: Option<f64>,
-    /// The second against the first: "16.2× lower", "same", "none".
+    /// The second value relative to the first, such as "16.2× lower" or "same".
     pub words: String,
 }
 
-/// A promise and what became of it in both runs; nothing where one of them makes no such promise.
+/// The grades of one promise in both runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct VerdictComparison {
-    /// Id of the promise.
+    /// The promise's id.
     pub promise: String,
-    /// In the first run: "kept", "broken" and so on.
+    /// The id of the grade in the first run, such as `"kept"`. `None` if that run has no such promise.
     pub a: Option<String>,
-    /// In the second run.
+    /// The same for the second run.
     pub b: Option<String>,
 }
 
-/// The share of operations that were answered within so many milliseconds, in points.
+/// A cumulative latency distribution, as points of `(latency in ms, share of operations answered by then)`.
 pub type LatencyCurve = Vec<(f64, f64)>;
 
 impl Pair {
-    /// Both runs of a document, at 0.
+    /// Opens both runs of a scenario at time 0.
     ///
     /// # Errors
-    /// Every problem of the document, and where it compares nothing.
+    /// Fails if the scenario is invalid or has no `compare` field.
     pub fn open(scenario: &Scenario) -> Result<Self, Problems> {
         let second = compared_scenario(scenario)?;
-        let mut first = scenario.clone();
-        (first.branches, first.compare) = (Vec::new(), None);
-        let said = scenario.compare.as_ref().map(|compare| compare.title.clone()).unwrap_or_default();
-        let pair = Self::new(Experiment::open(&first)?, Experiment::open(&second)?);
-        Ok(if said.is_empty() { pair } else { Self { titles: (pair.titles.0, said), ..pair } })
+        let first = Scenario { branches: Vec::new(), compare: None, ..scenario.clone() };
+        let mut pair = Self::new(Experiment::open(&first)?, Experiment::open(&second)?);
+        if let Some(compare) = scenario.compare.as_ref().filter(|compare| !compare.title.is_empty()) {
+            pair.titles.1 = compare.title.clone();
+        }
+        Ok(pair)
     }
 
-    /// Two runs that stand at the same instant.
+    /// Pairs two runs whose cursors are at the same time, and gives them their [`default_titles`].
     #[must_use]
     pub fn new(a: Experiment, b: Experiment) -> Self {
         let titles = default_titles(&a, &b);
         Self { a, b, titles }
     }
 
-    /// Moves both on, running about so many events of each; neither gets ahead of what the other reached.
-    pub fn advance(&mut self, until_ns: u64, budget_events: u64) -> Advance {
+    /// Advances both runs toward `until_ns`, simulating about `event_budget` events in each. If `b` falls
+    /// behind, `a` waits for it.
+    pub fn advance(&mut self, until_ns: u64, event_budget: u64) -> Advance {
         if self.b.now() >= self.a.now() {
-            self.a.advance(until_ns, budget_events);
+            self.a.advance(until_ns, event_budget);
         }
-        let reached = self.a.now().min(until_ns.max(self.b.now()));
-        self.b.advance(reached, budget_events);
-        let over = |x: &Experiment| x.now() >= until_ns.min(x.duration()) || x.finished();
-        Advance { reached_ns: self.now(), done: over(&self.a) && over(&self.b) }
+        let b_target = self.a.now().min(until_ns.max(self.b.now()));
+        self.b.advance(b_target, event_budget);
+        let is_done = |run: &Experiment| run.now() >= until_ns.min(run.duration()) || run.finished();
+        Advance { reached_ns: self.now(), done: is_done(&self.a) && is_done(&self.b) }
     }
 
-    /// Puts both to an instant.
-    pub fn seek(&mut self, t_ns: u64) {
-        self.a.seek(t_ns);
-        self.b.seek(t_ns);
+    /// Moves both cursors to the given time.
+    pub fn seek(&mut self, time_ns: u64) {
+        self.a.seek(time_ns);
+        self.b.seek(time_ns);
     }
 
-    /// The instant that both have reached (ns).
+    /// The time that both runs have reached (ns).
     #[must_use]
     pub fn now(&self) -> u64 {
         self.a.now().min(self.b.now())
     }
 
-    /// Both, to be asked how they differ.
+    /// Borrows both runs to compare them.
     #[must_use]
     pub fn comparison(&self) -> Comparison<'_> {
         Comparison { a: &self.a, b: &self.b, titles: (&self.titles.0, &self.titles.1) }
     }
 }
 
-/// What two runs are called where nobody has named them: after their algorithms, if those differ.
+/// The names of the two systems if they differ, and otherwise "A" and "B".
 #[must_use]
 pub fn default_titles(a: &Experiment, b: &Experiment) -> (String, String) {
-    let title = |x: &Experiment, other: &Experiment, or: &str| {
-        let differs = x.instance().algorithm().id != other.instance().algorithm().id;
-        if differs { labels::system_name(x.instance().algorithm()) } else { or.to_owned() }
-    };
-    (title(a, b, "A"), title(b, a, "B"))
+    let a_algorithm = a.instance().algorithm();
+    let b_algorithm = b.instance().algorithm();
+    if a_algorithm.id == b_algorithm.id {
+        ("A".to_owned(), "B".to_owned())
+    } else {
+        (labels::system_name(a_algorithm), labels::system_name(b_algorithm))
+    }
+}
+
+/// A comparison chart. Each run's line is the sum of some lines in one of that run's own charts.
+struct ChartSpec {
+    id: &'static str,
+    source_chart: &'static str,
+    source_lines: &'static [usize],
+}
+
+/// The lines of `latency` are p50 and p99. Those of `throughput` are ok, failed and timed out.
+const CHARTS: [ChartSpec; 3] = [
+    ChartSpec { id: "p99", source_chart: "latency", source_lines: &[1] },
+    ChartSpec { id: "ok", source_chart: "throughput", source_lines: &[0] },
+    ChartSpec { id: "failures", source_chart: "throughput", source_lines: &[1, 2] },
+];
+
+impl ChartSpec {
+    fn source<'a>(&self, charts: &'a [Chart]) -> Option<&'a Chart> {
+        charts.iter().find(|chart| chart.id == self.source_chart)
+    }
+
+    /// Computes one run's line from its charts. A point is `None` if no source line has a value there.
+    fn line(&self, charts: &[Chart]) -> Vec<Option<f64>> {
+        let Some(source) = self.source(charts) else { return Vec::new() };
+        let point_count = source.lines.first().map_or(0, |(_, values)| values.len());
+        let sum_at = |point: usize| {
+            let lines = self.source_lines.iter().filter_map(|line| source.lines.get(*line));
+            let values: Vec<f64> = lines.filter_map(|(_, values)| *values.get(point)?).collect();
+            (!values.is_empty()).then(|| values.iter().sum())
+        };
+        (0..point_count).map(sum_at).collect()
+    }
 }
 
 impl Comparison<'_> {
-    /// Charts with a line for each run: 99th percentile, operations that are ok, and those that are not.
+    /// Charts of p99 latency, successful operations and unsuccessful operations, with one line for each run.
     #[must_use]
     pub fn charts(&self) -> Vec<Chart> {
-        let (a, b) = (self.a.time_series().charts(), self.b.time_series().charts());
-        let line = |charts: &[Chart], id: &str, lines: &[usize]| -> Vec<Option<f64>> {
-            let Some(chart) = charts.iter().find(|chart| chart.id == id) else { return Vec::new() };
-            let count = chart.lines.first().map_or(0, |(_, values)| values.len());
-            let value = |at: usize| {
-                let values: Vec<f64> =
-                    lines.iter().filter_map(|line| *chart.lines.get(*line)?.1.get(at)?).collect();
-                (!values.is_empty()).then(|| values.iter().sum())
-            };
-            (0..count).map(value).collect()
+        let a_charts = self.a.time_series().charts();
+        let b_charts = self.b.time_series().charts();
+        let (a_title, b_title) = self.titles;
+        let build_chart = |spec: &ChartSpec| {
+            Some(Chart {
+                id: spec.id.to_owned(),
+                label: translate(&format!("compare-{}", spec.id), &[]),
+                lines: vec![
+                    (a_title.to_owned(), spec.line(&a_charts)),
+                    (b_title.to_owned(), spec.line(&b_charts)),
+                ],
+                ..spec.source(&a_charts)?.clone()
+            })
         };
-        // By the lines of the charts of every run: latency has p50 and p99; throughput ok, failed, timed out.
-        let wanted: [(&str, &str, &[usize]); 3] =
-            [("p99", "latency", &[1]), ("ok", "throughput", &[0]), ("failures", "throughput", &[1, 2])];
-        let chart = |(id, of, lines): (&str, &str, &[usize])| {
-            let like = a.iter().find(|chart| chart.id == of)?;
-            let both = vec![
-                (self.titles.0.to_owned(), line(&a, of, lines)),
-                (self.titles.1.to_owned(), line(&b, of, lines)),
-            ];
-            let label = translate(&format!("compare-{id}"), &[]);
-            Some(Chart { id: id.to_owned(), label, lines: both, ..like.clone() })
-        };
-        wanted.into_iter().filter_map(chart).collect()
+        CHARTS.iter().filter_map(build_chart).collect()
     }
 
-    /// How latency is distributed in both.
+    /// The latency distributions of `a` and `b`.
     #[must_use]
     pub fn curves(&self) -> (LatencyCurve, LatencyCurve) {
-        let curve = |x: &Experiment| x.metrics().latency_curve(x.overdue_waits().len());
+        let curve = |run: &Experiment| run.metrics().latency_curve(run.overdue_waits().len());
         (curve(self.a), curve(self.b))
     }
 
-    /// Both runs in numbers, up to their cursors.
+    /// The metrics of both runs up to their cursors: first the common ones, then the system-specific ones
+    /// that both runs have.
     #[must_use]
     pub fn rows(&self) -> Vec<MetricComparison> {
-        rows(&self.a.report(), &self.b.report())
+        compare_metrics(&self.a.report(), &self.b.report())
     }
 
-    /// What became of the promises in both.
+    /// The grades of every promise that either run has.
     #[must_use]
     pub fn verdicts(&self) -> Vec<VerdictComparison> {
-        verdicts(&self.a.report(), &self.b.report())
+        compare_verdicts(&self.a.report(), &self.b.report())
     }
 }
 
-fn rows(a: &Report, b: &Report) -> Vec<MetricComparison> {
+fn compare_metrics(a_report: &Report, b_report: &Report) -> Vec<MetricComparison> {
     let mut rows = Vec::new();
-    let mut row = |id: &str, unit: &'static str, value: &dyn Fn(&Report) -> Option<f64>| {
-        let (a, b) = (value(a), value(b));
+    let mut add_row = |id: &str, unit: &'static str, value: &dyn Fn(&Report) -> Option<f64>| {
+        let (a, b) = (value(a_report), value(b_report));
         if a.is_some() || b.is_some() {
             let label = translate(&format!("compare-{}", id.replace(['.', '_'], "-")), &[]);
-            rows.push(MetricComparison { id: id.to_owned(), label, unit, a, b, words: against(a, b) });
+            let words = a.zip(b).map_or_else(String::new, |(a, b)| describe_ratio(a, b));
+            rows.push(MetricComparison { id: id.to_owned(), label, unit, a, b, words });
         }
     };
-    let latency = |report: &Report| report.metrics.latency_ms;
-    row("latency_ms.mean", "ms", &|r| latency(r).map(|l| l.mean));
-    row("latency_ms.p50", "ms", &|r| latency(r).map(|l| l.p50));
-    row("latency_ms.p99", "ms", &|r| latency(r).map(|l| l.p99));
-    row("latency_ms.max", "ms", &|r| latency(r).map(|l| l.max));
-    row("goodput_per_s", "/s", &|r| Some(r.metrics.goodput_per_s));
-    row("operations.ok", "", &|r| Some(r.metrics.operations.ok as f64));
-    row("operations.failed", "", &|r| Some(r.metrics.operations.failed as f64));
-    row("operations.timed_out", "", &|r| Some(r.metrics.operations.timed_out as f64));
-    row("operations.unanswered", "", &|r| latency(r).map(|l| l.unanswered as f64));
-    row("longest_queue", "", &|r| {
-        r.metrics.queues.values().map(|queue| f64::from(queue.most)).reduce(f64::max)
+    add_row("latency_ms.mean", "ms", &|report| Some(report.metrics.latency_ms?.mean));
+    add_row("latency_ms.p50", "ms", &|report| Some(report.metrics.latency_ms?.p50));
+    add_row("latency_ms.p99", "ms", &|report| Some(report.metrics.latency_ms?.p99));
+    add_row("latency_ms.max", "ms", &|report| Some(report.metrics.latency_ms?.max));
+    add_row("goodput_per_s", "/s", &|report| Some(report.metrics.goodput_per_s));
+    add_row("operations.ok", "", &|report| Some(report.metrics.operations.ok as f64));
+    add_row("operations.failed", "", &|report| Some(report.metrics.operations.failed as f64));
+    add_row("operations.timed_out", "", &|report| Some(report.metrics.operations.timed_out as f64));
+    add_row("operations.unanswered", "", &|report| Some(report.metrics.latency_ms?.unanswered as f64));
+    add_row("longest_queue", "", &|report| {
+        report.metrics.queues.values().map(|queue| f64::from(queue.most)).reduce(f64::max)
     });
-    let own: Vec<&String> = a.metrics.own.keys().filter(|id| b.metrics.own.contains_key(*id)).collect();
-    for id in own {
-        let (a, b) = (a.metrics.own.get(id).copied(), b.metrics.own.get(id).copied());
+    for (id, &a) in &a_report.metrics.own {
+        let Some(&b) = b_report.metrics.own.get(id) else { continue };
         let label = labels::metric(id);
-        rows.push(MetricComparison { id: id.clone(), label, unit: "", a, b, words: apart(a, b) });
+        let words = describe_difference(a, b);
+        rows.push(MetricComparison { id: id.clone(), label, unit: "", a: Some(a), b: Some(b), words });
     }
     rows
 }
 
-/// The second number of an algorithm's own against the first, in words. Of a whole number what lies between them says
-/// something, and the ratio nothing: no term is 1.4 times another.
-fn apart(a: Option<f64>, b: Option<f64>) -> String {
-    match (a, b) {
-        (Some(a), Some(b)) if a.fract() == 0.0 && b.fract() == 0.0 && (a - b).abs() >= 1.0 => {
-            let id = if b > a { "compare-above" } else { "compare-below" };
-            translate(id, &[("count", format_decimal((a - b).abs(), 0))])
-        }
-        _ => against(a, b),
+/// Describes `b` relative to `a` for a system-specific metric. Integers are compared by their difference,
+/// because a ratio is meaningless for values such as a Raft term.
+fn describe_difference(a: f64, b: f64) -> String {
+    let difference = (a - b).abs();
+    if a.fract() == 0.0 && b.fract() == 0.0 && difference >= 1.0 {
+        let message_id = if b > a { "compare-above" } else { "compare-below" };
+        translate(message_id, &[("count", format_decimal(difference, 0))])
+    } else {
+        describe_ratio(a, b)
     }
 }
 
-/// The second number against the first, in words.
-fn against(a: Option<f64>, b: Option<f64>) -> String {
-    let (Some(a), Some(b)) = (a, b) else { return String::new() };
-    let near = (a - b).abs() <= 0.01 * a.abs().max(b.abs());
-    let (id, ratio) = match (a, b) {
-        _ if near => return translate("compare-same", &[]),
-        _ if (a - b).abs() <= 0.05 * a.abs().max(b.abs()) => return translate("compare-near", &[]),
+/// Describes `b` as a multiple of `a`, unless they are within 5% of each other or one is zero.
+fn describe_ratio(a: f64, b: f64) -> String {
+    let is_within = |tolerance: f64| (a - b).abs() <= tolerance * a.abs().max(b.abs());
+    let (message_id, ratio) = match (a, b) {
+        _ if is_within(0.01) => return translate("compare-same", &[]),
+        _ if is_within(0.05) => return translate("compare-near", &[]),
         (_, 0.0) => return translate("compare-none", &[]),
         (0.0, _) => return translate("compare-only", &[]),
         _ if b.abs() > a.abs() => ("compare-higher", b / a),
         _ => ("compare-lower", a / b),
     };
-    translate(id, &[("times", format_decimal(ratio.abs(), if ratio < 10.0 { 1 } else { 0 }))])
+    let decimals = if ratio < 10.0 { 1 } else { 0 };
+    translate(message_id, &[("times", format_decimal(ratio.abs(), decimals))])
 }
 
-fn verdicts(a: &Report, b: &Report) -> Vec<VerdictComparison> {
-    // An invariant may have the name of a promise: what is broken counts.
-    let of = |report: &Report, id: &str| {
-        let mut all = report.verdicts.iter().filter(|verdict| verdict.promise == id);
-        let first = all.next()?;
-        Some(all.find(|verdict| verdict.verdict == "broken").unwrap_or(first).verdict.clone())
+fn compare_verdicts(a: &Report, b: &Report) -> Vec<VerdictComparison> {
+    // An invariant can have the same id as a promise. If either of them is broken, report that.
+    let grade_in = |report: &Report, id: &str| {
+        let mut verdicts = report.verdicts.iter().filter(|verdict| verdict.promise == id);
+        let first = verdicts.next()?;
+        Some(verdicts.find(|verdict| verdict.verdict == "broken").unwrap_or(first).verdict.clone())
     };
     let mut ids: Vec<&str> = Vec::new();
     for verdict in a.verdicts.iter().chain(&b.verdicts) {
@@ -252,6 +283,6 @@ fn verdicts(a: &Report, b: &Report) -> Vec<VerdictComparison> {
         }
     }
     ids.into_iter()
-        .map(|id| VerdictComparison { promise: id.to_owned(), a: of(a, id), b: of(b, id) })
+        .map(|id| VerdictComparison { promise: id.to_owned(), a: grade_in(a, id), b: grade_in(b, id) })
         .collect()
 }

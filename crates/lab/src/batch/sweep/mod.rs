@@ -1,9 +1,13 @@
-//! The same scenario over many seeds. A seed's result is a pure function of the scenario and the seed, and
-//! results are joined in the order of the seeds, so how many threads there were makes no difference.
+//! Runs one scenario with many seeds and summarizes the results.
+//!
+//! [`run_seed`] runs one seed and [`aggregate`] combines the results, so the caller decides how to
+//! parallelize. Each result depends only on the scenario and the seed, and results are combined in seed
+//! order, so the number of threads makes no difference. [`SweepRunner`] is for callers that must not block.
 
 mod statistics;
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use netsplit_scenario::{Problems, Scenario, Seed, View};
 use serde::Serialize;
@@ -16,206 +20,209 @@ pub use statistics::{
     Histogram, Spread, histogram, metric_names, round_histogram, seeds_by_verdict, spread_of,
 };
 
-/// Events between two words about how far a run is.
-const SLICE: u64 = 1 << 20;
+const EVENTS_PER_PROGRESS_REPORT: u64 = 1 << 20;
 
-/// The name of the longest time in which no write succeeded, among a seed's values.
+/// The key in [`SeedResult::values`] for the longest period in which no write succeeded.
 pub const WRITE_OUTAGE: &str = "longest_write_outage_ms";
 
-/// What one seed came to.
+/// The result of running one seed.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct SeedResult {
-    /// The seed.
+    /// The seed of this run.
     pub seed: u64,
-    /// 32 hexadecimal digits.
+    /// The hash of the run's trace, as 32 hexadecimal digits.
     pub trace_hash: String,
-    /// Events processed.
+    /// The number of events processed.
     pub events: u64,
-    /// Numbers by name; one that was not measured (the latency of no operation) is not there.
+    /// The metrics, by name. Undefined ones are omitted, such as the latency of a run without operations.
     pub values: BTreeMap<String, f64>,
-    /// What became of each promise ("kept", "broken" …).
+    /// The id of each promise's grade, such as `"kept"`, by promise id.
     pub verdicts: BTreeMap<String, String>,
-    /// The promises that this run speaks against, promised or not.
+    /// The ids of the properties that the run violated, whether or not the system promises them.
     pub against: Vec<String>,
 }
 
-/// What a sweep came to.
+/// The combined results of a sweep.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Sweep {
-    /// First seed.
+    /// The first seed.
     pub from: u64,
-    /// The seed after the last.
+    /// One past the last seed.
     pub to: u64,
-    /// Numbers, by name.
+    /// The distribution of each metric, by name.
     pub spreads: BTreeMap<String, Spread>,
-    /// Of each promise in how many seeds what became of it.
+    /// The number of seeds, by promise id and then by grade id.
     pub verdicts: BTreeMap<String, BTreeMap<String, u64>>,
-    /// Each seed's result, in order.
+    /// The individual results, sorted by seed.
     pub seeds: Vec<SeedResult>,
 }
 
-/// Runs the scenario with this seed.
+/// Runs the scenario to its end with the given seed.
 ///
 /// # Errors
-/// Every problem of the scenario.
+/// Returns all validation problems if the scenario is invalid.
 pub fn run_seed(scenario: &Scenario, seed: u64) -> Result<SeedResult, Problems> {
     run_seed_with_progress(scenario, seed, &|_| {})
 }
 
-/// The same, and says now and then how much of the run is done, from 0 to 1.
+/// Like [`run_seed`], but periodically calls `on_progress` with the fraction completed, from 0 to 1.
 ///
 /// # Errors
-/// Every problem of the scenario.
+/// Returns all validation problems if the scenario is invalid.
 pub fn run_seed_with_progress(
     scenario: &Scenario,
     seed: u64,
-    done: &dyn Fn(f64),
+    on_progress: &dyn Fn(f64),
 ) -> Result<SeedResult, Problems> {
-    let mut x = open(scenario, seed)?;
-    while !x.advance(x.duration(), SLICE).done {
-        done(x.now() as f64 / x.duration() as f64);
+    let mut experiment = open_seed(scenario, seed)?;
+    while !experiment.advance(experiment.duration(), EVENTS_PER_PROGRESS_REPORT).done {
+        on_progress(experiment.now() as f64 / experiment.duration() as f64);
     }
-    Ok(result(&x, seed))
+    Ok(seed_result(&experiment, seed))
 }
 
-fn open(scenario: &Scenario, seed: u64) -> Result<Experiment, Problems> {
+fn open_seed(scenario: &Scenario, seed: u64) -> Result<Experiment, Problems> {
     Experiment::open_for_sweep(&with_seed(scenario, seed))
 }
 
-/// The scenario of one of the runs, to open it: what the sweep told of its seed is what it shows.
+/// The scenario that a sweep runs for this seed. Opening it reproduces that run exactly.
 #[must_use]
 pub fn with_seed(scenario: &Scenario, seed: u64) -> Scenario {
     let mut scenario = Scenario { seed: Seed::from_value(seed), ..scenario.clone() };
-    scenario.view.leave_moment();
+    scenario.view.clear_cursor();
     scenario
 }
 
-/// A scenario without what differs from run to run: two sweeps of equal ones are parts of one.
+/// Resets the seed and the view. If two scenarios are equal after that, their sweeps can be combined.
 #[must_use]
 pub fn without_seed(scenario: &Scenario) -> Scenario {
     Scenario { view: View::default(), ..with_seed(scenario, 0) }
 }
 
-/// What a run that is over came to.
-fn result(x: &Experiment, seed: u64) -> SeedResult {
-    let report = x.report();
+/// Extracts the metrics and verdicts of a finished run.
+fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
+    let report = experiment.report();
     let metrics = &report.metrics;
     let mut values: BTreeMap<String, f64> = BTreeMap::new();
-    let mut put = |name: &str, value: f64| {
+    let mut record = |name: &str, value: f64| {
         if value.is_finite() {
             values.insert(name.to_owned(), value);
         }
     };
-    put("operations.ok", metrics.operations.ok as f64);
-    put("operations.failed", metrics.operations.failed as f64);
-    put("operations.timed_out", metrics.operations.timed_out as f64);
+    record("operations.ok", metrics.operations.ok as f64);
+    record("operations.failed", metrics.operations.failed as f64);
+    record("operations.timed_out", metrics.operations.timed_out as f64);
     if let Some(latency) = metrics.latency_ms {
-        put("operations.unanswered", latency.unanswered as f64);
+        record("operations.unanswered", latency.unanswered as f64);
     }
     if let Some(outage) = metrics.longest_write_outage {
-        put(WRITE_OUTAGE, outage.ms);
+        record(WRITE_OUTAGE, outage.ms);
     }
-    put("goodput_per_s", metrics.goodput_per_s);
-    put("throughput_per_s", metrics.throughput_per_s);
+    record("goodput_per_s", metrics.goodput_per_s);
+    record("throughput_per_s", metrics.throughput_per_s);
     for (name, latency) in
         [("latency_ms", metrics.latency_ms), ("latency_from_intended_ms", metrics.latency_from_intended_ms)]
     {
         let Some(latency) = latency else { continue };
-        put(&format!("{name}.mean"), latency.mean);
-        put(&format!("{name}.p50"), latency.p50);
-        put(&format!("{name}.p90"), latency.p90);
-        put(&format!("{name}.p99"), latency.p99);
-        put(&format!("{name}.p999"), latency.p999);
-        put(&format!("{name}.max"), latency.max);
+        record(&format!("{name}.mean"), latency.mean);
+        record(&format!("{name}.p50"), latency.p50);
+        record(&format!("{name}.p90"), latency.p90);
+        record(&format!("{name}.p99"), latency.p99);
+        record(&format!("{name}.p999"), latency.p999);
+        record(&format!("{name}.max"), latency.max);
     }
     for (name, value) in &metrics.own {
-        put(name, *value);
+        record(name, *value);
     }
-    let against = report.verdicts.iter().filter(|verdict| verdict.is_violated());
-    let against = against.map(|verdict| verdict.promise.clone()).collect();
+    let violated = report.verdicts.iter().filter(|verdict| verdict.is_violated());
+    let against = violated.map(|verdict| verdict.promise.clone()).collect();
     let verdicts = report.verdicts.into_iter().map(|verdict| (verdict.promise, verdict.verdict)).collect();
     SeedResult { seed, trace_hash: report.trace_hash, events: report.events, values, verdicts, against }
 }
 
-/// A sweep that is under way, a slice at a time: for a page that must not stand still, on its main thread or in a worker.
-/// To stop it, drop it; what is done so far can be read at any time.
+/// Runs a sweep incrementally, so that a web page or worker stays responsive.
+///
+/// Partial results are available at any time. Drop the runner to cancel the sweep.
 pub struct SweepRunner {
     scenario: Scenario,
-    next: u64,
-    to: u64,
+    /// The seeds that have not started yet.
+    pending_seeds: Range<u64>,
+    /// The seed that is running, and its experiment.
     current: Option<(u64, Experiment)>,
-    done: Vec<SeedResult>,
+    results: Vec<SeedResult>,
 }
 
 impl SweepRunner {
-    /// Begins with the seeds from `from` to `to`, which is not among them.
+    /// Starts a sweep over the seeds `from..to`.
     ///
     /// # Errors
-    /// Every problem of the scenario.
+    /// Returns all validation problems if the scenario is invalid.
     pub fn new(scenario: &Scenario, from: u64, to: u64) -> Result<Self, Problems> {
-        let current = (from < to).then(|| open(scenario, from)).transpose()?.map(|x| (from, x));
-        let next = from.saturating_add(1).min(to.max(from));
-        Ok(Self { scenario: scenario.clone(), next, to, current, done: Vec::new() })
+        let mut pending_seeds = from..to;
+        let current = match pending_seeds.next() {
+            Some(seed) => Some((seed, open_seed(scenario, seed)?)),
+            None => None,
+        };
+        Ok(Self { scenario: scenario.clone(), pending_seeds, current, results: Vec::new() })
     }
 
-    /// Runs about so many events more; whether all seeds are done.
-    pub fn advance(&mut self, budget_events: u64) -> bool {
-        let mut left = budget_events;
-        while left > 0 {
-            let Some((seed, x)) = &mut self.current else { return true };
-            let before = x.events();
-            if x.advance(x.duration(), left).done {
-                self.done.push(result(x, *seed));
-                let more = self.next < self.to;
-                // The scenario was valid with another seed.
-                self.current =
-                    more.then(|| open(&self.scenario, self.next).ok().map(|x| (self.next, x))).flatten();
-                self.next += u64::from(more);
-                left = left.saturating_sub(1);
+    /// Simulates about `event_budget` more events. Returns `true` once all seeds are done.
+    pub fn advance(&mut self, event_budget: u64) -> bool {
+        let mut remaining = event_budget;
+        while remaining > 0 {
+            let Some((seed, experiment)) = &mut self.current else { return true };
+            let events_before = experiment.events();
+            if experiment.advance(experiment.duration(), remaining).done {
+                self.results.push(seed_result(experiment, *seed));
+                // Opening should not fail, because `new` has validated the scenario with another seed.
+                let next_seed = self.pending_seeds.next();
+                self.current = next_seed.and_then(|seed| Some((seed, open_seed(&self.scenario, seed).ok()?)));
+                remaining -= 1;
             } else {
-                left = left.saturating_sub(x.events() - before);
+                remaining = remaining.saturating_sub(experiment.events() - events_before);
             }
         }
         self.current.is_none()
     }
 
-    /// How many seeds are done, and how many there are.
+    /// The progress, as `(seeds done, total seeds)`.
     #[must_use]
     pub fn progress(&self) -> (u64, u64) {
-        let done = self.done.len() as u64;
-        (done, done + u64::from(self.current.is_some()) + self.to.saturating_sub(self.next))
+        let done = self.results.len() as u64;
+        let pending = self.pending_seeds.end.saturating_sub(self.pending_seeds.start);
+        (done, done + u64::from(self.current.is_some()) + pending)
     }
 
-    /// The results so far, in the order of the seeds.
+    /// The results so far, in seed order.
     #[must_use]
     pub fn results(&self) -> &[SeedResult] {
-        &self.done
+        &self.results
     }
 }
 
-/// What a promise, a model or an invariant of a run is called, by its id: an invariant is no promise, though it may be about
-/// the same.
+/// The display name for an id in [`SeedResult::verdicts`]. Invariants are labeled as such, because an
+/// invariant and a promise can have similar names.
 #[must_use]
-pub fn check_title(x: &Experiment, id: &str) -> String {
-    let label = format!("judge-{}", id.replace('_', "-"));
-    if text::has_message(&label) {
-        return translate(&label, &[]);
+pub fn check_title(experiment: &Experiment, id: &str) -> String {
+    let title_id = format!("judge-{}", id.replace('_', "-"));
+    if text::has_message(&title_id) {
+        return translate(&title_id, &[]);
     }
-    let promised = x.instance().promises().iter().any(|promise| promise.id == id);
-    if promised {
+    let is_promise = experiment.instance().promises().iter().any(|promise| promise.id == id);
+    if is_promise {
         id.replace('_', " ")
     } else {
         translate("invariant-of", &[("what", text::invariant_name(id))])
     }
 }
 
-/// Joins results; they may come in any order.
+/// Combines the results of individual seeds, which may be in any order.
 #[must_use]
 pub fn aggregate(mut seeds: Vec<SeedResult>) -> Sweep {
     seeds.sort_by_key(|result| result.seed);
-    let mut columns: BTreeMap<String, Vec<f64>> = BTreeMap::new();
+    let mut values_by_metric: BTreeMap<String, Vec<f64>> = BTreeMap::new();
     for (name, value) in seeds.iter().flat_map(|result| &result.values) {
-        columns.entry(name.clone()).or_default().push(*value);
+        values_by_metric.entry(name.clone()).or_default().push(*value);
     }
     let mut verdicts: BTreeMap<String, BTreeMap<String, u64>> = BTreeMap::new();
     for (promise, grade) in seeds.iter().flat_map(|result| &result.verdicts) {
@@ -225,7 +232,7 @@ pub fn aggregate(mut seeds: Vec<SeedResult>) -> Sweep {
         verdicts,
         from: seeds.first().map_or(0, |result| result.seed),
         to: seeds.last().map_or(0, |result| result.seed + 1),
-        spreads: columns.into_iter().map(|(name, values)| (name, compute_spread(values))).collect(),
+        spreads: values_by_metric.into_iter().map(|(name, values)| (name, compute_spread(values))).collect(),
         seeds,
     }
 }

@@ -4,42 +4,43 @@ use serde::Serialize;
 
 use crate::batch::sweep::SeedResult;
 
-/// How a number is distributed over the seeds.
+/// The distribution of one metric over the seeds.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Spread {
-    /// Seeds in which it was measured.
+    /// The number of seeds that have a value for the metric.
     pub count: u64,
-    /// Mean.
+    /// The arithmetic mean.
     pub mean: f64,
-    /// Least.
+    /// The smallest value.
     pub min: f64,
-    /// Median.
+    /// The middle value, or the mean of the two middle values.
     pub median: f64,
-    /// 90th percentile (nearest rank).
+    /// The 90th percentile (nearest rank).
     pub p90: f64,
-    /// 99th percentile (nearest rank).
+    /// The 99th percentile (nearest rank).
     pub p99: f64,
-    /// 99.9th percentile (nearest rank).
+    /// The 99.9th percentile (nearest rank).
     pub p999: f64,
-    /// Most.
+    /// The largest value.
     pub max: f64,
-    /// Confidence interval of the median, 95 % at least, by order statistics: it assumes nothing of the
-    /// distribution. With fewer than six seeds there is none and it spans from the least to the most.
+    /// A confidence interval of at least 95% for the median, as `(low, high)`. It is based on order
+    /// statistics, so it assumes nothing about the distribution. Fewer than six seeds cannot reach 95%, and
+    /// give `(min, max)`.
     pub median_ci95: (f64, f64),
 }
 
-/// How often which value was measured.
+/// A histogram of one metric, with bars of equal width.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Histogram {
-    /// Where the first bar begins.
+    /// The lower edge of the first bar.
     pub from: f64,
-    /// How wide each is; 0 where all values are the same.
+    /// The width of each bar, or 0 if all values are equal.
     pub width: f64,
-    /// The seeds in each bar, in order: one of them can be opened.
+    /// The seeds that fall into each bar, so that a frontend can open one of those runs.
     pub bars: Vec<Vec<u64>>,
 }
 
-/// The numbers that can be shown, by name.
+/// The names of all metrics in the results, in order of first appearance.
 #[must_use]
 pub fn metric_names(results: &[SeedResult]) -> Vec<String> {
     let mut names: Vec<String> = Vec::new();
@@ -51,119 +52,140 @@ pub fn metric_names(results: &[SeedResult]) -> Vec<String> {
     names
 }
 
-/// The values of a number, with their seeds, and the least and the most of them.
-fn column(results: &[SeedResult], metric: &str) -> Option<(Vec<(u64, f64)>, f64, f64)> {
-    let values: Vec<(u64, f64)> =
-        results.iter().filter_map(|result| Some((result.seed, *result.values.get(metric)?))).collect();
-    let least = values.iter().map(|(_, value)| *value).fold(f64::INFINITY, f64::min);
-    let most = values.iter().map(|(_, value)| *value).fold(f64::NEG_INFINITY, f64::max);
-    (!values.is_empty()).then_some((values, least, most))
+/// The values of one metric. Never empty.
+struct Samples {
+    values_by_seed: Vec<(u64, f64)>,
+    min: f64,
+    max: f64,
 }
 
-fn fill(values: Vec<(u64, f64)>, from: f64, width: f64, bars: usize) -> Histogram {
-    let mut out = Histogram { from, width, bars: vec![Vec::new(); if width > 0.0 { bars } else { 1 }] };
-    let last = out.bars.len() - 1;
-    for (seed, value) in values {
-        let at = if width > 0.0 { ((value - from) / width) as usize } else { 0 };
-        out.bars[at.min(last)].push(seed);
+impl Samples {
+    fn collect(results: &[SeedResult], metric: &str) -> Option<Self> {
+        let values_by_seed: Vec<(u64, f64)> =
+            results.iter().filter_map(|result| Some((result.seed, *result.values.get(metric)?))).collect();
+        let min = values_by_seed.iter().map(|(_, value)| *value).fold(f64::INFINITY, f64::min);
+        let max = values_by_seed.iter().map(|(_, value)| *value).fold(f64::NEG_INFINITY, f64::max);
+        (!values_by_seed.is_empty()).then_some(Self { values_by_seed, min, max })
     }
-    out
-}
 
-/// A number over the seeds in which it was measured, in at most so many bars of equal width.
-#[must_use]
-pub fn histogram(results: &[SeedResult], metric: &str, bars: usize) -> Histogram {
-    match column(results, metric) {
-        Some((values, least, most)) if bars > 0 => fill(values, least, (most - least) / bars as f64, bars),
-        _ => Histogram::default(),
+    fn to_histogram(&self, from: f64, width: f64, bar_count: usize) -> Histogram {
+        let mut bars = vec![Vec::new(); if width > 0.0 { bar_count } else { 1 }];
+        let last_bar = bars.len() - 1;
+        for (seed, value) in &self.values_by_seed {
+            let bar = if width > 0.0 { ((value - from) / width) as usize } else { 0 };
+            bars[bar.min(last_bar)].push(*seed);
+        }
+        Histogram { from, width, bars }
     }
 }
 
-/// The same with edges at round numbers: a bar is 1, 2 or 5 of a power of ten wide, and never less than 1 where the number
-/// only counts. There may be one bar more than asked for.
+/// Divides the range of a metric into at most `max_bars` bars. The histogram is empty if no seed has the
+/// metric.
 #[must_use]
-pub fn round_histogram(results: &[SeedResult], metric: &str, bars: usize) -> Histogram {
-    let Some((values, least, most)) = column(results, metric).filter(|_| bars > 0) else {
+pub fn histogram(results: &[SeedResult], metric: &str, max_bars: usize) -> Histogram {
+    let Some(samples) = Samples::collect(results, metric).filter(|_| max_bars > 0) else {
         return Histogram::default();
     };
-    let (range, bars) = (most - least, bars as f64);
-    if range.partial_cmp(&0.0) != Some(std::cmp::Ordering::Greater) {
-        return fill(values, least, 0.0, 1);
-    }
-    let mut decade = 1.0;
-    while decade * bars > range {
-        decade /= 10.0;
-    }
-    while decade * 10.0 * bars <= range {
-        decade *= 10.0;
-    }
-    let fits = |step: &f64| step * bars >= range;
-    let mut width =
-        [1.0, 2.0, 5.0].map(|share| share * decade).into_iter().find(fits).unwrap_or(10.0 * decade);
-    if values.iter().all(|(_, value)| value.fract() == 0.0) {
-        width = width.max(1.0);
-    }
-    let from = (least / width).floor() * width;
-    let count = ((most - from) / width) as usize + 1;
-    fill(values, from, width, count)
+    samples.to_histogram(samples.min, (samples.max - samples.min) / max_bars as f64, max_bars)
 }
 
-/// How a number is distributed over the seeds in which it was measured, if there are any.
+/// Like [`histogram`], but with the edges at round numbers, which can take one bar more than `max_bars`.
+///
+/// The width is 1, 2 or 5 times a power of ten, and at least 1 if all values are integers.
+#[must_use]
+pub fn round_histogram(results: &[SeedResult], metric: &str, max_bars: usize) -> Histogram {
+    let Some(samples) = Samples::collect(results, metric).filter(|_| max_bars > 0) else {
+        return Histogram::default();
+    };
+    let range = samples.max - samples.min;
+    if range.is_nan() || range <= 0.0 {
+        return samples.to_histogram(samples.min, 0.0, 1);
+    }
+    let mut width = round_bar_width(range, max_bars as f64);
+    if samples.values_by_seed.iter().all(|(_, value)| value.fract() == 0.0) {
+        width = width.max(1.0);
+    }
+    let from = (samples.min / width).floor() * width;
+    let bar_count = ((samples.max - from) / width) as usize + 1;
+    samples.to_histogram(from, width, bar_count)
+}
+
+/// The smallest round width at which `bar_count` bars cover `range`.
+fn round_bar_width(range: f64, bar_count: f64) -> f64 {
+    // Loops replace `log10`, whose result can differ between platforms.
+    let mut power_of_ten = 1.0;
+    while power_of_ten * bar_count > range {
+        power_of_ten /= 10.0;
+    }
+    while power_of_ten * 10.0 * bar_count <= range {
+        power_of_ten *= 10.0;
+    }
+    let widths = [1.0, 2.0, 5.0].map(|factor| factor * power_of_ten);
+    widths.into_iter().find(|width| width * bar_count >= range).unwrap_or(10.0 * power_of_ten)
+}
+
+/// The distribution of a metric, or `None` if no seed has it.
 #[must_use]
 pub fn spread_of(results: &[SeedResult], metric: &str) -> Option<Spread> {
     let values: Vec<f64> = results.iter().filter_map(|result| result.values.get(metric).copied()).collect();
     (!values.is_empty()).then(|| compute_spread(values))
 }
 
-/// The seeds by what became of a promise in them, in the order in which it was first met.
+/// Groups the seeds by the grade of one promise, as `(grade id, seeds)` in order of first appearance.
 #[must_use]
 pub fn seeds_by_verdict(results: &[SeedResult], promise: &str) -> Vec<(String, Vec<u64>)> {
-    let mut all: Vec<(String, Vec<u64>)> = Vec::new();
+    let mut groups: Vec<(String, Vec<u64>)> = Vec::new();
     for result in results {
-        let Some(verdict) = result.verdicts.get(promise) else { continue };
-        match all.iter_mut().find(|(known, _)| known == verdict) {
+        let Some(grade) = result.verdicts.get(promise) else { continue };
+        match groups.iter_mut().find(|(group_grade, _)| group_grade == grade) {
             Some((_, seeds)) => seeds.push(result.seed),
-            None => all.push((verdict.clone(), vec![result.seed])),
+            None => groups.push((grade.clone(), vec![result.seed])),
         }
     }
-    all
+    groups
 }
 
+/// Summarizes `values`, which must not be empty.
 pub(super) fn compute_spread(mut values: Vec<f64>) -> Spread {
-    // Summed before sorting: in the order of the seeds.
+    // Floating-point addition is not associative. Sum in seed order, before sorting.
     let sum: f64 = values.iter().sum();
     values.sort_by(f64::total_cmp);
     let n = values.len();
     let median = if n % 2 == 1 { values[n / 2] } else { (values[n / 2 - 1] + values[n / 2]) / 2.0 };
-    let rank = |permille: usize| (n * permille).div_ceil(1000).max(1) - 1;
-    let low = order(n);
+    let quantile = |permille: usize| values[(n * permille).div_ceil(1000).max(1) - 1];
+    let ci_index = median_ci_index(n);
     Spread {
         count: n as u64,
         mean: sum / n as f64,
         min: values[0],
         median,
-        p90: values[rank(900)],
-        p99: values[rank(990)],
-        p999: values[rank(999)],
+        p90: quantile(900),
+        p99: quantile(990),
+        p999: quantile(999),
         max: values[n - 1],
-        median_ci95: (values[low], values[n - 1 - low]),
+        median_ci95: (values[ci_index], values[n - 1 - ci_index]),
     }
 }
 
-/// The index k such that the median lies between the k-th value and the k-th from the end with probability 95 %
-/// or more: the largest with P(Binomial(n, 1/2) <= k) <= 2.5 %.
-fn order(n: usize) -> usize {
+/// The index k for which `sorted[k]..=sorted[n - 1 - k]` is a 95% confidence interval for the median.
+///
+/// Each sample is below the true median with probability 1/2, so k is the largest index with
+/// P(Binomial(n, 1/2) <= k) <= 2.5%, or 0 if there is none.
+fn median_ci_index(n: usize) -> usize {
     if n > 1000 {
-        // The normal approximation, one step to the safe side.
-        let half = n as f64 / 2.0 - 0.98 * (n as f64).sqrt();
-        return (half as usize).saturating_sub(1);
+        // 2^-n would soon underflow, so use the normal approximation, widened by one. The standard deviation
+        // is sqrt(n) / 2, and 1.96 / 2 = 0.98.
+        let approximate_index = n as f64 / 2.0 - 0.98 * (n as f64).sqrt();
+        return (approximate_index as usize).saturating_sub(1);
     }
-    let mut term = (0..n).fold(1.0, |product, _| product / 2.0);
-    let (mut sum, mut k) = (term, 0);
+    // P(X = 0) is 2^-n. Each further term follows from the previous one.
+    let mut probability = (0..n).fold(1.0, |product, _| product / 2.0);
+    let mut cumulative = probability;
+    let mut k = 0;
     while k < n / 2 {
-        term = term * (n - k) as f64 / (k + 1) as f64;
-        sum += term;
-        if sum > 0.025 {
+        probability = probability * (n - k) as f64 / (k + 1) as f64;
+        cumulative += probability;
+        if cumulative > 0.025 {
             break;
         }
         k += 1;
@@ -174,25 +196,45 @@ fn order(n: usize) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::collections::BTreeMap;
 
     use crate::batch::sweep::{self, SweepRunner, run_seed, with_seed};
     use crate::catalog::defaults::default_scenario;
     use crate::run::experiment::Experiment;
 
-    #[test]
-    fn order_statistics_are_those_of_the_tables() {
-        // Conover, Practical Nonparametric Statistics: n = 6 gives (1st, 6th), n = 20 (6th, 15th), n = 50 (18th, 33rd).
-        assert_eq!(order(6), 0);
-        assert_eq!(order(20), 5);
-        assert_eq!(order(50), 17);
-        assert!(order(1) == 0 && order(2) == 0);
-        // Both ways agree where they meet.
-        assert!(order(1000).abs_diff(order(1001)) <= 2);
+    /// A result whose only metric is `x`.
+    fn result(seed: u64, value: f64) -> SeedResult {
+        SeedResult {
+            seed,
+            trace_hash: String::new(),
+            events: seed,
+            values: [("x".to_owned(), value)].into(),
+            verdicts: [("linearizable".to_owned(), "kept".to_owned())].into(),
+            against: Vec::new(),
+        }
+    }
+
+    fn bar_heights(histogram: &Histogram) -> Vec<usize> {
+        histogram.bars.iter().map(Vec::len).collect()
+    }
+
+    fn seed_count(histogram: &Histogram) -> usize {
+        bar_heights(histogram).iter().sum()
     }
 
     #[test]
-    fn spreads() {
+    fn confidence_intervals_match_published_tables() {
+        // Conover, Practical Nonparametric Statistics: n = 6 gives (1st, 6th), n = 20 gives (6th, 15th), and
+        // n = 50 gives (18th, 33rd).
+        assert_eq!(median_ci_index(6), 0);
+        assert_eq!(median_ci_index(20), 5);
+        assert_eq!(median_ci_index(50), 17);
+        assert!(median_ci_index(1) == 0 && median_ci_index(2) == 0);
+        // The exact method and the approximation agree at the switchover.
+        assert!(median_ci_index(1000).abs_diff(median_ci_index(1001)) <= 2);
+    }
+
+    #[test]
+    fn spread_of_1_to_100() {
         let spread = compute_spread((1..=100).rev().map(f64::from).collect());
         assert!((spread.median - 50.5).abs() < 1e-12 && (spread.mean - 50.5).abs() < 1e-12);
         assert!((spread.p90 - 90.0).abs() < 1e-12 && (spread.p99 - 99.0).abs() < 1e-12);
@@ -200,81 +242,73 @@ mod tests {
     }
 
     #[test]
-    fn joining_does_not_depend_on_the_order() {
-        let result = |seed: u64| SeedResult {
-            seed,
-            trace_hash: String::new(),
-            events: seed,
-            values: [("x".to_owned(), 0.1 * seed as f64)].into(),
-            verdicts: [("linearizable".to_owned(), "kept".to_owned())].into(),
-            against: Vec::new(),
-        };
-        let forwards = sweep::aggregate((0..50).map(result).collect());
-        let backwards = sweep::aggregate((0..50).rev().map(result).collect());
-        assert_eq!(forwards, backwards);
+    fn aggregation_does_not_depend_on_input_order() {
+        let results = (0..50).map(|seed| result(seed, 0.1 * seed as f64));
+        assert_eq!(sweep::aggregate(results.clone().collect()), sweep::aggregate(results.rev().collect()));
     }
 
     #[test]
-    fn slices_come_to_the_same_as_whole_runs() {
+    fn an_incremental_sweep_matches_uninterrupted_runs() {
         let mut scenario = default_scenario("leader_election", "raft");
         scenario.duration = netsplit_scenario::Duration::from_secs(3);
-        let whole: Vec<SeedResult> = (5..12).map(|seed| run_seed(&scenario, seed).expect("valid")).collect();
-        let mut running = SweepRunner::new(&scenario, 5, 12).expect("valid");
-        assert_eq!(running.progress(), (0, 7));
-        let mut slices = 0;
-        while !running.advance(700) {
-            slices += 1;
-            let (done, of) = running.progress();
-            assert!(done <= 7 && of == 7 && running.results().len() as u64 == done);
+        let expected: Vec<SeedResult> =
+            (5..12).map(|seed| run_seed(&scenario, seed).expect("the scenario is valid")).collect();
+        let mut runner = SweepRunner::new(&scenario, 5, 12).expect("the scenario is valid");
+        assert_eq!(runner.progress(), (0, 7));
+        let mut calls = 0;
+        while !runner.advance(700) {
+            calls += 1;
+            let (done, total) = runner.progress();
+            assert!(done <= 7 && total == 7 && runner.results().len() as u64 == done);
         }
-        assert!(slices > 7);
-        assert_eq!(running.results(), whole);
-        // A seed that a bar names is that run.
-        let shown = histogram(&whole, "operations.ok", 4);
-        assert_eq!(shown.bars.iter().map(Vec::len).sum::<usize>(), 7);
-        let seed = shown.bars.iter().flatten().next().copied().expect("not empty");
-        let mut x = Experiment::open(&with_seed(&scenario, seed)).expect("valid");
-        x.seek(3_000_000_000);
-        let of = whole.iter().find(|result| result.seed == seed).expect("it is one of them");
-        assert_eq!(x.trace_hash(), of.trace_hash);
-        let linear = seeds_by_verdict(&whole, "linearizable");
-        assert_eq!(linear, [("kept".to_owned(), (5..12).collect())]);
-        assert!(metric_names(&whole).contains(&"latency_ms.p99".to_owned()));
-        assert!(SweepRunner::new(&scenario, 3, 3).expect("valid").advance(1));
+        assert!(calls > 7);
+        assert_eq!(runner.results(), expected);
+
+        // Opening a seed from a histogram reproduces its run.
+        let successes = histogram(&expected, "operations.ok", 4);
+        assert_eq!(seed_count(&successes), 7);
+        let seed = successes.bars.iter().flatten().next().copied().expect("the histogram has seeds");
+        let mut experiment = Experiment::open(&with_seed(&scenario, seed)).expect("the scenario is valid");
+        experiment.seek(3_000_000_000);
+        let seed_result = expected.iter().find(|result| result.seed == seed).expect("the seed was run");
+        assert_eq!(experiment.trace_hash(), seed_result.trace_hash);
+
+        assert_eq!(seeds_by_verdict(&expected, "linearizable"), [("kept".to_owned(), (5..12).collect())]);
+        assert!(metric_names(&expected).contains(&"latency_ms.p99".to_owned()));
+        assert!(SweepRunner::new(&scenario, 3, 3).expect("the scenario is valid").advance(1));
     }
 
     #[test]
-    fn bars_hold_every_value_once() {
-        let result = |seed: u64, value: f64| SeedResult {
-            seed,
-            trace_hash: String::new(),
-            events: 0,
-            values: [("x".to_owned(), value)].into(),
-            verdicts: BTreeMap::new(),
-            against: Vec::new(),
-        };
-        let results: Vec<SeedResult> = (0..100).map(|seed| result(seed, (seed % 10) as f64)).collect();
-        let shown = histogram(&results, "x", 3);
-        assert_eq!(shown.bars.iter().map(Vec::len).collect::<Vec<_>>(), [30, 30, 40]);
-        assert!(shown.bars.iter().all(|bar| bar.is_sorted()));
-        let round = round_histogram(&results, "x", 20);
-        assert_eq!((round.from, round.width), (0.0, 1.0));
-        assert_eq!(round.bars.iter().map(Vec::len).collect::<Vec<_>>(), [10; 10]);
-        let odd: Vec<SeedResult> =
+    fn every_seed_falls_into_exactly_one_bar() {
+        let digits: Vec<SeedResult> = (0..100).map(|seed| result(seed, (seed % 10) as f64)).collect();
+        let exact = histogram(&digits, "x", 3);
+        assert_eq!(bar_heights(&exact), [30, 30, 40]);
+        assert!(exact.bars.iter().all(|bar| bar.is_sorted()));
+        let rounded = round_histogram(&digits, "x", 20);
+        assert_eq!((rounded.from, rounded.width), (0.0, 1.0));
+        assert_eq!(bar_heights(&rounded), [10; 10]);
+        assert_eq!(histogram(&digits, "missing", 3), Histogram::default());
+
+        let irregular: Vec<SeedResult> =
             (0..500).map(|seed| result(seed, 99.9 + (seed * seed % 437) as f64)).collect();
-        let round = round_histogram(&odd, "x", 24);
-        assert_eq!((round.from, round.width, round.bars.len()), (80.0, 20.0, 23));
-        assert_eq!(round.bars.iter().map(Vec::len).sum::<usize>(), 500);
+        let rounded = round_histogram(&irregular, "x", 24);
+        assert_eq!((rounded.from, rounded.width, rounded.bars.len()), (80.0, 20.0, 23));
+        assert_eq!(seed_count(&rounded), 500);
+
         for scale in [1e-7, 1e-3, 1.0, 1e6] {
-            let some: Vec<SeedResult> =
+            let scaled: Vec<SeedResult> =
                 (0..90).map(|seed| result(seed, seed as f64 * 1.37 * scale)).collect();
-            let round = round_histogram(&some, "x", 24);
-            assert!((9..=25).contains(&round.bars.len()), "{} at {scale}", round.bars.len());
-            assert_eq!(round.bars.iter().map(Vec::len).sum::<usize>(), 90);
+            let rounded = round_histogram(&scaled, "x", 24);
+            assert!((9..=25).contains(&rounded.bars.len()), "{} bars at scale {scale}", rounded.bars.len());
+            assert_eq!(seed_count(&rounded), 90);
         }
-        assert_eq!(round_histogram(&[result(4, 2.0), result(9, 2.0)], "x", 9).bars, vec![vec![4, 9]]);
-        let same = histogram(&[result(4, 2.0), result(9, 2.0)], "x", 20);
-        assert_eq!((same.width > 0.0, same.bars), (false, vec![vec![4, 9]]));
-        assert_eq!(histogram(&results, "y", 3), Histogram::default());
+    }
+
+    #[test]
+    fn equal_values_share_one_bar() {
+        let results = [result(4, 2.0), result(9, 2.0)];
+        let one_bar = Histogram { from: 2.0, width: 0.0, bars: vec![vec![4, 9]] };
+        assert_eq!(round_histogram(&results, "x", 9), one_bar);
+        assert_eq!(histogram(&results, "x", 20), one_bar);
     }
 }
