@@ -1,5 +1,7 @@
-//! The first screen of a scenario: one number to watch, and one thing to do. A document has it in its lesson, as `first`; its
-//! title and notes are the heading and the sentence.
+//! The simplified screen that introduces a scenario, with one metric to watch and one button to press.
+//!
+//! A scenario defines it in `lesson.first`. The scenario's title and notes serve as its heading and
+//! introduction.
 
 use netsplit_protocols::registry;
 use netsplit_scenario::{Fault, Scenario, Target, from_value};
@@ -8,57 +10,58 @@ use serde_json::Value;
 
 use crate::i18n::labels;
 
-/// What a first screen offers.
+/// The contents of a scenario's first screen.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FirstScreen {
-    /// The number, as `TimeSeries::recent_values` knows it.
+    /// The id of the metric to display, as accepted by `TimeSeries::recent_values`.
     pub number: String,
-    /// What it is called.
+    /// The metric's display name.
     pub label: String,
-    /// Its unit; empty where it has none.
+    /// The metric's unit, or empty if it has none.
     pub unit: String,
-    /// What the button says.
+    /// The button's text.
     pub button: String,
-    /// What it does, at the cursor: a fault, or an action of this kind at a node.
+    /// The fault that the button injects at the cursor. If its `kind` names an action instead, the button
+    /// performs that action on the target node.
     pub fault: Fault,
-    /// What to look for then.
+    /// A hint about what to watch for after pressing the button.
     pub look: String,
-    /// Kinds of message that the legend shows, as it calls them, each with plain words for it.
+    /// The message types to show in the legend, as `(display name, plain-language description)`.
     pub legend: Vec<(String, String)>,
 }
 
 impl FirstScreen {
-    /// What a document says; nothing where it has no first screen.
+    /// Reads a scenario's first screen. Returns `None` if it has no valid one.
     #[must_use]
     pub fn from_scenario(scenario: &Scenario) -> Option<Self> {
-        let said = scenario.lesson.as_ref()?.get("first")?;
-        let words = |value: Option<&Value>| value.and_then(Value::as_str).unwrap_or_default().to_owned();
-        let text = |name: &str| words(said.get(name));
-        let legend = said.get("legend").and_then(Value::as_object).into_iter().flatten();
+        let fields = scenario.lesson.as_ref()?.get("first")?;
         let algorithm = registry::find(&scenario.system.pattern, &scenario.system.algorithm)?;
-        let called = |label: &str| {
+        let to_text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+        let text_field = |name: &str| fields.get(name).map(to_text).unwrap_or_default();
+        let message_name = |label: &str| {
             let kind = algorithm.messages.iter().find(|kind| kind.label == label);
             kind.map_or_else(|| label.to_owned(), |kind| labels::message(algorithm, kind))
         };
+        let legend = fields.get("legend").and_then(Value::as_object).into_iter().flatten();
         Some(Self {
-            number: text("number"),
-            label: text("label"),
-            unit: text("unit"),
-            button: text("button"),
-            fault: from_value(said.get("fault")?).ok()?,
-            look: text("look"),
-            legend: legend.map(|(label, plain)| (called(label), words(Some(plain)))).collect(),
+            number: text_field("number"),
+            label: text_field("label"),
+            unit: text_field("unit"),
+            button: text_field("button"),
+            fault: from_value(fields.get("fault")?).ok()?,
+            look: text_field("look"),
+            legend: legend.map(|(label, description)| (message_name(label), to_text(description))).collect(),
         })
     }
 
-    /// The node that a fault strikes, or one of them; nothing for an action, whose node may not be there yet.
+    /// The node that the button's fault targets, or the first node if it targets groups. Returns `None` for
+    /// an action, because its node may not exist yet.
     #[must_use]
     pub fn node(&self) -> Option<&str> {
-        let fault = FAULTS.iter().any(|known| known.id == self.fault.kind);
+        let is_fault = FAULTS.iter().any(|declared| declared.id == self.fault.kind);
         match &self.fault.target {
-            _ if !fault => None,
-            Target::Node(node) => Some(node),
-            Target::Groups(groups) => groups.first()?.first().map(String::as_str),
+            Target::Node(node) if is_fault => Some(node),
+            Target::Groups(groups) if is_fault => groups.first()?.first().map(String::as_str),
             _ => None,
         }
     }

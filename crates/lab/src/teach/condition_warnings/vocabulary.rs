@@ -1,19 +1,22 @@
-//! The states, facts and words that a system's nodes can show, as far as its source code tells.
+//! Estimates which states, facts and values a system's nodes can display, from the string literals in its
+//! source.
 
 use netsplit_protocols::registry::{self, Algorithm};
 
 use crate::i18n::text;
 
-/// The output of `netsplit_words::literals`.
+/// Generated at build time by `netsplit_words::literals`. Each line has a system's folder followed by its
+/// string literals, separated by tabs. A leading `!` marks the label of a fact.
 const LITERALS: &str = include_str!(concat!(env!("OUT_DIR"), "/literals.txt"));
 
-/// A superset of the names that one system can show.
+/// A superset of the names that one system can display, in English.
 pub(super) struct Vocabulary {
     /// The values of the fact `state`.
     pub states: Vec<String>,
-    /// The labels of facts. Many reach their fact through a variable, so every message but states and phrases counts.
+    /// The labels of facts. A label is often passed through a variable, where the scan cannot recognize it,
+    /// so this includes every message that is not a state or a phrase.
     pub facts: Vec<String>,
-    /// Every text in the system's code, in English.
+    /// Every string literal in the system's code.
     texts: Vec<String>,
 }
 
@@ -22,31 +25,38 @@ impl Vocabulary {
         let folder = registry::folder(algorithm.pattern.id, algorithm.id);
         let line = LITERALS.lines().find(|line| line.split('\t').next() == folder).unwrap_or_default();
         let literals = || line.split('\t').skip(1);
-        let english = |fixed: &[&str], ids: &mut dyn Iterator<Item = &str>| {
-            let mut all: Vec<String> = fixed.iter().map(|text| (*text).to_owned()).collect();
-            all.extend(ids.map(text::english_label));
-            all.sort_unstable();
-            all.dedup();
-            all
-        };
-        let is_message = |id: &&str| {
-            !id.starts_with("role-") && !id.starts_with(text::PHRASE_PREFIX) && text::has_message(id)
-        };
-        let mut labels =
-            literals().filter_map(|id| id.strip_prefix('!')).chain(literals().filter(is_message));
+        let is_state = |id: &&str| id.starts_with("role-");
+        let may_be_label =
+            |id: &&str| !is_state(id) && !id.starts_with(text::PHRASE_PREFIX) && text::has_message(id);
+        let marked_labels = literals().filter_map(|id| id.strip_prefix('!'));
         Self {
-            states: english(&["crashed"], &mut literals().filter(|id| id.starts_with("role-"))),
-            facts: english(&["state", "caption"], &mut labels),
-            texts: english(&[], &mut literals()),
+            states: english_names(&["crashed"], &mut literals().filter(is_state)),
+            facts: english_names(
+                &["state", "caption"],
+                &mut marked_labels.chain(literals().filter(may_be_label)),
+            ),
+            texts: english_names(&[], &mut literals()),
         }
     }
 
-    /// Whether a fact may have this value: each of its words occurs in the system. Numbers and names such as `n3` always pass.
-    pub(super) fn has_words(&self, value: &str) -> bool {
-        fn words(text: &str) -> impl Iterator<Item = &str> {
-            text.split(|c: char| !c.is_alphanumeric())
-                .filter(|word| word.len() > 2 && word.chars().all(char::is_alphabetic))
-        }
-        words(value).all(|word| self.texts.iter().any(|text| words(text).any(|known| known == word)))
+    /// Whether a fact could have this value, because each of its words occurs in the system's code. Numbers
+    /// and names such as `n3` are ignored.
+    pub(super) fn may_contain(&self, value: &str) -> bool {
+        words(value).all(|word| self.texts.iter().any(|text| words(text).any(|other| other == word)))
     }
+}
+
+/// Translates `ids`, adds the names that every system has, and sorts the result without duplicates.
+fn english_names(built_in: &[&str], ids: &mut dyn Iterator<Item = &str>) -> Vec<String> {
+    let mut names: Vec<String> = built_in.iter().map(|name| (*name).to_owned()).collect();
+    names.extend(ids.map(text::english_label));
+    names.sort_unstable();
+    names.dedup();
+    names
+}
+
+/// The purely alphabetic words of at least three letters.
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_alphanumeric())
+        .filter(|word| word.len() > 2 && word.chars().all(char::is_alphabetic))
 }

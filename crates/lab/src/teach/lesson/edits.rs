@@ -1,91 +1,103 @@
-//! What hands did to a run, and whether that counts. It is read from two documents: the run as the step found it, and as it is.
+//! Works out what the learner did during a step, and whether the step's rules allow it.
+//!
+//! Everything that the learner does is recorded in the scenario, so comparing the current scenario with the
+//! one from the start of the step is enough.
 
 use netsplit_scenario::lesson::Goal;
-use netsplit_scenario::{Fault, Scenario};
+use netsplit_scenario::{Action, Fault, Scenario};
 
 use crate::catalog::declarations::catalog;
 use crate::i18n::text::translate;
 
-/// What hands did since a step began.
+/// Fault kinds that repair something, and therefore do not count toward a goal's limit on faults.
+const REPAIR_KINDS: [&str; 1] = ["restart"];
+
+/// The learner's changes since the start of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LearnerEdits {
-    /// Kinds of fault and action that they made.
+    /// The kind of each fault and action that the learner added.
     pub made: Vec<String>,
-    /// Something that was broken was ended.
+    /// Whether the learner changed the duration of an existing fault, as healing it does.
     pub healed: bool,
-    /// Something that was there was taken out or changed.
+    /// Whether the learner removed or otherwise changed an existing fault or action.
     pub removed: bool,
-    /// The system is set up otherwise.
+    /// Whether the learner changed the system or its settings.
     pub system: bool,
-    /// Something else of the scenario is: the load, the network, the seed.
+    /// Whether the learner changed the workload, network, topology, seed or duration.
     pub scenery: bool,
 }
 
-/// A repair is no fault, whatever it is made with.
-const REPAIRS: [&str; 1] = ["restart"];
-
-/// What hands did between two documents.
+/// Compares the scenario at the start of a step with the current one.
 #[must_use]
-pub fn learner_edits(begun: &Scenario, now: &Scenario) -> LearnerEdits {
-    let mut deeds = LearnerEdits::default();
-    let mut left: Vec<&Fault> = now.faults.iter().collect();
-    for fault in &begun.faults {
-        // One that was ended is the same, and shorter.
-        let same = |other: &&Fault| Fault { lasts: fault.lasts, ..Fault::clone(other) } == *fault;
-        match left.iter().position(same) {
-            Some(at) => deeds.healed |= left.remove(at).lasts != fault.lasts,
-            None => deeds.removed = true,
+pub fn learner_edits(initial: &Scenario, current: &Scenario) -> LearnerEdits {
+    let mut edits = LearnerEdits::default();
+
+    // Cross off each initial fault. The learner added the ones that remain.
+    let mut added_faults: Vec<&Fault> = current.faults.iter().collect();
+    for fault in &initial.faults {
+        let equal_except_duration =
+            |other: &&Fault| Fault { lasts: fault.lasts, ..Fault::clone(other) } == *fault;
+        match added_faults.iter().position(equal_except_duration) {
+            Some(index) => edits.healed |= added_faults.remove(index).lasts != fault.lasts,
+            None => edits.removed = true,
         }
     }
-    deeds.made.extend(left.into_iter().map(|fault| fault.kind.clone()));
-    let mut left: Vec<_> = now.actions.iter().collect();
-    for action in &begun.actions {
-        match left.iter().position(|other| *other == action) {
-            Some(at) => drop(left.remove(at)),
-            None => deeds.removed = true,
+    edits.made.extend(added_faults.into_iter().map(|fault| fault.kind.clone()));
+
+    let mut added_actions: Vec<&Action> = current.actions.iter().collect();
+    for action in &initial.actions {
+        match added_actions.iter().position(|other| *other == action) {
+            Some(index) => _ = added_actions.remove(index),
+            None => edits.removed = true,
         }
     }
-    deeds.made.extend(left.into_iter().map(|action| action.kind.clone()));
-    deeds.system = begun.system != now.system;
-    deeds.scenery = begun.workload != now.workload
-        || begun.network != now.network
-        || begun.topology != now.topology
-        || begun.seed != now.seed
-        || begun.duration != now.duration;
-    deeds
+    edits.made.extend(added_actions.into_iter().map(|action| action.kind.clone()));
+
+    edits.system = initial.system != current.system;
+    edits.scenery = initial.workload != current.workload
+        || initial.network != current.network
+        || initial.topology != current.topology
+        || initial.seed != current.seed
+        || initial.duration != current.duration;
+    edits
 }
 
 impl LearnerEdits {
-    /// How many faults hands made.
+    /// The number of faults that the learner injected, not counting restarts.
     #[must_use]
     pub fn fault_count(&self) -> usize {
-        let known = &catalog().faults;
-        let fault = |kind: &&String| {
-            !REPAIRS.contains(&kind.as_str()) && known.iter().any(|fault| fault.kind == **kind)
+        let declared_faults = &catalog().faults;
+        let is_fault = |kind: &&String| {
+            !REPAIR_KINDS.contains(&kind.as_str()) && declared_faults.iter().any(|fault| fault.kind == **kind)
         };
-        self.made.iter().filter(fault).count()
+        self.made.iter().filter(is_fault).count()
     }
 
-    /// Why what was done does not count, with these tools and for this goal; nothing where it does.
+    /// Explains to the learner why these edits break the rules, given the unlocked `tools` and the goal's
+    /// limit on faults. Returns `None` if the edits are allowed.
     #[must_use]
     pub fn rule_violation(&self, tools: &[&str], goal: &Goal) -> Option<String> {
-        let may = |tool: &str| tools.contains(&tool);
+        let is_unlocked = |tool: &str| tools.contains(&tool);
         if self.removed {
             return Some(translate("lesson-removed", &[]));
         }
-        if self.scenery || self.system && !may("settings") {
-            return Some(translate(if self.scenery { "lesson-scenery" } else { "lesson-system" }, &[]));
+        if self.scenery {
+            return Some(translate("lesson-scenery", &[]));
         }
-        if self.healed && !may("heal") {
+        if self.system && !is_unlocked("settings") {
+            return Some(translate("lesson-system", &[]));
+        }
+        if self.healed && !is_unlocked("heal") {
             return Some(translate("lesson-healed", &[]));
         }
-        if let Some(kind) = self.made.iter().find(|kind| !may(kind)) {
-            let fault = catalog().fault(kind).map(|fault| fault.label.clone());
-            let name = fault.unwrap_or_else(|| kind.replace('_', " "));
+        if let Some(kind) = self.made.iter().find(|kind| !is_unlocked(kind)) {
+            let name =
+                catalog().fault(kind).map_or_else(|| kind.replace('_', " "), |fault| fault.label.clone());
             return Some(translate("lesson-tool", &[("tool", name)]));
         }
-        let (made, most) = (self.fault_count(), goal.faults? as usize);
-        let args = [("count", made.to_string()), ("most", most.to_string())];
-        (made > most).then(|| translate("lesson-too-many", &args))
+        let max_faults = goal.faults? as usize;
+        let fault_count = self.fault_count();
+        let args = [("count", fault_count.to_string()), ("most", max_faults.to_string())];
+        (fault_count > max_faults).then(|| translate("lesson-too-many", &args))
     }
 }

@@ -1,8 +1,12 @@
-//! Plays lessons and challenges. A lesson is a scenario whose `lesson` has steps; [`netsplit_scenario::lesson`] describes its fields.
+//! Plays lessons and challenges.
+//!
+//! A lesson is a scenario whose `lesson` field has steps; [`netsplit_scenario::lesson`] describes the format.
+//! Each step either *opens* a fresh run or continues the run of the previous step. Functions here take the
+//! scenario that contains the lesson as `document`.
 //!
 //! - [`opening_scenario`] and [`tools`]: the run that a step opens, and what the learner may do in it.
 //! - [`learner_edits`]: what the learner has changed, and whether the rules allow it.
-//! - [`solve()`] and [`scenario_at_step`]: apply the solutions of goals as a learner would.
+//! - [`solve()`] and [`scenario_at_step`]: apply the reference solutions as a learner would.
 //! - [`validate_lesson`]: checks for the author of a lesson.
 
 mod edits;
@@ -10,7 +14,7 @@ mod solve;
 mod validate;
 
 use netsplit_scenario::document::{Cursor, View};
-use netsplit_scenario::{Params, Scenario, from_value, lesson, to_value};
+use netsplit_scenario::{Scenario, from_value, lesson, to_value};
 use serde_json::{Map, Value};
 
 pub use edits::{LearnerEdits, learner_edits};
@@ -18,49 +22,52 @@ pub use netsplit_scenario::lesson::{Answer, Goal, Lesson, Question, Solution, St
 pub use solve::{scenario_at_step, solve};
 pub use validate::{StepReport, validate_lesson};
 
-/// The run that a step opens; nothing where it goes on with the run of the step before. `file` is the lesson's document.
+/// The scenario that a step opens. Returns `None` if the step continues the run of the previous step.
 #[must_use]
-pub fn opening_scenario(file: &Scenario, lesson: &Lesson, step: usize) -> Option<Scenario> {
-    let here = lesson.steps.get(step)?;
-    if step > 0 && here.at.is_none() && here.run.is_empty() {
+pub fn opening_scenario(document: &Scenario, lesson: &Lesson, step_index: usize) -> Option<Scenario> {
+    let step = lesson.steps.get(step_index)?;
+    if step_index > 0 && !opens_run(step) {
         return None;
     }
-    let Value::Object(document) = to_value(file) else { return None };
-    let object = |run: &Params| run.iter().map(|(name, value)| (name.clone(), value.clone())).collect();
-    let run: Map<String, Value> = last_run(lesson, step).map(object).unwrap_or_default();
-    let mut scenario: Scenario = from_value(&Value::Object(lesson::step_document(&document, &run))).ok()?;
-    scenario.view = View { cursor: here.at.map(|time| Cursor { time, events: 0 }), ..View::default() };
+    let Value::Object(fields) = to_value(document) else { return None };
+    // A step's `run` stays in effect until a later step replaces it.
+    let latest_run = lesson.steps[..=step_index].iter().map(|step| &step.run).rfind(|run| !run.is_empty());
+    let overrides: Map<String, Value> = latest_run
+        .map(|run| run.iter().map(|(name, value)| (name.clone(), value.clone())).collect())
+        .unwrap_or_default();
+    let mut scenario: Scenario =
+        from_value(&Value::Object(lesson::step_document(&fields, &overrides))).ok()?;
+    scenario.view = View { cursor: step.at.map(|time| Cursor { time, events: 0 }), ..View::default() };
     Some(scenario)
 }
 
-/// What the latest step up to this one has changed of the file's run.
-fn last_run(lesson: &Lesson, step: usize) -> Option<&Params> {
-    lesson.steps.iter().take(step + 1).rev().map(|step| &step.run).find(|run| !run.is_empty())
+/// The index of the step that opened the run used by `step_index`, which may be that step itself.
+#[must_use]
+pub fn opening_step(lesson: &Lesson, step_index: usize) -> usize {
+    lesson.steps.iter().take(step_index + 1).rposition(opens_run).unwrap_or(0)
 }
 
-/// The step that opened the run of this one.
-#[must_use]
-pub fn opening_step(lesson: &Lesson, step: usize) -> usize {
-    let opens = |step: &Step| step.at.is_some() || !step.run.is_empty();
-    let before = lesson.steps.iter().take(step + 1).collect::<Vec<_>>();
-    before.into_iter().rposition(opens).unwrap_or(0)
+fn opens_run(step: &Step) -> bool {
+    step.at.is_some() || !step.run.is_empty()
 }
 
-/// The tools of a step: its own, and those of the steps before it. The second list has those that are new in it.
+/// The tools that the learner may use in a step, as `(all unlocked so far, newly unlocked by this step)`. In
+/// a lesson with a single step, no tool counts as new.
 #[must_use]
-pub fn tools(lesson: &Lesson, step: usize) -> (Vec<&str>, Vec<&str>) {
-    let (mut all, mut new): (Vec<&str>, Vec<&str>) = Default::default();
-    for (at, step) in lesson.steps.iter().take(step + 1).enumerate() {
-        new.clear();
+pub fn tools(lesson: &Lesson, step_index: usize) -> (Vec<&str>, Vec<&str>) {
+    let mut unlocked: Vec<&str> = Vec::new();
+    let mut newly_unlocked: Vec<&str> = Vec::new();
+    for step in lesson.steps.iter().take(step_index + 1) {
+        newly_unlocked.clear();
         for tool in &step.tools {
-            if !all.contains(&tool.as_str()) {
-                all.push(tool);
-                new.push(tool);
+            if !unlocked.contains(&tool.as_str()) {
+                unlocked.push(tool);
+                newly_unlocked.push(tool);
             }
         }
-        if at == 0 && lesson.steps.len() == 1 {
-            new.clear();
-        }
     }
-    (all, new)
+    if lesson.steps.len() == 1 {
+        newly_unlocked.clear();
+    }
+    (unlocked, newly_unlocked)
 }

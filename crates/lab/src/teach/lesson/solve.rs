@@ -1,4 +1,4 @@
-//! A goal's solution, done as a hand would.
+//! Applies a goal's reference solution to a run, through the same calls that a learner's clicks would make.
 
 use netsplit_scenario::document::View;
 use netsplit_scenario::lesson::{Goal, Lesson, Solution};
@@ -8,81 +8,92 @@ use netsplit_sim::small;
 use crate::run::experiment::Experiment;
 use crate::teach::lesson::{opening_scenario, opening_step};
 
-/// What a hand does.
-enum Deed<'a> {
-    Break(&'a Fault),
-    Act(&'a Action),
-    Heal,
+/// One of the things that a solution does to the run.
+enum Intervention<'a> {
+    InjectFault(&'a Fault),
+    PerformAction(&'a Action),
+    HealAll,
 }
 
-/// Does what a solution says, in a run that stands where the step opens, and goes on until the goal is reached or the run ends.
-/// Gives the run, and when the goal was reached (ns).
+/// Applies `solution` and runs until the goal is met or the run ends. The times in the solution are relative
+/// to the experiment's cursor, which must be at the start of the step.
+///
+/// Returns the experiment, and the time at which the goal was met (ns), if it was.
 ///
 /// # Errors
-/// What of the solution cannot be done, and conditions that are about something that the run does not have.
+/// Fails if part of the solution is invalid, or if the goal names something that the system does not have.
 pub fn solve(
-    mut x: Experiment,
+    mut experiment: Experiment,
     goal: &Goal,
     solution: &Solution,
 ) -> Result<(Experiment, Option<u64>), Problems> {
-    let from = x.now();
+    let start = experiment.now();
     if let Some(system) = &solution.system {
-        let document = x.document().clone();
-        x = Experiment::open(&Scenario { system: system.clone(), view: View::default(), ..document })?;
-        x.seek(from);
+        let document = experiment.document().clone();
+        experiment =
+            Experiment::open(&Scenario { system: system.clone(), view: View::default(), ..document })?;
+        experiment.seek(start);
     }
-    if x.set_goal(&goal.when).is_none() {
+    if experiment.set_goal(&goal.when).is_none() {
         let accepted = "a number, a state, a kind of message of this system";
         return Err(Problems::one(Problem::new("unknown_name", "goal.when", "problem-not-there", accepted)));
     }
-    let faults = solution.faults.iter().map(|fault| (fault.at.0, Deed::Break(fault)));
-    let actions = solution.actions.iter().map(|action| (action.at.0, Deed::Act(action)));
-    let heal = solution.heal.iter().map(|at| (at.0, Deed::Heal));
-    let mut deeds: Vec<(u64, Deed<'_>)> = faults.chain(actions).chain(heal).collect();
-    small::sort_by_key(&mut deeds, |deed| deed.0);
-    for (after, deed) in deeds {
-        go(&mut x, from.saturating_add(after));
-        if x.stop_conditions().goal_met_at().is_some() {
+    for (delay, intervention) in interventions(solution) {
+        run_until(&mut experiment, start.saturating_add(delay));
+        if experiment.stop_conditions().goal_met_at().is_some() {
             break;
         }
-        match deed {
-            Deed::Break(fault) => drop(x.inject(fault.clone())?),
-            Deed::Act(action) => drop(x.inject_action(action.clone())?),
-            Deed::Heal => {
-                let now = x.now();
-                let faults = x.document().faults.iter().enumerate();
-                let lasts = |fault: &Fault| fault.lasts.is_none_or(|lasts| fault.at.0 + lasts.0 > now);
-                let active = faults.filter(|(_, fault)| fault.at.0 <= now && lasts(fault));
-                let active: Vec<usize> = active.map(|(index, _)| index).collect();
-                active.into_iter().for_each(|index| x.end_fault(index));
-            }
+        match intervention {
+            Intervention::InjectFault(fault) => _ = experiment.inject(fault.clone())?,
+            Intervention::PerformAction(action) => _ = experiment.inject_action(action.clone())?,
+            Intervention::HealAll => end_active_faults(&mut experiment),
         }
     }
-    let end = x.duration();
-    go(&mut x, end);
-    let came = x.stop_conditions().goal_met_at();
-    Ok((x, came))
+    let end = experiment.duration();
+    run_until(&mut experiment, end);
+    let met_at = experiment.stop_conditions().goal_met_at();
+    Ok((experiment, met_at))
 }
 
-fn go(x: &mut Experiment, until: u64) {
-    while !x.advance(until, u64::MAX).done {}
+/// A solution's interventions in time order, each with its delay from the start of the step (ns).
+fn interventions(solution: &Solution) -> Vec<(u64, Intervention<'_>)> {
+    let faults = solution.faults.iter().map(|fault| (fault.at.0, Intervention::InjectFault(fault)));
+    let actions = solution.actions.iter().map(|action| (action.at.0, Intervention::PerformAction(action)));
+    let heal = solution.heal.iter().map(|delay| (delay.0, Intervention::HealAll));
+    let mut interventions: Vec<_> = faults.chain(actions).chain(heal).collect();
+    small::sort_by_key(&mut interventions, |(delay, _)| *delay);
+    interventions
 }
 
-/// The run as a step finds it: its own, or the one that the steps before it have left, done as their solutions say. Nothing where
-/// these do not lead there.
+fn end_active_faults(experiment: &mut Experiment) {
+    let now = experiment.now();
+    let is_active =
+        |fault: &Fault| fault.at.0 <= now && fault.lasts.is_none_or(|length| fault.at.0 + length.0 > now);
+    let faults = &experiment.document().faults;
+    let active_indices: Vec<usize> = (0..faults.len()).filter(|index| is_active(&faults[*index])).collect();
+    for index in active_indices {
+        experiment.end_fault(index);
+    }
+}
+
+fn run_until(experiment: &mut Experiment, time: u64) {
+    while !experiment.advance(time, u64::MAX).done {}
+}
+
+/// The scenario at the start of a step. If the step continues an earlier run, this applies the solutions of
+/// the steps in between, and returns `None` if one of them does not reach its goal.
 #[must_use]
-pub fn scenario_at_step(file: &Scenario, lesson: &Lesson, step: usize) -> Option<Scenario> {
-    let from = opening_step(lesson, step);
-    let opened = opening_scenario(file, lesson, from)?;
-    if from == step {
-        return Some(opened);
+pub fn scenario_at_step(document: &Scenario, lesson: &Lesson, step_index: usize) -> Option<Scenario> {
+    let opening_index = opening_step(lesson, step_index);
+    let scenario = opening_scenario(document, lesson, opening_index)?;
+    if opening_index == step_index {
+        return Some(scenario);
     }
-    let mut x = Experiment::open(&opened).ok()?;
-    x.seek_to_opening();
-    for goal in lesson.steps.get(from..step)?.iter().filter_map(|step| step.goal.as_ref()) {
-        let (next, came) = solve(x, goal, &goal.solution).ok()?;
-        came?;
-        x = next;
+    let mut experiment = Experiment::open(&scenario).ok()?;
+    experiment.seek_to_opening();
+    for goal in lesson.steps.get(opening_index..step_index)?.iter().filter_map(|step| step.goal.as_ref()) {
+        let Ok((solved, Some(_))) = solve(experiment, goal, &goal.solution) else { return None };
+        experiment = solved;
     }
-    Some(x.scenario())
+    Some(experiment.scenario())
 }

@@ -1,4 +1,4 @@
-//! What whoever writes a lesson wants to know: whether each step can be done, and only by doing something.
+//! Checks a lesson for its author: each solution must reach its goal within the rules, and must be necessary.
 
 use netsplit_scenario::lesson::{Lesson, Solution};
 use netsplit_scenario::{Problems, Scenario};
@@ -10,69 +10,75 @@ use crate::teach::lesson::edits::learner_edits;
 use crate::teach::lesson::solve::{scenario_at_step, solve};
 use crate::teach::lesson::tools;
 
-/// Most words of a step's text.
-const WORDS: usize = 90;
+const MAX_WORDS_PER_STEP: usize = 90;
 
-/// What is known of a step.
+/// The result of validating one step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StepReport {
-    /// Where the run stands when the step begins (ns).
+    /// The simulated time at which the step begins (ns).
     pub opens: u64,
-    /// When its solution reaches the goal (ns).
+    /// The simulated time at which the solution reaches the goal (ns), if it does.
     pub reached: Option<u64>,
-    /// What is wrong with it, each in a sentence.
+    /// One sentence for each problem with the step. Empty if the step is valid.
     pub troubles: Vec<String>,
 }
 
-/// Does every step of a lesson as its solutions say.
+/// Plays every step with its reference solution, and returns one report for each.
 #[must_use]
-pub fn validate_lesson(file: &Scenario, lesson: &Lesson) -> Vec<StepReport> {
-    (0..lesson.steps.len()).map(|step| checked(file, lesson, step)).collect()
+pub fn validate_lesson(document: &Scenario, lesson: &Lesson) -> Vec<StepReport> {
+    (0..lesson.steps.len()).map(|step_index| validate_step(document, lesson, step_index)).collect()
 }
 
-fn checked(file: &Scenario, lesson: &Lesson, at: usize) -> StepReport {
-    let mut checked = StepReport::default();
-    let step = &lesson.steps[at];
-    let words = step.text.split_whitespace().count();
-    if words > WORDS {
-        let args = [("count", words.to_string()), ("most", WORDS.to_string())];
-        checked.troubles.push(translate("lesson-check-long", &args));
+fn validate_step(document: &Scenario, lesson: &Lesson, step_index: usize) -> StepReport {
+    let mut report = StepReport::default();
+    let word_count = lesson.steps[step_index].text.split_whitespace().count();
+    if word_count > MAX_WORDS_PER_STEP {
+        let args = [("count", word_count.to_string()), ("most", MAX_WORDS_PER_STEP.to_string())];
+        report.troubles.push(translate("lesson-check-long", &args));
     }
-    let Some(opened) = scenario_at_step(file, lesson, at) else {
-        checked.troubles.push(translate("lesson-check-before", &[]));
-        return checked;
+    let Some(scenario) = scenario_at_step(document, lesson, step_index) else {
+        report.troubles.push(translate("lesson-check-before", &[]));
+        return report;
     };
-    if let Err(problems) = play(&mut checked, &opened, lesson, at) {
-        checked.troubles.extend(problems.list.iter().map(ToString::to_string));
+    if let Err(problems) = play_step(&mut report, &scenario, lesson, step_index) {
+        report.troubles.extend(problems.list.iter().map(ToString::to_string));
     }
-    checked
+    report
 }
 
-fn play(checked: &mut StepReport, opened: &Scenario, lesson: &Lesson, at: usize) -> Result<(), Problems> {
-    let open = || {
-        let mut x = Experiment::open(opened)?;
-        x.seek_to_opening();
-        Ok::<_, Problems>(x)
+/// Plays a step from its starting `scenario`, and adds the findings to `report`.
+fn play_step(
+    report: &mut StepReport,
+    scenario: &Scenario,
+    lesson: &Lesson,
+    step_index: usize,
+) -> Result<(), Problems> {
+    let open_at_start = || -> Result<Experiment, Problems> {
+        let mut experiment = Experiment::open(scenario)?;
+        experiment.seek_to_opening();
+        Ok(experiment)
     };
-    let x = open()?;
-    checked.opens = x.now();
-    let Some(goal) = &lesson.steps[at].goal else { return Ok(()) };
-    let begun = x.document().clone();
-    let (x, reached) = solve(x, goal, &goal.solution)?;
-    checked.reached = reached;
-    if reached.is_none() {
-        checked.troubles.push(translate("lesson-check-never", &[]));
+    let experiment = open_at_start()?;
+    report.opens = experiment.now();
+    let Some(goal) = &lesson.steps[step_index].goal else { return Ok(()) };
+
+    let initial = experiment.document().clone();
+    let (solved, met_at) = solve(experiment, goal, &goal.solution)?;
+    report.reached = met_at;
+    if met_at.is_none() {
+        report.troubles.push(translate("lesson-check-never", &[]));
     }
-    let done = learner_edits(&begun, x.document());
-    checked.troubles.extend(done.rule_violation(&tools(lesson, at).0, goal));
-    if goal.solution != Solution::default() {
-        // What comes true without a hand teaches nobody to use one.
-        let (_, alone) = solve(open()?, goal, &Solution::default())?;
-        if let Some(alone) = alone {
-            checked.troubles.push(translate("lesson-check-alone", &[("time", format_time(alone))]));
+    let (unlocked_tools, _) = tools(lesson, step_index);
+    report.troubles.extend(learner_edits(&initial, solved.document()).rule_violation(&unlocked_tools, goal));
+
+    let no_intervention = Solution::default();
+    if goal.solution != no_intervention {
+        // A goal that is met without the learner's help teaches nothing.
+        if let (_, Some(time)) = solve(open_at_start()?, goal, &no_intervention)? {
+            report.troubles.push(translate("lesson-check-alone", &[("time", format_time(time))]));
         }
-    } else if reached == Some(checked.opens) {
-        checked.troubles.push(translate("lesson-check-already", &[]));
+    } else if met_at == Some(report.opens) {
+        report.troubles.push(translate("lesson-check-already", &[]));
     }
     Ok(())
 }

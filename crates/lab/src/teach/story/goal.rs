@@ -1,34 +1,45 @@
-//! When something comes true that somebody waits for: the goal of a lesson's step.
+//! Finds the time at which the goal of a lesson step is met.
 
 use netsplit_scenario::BreakpointSpec;
 
 use crate::run::experiment::Experiment;
 
-/// What somebody waits for.
-pub(super) struct GoalWatch {
-    /// Since when (ns).
+/// When the learner starts waiting for a goal, and when it is met (ns).
+#[derive(Clone, Copy)]
+pub(super) struct GoalTiming {
     pub from: u64,
-    all: Vec<BreakpointSpec>,
-    /// The run is watched for it.
-    watched: bool,
+    /// `None` if the goal has not been met so far.
+    pub met_at: Option<u64>,
+}
+
+/// Watches a run for a goal, starting at a given time.
+pub(super) struct GoalWatch {
+    /// The start of the step (ns). The conditions are ignored before this time.
+    from: u64,
+    conditions: Vec<BreakpointSpec>,
+    /// Whether the goal has been set on the experiment.
+    is_armed: bool,
 }
 
 impl GoalWatch {
-    pub(super) fn new(from: u64, all: &[BreakpointSpec]) -> Self {
-        Self { from, all: all.to_vec(), watched: false }
+    pub(super) fn new(from: u64, conditions: &[BreakpointSpec]) -> Self {
+        Self { from, conditions: conditions.to_vec(), is_armed: false }
     }
 
-    /// Up to where the run may go on at once (ns): it is watched from the instant on from which somebody waits.
-    pub(super) fn advance_limit(&mut self, x: &mut Experiment) -> u64 {
-        if !self.watched && x.now() >= self.from {
-            self.watched = true;
-            x.set_goal(&self.all);
+    /// Sets the goal on the experiment once the step has started. Returns the time (ns) up to which the
+    /// experiment may run before the next call.
+    pub(super) fn arm_when_due(&mut self, experiment: &mut Experiment) -> u64 {
+        if !self.is_armed && experiment.now() >= self.from {
+            self.is_armed = true;
+            experiment.set_goal(&self.conditions);
         }
-        if self.watched { x.duration() } else { self.from }
+        if self.is_armed { experiment.duration() } else { self.from }
     }
 
-    /// When all of it was so for the first time (ns), as far as that is known.
-    pub(super) fn met_at(&self, x: &Experiment) -> Option<u64> {
-        x.stop_conditions().goal_met_at().filter(|_| self.watched)
+    pub(super) fn timing(&self, experiment: &Experiment) -> GoalTiming {
+        GoalTiming {
+            from: self.from,
+            met_at: experiment.stop_conditions().goal_met_at().filter(|_| self.is_armed),
+        }
     }
 }

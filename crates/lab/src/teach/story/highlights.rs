@@ -1,4 +1,5 @@
-//! Where something is decided in a run, with the reason in a few words.
+//! Scans the event log for *highlights*: events that deserve slow motion, such as faults, elections and
+//! violations.
 
 use crate::i18n::text::{self, translate};
 use crate::present::event_log::sentences::to_entry;
@@ -6,71 +7,75 @@ use crate::run::experiment::Experiment;
 use crate::run::recording::records::{LogEvent, LogRecord};
 use crate::run::timeline::entry::Origin;
 
-/// Requests that fail within this time of each other are one spot (ns).
-const SPELL: u64 = 1_000_000_000;
-/// So many spots are kept: a run with more is played by its first ones.
-const MOST: usize = 20_000;
+/// A failed request is not a new highlight if it follows the previous failure within this time (ns).
+const FAILURE_BURST_GAP: u64 = 1_000_000_000;
+/// Highlights beyond this number are ignored.
+const MAX_HIGHLIGHTS: usize = 20_000;
 
-/// Something is decided here.
+/// An event that playback slows down for.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Highlight {
-    /// When (ns).
-    pub at: u64,
-    /// What it is.
+    /// The simulated time (ns).
+    pub time: u64,
+    /// A short description for the viewer, such as "an election".
     pub reason: String,
-    /// The document, or a hand, has done it: what follows is looked at as if for the first time.
+    /// Whether the scenario or the user caused the event. Later highlights then no longer count as repeats of
+    /// earlier ones.
     pub is_scripted: bool,
 }
 
-/// The spots of a run so far.
+/// Collects highlights incrementally as a run advances.
 #[derive(Default)]
 pub(super) struct HighlightCollector {
     pub highlights: Vec<Highlight>,
-    /// Lines of the event log that were read.
-    read: u64,
-    failed: Option<u64>,
+    log_records_seen: u64,
+    last_failure_time: Option<u64>,
 }
 
 impl HighlightCollector {
-    /// Takes what the run has said since the last time.
-    pub(super) fn collect(&mut self, x: &Experiment) {
-        let (lines, written) = (&x.recorder.log, x.recorder.log_records_written());
-        let new = lines.len().min((written - self.read) as usize);
-        self.read = written;
-        for line in lines.range(lines.len() - new, lines.len()) {
-            if self.highlights.len() < MOST {
-                let spot = self.spot(x, line);
-                self.highlights.extend(spot);
+    /// Processes the log records written since the previous call.
+    pub(super) fn collect(&mut self, experiment: &Experiment) {
+        let log = &experiment.recorder.log;
+        let records_written = experiment.recorder.log_records_written();
+        // The log has a limited size, so it may already have dropped some of the new records.
+        let new_count = log.len().min((records_written - self.log_records_seen) as usize);
+        self.log_records_seen = records_written;
+        for record in log.range(log.len() - new_count, log.len()) {
+            if self.highlights.len() < MAX_HIGHLIGHTS {
+                let highlight = self.highlight_for(experiment, record);
+                self.highlights.extend(highlight);
             }
         }
     }
 
-    fn spot(&mut self, x: &Experiment, line: &LogRecord) -> Option<Highlight> {
-        let mut fresh = false;
-        let why = match &line.kind {
-            LogEvent::Note(said, notable) => {
-                let own = format!("pace-{}", said.id);
-                match text::has_message(&own) {
-                    true => translate(&own, &[]),
-                    false if *notable => translate("pace-decision", &[]),
-                    false => return None,
+    fn highlight_for(&mut self, experiment: &Experiment, record: &LogRecord) -> Option<Highlight> {
+        let mut is_scripted = false;
+        let reason = match &record.kind {
+            LogEvent::Note(note, is_notable) => {
+                let reason_id = format!("pace-{}", note.id);
+                if text::has_message(&reason_id) {
+                    translate(&reason_id, &[])
+                } else if *is_notable {
+                    translate("pace-decision", &[])
+                } else {
+                    return None;
                 }
             }
             LogEvent::InvariantViolation(_) => translate("pace-violation", &[]),
             LogEvent::Fault(index, _) => {
-                fresh = !matches!(x.timeline.origin(*index), Some(Origin::Chaos(_)) | None);
-                if fresh { to_entry(x, line).sentence } else { translate("pace-fault", &[]) }
+                is_scripted = !matches!(experiment.timeline.origin(*index), Some(Origin::Chaos(_)) | None);
+                if is_scripted { to_entry(experiment, record).sentence } else { translate("pace-fault", &[]) }
             }
             LogEvent::Answered(..) => translate("pace-answer", &[]),
             LogEvent::Failed(..) => {
-                let last = self.failed.replace(line.time);
-                if last.is_some_and(|last| line.time - last <= SPELL) {
+                let previous_failure = self.last_failure_time.replace(record.time);
+                if previous_failure.is_some_and(|previous| record.time - previous <= FAILURE_BURST_GAP) {
                     return None;
                 }
                 translate("pace-failed", &[])
             }
             LogEvent::NoOp(_) | LogEvent::Lost(..) => return None,
         };
-        Some(Highlight { at: line.time, reason: why, is_scripted: fresh })
+        Some(Highlight { time: record.time, reason, is_scripted })
     }
 }

@@ -1,8 +1,10 @@
 //! Plans the playback of a story by simulating a hidden copy of the run ahead of the visible one.
 //!
-//! The copy advances in slices and never affects the visible run. From it, `moments` finds when the document's moments happen,
-//! `goal` when a lesson's goal is met, and `highlights` where something important happens. `planner` then plays highlights
-//! slowly, repeats faster, and the rest as fast as needed to keep the story short. [`PlaybackPlan`] joins these speeds smoothly.
+//! A *story* is a scenario with *moments*: captions that appear at a given time, or when a condition first
+//! holds. [`Lookahead`] advances the copy incrementally and never affects the visible run. From the copy,
+//! `moments` finds the time of each moment, `goal` finds when a lesson's goal is met, and `highlights` finds
+//! the important events. `planner` then plays highlights slowly, repeated ones faster, and everything else as
+//! fast as needed to keep the story short. [`PlaybackPlan`] joins these speeds smoothly.
 //!
 //! A test plays every story in the gallery: the first moment must come within 5 s, and the last within 90 s.
 
@@ -13,169 +15,189 @@ mod planner;
 mod playback;
 
 use netsplit_scenario::{BreakpointSpec, Problems, Scenario};
-use netsplit_sim::small;
+use netsplit_sim::{NodeId, small};
 
-use crate::check::client_impact::{self, ClientImpact, client_impact, is_answered_at};
+use crate::check::client_impact::{ClientImpact, client_impact, is_answered_at, outages};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::bookmark::default_opening_time;
 use goal::GoalWatch;
 use highlights::{Highlight, HighlightCollector};
 use moments::MomentSearch;
-use planner::{PlanInput, opening_time};
+use planner::{FoundMoment, PlanInput, opening_time};
 
 pub use moments::MomentTime;
 pub use playback::{PlaybackPlan, Segment};
 
-/// The least time that a message is taken to be under way (ns).
-const LEAST_HOP: u64 = 10_000;
-/// So many servers are asked how long a message takes between them.
-const ASKED: usize = 8;
+/// The lower limit on [`typical_message_delay`] (ns). Playback speeds are proportional to that delay.
+const MIN_MESSAGE_DELAY: u64 = 10_000;
+/// The number of servers whose links are sampled for [`typical_message_delay`].
+const MAX_SAMPLED_SERVERS: usize = 8;
 
-/// A run that goes ahead of the one that is watched.
+/// A hidden run that goes ahead of the visible one to plan its playback.
+///
+/// Call [`Self::advance`] until it returns `true`. [`Self::plan`] gives a provisional plan before then.
 pub struct Lookahead {
-    /// Gone once all is known.
-    run: Option<Experiment>,
-    search: MomentSearch,
-    awaited: Option<GoalWatch>,
-    spots: HighlightCollector,
-    plan: PlaybackPlan,
-    ending: Option<ClientImpact>,
+    /// `None` once the lookahead has finished or was stopped.
+    experiment: Option<Experiment>,
+    moment_search: MomentSearch,
+    goal: Option<GoalWatch>,
+    collector: HighlightCollector,
+    /// Set when `experiment` is dropped.
+    final_plan: PlaybackPlan,
+    client_impact: Option<ClientImpact>,
 }
 
 impl Lookahead {
-    /// For a scenario, from its start.
+    /// Starts a lookahead at the beginning of the scenario.
     ///
     /// # Errors
-    /// Every problem of the scenario, each with its path.
+    /// Returns all validation problems if the scenario is invalid.
     pub fn new(scenario: &Scenario) -> Result<Self, Problems> {
-        let mut x = Experiment::open(scenario)?;
-        x.disable_snapshots();
-        x.record_calls();
-        let search = MomentSearch::new(&x);
-        let (spots, plan) = (HighlightCollector::default(), PlaybackPlan::default());
-        Ok(Self { run: Some(x), search, awaited: None, spots, plan, ending: None })
+        let mut experiment = Experiment::open(scenario)?;
+        experiment.disable_snapshots();
+        experiment.record_calls();
+        Ok(Self {
+            moment_search: MomentSearch::new(&experiment),
+            experiment: Some(experiment),
+            goal: None,
+            collector: HighlightCollector::default(),
+            final_plan: PlaybackPlan::default(),
+            client_impact: None,
+        })
     }
 
-    /// Somebody waits for all of this from an instant on (ns), and has nothing else to see: the way there is short, and where it
-    /// does not come, so is the rest of the run. It is to be said before anything is known.
+    /// Plans for a viewer who, from time `from` (ns), waits for all of `conditions` to hold. Playback then
+    /// reaches the goal quickly, or reaches the end of the run quickly if the goal is never met.
+    ///
+    /// Call this before the first [`Self::advance`].
     #[must_use]
-    pub fn with_goal(mut self, from: u64, all: &[BreakpointSpec]) -> Self {
-        self.awaited = (!all.is_empty()).then(|| GoalWatch::new(from, all));
+    pub fn with_goal(mut self, from: u64, conditions: &[BreakpointSpec]) -> Self {
+        self.goal = (!conditions.is_empty()).then(|| GoalWatch::new(from, conditions));
         self
     }
 
-    /// Goes on, by about so many events; true once everything is known.
-    pub fn advance(&mut self, events: u64) -> bool {
-        let Some(x) = &mut self.run else { return true };
-        let found = self.search.advance(x, events);
-        if found && !x.finished() {
-            let until = self.awaited.as_mut().map_or(x.duration(), |awaited| awaited.advance_limit(x));
-            x.advance(until, events);
+    /// Simulates about `event_budget` more events. Returns `true` once the plan is final.
+    pub fn advance(&mut self, event_budget: u64) -> bool {
+        let Some(experiment) = &mut self.experiment else { return true };
+        let moments_resolved = self.moment_search.advance(experiment, event_budget);
+        if moments_resolved && !experiment.finished() {
+            let until =
+                self.goal.as_mut().map_or(experiment.duration(), |goal| goal.arm_when_due(experiment));
+            experiment.advance(until, event_budget);
         }
-        self.spots.collect(x);
-        if !x.run_checker(events.saturating_mul(4)) || !found || !x.finished() {
-            return false;
+        self.collector.collect(experiment);
+        let checker_caught_up = experiment.run_checker(event_budget.saturating_mul(4));
+        let is_complete = checker_caught_up && moments_resolved && experiment.finished();
+        if is_complete && let Some(experiment) = self.experiment.take() {
+            self.final_plan = self.build_plan(&experiment, is_complete);
+            let document = experiment.document();
+            let opening = self.opening_time().unwrap_or_else(|| default_opening_time(document));
+            self.client_impact = Some(client_impact(&experiment, opening.max(document.workload.warm_up.0)));
         }
-        self.plan = plan(x, &self.search.times, self.awaited.as_ref(), &self.spots, true);
-        let from = self.search.first_time().map_or_else(|| default_opening_time(x.document()), opening_time);
-        self.ending = Some(client_impact(x, from.max(x.document().workload.warm_up.0)));
-        self.run = None;
-        true
+        is_complete
     }
 
-    /// Goes no further, and keeps what it knows: the run's memory is free again.
+    /// Stops early and frees the hidden run's memory. The provisional plan becomes final.
     pub fn stop(&mut self) {
-        self.plan = self.plan();
-        self.run = None;
+        self.final_plan = self.plan();
+        self.experiment = None;
     }
 
-    /// How far it has come: instant (ns) and events; nothing once everything is known.
+    /// The hidden run's position, as `(time in ns, events)`. Returns `None` once the plan is final.
     #[must_use]
     pub fn reached(&self) -> Option<(u64, u64)> {
-        self.run.as_ref().map(|x| (x.now(), x.events()))
+        self.experiment.as_ref().map(|experiment| (experiment.now(), experiment.events()))
     }
 
-    /// When each moment of the document falls, as far as that is known.
+    /// The time of each of the scenario's moments, as far as it is known.
     #[must_use]
     pub fn moments(&self) -> &[MomentTime] {
-        &self.search.times
+        &self.moment_search.times
     }
 
-    /// Where a story opens (ns): shortly before its first moment, once that is found.
+    /// The time at which playback should start (ns), shortly before the first moment. Returns `None` until
+    /// that moment is found.
     #[must_use]
     pub fn opening_time(&self) -> Option<u64> {
-        self.search.first_time().map(opening_time)
+        self.moment_search.first_time().map(opening_time)
     }
 
-    /// How the run is played, by what is known so far.
+    /// The playback plan, based on what has been simulated so far.
     #[must_use]
     pub fn plan(&self) -> PlaybackPlan {
-        self.run.as_ref().map_or_else(
-            || self.plan.clone(),
-            |x| plan(x, &self.search.times, self.awaited.as_ref(), &self.spots, false),
-        )
+        match &self.experiment {
+            Some(experiment) => {
+                let is_complete = false;
+                self.build_plan(experiment, is_complete)
+            }
+            None => self.final_plan.clone(),
+        }
     }
 
-    /// What clients lived through from where the run opens to its end, once that is known.
+    /// The clients' experience from the opening time to the end of the run, once the lookahead has reached
+    /// it.
     #[must_use]
     pub fn client_impact(&self) -> Option<&ClientImpact> {
-        self.ending.as_ref()
+        self.client_impact.as_ref()
+    }
+
+    fn build_plan(&self, experiment: &Experiment, is_complete: bool) -> PlaybackPlan {
+        let document = experiment.document();
+        let outages = outages(experiment, default_opening_time(document));
+        let goal = self.goal.as_ref().map(|goal| goal.timing(experiment));
+
+        let mut highlights = self.collector.highlights.clone();
+        let mut add_highlight = |time: u64, reason_id: &str| {
+            highlights.push(Highlight { time, reason: translate(reason_id, &[]), is_scripted: false });
+        };
+        for (_, time) in experiment.checks().violations() {
+            add_highlight(time, "pace-violation");
+        }
+        for outage in outages.iter().filter(|outage| is_answered_at(experiment, outage.to)) {
+            add_highlight(outage.to, "pace-served");
+        }
+        if let Some(time) = goal.and_then(|goal| goal.met_at) {
+            add_highlight(time, "pace-awaited");
+        }
+
+        let moments = document.moments.iter().zip(self.moments());
+        let records = experiment.instance().history().records();
+        let are_clients_idle = |from: u64, to: u64| {
+            let next = records.partition_point(|record| record.time < from);
+            records.get(next).is_none_or(|record| record.time >= to)
+        };
+        planner::plan(&PlanInput {
+            highlights,
+            moments: moments
+                .filter_map(|(moment, time)| Some(FoundMoment { time: time.at()?, label: &moment.label }))
+                .collect(),
+            moment_count: document.moments.len(),
+            goal,
+            is_complete,
+            end: experiment.duration(),
+            message_delay: typical_message_delay(experiment),
+            are_clients_idle: &are_clients_idle,
+            outages,
+        })
     }
 }
 
-/// How long a message between servers takes (ns): the median of what is usual on their links.
-fn hop(x: &Experiment) -> u64 {
-    const MIDDLE: u64 = 1 << 63;
-    let core = x.simulation.core();
-    let servers = (0..core.nodes.len()).filter(|at| core.meta[*at].role == 0).take(ASKED);
-    let servers: Vec<usize> = servers.collect();
-    let link = |a: usize, b: usize| {
-        let profile = core.network.profile(a as u32, b as u32, core.meta[a].zone, core.meta[b].zone);
-        profile.latency.sample(MIDDLE)
-    };
-    let pairs = servers.iter().flat_map(|a| servers.iter().map(move |b| (*a, *b)));
-    let mut delays: Vec<u64> = pairs.filter(|(a, b)| a != b).map(|(a, b)| link(a, b)).collect();
+/// The median one-way latency between servers (ns).
+fn typical_message_delay(experiment: &Experiment) -> u64 {
+    let core = experiment.simulation.core();
+    // Servers have the system's first role.
+    let servers =
+        || (0..core.nodes.len()).filter(|node| core.meta[*node].role == 0).take(MAX_SAMPLED_SERVERS);
+    let latency = |from: usize, to: usize| core.median_latency(NodeId(from as u32), NodeId(to as u32));
+    let mut delays: Vec<u64> = Vec::new();
+    for from in servers() {
+        delays.extend(servers().filter(|to| *to != from).map(|to| latency(from, to)));
+    }
     if delays.is_empty() {
-        delays.push(link(0, core.nodes.len() - 1));
+        // With a single server, use its link to the last node.
+        delays.push(latency(0, core.nodes.len() - 1));
     }
     small::sort(&mut delays);
-    delays[delays.len() / 2].max(LEAST_HOP)
-}
-
-/// How a run is played, by what is known of it.
-fn plan(
-    x: &Experiment,
-    falls: &[MomentTime],
-    awaited: Option<&GoalWatch>,
-    spots: &HighlightCollector,
-    whole: bool,
-) -> PlaybackPlan {
-    let document = x.document();
-    let mut all = spots.highlights.clone();
-    let mut add =
-        |at: u64, id: &str| all.push(Highlight { at, reason: translate(id, &[]), is_scripted: false });
-    x.checks().violations().into_iter().for_each(|(_, time)| add(time, "pace-violation"));
-    let outages = client_impact::outages(x, default_opening_time(document));
-    let recoveries = outages.iter().filter(|(_, end)| is_answered_at(x, *end));
-    recoveries.for_each(|(_, end)| add(*end, "pace-served"));
-    let waits = awaited.map(|awaited| (awaited.from, awaited.met_at(x)));
-    waits.and_then(|(_, came)| came).into_iter().for_each(|came| add(came, "pace-awaited"));
-    let moments = document.moments.iter().zip(falls);
-    let records = x.instance().history().records();
-    let silent = |from: u64, to: u64| {
-        let next = records.partition_point(|record| record.time < from);
-        records.get(next).is_none_or(|record| record.time >= to)
-    };
-    planner::plan(&PlanInput {
-        highlights: all,
-        moments: moments.filter_map(|(moment, falls)| Some((falls.at()?, moment.label.as_str()))).collect(),
-        moment_count: document.moments.len(),
-        goal: waits,
-        is_complete: whole,
-        end: x.duration(),
-        message_delay: hop(x),
-        is_silent: &silent,
-        outages,
-    })
+    delays[delays.len() / 2].max(MIN_MESSAGE_DELAY)
 }

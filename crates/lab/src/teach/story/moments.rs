@@ -1,81 +1,101 @@
-//! When the moments of a story fall in its run.
+//! Finds the time of each moment of a story.
+//!
+//! A moment has either a fixed time (`at`) or a condition (`when`). A condition only counts after the
+//! previous moment, and before the next moment that has a fixed time.
 
 use std::slice;
 
 use crate::run::breakpoints::spec::from_specs;
 use crate::run::experiment::Experiment;
 
-/// Where a moment of the document falls.
+/// When a moment of a story occurs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum MomentTime {
-    /// Nobody knows yet: the run was not followed so far.
+    /// Unknown, because the lookahead has not reached it yet.
     #[default]
     Ahead,
-    /// At this instant (ns).
+    /// At this time (ns).
     At(u64),
-    /// Nowhere: its condition does not come true after the moment before it, and until the next one that has an instant.
+    /// Never, because the run ends first or the condition does not hold in time.
     Never,
-    /// Its condition is about something that the run does not have: a number, a fact, a kind of message.
+    /// Never, because the condition names a metric, fact or message type that the system does not have.
     Meaningless,
 }
 
 impl MomentTime {
-    /// The instant (ns), if there is one.
+    /// The time (ns), if the moment is known to occur.
     #[must_use]
     pub fn at(self) -> Option<u64> {
         match self {
-            Self::At(at) => Some(at),
+            Self::At(time) => Some(time),
             Self::Ahead | Self::Never | Self::Meaningless => None,
         }
     }
 }
 
-/// The search for all moments of a run, one after the other, on its way through.
+/// Resolves a scenario's moments in order, in a single pass through its run.
 pub(super) struct MomentSearch {
     pub times: Vec<MomentTime>,
-    /// The run stops at the condition of the moment that is looked for.
-    armed: bool,
+    /// Whether the current moment's condition has been set as a breakpoint.
+    is_armed: bool,
 }
 
 impl MomentSearch {
-    pub(super) fn new(x: &Experiment) -> Self {
-        Self { times: vec![MomentTime::Ahead; x.document().moments.len()], armed: false }
+    pub(super) fn new(experiment: &Experiment) -> Self {
+        Self { times: vec![MomentTime::Ahead; experiment.document().moments.len()], is_armed: false }
     }
 
-    /// When the first moment that was found falls (ns).
+    /// The time of the first moment found so far (ns).
     pub(super) fn first_time(&self) -> Option<u64> {
-        self.times.iter().find_map(|falls| falls.at())
+        self.times.iter().find_map(|time| time.at())
     }
 
-    /// Moves the run on by about so many events; true once the place of every moment is known.
-    pub(super) fn advance(&mut self, x: &mut Experiment, events: u64) -> bool {
-        let Some(index) = self.times.iter().position(|falls| *falls == MomentTime::Ahead) else {
+    /// Simulates about `event_budget` more events. Returns `true` once every moment is resolved.
+    pub(super) fn advance(&mut self, experiment: &mut Experiment, event_budget: u64) -> bool {
+        let Some(index) = self.times.iter().position(|time| *time == MomentTime::Ahead) else {
             return true;
         };
-        let mut coming = x.document().moments[index..].iter().map(|moment| moment.at);
-        let at = coming.next().flatten();
-        let next = coming.flatten().next().map_or(x.duration(), |at| at.0);
-        if let Some(at) = at {
-            if x.advance(at.0, events).done {
-                self.times[index] = if x.now() >= at.0 { MomentTime::At(at.0) } else { MomentTime::Never };
-            }
-        } else if self.armed {
-            let done = x.advance(next, events).done;
-            let met = x.stop_conditions_mut().take_hit().is_some();
-            if met || done {
-                self.times[index] = if met { MomentTime::At(x.now()) } else { MomentTime::Never };
-                self.armed = false;
-                x.stop_conditions_mut().set_breakpoints(Vec::new());
-            }
-        } else {
-            let when = x.document().moments[index].when.as_ref();
-            let condition = from_specs(x, when.map_or(&[], slice::from_ref));
-            self.armed = !condition.is_empty();
-            if !self.armed {
-                self.times[index] = MomentTime::Meaningless;
-            }
-            x.stop_conditions_mut().set_breakpoints(condition);
-        }
+        self.times[index] = match experiment.document().moments[index].at {
+            Some(time) => run_to_time(experiment, time.0, event_budget),
+            None if self.is_armed => self.run_to_breakpoint(experiment, index, event_budget),
+            None => self.arm_breakpoint(experiment, index),
+        };
         !self.times.contains(&MomentTime::Ahead)
+    }
+
+    fn arm_breakpoint(&mut self, experiment: &mut Experiment, index: usize) -> MomentTime {
+        let condition = experiment.document().moments[index].when.as_ref();
+        let breakpoints = from_specs(experiment, condition.map_or(&[], slice::from_ref));
+        self.is_armed = !breakpoints.is_empty();
+        experiment.stop_conditions_mut().set_breakpoints(breakpoints);
+        if self.is_armed { MomentTime::Ahead } else { MomentTime::Meaningless }
+    }
+
+    fn run_to_breakpoint(
+        &mut self,
+        experiment: &mut Experiment,
+        index: usize,
+        event_budget: u64,
+    ) -> MomentTime {
+        let next_fixed_time = experiment.document().moments[index + 1..].iter().find_map(|moment| moment.at);
+        let deadline = next_fixed_time.map_or(experiment.duration(), |time| time.0);
+        let has_stopped = experiment.advance(deadline, event_budget).done;
+        let is_hit = experiment.stop_conditions_mut().take_hit().is_some();
+        if !is_hit && !has_stopped {
+            return MomentTime::Ahead;
+        }
+        self.is_armed = false;
+        experiment.stop_conditions_mut().set_breakpoints(Vec::new());
+        if is_hit { MomentTime::At(experiment.now()) } else { MomentTime::Never }
+    }
+}
+
+fn run_to_time(experiment: &mut Experiment, time: u64, event_budget: u64) -> MomentTime {
+    if !experiment.advance(time, event_budget).done {
+        MomentTime::Ahead
+    } else if experiment.now() >= time {
+        MomentTime::At(time)
+    } else {
+        MomentTime::Never
     }
 }

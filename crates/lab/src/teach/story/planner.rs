@@ -1,259 +1,330 @@
-//! Which speed each part of a run deserves: slow enough to follow a message where something is decided, and fast on the way
-//! there. What was seen a moment ago is seen faster. Of a story's moments each has its time to be read, and all of them together
-//! no more than somebody has who watches.
+//! Chooses a playback speed for each part of a run.
+//!
+//! 1. Each highlight gets a slow segment, in which the viewer can follow individual messages. A highlight
+//!    plays twice as fast each time that it repeats.
+//! 2. Fast-forward segments fill the gaps.
+//! 3. The segments between two moments are scaled together to fit a budget of viewing time. This leaves time
+//!    to read each caption, and keeps the story short.
+//!
+//! Values of type `u64` are simulated time in nanoseconds. Names that end in `SECONDS` are real viewing time.
+
+use std::ops::Range;
 
 use netsplit_sim::small;
 
+use crate::check::period::Period;
 use crate::i18n::text::translate;
 use crate::run::experiment::bookmark::OPENING_LEAD;
+use crate::teach::story::goal::GoalTiming;
 use crate::teach::story::highlights::Highlight;
 use crate::teach::story::playback::{PlaybackPlan, Segment};
 
-/// A message that is to be followed is under way for so long (s), one that goes by as usual for less.
-const FOLLOWED: f64 = 0.5;
-const USUAL: f64 = 0.2;
-/// A speed is never below what leaves a message under way for so long (s).
-const LONGEST: f64 = 4.0;
-/// What is decided is looked at from so many halves of a message's way before it to so many after it.
-const AROUND: (u64, u64) = (3, 5);
-/// A slow part that is longer than so many ways of a message becomes faster.
-const LONG: u64 = 12;
-/// What happens again is seen at twice the speed, so often at most: then it is nothing new.
-const AGAIN: i32 = 5;
-/// On the way to something one watches for about so long, and where no client asks anything for so long (s).
-const WAY: f64 = 3.0;
-const SILENCE: f64 = 1.0;
-/// Watching up to the first moment, and after the last one: at least, at most (s).
-const FIRST: (f64, f64) = (3.0, 4.0);
-const LAST: (f64, f64) = (0.0, 6.0);
-/// What is before the story, for who goes back (s).
-const BEFORE: (f64, f64) = (0.0, 8.0);
-/// A moment's sentence is read in this time; no way from one moment to the next takes longer than that one; all together take
-/// no more than the last (s).
-const READ: f64 = 2.5;
-const BETWEEN: f64 = 12.0;
-const ALL: f64 = 76.0;
-/// The same with the ways from one speed to another (s).
-const WHOLE: f64 = 84.0;
-/// Who waits for something watches for so long until it comes, at least and at most, and for so long at most where it does not (s).
-const AWAITED: (f64, f64) = (2.0, 9.0);
-const IN_VAIN: (f64, f64) = (10.0, 15.0);
-/// A gap between answers is called an outage from this length on (ns).
-const OUTAGE: u64 = 1_000_000_000;
+// Speeds are defined by how long a typical message takes to cross the screen.
+const NORMAL_FLIGHT_SECONDS: f64 = 0.2;
+const SLOW_FLIGHT_SECONDS: f64 = 0.5;
+const MAX_FLIGHT_SECONDS: f64 = 4.0;
 
-/// What is known of a run.
+/// A slow segment stops absorbing further highlights once it is this many message delays long.
+const MAX_SLOW_SEGMENT_DELAYS: u64 = 12;
+/// A highlight that has been shown this many times no longer slows down playback.
+const MAX_SHOWINGS: i32 = 5;
+
+/// The target viewing time for the gap before a highlight.
+const FAST_FORWARD_SECONDS: f64 = 3.0;
+/// The same for a gap in which the clients are idle.
+const IDLE_FAST_FORWARD_SECONDS: f64 = 1.0;
+
+/// The time needed to read a moment's caption.
+const CAPTION_SECONDS: f64 = 2.5;
+const MAX_SECONDS_BETWEEN_MOMENTS: f64 = 12.0;
+/// The viewing time from the first moment to the last, which is divided evenly among the gaps between
+/// moments.
+const STORY_SECONDS: f64 = 76.0;
+/// The hard limit on that time. It includes the transitions between speeds at each moment.
+const MAX_STORY_SECONDS: f64 = 84.0;
+
+/// Shorter outages are not labeled as such.
+const MIN_LABELED_OUTAGE: u64 = 1_000_000_000;
+
+/// The permitted viewing time for a part of the run.
+#[derive(Clone, Copy)]
+struct Budget {
+    min_seconds: f64,
+    max_seconds: f64,
+}
+
+impl Budget {
+    /// The viewer sees this part only after rewinding.
+    const BEFORE_OPENING: Self = Self { min_seconds: 0.0, max_seconds: 8.0 };
+    const UNTIL_FIRST_MOMENT: Self = Self { min_seconds: 3.0, max_seconds: 4.0 };
+    const AFTER_LAST_MOMENT: Self = Self { min_seconds: 0.0, max_seconds: 6.0 };
+    const UNTIL_GOAL: Self = Self { min_seconds: 2.0, max_seconds: 9.0 };
+    /// The rest of the run after the goal is met, or the whole wait if it never is.
+    const NO_GOAL_AHEAD: Self = Self { min_seconds: 10.0, max_seconds: 15.0 };
+}
+
+/// A moment of the story whose time is known.
+pub(super) struct FoundMoment<'a> {
+    pub time: u64,
+    pub label: &'a str,
+}
+
+/// What the lookahead has learned about a run.
 pub(super) struct PlanInput<'a> {
-    /// What is decided in it, in any order.
+    /// The highlights, in any order.
     pub highlights: Vec<Highlight>,
-    /// The story's moments that were found: instants (ns) and labels.
-    pub moments: Vec<(u64, &'a str)>,
-    /// How many moments the document has.
+    pub moments: Vec<FoundMoment<'a>>,
+    /// The number of moments in the scenario, including those not found yet.
     pub moment_count: usize,
-    /// Since when somebody waits for something, and when it comes, as far as that is known (ns).
-    pub goal: Option<(u64, Option<u64>)>,
-    /// All of the run is known.
+    pub goal: Option<GoalTiming>,
+    /// Whether the lookahead has covered the whole run.
     pub is_complete: bool,
-    /// The run's length (ns).
+    /// The duration of the run.
     pub end: u64,
-    /// How long a message is under way (ns).
+    /// The typical one-way latency between servers.
     pub message_delay: u64,
-    /// Whether no client begins or ends anything between two instants.
-    pub is_silent: &'a dyn Fn(u64, u64) -> bool,
-    /// The periods in which clients wait and nobody is served (ns).
-    pub outages: Vec<(u64, u64)>,
+    /// Whether no client operation starts or ends between two times.
+    pub are_clients_idle: &'a dyn Fn(u64, u64) -> bool,
+    pub outages: Vec<Period>,
+}
+
+/// The time at which a story opens, given the time of its first moment.
+pub(super) fn opening_time(first_moment: u64) -> u64 {
+    first_moment.saturating_sub(OPENING_LEAD)
+}
+
+/// Plans the playback of a run. A goal is used for pacing only if the scenario has no moments.
+pub(super) fn plan(input: &PlanInput<'_>) -> PlaybackPlan {
+    let mut segments = input.initial_segments();
+    match input.goal {
+        Some(goal) if input.moment_count == 0 => input.fit_to_goal(&mut segments, goal),
+        _ => input.fit_to_moments(&mut segments),
+    }
+    let mut plan = PlaybackPlan::new(segments);
+    input.label_outages(plan.segments_mut());
+    plan.merge_segments()
 }
 
 impl PlanInput<'_> {
-    fn speed(&self, seconds: f64) -> f64 {
+    /// The speed at which a typical message is on screen for `seconds`, but at most real time.
+    fn speed_for_flight(&self, seconds: f64) -> f64 {
         (self.message_delay as f64 / 1e9 / seconds).min(1.0)
     }
 
-    /// The parts in which something is decided.
-    fn slow(&self) -> Vec<Segment> {
-        let moment = |(at, label): &(u64, &str)| {
-            let why = if label.is_empty() { translate("pace-moment", &[]) } else { (*label).to_owned() };
-            Highlight { at: *at, reason: why, is_scripted: true }
-        };
-        // Where something happens at a moment, that is the reason.
-        let mut spots = self.highlights.clone();
-        spots.extend(self.moments.iter().map(moment));
-        small::sort_by_key(&mut spots, |spot| spot.at);
-        let (mut all, mut seen): (Vec<Segment>, Vec<(String, i32)>) = (Vec::new(), Vec::new());
-        for spot in spots {
-            if spot.is_scripted {
-                seen.clear();
+    fn min_speed(&self) -> f64 {
+        self.speed_for_flight(MAX_FLIGHT_SECONDS)
+    }
+
+    /// Covers the whole run with slow and fast segments, before any budget is applied.
+    fn initial_segments(&self) -> Vec<Segment> {
+        let mut segments = Vec::new();
+        let mut covered_until = 0;
+        for slow_segment in self.slow_segments() {
+            if slow_segment.from > covered_until {
+                segments.push(self.fast_forward(covered_until, slow_segment.from));
             }
-            let known = seen.iter().position(|(why, _)| *why == spot.reason);
-            let times = known.map_or(0, |at| seen[at].1);
-            let speed = self.speed(FOLLOWED) * f64::from(1 << times.min(AGAIN));
-            let from = spot.at.saturating_sub(self.message_delay * AROUND.0 / 2);
-            let to = (spot.at + self.message_delay * AROUND.1 / 2).min(self.end);
-            if let Some(last) = all.last_mut()
-                && from <= last.to
-                && last.speed <= speed * 1.001
-                && last.to - last.from < LONG * self.message_delay
-            {
-                last.to = last.to.max(to);
-                continue;
-            }
-            match known {
-                Some(at) => seen[at].1 += 1,
-                None => seen.push((spot.reason.clone(), 1)),
-            }
-            if times >= AGAIN {
-                continue;
-            }
-            let mut begin = from;
-            if let Some(last) = all.last_mut() {
-                if speed < last.speed {
-                    last.to = last.to.min(from.max(last.from));
+            covered_until = slow_segment.to;
+            segments.push(slow_segment);
+        }
+        if covered_until < self.end {
+            // A story or lesson step hurries to its end. Any other run continues at normal speed, because the
+            // user may want to intervene.
+            let is_guided = self.moment_count > 0 || self.goal.is_some();
+            segments.push(if is_guided && self.is_complete {
+                self.fast_forward(covered_until, self.end)
+            } else {
+                Segment {
+                    from: covered_until,
+                    to: self.end,
+                    speed: self.speed_for_flight(NORMAL_FLIGHT_SECONDS),
+                    slow: false,
+                    why: translate("pace-usual", &[]),
                 }
-                begin = begin.max(last.to);
-            }
-            if begin < to {
-                all.push(Segment { from: begin, to, speed, slow: true, why: spot.reason });
-            }
+            });
         }
-        all
+        segments
     }
 
-    /// The way to something that is ahead.
-    fn way(&self, from: u64, to: u64) -> Segment {
-        let silent = (self.is_silent)(from, to);
-        let (seconds, why) = if silent { (SILENCE, "pace-silent") } else { (WAY, "pace-quiet") };
-        let (speed, usual) = ((to - from) as f64 / 1e9 / seconds, self.speed(USUAL));
-        // What is hardly faster than usual has no reason of its own.
-        let why = if speed > 2.0 * usual { translate(why, &[]) } else { String::new() };
-        Segment { from, to, speed: speed.max(usual), slow: false, why }
+    /// The highlights and moments in time order. In a tie the highlight comes first, so that it supplies the
+    /// reason.
+    fn sorted_highlights(&self) -> Vec<Highlight> {
+        let mut highlights = self.highlights.clone();
+        for moment in &self.moments {
+            let reason =
+                if moment.label.is_empty() { translate("pace-moment", &[]) } else { moment.label.to_owned() };
+            highlights.push(Highlight { time: moment.time, reason, is_scripted: true });
+        }
+        small::sort_by_key(&mut highlights, |highlight| highlight.time);
+        highlights
     }
 
-    /// Finishes a plan by labeling the fast stretches within outages. No speed changes.
-    fn labeled(&self, mut plan: PlaybackPlan) -> PlaybackPlan {
-        let parts = plan.segments_mut();
-        for (from, to) in self.outages.iter().filter(|(from, to)| to - from >= OUTAGE) {
-            cut(parts, *from);
-            cut(parts, *to);
-            for part in parts.iter_mut().filter(|part| !part.slow && *from <= part.from && part.to <= *to) {
-                part.why = translate("pace-outage", &[]);
+    /// The slow segments around the highlights, in time order and without overlaps.
+    fn slow_segments(&self) -> Vec<Segment> {
+        let mut segments: Vec<Segment> = Vec::new();
+        // How often each reason has been shown since the last scripted highlight.
+        let mut showings_by_reason: Vec<(String, i32)> = Vec::new();
+        for highlight in self.sorted_highlights() {
+            if highlight.is_scripted {
+                showings_by_reason.clear();
+            }
+            let counter = showings_by_reason.iter_mut().find(|(reason, _)| *reason == highlight.reason);
+            let showings = counter.as_ref().map_or(0, |(_, count)| *count);
+            let speed =
+                self.speed_for_flight(SLOW_FLIGHT_SECONDS) * f64::from(1 << showings.min(MAX_SHOWINGS));
+            // Slow down from 1.5 message delays before the highlight until 2.5 delays after it.
+            let mut from = highlight.time.saturating_sub(self.message_delay * 3 / 2);
+            let to = (highlight.time + self.message_delay * 5 / 2).min(self.end);
+
+            // Extend an overlapping segment if it is slow enough and not too long yet.
+            if let Some(previous) = segments.last_mut()
+                && from <= previous.to
+                && previous.speed <= speed * 1.001
+                && previous.to - previous.from < MAX_SLOW_SEGMENT_DELAYS * self.message_delay
+            {
+                previous.to = previous.to.max(to);
+                continue;
+            }
+            match counter {
+                Some((_, count)) => *count += 1,
+                None => showings_by_reason.push((highlight.reason.clone(), 1)),
+            }
+            if showings >= MAX_SHOWINGS {
+                continue;
+            }
+            // If two segments overlap, the slower one gets the shared time.
+            if let Some(previous) = segments.last_mut() {
+                if speed < previous.speed {
+                    previous.to = previous.to.min(from.max(previous.from));
+                }
+                from = from.max(previous.to);
+            }
+            if from < to {
+                segments.push(Segment { from, to, speed, slow: true, why: highlight.reason });
             }
         }
-        plan.merge_segments()
+        segments
     }
 
-    /// All parts, one after the other.
-    fn parts(&self) -> Vec<Segment> {
-        let (mut parts, mut now) = (Vec::new(), 0);
-        for slow in self.slow() {
-            if slow.from > now {
-                parts.push(self.way(now, slow.from));
-            }
-            now = slow.to;
-            parts.push(slow);
+    fn fast_forward(&self, from: u64, to: u64) -> Segment {
+        let (seconds, reason_id) = if (self.are_clients_idle)(from, to) {
+            (IDLE_FAST_FORWARD_SECONDS, "pace-silent")
+        } else {
+            (FAST_FORWARD_SECONDS, "pace-quiet")
+        };
+        let speed = (to - from) as f64 / 1e9 / seconds;
+        let normal_speed = self.speed_for_flight(NORMAL_FLIGHT_SECONDS);
+        // A speed close to normal needs no explanation.
+        let why = if speed > 2.0 * normal_speed { translate(reason_id, &[]) } else { String::new() };
+        Segment { from, to, speed: speed.max(normal_speed), slow: false, why }
+    }
+
+    /// Applies the budgets for a learner who is waiting for a goal.
+    fn fit_to_goal(&self, segments: &mut Vec<Segment>, goal: GoalTiming) {
+        let boundaries = [0, goal.from, goal.met_at.unwrap_or(goal.from), self.end];
+        let budgets = [Budget::BEFORE_OPENING, Budget::UNTIL_GOAL, Budget::NO_GOAL_AHEAD];
+        for boundary in boundaries {
+            split_at(segments, boundary);
         }
-        if now < self.end {
-            // Nothing is ahead, as far as anybody knows: who watches may want to do something. A story comes to its end, and so
-            // does the time of who waits.
-            let usual = self.speed(USUAL);
-            let usual = Segment {
-                from: now,
-                to: self.end,
-                speed: usual,
-                slow: false,
-                why: translate("pace-usual", &[]),
+        for (index, budget) in budgets.into_iter().enumerate() {
+            let (from, to) = (boundaries[index], boundaries[index + 1]);
+            let range = indices_between(segments, from, to);
+            // Do not rush through the part that the lookahead has not covered, because it may contain
+            // highlights.
+            if !range.is_empty() && (self.is_complete || to < self.end) {
+                fit_to_budget(&mut segments[range], budget, self.min_speed());
+            }
+        }
+    }
+
+    /// Applies the budgets for a story. Does nothing if no moment has been found.
+    fn fit_to_moments(&self, segments: &mut Vec<Segment>) {
+        let (Some(first), Some(last)) = (self.moments.first(), self.moments.last()) else { return };
+        let opening = opening_time(first.time);
+        let gap_count = self.moment_count.max(2) - 1;
+        let gap_seconds = (STORY_SECONDS / gap_count as f64).min(MAX_SECONDS_BETWEEN_MOMENTS);
+
+        let mut boundaries = vec![0, opening];
+        boundaries.extend(self.moments.iter().map(|moment| moment.time));
+        boundaries.extend(self.is_complete.then_some(self.end));
+        for boundary in &boundaries {
+            split_at(segments, *boundary);
+        }
+        for pair in boundaries.windows(2).filter(|pair| pair[0] < pair[1]) {
+            let (from, to) = (pair[0], pair[1]);
+            let budget = if to <= opening {
+                Budget::BEFORE_OPENING
+            } else if to <= first.time {
+                Budget::UNTIL_FIRST_MOMENT
+            } else if to <= last.time {
+                Budget { min_seconds: CAPTION_SECONDS.min(gap_seconds), max_seconds: gap_seconds }
+            } else {
+                Budget::AFTER_LAST_MOMENT
             };
-            let ends = self.moment_count > 0 || self.goal.is_some();
-            parts.push(if ends && self.is_complete { self.way(now, self.end) } else { usual });
+            let range = indices_between(segments, from, to);
+            fit_to_budget(&mut segments[range], budget, self.min_speed());
         }
-        parts
+
+        // Each gap was fitted on its own, so the transitions between gaps can make the story too long.
+        let story = indices_between(segments, first.time, last.time);
+        while PlaybackPlan::new(segments.clone()).viewing_seconds(first.time, last.time) > MAX_STORY_SECONDS {
+            scale_speeds(&mut segments[story.clone()], 1.2, self.min_speed());
+        }
+    }
+
+    /// Tells the viewer about outages that playback fast-forwards through.
+    fn label_outages(&self, segments: &mut Vec<Segment>) {
+        for outage in self.outages.iter().filter(|outage| outage.length() >= MIN_LABELED_OUTAGE) {
+            split_at(segments, outage.from);
+            split_at(segments, outage.to);
+            for segment in segments.iter_mut() {
+                if !segment.slow && outage.from <= segment.from && segment.to <= outage.to {
+                    segment.why = translate("pace-outage", &[]);
+                }
+            }
+        }
     }
 }
 
-/// Parts that end at an instant, where one went on beyond it.
-fn cut(parts: &mut Vec<Segment>, instant: u64) {
-    if let Some(at) = parts.iter().position(|part| part.from < instant && instant < part.to) {
-        let rest = Segment { from: instant, ..parts[at].clone() };
-        parts[at].to = instant;
-        parts.insert(at + 1, rest);
+/// Splits the segment that contains `time`, unless `time` is already a boundary.
+fn split_at(segments: &mut Vec<Segment>, time: u64) {
+    if let Some(index) = segments.iter().position(|segment| segment.from < time && time < segment.to) {
+        let second_half = Segment { from: time, ..segments[index].clone() };
+        segments[index].to = time;
+        segments.insert(index + 1, second_half);
     }
 }
 
-fn scaled(parts: &[Segment], factor: f64, least: f64) -> Vec<Segment> {
-    parts.iter().map(|part| Segment { speed: (part.speed * factor).max(least), ..part.clone() }).collect()
+/// The indices of the segments between two boundaries.
+fn indices_between(segments: &[Segment], from: u64, to: u64) -> Range<usize> {
+    let count_before = |time: u64| segments.partition_point(|segment| segment.to <= time);
+    count_before(from)..count_before(to)
 }
 
-/// Makes parts faster or slower, all alike, until they are watched in a time between these (s).
-fn fit(parts: &mut [Segment], (least, most): (f64, f64), slowest: f64) {
-    let from = parts.first().map_or(0, |part| part.from);
-    let watched =
-        |factor: f64| PlaybackPlan::new(scaled(parts, factor, slowest)).viewing_seconds(from, u64::MAX);
-    let now = watched(1.0);
-    let goal = now.clamp(least, most);
-    let (mut slow, mut fast) = if goal < now { (1.0, 1e9) } else { (1e-6, 1.0) };
-    if (goal - now).abs() < 0.01 {
+fn scale_speeds(segments: &mut [Segment], factor: f64, min_speed: f64) {
+    for segment in segments {
+        segment.speed = (segment.speed * factor).max(min_speed);
+    }
+}
+
+/// Scales all speeds by the same factor, so that the total viewing time is within the budget.
+///
+/// Transitions make the viewing time nonlinear in the factor, so this bisects on a logarithmic scale.
+fn fit_to_budget(segments: &mut [Segment], budget: Budget, min_speed: f64) {
+    let start = segments.first().map_or(0, |segment| segment.from);
+    let seconds_at = |factor: f64| {
+        let mut scaled = segments.to_vec();
+        scale_speeds(&mut scaled, factor, min_speed);
+        PlaybackPlan::new(scaled).viewing_seconds(start, u64::MAX)
+    };
+    let current_seconds = seconds_at(1.0);
+    let target_seconds = current_seconds.clamp(budget.min_seconds, budget.max_seconds);
+    if (target_seconds - current_seconds).abs() < 0.01 {
         return;
     }
+    let (mut low, mut high) = if target_seconds < current_seconds { (1.0, 1e9) } else { (1e-6, 1.0) };
     for _ in 0..40 {
-        let middle = f64::sqrt(slow * fast);
-        *(if watched(middle) > goal { &mut slow } else { &mut fast }) = middle;
+        let middle = f64::sqrt(low * high);
+        if seconds_at(middle) > target_seconds { low = middle } else { high = middle }
     }
-    let fitted = scaled(parts, fast, slowest);
-    parts.clone_from_slice(&fitted);
-}
-
-/// Where a story opens whose first moment is at this instant (ns).
-pub(super) fn opening_time(first: u64) -> u64 {
-    first.saturating_sub(OPENING_LEAD)
-}
-
-/// The pace for somebody who waits for something from an instant on (ns).
-fn awaited(known: &PlanInput<'_>, from: u64, came: Option<u64>) -> PlaybackPlan {
-    let mut parts = known.parts();
-    let edges = [0, from, came.unwrap_or(from), known.end];
-    edges.iter().for_each(|edge| cut(&mut parts, *edge));
-    for (pair, time) in edges.windows(2).zip([BEFORE, AWAITED, IN_VAIN]) {
-        let [begin, end] = [pair[0], pair[1]].map(|edge| parts.partition_point(|part| part.to <= edge));
-        // What is beyond all that is known may have to be seen.
-        if begin < end && (known.is_complete || pair[1] < known.end) {
-            fit(&mut parts[begin..end], time, known.speed(LONGEST));
-        }
-    }
-    known.labeled(PlaybackPlan::new(parts))
-}
-
-/// The pace of a run, as far as it is known.
-pub(super) fn plan(known: &PlanInput<'_>) -> PlaybackPlan {
-    if let Some((from, came)) = known.goal.filter(|_| known.moment_count == 0) {
-        return awaited(known, from, came);
-    }
-    let mut parts = known.parts();
-    let (Some((first, _)), Some((last, _))) = (known.moments.first(), known.moments.last()) else {
-        return known.labeled(PlaybackPlan::new(parts));
-    };
-    let (begin, slowest) = (opening_time(*first), known.speed(LONGEST));
-    let share = (ALL / (known.moment_count.max(2) - 1) as f64).min(BETWEEN);
-    let mut edges = vec![0, begin];
-    edges.extend(known.moments.iter().map(|(at, _)| *at));
-    edges.extend(known.is_complete.then_some(known.end));
-    edges.iter().for_each(|edge| cut(&mut parts, *edge));
-    for pair in edges.windows(2).filter(|pair| pair[0] < pair[1]) {
-        let time = match pair[1] {
-            to if to <= begin => BEFORE,
-            to if to <= *first => FIRST,
-            to if to <= *last => (READ.min(share), share),
-            _ => LAST,
-        };
-        let from = parts.partition_point(|part| part.to <= pair[0]);
-        let to = parts.partition_point(|part| part.to <= pair[1]);
-        fit(&mut parts[from..to], time, slowest);
-    }
-    // The ways from one speed to another across moments come on top.
-    let story =
-        parts.partition_point(|part| part.to <= *first)..parts.partition_point(|part| part.to <= *last);
-    let mut plan = PlaybackPlan::new(parts.clone());
-    while plan.viewing_seconds(*first, *last) > WHOLE {
-        let faster = scaled(&parts[story.clone()], 1.2, slowest);
-        parts[story.clone()].clone_from_slice(&faster);
-        plan = PlaybackPlan::new(parts.clone());
-    }
-    known.labeled(plan)
+    scale_speeds(segments, high, min_speed);
 }

@@ -1,201 +1,266 @@
-//! How fast a run is played: stretches with a speed and a reason, and a way from each speed to the next that the eye can
-//! follow.
+//! The playback speed over the course of a run, with smooth transitions between slow and fast segments.
 //!
-//! A speed that changes by the same factor in every second of watching is a straight line over simulated time: who plays at
-//! s seconds a second comes by s seconds a second further, and so do the changes. Speeds are therefore points that are joined
-//! by lines, none of them steeper than 1 / [`EASE`].
+//! There are two clocks here. *Simulated time* is a `u64` in nanoseconds, and *viewing time* is an `f64` in
+//! real seconds. A speed is the number of simulated seconds per second of viewing.
+//!
+//! A transition looks smooth if the speed changes by a constant factor per second of viewing. Such an
+//! exponential curve is a straight line when plotted against simulated time: if ds/dt = k·s and dx/dt = s,
+//! then ds/dx = k. A plan therefore stores the speed as a piecewise linear function of simulated time, whose
+//! slope is at most 1 / `EASE_SECONDS`.
 
 use netsplit_sim::math;
 use serde::Serialize;
 
-/// So many seconds of watching it takes at least until the speed is e times what it was, or a part of it.
-const EASE: f64 = 0.25;
+/// The minimum viewing time in which the speed may rise or fall by a factor of e.
+const EASE_SECONDS: f64 = 0.25;
 
-/// Nobody reads a reason in less time (s).
-const BRIEF: f64 = 1.2;
+/// The viewing time needed to read a segment's reason.
+const MIN_READING_SECONDS: f64 = 1.2;
 
-/// Still pictures of a slow stretch.
-const STILLS: u64 = 5;
+const STILLS_PER_SLOW_SEGMENT: u64 = 5;
 
-/// A part of a run that is played at one speed, but for the way to it and from it.
+/// A part of a run that plays at one speed, apart from the transitions at its ends.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Segment {
-    /// From (ns).
+    /// The start, in simulated time (ns).
     pub from: u64,
-    /// To (ns).
+    /// The end, in simulated time (ns).
     pub to: u64,
-    /// The greatest speed in it: simulated seconds in a second.
+    /// The peak speed, in simulated seconds per real second.
     pub speed: f64,
-    /// Something is decided in it, and it is slow for that; otherwise it hurries to what comes, or goes on as usual.
+    /// Whether the segment shows an important event in slow motion. Other segments play at normal speed or
+    /// fast-forward.
     pub slow: bool,
-    /// Why, in a few words ("an election").
+    /// A short reason for the speed, such as "an election".
     pub why: String,
 }
 
-/// How a run is played.
+/// The playback speed at every point of a run. Times are simulated nanoseconds, and durations are real
+/// seconds.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct PlaybackPlan {
-    stretches: Vec<Segment>,
-    /// Instants (ns) and the speeds there; between them it changes steadily.
-    knots: Vec<(u64, f64)>,
+    /// The segments to display. Once the plan is built, only `knots` determines the speed.
+    segments: Vec<Segment>,
+    /// The corners of the speed curve, in strictly increasing time order.
+    knots: Vec<Knot>,
 }
 
-fn seconds(nanos: u64) -> f64 {
+/// A point on the speed curve.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Knot {
+    time: u64,
+    speed: f64,
+}
+
+/// A straight piece of the speed curve.
+#[derive(Clone, Copy)]
+struct Ramp {
+    start: Knot,
+    end: Knot,
+}
+
+impl Ramp {
+    fn knot_at(self, time: u64) -> Knot {
+        let fraction = (time - self.start.time) as f64 / (self.end.time - self.start.time) as f64;
+        Knot { time, speed: self.start.speed + (self.end.speed - self.start.speed) * fraction }
+    }
+
+    fn simulated_seconds(self) -> f64 {
+        to_seconds(self.end.time - self.start.time)
+    }
+
+    /// The integral of 1 / speed over the ramp.
+    fn viewing_seconds(self) -> f64 {
+        let ratio = self.end.speed / self.start.speed;
+        if (ratio - 1.0).abs() < 1e-6 {
+            self.simulated_seconds() / self.start.speed
+        } else {
+            self.simulated_seconds() * math::ln(ratio) / (self.end.speed - self.start.speed)
+        }
+    }
+
+    /// The simulated seconds that pass in the first `viewing_seconds` of the ramp.
+    fn simulated_seconds_after(self, viewing_seconds: f64) -> f64 {
+        let slope = (self.end.speed - self.start.speed) / self.simulated_seconds();
+        if (slope * viewing_seconds).abs() < 1e-6 {
+            self.start.speed * viewing_seconds
+        } else {
+            self.start.speed * (math::exp(slope * viewing_seconds) - 1.0) / slope
+        }
+    }
+}
+
+fn to_seconds(nanos: u64) -> f64 {
     nanos as f64 / 1e9
 }
 
-/// How long it takes to watch a line from one speed to another over so many simulated seconds (s).
-fn watch(length: f64, from: f64, to: f64) -> f64 {
-    let change = to / from - 1.0;
-    if change.abs() < 1e-6 { length / from } else { length * math::ln(to / from) / (to - from) }
+/// The most that the speed can change within a segment.
+fn max_speed_change(segment: &Segment) -> f64 {
+    to_seconds(segment.to - segment.from) / EASE_SECONDS
+}
+
+/// The speed at each boundary: entry `i` is at the start of segment `i`, and the last entry is at the very
+/// end.
+fn boundary_speeds(segments: &[Segment]) -> Vec<f64> {
+    // A boundary takes the speed of its slower neighbor, so transitions happen in the faster one.
+    let mut speeds: Vec<f64> = segments.iter().map(|segment| segment.speed).collect();
+    speeds.extend(speeds.last().copied());
+    for index in 1..segments.len() {
+        speeds[index] = segments[index].speed.min(segments[index - 1].speed);
+    }
+    // Limit acceleration in a forward pass, and deceleration in a backward pass.
+    for (index, segment) in segments.iter().enumerate() {
+        speeds[index + 1] = speeds[index + 1].min(speeds[index] + max_speed_change(segment));
+    }
+    for (index, segment) in segments.iter().enumerate().rev() {
+        speeds[index] = speeds[index].min(speeds[index + 1] + max_speed_change(segment));
+    }
+    speeds
 }
 
 impl PlaybackPlan {
-    /// Of stretches that follow one another without a gap.
-    pub(super) fn new(mut stretches: Vec<Segment>) -> Self {
-        stretches.retain(|stretch| stretch.to > stretch.from);
-        // The speeds where two of them meet: as far as the slower one can be left, or reached, from each side.
-        let mut meet: Vec<f64> = stretches.iter().map(|stretch| stretch.speed).collect();
-        meet.extend(meet.last().copied());
-        for at in 1..stretches.len() {
-            meet[at] = stretches[at].speed.min(stretches[at - 1].speed);
-        }
-        let reach = |stretch: &Segment| seconds(stretch.to - stretch.from) / EASE;
-        for (at, stretch) in stretches.iter().enumerate() {
-            meet[at + 1] = meet[at + 1].min(meet[at] + reach(stretch));
-        }
-        for (at, stretch) in stretches.iter().enumerate().rev() {
-            meet[at] = meet[at].min(meet[at + 1] + reach(stretch));
-        }
-        let mut knots: Vec<(u64, f64)> = Vec::new();
-        for (at, stretch) in stretches.iter_mut().enumerate() {
-            let (first, last) = (meet[at], meet[at + 1]);
-            stretch.speed = stretch.speed.min(f64::midpoint(first + last, reach(stretch)));
-            let way = |speed: f64| ((stretch.speed - speed) * EASE * 1e9) as u64;
-            let (rise, fall) = (stretch.from + way(first), stretch.to.saturating_sub(way(last)));
-            let inner = [(rise, stretch.speed), (fall.max(rise), stretch.speed)];
-            for knot in [(stretch.from, first)].into_iter().chain(inner).chain([(stretch.to, last)]) {
-                if knots.last().is_none_or(|(before, _)| *before < knot.0) && knot.0 <= stretch.to {
+    /// Builds the speed curve for contiguous segments. Each becomes a trapezoid: it accelerates from its
+    /// entry speed, holds its own speed, and decelerates to its exit speed.
+    pub(super) fn new(mut segments: Vec<Segment>) -> Self {
+        segments.retain(|segment| segment.to > segment.from);
+        let boundary_speeds = boundary_speeds(&segments);
+        let mut knots: Vec<Knot> = Vec::new();
+        for (index, segment) in segments.iter_mut().enumerate() {
+            let entry_speed = boundary_speeds[index];
+            let exit_speed = boundary_speeds[index + 1];
+            // A short segment peaks where the two transitions meet.
+            let reachable_speed = f64::midpoint(entry_speed + exit_speed, max_speed_change(segment));
+            segment.speed = segment.speed.min(reachable_speed);
+            let transition_length =
+                |edge_speed: f64| ((segment.speed - edge_speed) * EASE_SECONDS * 1e9) as u64;
+            let plateau_start = segment.from + transition_length(entry_speed);
+            let plateau_end = segment.to.saturating_sub(transition_length(exit_speed)).max(plateau_start);
+            for knot in [
+                Knot { time: segment.from, speed: entry_speed },
+                Knot { time: plateau_start, speed: segment.speed },
+                Knot { time: plateau_end, speed: segment.speed },
+                Knot { time: segment.to, speed: exit_speed },
+            ] {
+                if knots.last().is_none_or(|previous| previous.time < knot.time) && knot.time <= segment.to {
                     knots.push(knot);
                 }
             }
         }
-        Self { stretches, knots }
+        Self { segments, knots }
     }
 
-    /// The same with fewer stretches: what has no reason, or is over before anybody has read it, belongs to the one before it,
-    /// and equal ones are one.
+    /// Merges each segment into the previous one if it has no reason, has the same reason, or is a fast
+    /// segment that ends before its reason can be read.
     pub(super) fn merge_segments(mut self) -> Self {
-        let mut joined: Vec<Segment> = Vec::new();
-        for stretch in std::mem::take(&mut self.stretches) {
-            let brief = stretch.why.is_empty()
-                || !stretch.slow && self.viewing_seconds(stretch.from, stretch.to) < BRIEF;
-            let same = |last: &&mut Segment| brief || (last.slow, &last.why) == (stretch.slow, &stretch.why);
-            match joined.last_mut().filter(same) {
-                Some(last) => {
-                    last.to = stretch.to;
-                    last.speed = if last.slow { last.speed } else { last.speed.max(stretch.speed) };
+        let mut merged: Vec<Segment> = Vec::new();
+        for segment in std::mem::take(&mut self.segments) {
+            let is_unreadable = segment.why.is_empty()
+                || (!segment.slow && self.viewing_seconds(segment.from, segment.to) < MIN_READING_SECONDS);
+            match merged.last_mut() {
+                Some(previous)
+                    if is_unreadable || (previous.slow == segment.slow && previous.why == segment.why) =>
+                {
+                    previous.to = segment.to;
+                    if !previous.slow {
+                        previous.speed = previous.speed.max(segment.speed);
+                    }
                 }
-                None => joined.push(stretch),
+                _ => merged.push(segment),
             }
         }
-        self.stretches = joined;
+        self.segments = merged;
         self
     }
 
-    /// The stretches, to be split or given other reasons. The speeds of the plan do not depend on them any more.
+    /// Allows splitting and relabeling the segments, which does not affect the speed curve.
     pub(super) fn segments_mut(&mut self) -> &mut Vec<Segment> {
-        &mut self.stretches
+        &mut self.segments
     }
 
-    /// The stretches, one after the other.
+    /// The segments, in time order and without gaps.
     #[must_use]
     pub fn segments(&self) -> &[Segment] {
-        &self.stretches
+        &self.segments
     }
 
-    /// The stretch in which an instant lies (ns).
+    /// The segment that contains `time`, or the last segment if `time` is past the end.
     #[must_use]
-    pub fn segment_at(&self, now: u64) -> Option<&Segment> {
-        let at = self.stretches.partition_point(|stretch| stretch.to <= now);
-        self.stretches.get(at).or(self.stretches.last())
+    pub fn segment_at(&self, time: u64) -> Option<&Segment> {
+        let index = self.segments.partition_point(|segment| segment.to <= time);
+        self.segments.get(index).or(self.segments.last())
     }
 
-    /// The line on which an instant lies: its ends, as far as they are after the instant.
-    fn line(&self, now: u64) -> Option<((u64, f64), (u64, f64))> {
-        let next = self.knots.partition_point(|(at, _)| *at <= now);
-        let (from, to) = (*self.knots.get(next.checked_sub(1)?)?, *self.knots.get(next)?);
-        let share = (now - from.0) as f64 / (to.0 - from.0) as f64;
-        Some(((now, from.1 + (to.1 - from.1) * share), to))
+    /// The piece of the speed curve from `time` to the next knot.
+    fn ramp_from(&self, time: u64) -> Option<Ramp> {
+        let next = self.knots.partition_point(|knot| knot.time <= time);
+        let ramp = Ramp { start: *self.knots.get(next.checked_sub(1)?)?, end: *self.knots.get(next)? };
+        Some(Ramp { start: ramp.knot_at(time), ..ramp })
     }
 
-    /// Simulated seconds in a second, at an instant (ns); nothing where there is no plan for it.
+    /// The speed at `time`, in simulated seconds per real second. Returns `None` outside the plan.
     #[must_use]
-    pub fn speed(&self, now: u64) -> Option<f64> {
-        self.line(now).map(|((_, speed), _)| speed)
+    pub fn speed(&self, time: u64) -> Option<f64> {
+        self.ramp_from(time).map(|ramp| ramp.start.speed)
     }
 
-    /// How long it takes to watch from one instant to another (s).
+    /// The real seconds that playback takes between two simulated times.
     #[must_use]
     pub fn viewing_seconds(&self, from: u64, to: u64) -> f64 {
-        let (mut now, mut sum) = (from, 0.0);
-        while let Some((here, end)) = self.line(now).filter(|_| now < to) {
-            let (stop, speed) = if end.0 <= to {
-                end
-            } else {
-                let share = (to - now) as f64 / (end.0 - now) as f64;
-                (to, here.1 + (end.1 - here.1) * share)
-            };
-            sum += watch(seconds(stop - now), here.1, speed);
-            now = stop;
+        let mut time = from;
+        let mut total = 0.0;
+        while let Some(mut ramp) = self.ramp_from(time).filter(|_| time < to) {
+            if ramp.end.time > to {
+                ramp.end = ramp.knot_at(to);
+            }
+            total += ramp.viewing_seconds();
+            time = ramp.end.time;
         }
-        sum
+        total
     }
 
-    /// From where somebody watches for so long (s) until an instant (ns); from the start at most.
+    /// The simulated time from which playback takes `seconds` to reach `to`, accurate to 1 µs. Returns 0 if
+    /// playback from the start takes less than that.
     #[must_use]
-    pub fn time_before(&self, to: u64, seconds_more: f64) -> u64 {
-        let (mut early, mut late) = (0, to);
-        while late - early > 1_000 {
-            let middle = u64::midpoint(early, late);
-            *(if self.viewing_seconds(middle, to) > seconds_more { &mut early } else { &mut late }) = middle;
+    pub fn time_before(&self, to: u64, seconds: f64) -> u64 {
+        let mut low = 0;
+        let mut high = to;
+        while high - low > 1_000 {
+            let middle = u64::midpoint(low, high);
+            if self.viewing_seconds(middle, to) > seconds { low = middle } else { high = middle }
         }
-        if early == 0 && self.viewing_seconds(0, to) <= seconds_more { 0 } else { late }
+        if low == 0 && self.viewing_seconds(0, to) <= seconds { 0 } else { high }
     }
 
-    /// The next instant that is worth a still picture (ns), for who wants nothing to move: on through what is slow in
-    /// `STILLS` pictures, and over the rest.
+    /// The simulated time that playback reaches `seconds` after `from`. It stops at the end of the plan.
+    #[must_use]
+    pub fn time_after(&self, from: u64, seconds: f64) -> u64 {
+        let mut time = from;
+        let mut remaining_seconds = seconds;
+        while let Some(ramp) = self.ramp_from(time) {
+            let ramp_seconds = ramp.viewing_seconds();
+            if ramp_seconds > remaining_seconds {
+                let elapsed = (ramp.simulated_seconds_after(remaining_seconds) * 1e9) as u64;
+                // Advance by at least 1 ns, so that playback never gets stuck.
+                return (time + elapsed.max(1)).min(ramp.end.time);
+            }
+            time = ramp.end.time;
+            remaining_seconds -= ramp_seconds;
+        }
+        time
+    }
+
+    /// The time of the next still frame, for viewers who prefer reduced motion. A slow segment takes five
+    /// frames, and any other segment is skipped in one.
     #[must_use]
     pub fn next_still(&self, now: u64) -> u64 {
-        match self.segment_at(now) {
-            Some(stretch) if stretch.slow => {
-                (now + ((stretch.to - stretch.from) / STILLS).max(1)).min(stretch.to.max(now + 1))
+        let next = match self.segment_at(now) {
+            Some(segment) if segment.slow => {
+                (now + (segment.to - segment.from) / STILLS_PER_SLOW_SEGMENT).min(segment.to)
             }
-            Some(stretch) => stretch.to.max(now + 1),
-            None => now + 1,
-        }
-    }
-
-    /// Where somebody is who has watched for so long (s) from an instant on (ns); at the end of the plan at most.
-    #[must_use]
-    pub fn time_after(&self, from: u64, seconds_more: f64) -> u64 {
-        let (mut now, mut left) = (from, seconds_more);
-        while let Some((here, end)) = self.line(now) {
-            let length = seconds(end.0 - now);
-            let whole = watch(length, here.1, end.1);
-            if whole > left {
-                let slope = (end.1 - here.1) / length;
-                let gone = if (slope * left).abs() < 1e-6 {
-                    here.1 * left
-                } else {
-                    here.1 * (math::exp(slope * left) - 1.0) / slope
-                };
-                // Who watches gets on, however slowly.
-                return (now + ((gone * 1e9) as u64).max(1)).min(end.0);
-            }
-            (now, left) = (end.0, left - whole);
-        }
-        now
+            Some(segment) => segment.to,
+            None => now,
+        };
+        next.max(now + 1)
     }
 }
 
@@ -203,53 +268,60 @@ impl PlaybackPlan {
 mod tests {
     use super::*;
 
-    fn plan(parts: &[(f64, f64)]) -> PlaybackPlan {
+    /// Builds a plan from `(simulated seconds, speed)` pairs.
+    fn build_plan(lengths_and_speeds: &[(f64, f64)]) -> PlaybackPlan {
         let mut from = 0;
-        let stretch = |(length, speed): &(f64, f64)| {
+        let next_segment = |(length, speed): &(f64, f64)| {
             let to = from + (length * 1e9) as u64;
-            let stretch = Segment { from, to, speed: *speed, ..Segment::default() };
+            let segment = Segment { from, to, speed: *speed, ..Segment::default() };
             from = to;
-            stretch
+            segment
         };
-        PlaybackPlan::new(parts.iter().map(stretch).collect())
+        PlaybackPlan::new(lengths_and_speeds.iter().map(next_segment).collect())
     }
 
     #[test]
-    fn speeds_change_by_no_more_than_the_eye_can_follow() {
-        let plan = plan(&[(2.0, 20.0), (0.03, 0.01), (0.1, 5.0), (0.05, 0.02), (60.0, 100.0), (0.01, 0.5)]);
+    fn the_speed_changes_gradually_from_frame_to_frame() {
+        const FRAME_SECONDS: f64 = 1.0 / 60.0;
+        let plan =
+            build_plan(&[(2.0, 20.0), (0.03, 0.01), (0.1, 5.0), (0.05, 0.02), (60.0, 100.0), (0.01, 0.5)]);
         let end = plan.segments().last().map_or(0, |last| last.to);
-        let (mut now, mut frames, mut before) = (0, 0, plan.speed(0).expect("planned"));
+        let max_factor = math::exp(FRAME_SECONDS / EASE_SECONDS) * 1.001;
+        let mut now = 0;
+        let mut frames = 0;
+        let mut previous = plan.speed(0).expect("the plan starts at 0");
         while now < end {
-            now = plan.time_after(now, 1.0 / 60.0);
+            now = plan.time_after(now, FRAME_SECONDS);
             frames += 1;
-            let speed = plan.speed(now).unwrap_or(before);
-            let most = math::exp(1.0 / 60.0 / EASE) * 1.001;
-            assert!(speed / before <= most && before / speed <= most, "{before} {speed} at {now}");
-            let wanted = plan.segment_at(now).map_or(0.0, |stretch| stretch.speed);
-            assert!(speed <= wanted * 1.000_001, "{speed} {wanted}");
-            before = speed;
+            let speed = plan.speed(now).unwrap_or(previous);
+            let factor = (speed / previous).max(previous / speed);
+            assert!(factor <= max_factor, "the speed jumps from {previous} to {speed} at {now}");
+            let peak = plan.segment_at(now).map_or(0.0, |segment| segment.speed);
+            assert!(speed <= peak * 1.000_001, "{speed} exceeds the segment's speed of {peak}");
+            previous = speed;
         }
-        let whole = plan.viewing_seconds(0, end);
-        assert!((whole - f64::from(frames) / 60.0).abs() < 0.05, "{whole} {frames}");
-        // The slow ones are as slow as they were meant to be, and the time for them is there.
+        let total = plan.viewing_seconds(0, end);
+        assert!((total - f64::from(frames) * FRAME_SECONDS).abs() < 0.05, "{total} s in {frames} frames");
+        // Transitions do not shorten the slow segments.
         assert!(plan.viewing_seconds(2_000_000_000, 2_030_000_000) >= 2.0);
     }
 
     #[test]
-    fn stills_go_through_what_is_slow_and_over_the_rest() {
-        let mut plan = plan(&[(2.0, 20.0), (0.05, 0.01), (8.0, 5.0)]);
-        plan.stretches[1].slow = true;
-        let (mut now, mut seen) = (0, vec![]);
+    fn stills_step_through_slow_segments_and_skip_the_others() {
+        let mut plan = build_plan(&[(2.0, 20.0), (0.05, 0.01), (8.0, 5.0)]);
+        plan.segments[1].slow = true;
+        let mut now = 0;
+        let mut stills_ms = Vec::new();
         while now < 10_050_000_000 {
             now = plan.next_still(now);
-            seen.push(now / 1_000_000);
+            stills_ms.push(now / 1_000_000);
         }
-        assert_eq!(seen, [2000, 2010, 2020, 2030, 2040, 2050, 10050]);
+        assert_eq!(stills_ms, [2000, 2010, 2020, 2030, 2040, 2050, 10050]);
     }
 
     #[test]
-    fn one_speed_is_that_speed() {
-        let plan = plan(&[(10.0, 2.0)]);
+    fn a_single_segment_plays_at_constant_speed() {
+        let plan = build_plan(&[(10.0, 2.0)]);
         assert!((plan.viewing_seconds(0, 10_000_000_000) - 5.0).abs() < 1e-9);
         assert_eq!(plan.time_after(1_000_000_000, 1.5), 4_000_000_000);
         assert_eq!(plan.time_after(9_000_000_000, 1.5), 10_000_000_000);
