@@ -62,7 +62,7 @@ impl CheckResult {
     }
 }
 
-/// What a checker found, before grading. The last three fields are copied to the [`CheckResult`].
+/// A checker's findings, before grading. The last three fields are copied to the [`CheckResult`].
 #[derive(Clone, Debug, Default)]
 pub(super) struct Evidence {
     /// The number of violations.

@@ -69,7 +69,7 @@ pub(super) struct FoundMoment<'a> {
     pub label: &'a str,
 }
 
-/// What the lookahead has learned about a run.
+/// The facts about a run that the lookahead has collected so far.
 pub(super) struct PlanInput<'a> {
     /// The highlights, in any order.
     pub highlights: Vec<Highlight>,
