@@ -3,7 +3,7 @@
 //! [`netsplit_chaos`] generates the schedule. Each entry has its own sequence of random draws, so its
 //! incidents do not depend on the scenario's other faults.
 
-use netsplit_chaos::{Incident, Kind, Plan, TargetKind as Aim, Victim};
+use netsplit_chaos::{Incident, Kind, Plan, Victim};
 
 use crate::catalogue::{Catalogue, TargetKind};
 use crate::timeline::{Chaos, Fault, Target};
@@ -44,10 +44,10 @@ fn plan<'a>(fault: &Fault, chaos: &Chaos, catalogue: &'a Catalogue, until: Durat
     let kind = |id: &String| {
         let decl = catalogue.fault(id)?;
         let aim = match decl.target {
-            TargetKind::Node => Aim::Node,
-            TargetKind::Link => Aim::Link,
-            TargetKind::Groups => Aim::Groups,
-            TargetKind::Any | TargetKind::None => Aim::System,
+            TargetKind::Node => netsplit_chaos::TargetKind::Node,
+            TargetKind::Link => netsplit_chaos::TargetKind::Link,
+            TargetKind::Groups => netsplit_chaos::TargetKind::Groups,
+            TargetKind::Any | TargetKind::None => netsplit_chaos::TargetKind::System,
             TargetKind::Message => return None,
         };
         Some(Kind { id: &decl.kind, aim, lasts: decl.has_duration })

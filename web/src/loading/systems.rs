@@ -25,7 +25,7 @@ extern "C" {
 /// `xtask::split` finds this export by name, and keeps those functions in the main module.
 #[wasm_bindgen]
 pub fn asked() -> usize {
-    declarations::ASKED.as_ptr() as usize
+    declarations::PROMISE_FUNCTIONS.as_ptr() as usize
 }
 
 /// Returns whether a system's code is available.

@@ -319,6 +319,10 @@ pub mod declared {
     pub use crate::catalog::defaults::{default_scenario, default_transport, hues_are_shards};
     pub use crate::catalog::params::{quantiles, resolve_settings, to_sim_distribution};
 
+    #[deprecated = "use `PROMISE_FUNCTIONS`"]
+    #[doc(hidden)]
+    pub use crate::catalog::declarations::PROMISE_FUNCTIONS as ASKED;
+
     #[deprecated = "use `owned_catalog`"]
     #[doc(hidden)]
     #[must_use]
