@@ -125,11 +125,12 @@ impl ObjectCheckers {
         Self { records_fed: 0, objects: objects.collect(), violations: Vec::new(), completions: Vec::new() }
     }
 
-    /// The index of the object that offers this call's function.
+    /// The index of the object that has this call's function. Background objects count too, so `offers` won't do.
     fn object_index(&self, call: &Call) -> Option<usize> {
         let Call::Other(call) = call else { return None };
         let function = function_of(call);
-        self.objects.iter().position(|checked| checked.object.offers(function))
+        let has_function = |object: &Object| object.functions.iter().any(|(listed, _)| *listed == function);
+        self.objects.iter().position(|checked| has_function(checked.object))
     }
 
     /// Checks new history records for about `steps` steps. Returns whether all checkers have caught up.
