@@ -148,6 +148,14 @@ pub fn action(algorithm: &Algorithm, action: &ActionKind) -> String {
     literal_or_message(action.label, algorithm, &format!("action-{}", slug(action.id)))
 }
 
+/// Returns the one-word name of a system's operator action, for a small button. This is the message's `.short`
+/// attribute, which most actions do not have.
+#[must_use]
+pub fn short_action(algorithm_id: &str, action_id: &str) -> Option<String> {
+    let algorithm = registry::algorithms().find(|algorithm| algorithm.id == algorithm_id)?;
+    find(algorithm, &format!("action-{}.short", slug(action_id)))
+}
+
 /// Returns a preset's name.
 #[must_use]
 pub fn preset(algorithm: &Algorithm, preset: &Preset) -> String {

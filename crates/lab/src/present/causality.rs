@@ -41,6 +41,16 @@ pub struct CausalStep {
 }
 
 impl CausalStep {
+    /// Returns whether two steps are the same apart from numbers, such as terms and log indices.
+    #[must_use]
+    pub fn is_repetition_of(&self, other: &Self) -> bool {
+        let without_digits = |step: &Self| step.sentence.replace(|c: char| c.is_ascii_digit(), "");
+        self.node == other.node
+            && self.kind == other.kind
+            && self.message == other.message
+            && without_digits(self) == without_digits(other)
+    }
+
     /// The `kind` field as an enum.
     #[must_use]
     pub fn event_kind(&self) -> Option<EventKind> {

@@ -4,6 +4,7 @@
 use serde::Serialize;
 
 use crate::i18n::text::translate;
+use crate::present::event_log::SentenceParts;
 use crate::present::frame::NodeFrame;
 use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
@@ -20,6 +21,14 @@ pub struct NodeDiff {
     pub sentence: String,
     /// The fields that changed, in the inspector's order.
     pub fields: Vec<FieldChange>,
+}
+
+impl NodeDiff {
+    /// Returns the sentence with `node_name`, the name of the changed node, as its subject.
+    #[must_use]
+    pub fn sentence_parts(&self, node_name: &str) -> SentenceParts {
+        SentenceParts::new(node_name, &self.sentence)
+    }
 }
 
 /// A field of a node's state before and after an event.

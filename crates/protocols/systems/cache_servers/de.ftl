@@ -34,6 +34,7 @@ cache-servers-series-queries = Abfragen der Datenbank
 cache-servers-series-moved-share = Anteil umgezogener Schlüssel
 cache-servers-action-add-node = Cache-Server aufnehmen
 cache-servers-action-decommission = Austragen
+    .short = Austragen
 cache-servers-promise-linearizable = Ein Cache kann mit einem Wert antworten, der gerade überschrieben wurde.
 cache-servers-promise-fresh = Kein Cache-Server behält einen Wert, der älter ist als etwas, wovon er schon gehört hat.
 cache-servers-promise-fresh-with-copies = Wo ein Schlüssel vorher war, kann der Wert älter sein als etwas, wovon der neue Server schon gehört hat.

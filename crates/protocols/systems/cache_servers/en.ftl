@@ -34,6 +34,7 @@ cache-servers-series-queries = Database queries
 cache-servers-series-moved-share = Share of keys moved
 cache-servers-action-add-node = Add a cache server
 cache-servers-action-decommission = Take out of the list
+    .short = Take
 cache-servers-promise-linearizable = A cache may answer with a value that was overwritten a moment ago.
 cache-servers-promise-fresh = No cache server keeps a value that is older than a write of which it was told.
 cache-servers-promise-fresh-with-copies = Where a key was before, its value may be older than a write of which the new server was told.

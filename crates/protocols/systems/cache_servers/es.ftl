@@ -34,6 +34,7 @@ cache-servers-series-queries = Consultas a la base de datos
 cache-servers-series-moved-share = Parte de claves trasladadas
 cache-servers-action-add-node = Añadir un servidor de caché
 cache-servers-action-decommission = Sacar de la lista
+    .short = Sacar
 cache-servers-promise-linearizable = Una caché puede responder con un valor que se sobrescribió hace un momento.
 cache-servers-promise-fresh = Ningún servidor de caché conserva un valor más viejo que una escritura de la que le avisaron.
 cache-servers-promise-fresh-with-copies = Donde estaba antes una clave, su valor puede ser más viejo que una escritura de la que avisaron al nuevo servidor.

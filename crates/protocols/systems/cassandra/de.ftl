@@ -81,6 +81,7 @@ cassandra-series-tombstones = Tombstones
 cassandra-lane-members = Mitglieder
 cassandra-action-add-node = Knoten aufnehmen
 cassandra-action-decommission = Austreten
+    .short = Austreten
 cassandra-action-repair = Seine Bereiche reparieren
 cassandra-action-restart-node = Cassandra neu starten
 cassandra-promise-transactions = Jede Transaktion sieht alles, was vor ihr endete, egal was die Uhren sagen.

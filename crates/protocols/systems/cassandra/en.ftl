@@ -81,6 +81,7 @@ cassandra-series-tombstones = Tombstones
 cassandra-lane-members = Members
 cassandra-action-add-node = Add a node
 cassandra-action-decommission = Leave the ring
+    .short = Leave
 cassandra-action-repair = Repair its ranges
 cassandra-action-restart-node = Restart Cassandra
 cassandra-promise-transactions = Each transaction sees all that ended before it, whatever clocks say.

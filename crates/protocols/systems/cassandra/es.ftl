@@ -81,6 +81,7 @@ cassandra-series-tombstones = Tombstones
 cassandra-lane-members = Miembros
 cassandra-action-add-node = Añadir un nodo
 cassandra-action-decommission = Salir del anillo
+    .short = Salir
 cassandra-action-repair = Reparar sus rangos
 cassandra-action-restart-node = Reiniciar Cassandra
 cassandra-promise-transactions = Cada transacción ve todas las que terminaron antes, digan lo que digan los relojes.

@@ -24,6 +24,7 @@ consistent-hashing-series-modulo-share = Anteil, der mit Hash mod N umzöge
 consistent-hashing-lane-members = Mitglieder
 consistent-hashing-action-add-node = Knoten aufnehmen
 consistent-hashing-action-decommission = Austreten
+    .short = Austreten
 consistent-hashing-promise-durable = Kein Umzug von Schlüsseln verliert bestätigte Daten.
 consistent-hashing-promise-linearizable = Für einen Schlüssel antwortet immer höchstens ein Knoten.
 consistent-hashing-promise-live = Jeder Schlüssel hat nur eine Kopie: Ist sein Besitzer weg, schlagen die Anfragen fehl.

@@ -24,6 +24,7 @@ consistent-hashing-series-modulo-share = Share that hash mod N would move
 consistent-hashing-lane-members = Members
 consistent-hashing-action-add-node = Add a node
 consistent-hashing-action-decommission = Leave the ring
+    .short = Leave
 consistent-hashing-promise-durable = A move of keys loses no acknowledged write.
 consistent-hashing-promise-linearizable = At any time at most one node answers for a key.
 consistent-hashing-promise-live = Each key has one copy: while its owner is away, its requests fail.

@@ -24,6 +24,7 @@ consistent-hashing-series-modulo-share = Parte que movería hash módulo N
 consistent-hashing-lane-members = Miembros
 consistent-hashing-action-add-node = Añadir un nodo
 consistent-hashing-action-decommission = Salir del anillo
+    .short = Salir
 consistent-hashing-promise-durable = Un traslado de claves no pierde ninguna escritura confirmada.
 consistent-hashing-promise-linearizable = En cada momento responde por una clave un nodo como mucho.
 consistent-hashing-promise-live = Cada clave tiene una sola copia: mientras falta su dueño, sus peticiones fallan.

@@ -62,6 +62,7 @@ dynamo-series-synced = Durch Bäume reparierte Kopien
 dynamo-lane-agreement = Einigkeit
 dynamo-action-add-node = Knoten aufnehmen
 dynamo-action-decommission = Austreten
+    .short = Austreten
 dynamo-action-join = Dem Ring beitreten
 dynamo-promise-linearizable = Beim Lesen kann fehlen, was vorher geschrieben wurde, und ein gelöschter Artikel kann zurückkommen.
 dynamo-promise-items = Ein hinzugefügter Artikel bleibt im Korb, bis ihn jemand löscht.

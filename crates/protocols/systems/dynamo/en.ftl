@@ -62,6 +62,7 @@ dynamo-series-synced = Copies repaired by trees
 dynamo-lane-agreement = Agreement
 dynamo-action-add-node = Add a node
 dynamo-action-decommission = Leave the ring
+    .short = Leave
 dynamo-action-join = Join the ring
 dynamo-promise-linearizable = A read may miss what was written before it, and a deleted item may come back.
 dynamo-promise-items = An item that was added stays in the cart until somebody deletes it.

@@ -62,6 +62,7 @@ dynamo-series-synced = Copias reparadas por árboles
 dynamo-lane-agreement = Acuerdo
 dynamo-action-add-node = Añadir un nodo
 dynamo-action-decommission = Salir del anillo
+    .short = Salir
 dynamo-action-join = Entrar en el anillo
 dynamo-promise-linearizable = Una lectura puede perderse lo que se escribió antes, y un artículo borrado puede volver.
 dynamo-promise-items = Un artículo añadido se queda en el carrito hasta que alguien lo borra.

@@ -198,6 +198,7 @@ load-balancing-series-ejected = Backends außen vor
 load-balancing-lane-ejected = Außen vor
 load-balancing-action-add-node = Backend aufnehmen
 load-balancing-action-decommission = Auslaufen lassen
+    .short = Auslaufen
 load-balancing-preset-nginx = NGINX 1.31
     .summary = Nach einem Fehlschlag ist ein Backend 10 s außen vor. Fehlschläge und Timeouts gehen ans nächste Backend.
 load-balancing-preset-haproxy = HAProxy 3.2

@@ -198,6 +198,7 @@ load-balancing-series-ejected = Backends left out
 load-balancing-lane-ejected = Left out
 load-balancing-action-add-node = Add backend
 load-balancing-action-decommission = Drain
+    .short = Drain
 load-balancing-preset-nginx = NGINX 1.31
     .summary = One failure leaves a backend out for 10 s; failures and timeouts go on to the next backend.
 load-balancing-preset-haproxy = HAProxy 3.2

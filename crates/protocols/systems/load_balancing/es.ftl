@@ -198,6 +198,7 @@ load-balancing-series-ejected = Backends apartados
 load-balancing-lane-ejected = Apartados
 load-balancing-action-add-node = Añadir backend
 load-balancing-action-decommission = Vaciar y retirar
+    .short = Vaciar
 load-balancing-preset-nginx = NGINX 1.31
     .summary = Un solo fallo aparta a un backend 10 s; los fallos y los timeouts pasan al siguiente backend.
 load-balancing-preset-haproxy = HAProxy 3.2

@@ -27,6 +27,15 @@ pub struct Chart {
     pub log: bool,
 }
 
+impl Chart {
+    /// Returns whether the line with this index counts operations that failed or timed out.
+    #[must_use]
+    pub fn is_failure_line(&self, index: usize) -> bool {
+        // The throughput chart's lines are the successful, failed and timed-out operations, in that order.
+        self.id == "throughput" && index > 0
+    }
+}
+
 /// One series plotted against another up to the cursor, with the curve that theory predicts.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Plot {

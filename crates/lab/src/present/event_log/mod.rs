@@ -2,6 +2,7 @@
 
 mod filter;
 pub(crate) mod sentences;
+mod subject;
 
 use serde::{Deserialize, Serialize};
 
@@ -12,6 +13,7 @@ use crate::run::recording::records::{LogEvent, LogRecord};
 use sentences::to_entry;
 
 pub use filter::{FilteredLog, LogFilter};
+pub use subject::SentenceParts;
 
 /// An entry of the event log.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -33,6 +35,30 @@ impl LogEntry {
     #[must_use]
     pub fn kind(&self) -> LogKind {
         LogKind::from_id(&self.kind).unwrap_or(LogKind::Note)
+    }
+
+    /// Returns the sentence with the node's name as its subject. The subject is empty for a fault or action, and
+    /// for a lost message, whose sentence already names the sender and the receiver.
+    #[must_use]
+    pub fn sentence_parts(&self) -> SentenceParts {
+        let node = if self.kind() == LogKind::Lost { "" } else { self.node.as_str() };
+        SentenceParts::new(node, &self.sentence)
+    }
+
+    /// Returns whether both entries come from the same node and have the same long text before their first
+    /// digit. A frontend can collapse such entries into one line.
+    #[must_use]
+    pub fn is_similar_to(&self, other: &Self) -> bool {
+        /// Shorter prefixes, such as a node's letter, are shared by unrelated sentences.
+        const MIN_PREFIX_BYTES: usize = 13;
+        let prefix = self.text_before_first_digit();
+        self.node == other.node
+            && prefix.len() >= MIN_PREFIX_BYTES
+            && prefix == other.text_before_first_digit()
+    }
+
+    fn text_before_first_digit(&self) -> &str {
+        self.sentence.split(|c: char| c.is_ascii_digit()).next().unwrap_or_default()
     }
 }
 
