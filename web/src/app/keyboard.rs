@@ -14,7 +14,7 @@ use crate::breakpoints::model::BreakpointMsg;
 use crate::browser;
 use crate::compare::model::CompareMsg;
 use crate::faults::tool::PALETTE;
-use crate::playback::model::PlaybackMsg;
+use crate::playback::model::{Direction, PlaybackMsg};
 use crate::run::actions::RunMsg;
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::mode::Mode;
@@ -179,10 +179,10 @@ impl App {
             " " if !on_button => PlaybackMsg::TogglePlay.into(),
             "ArrowLeft" if event.shift_key() => PlaybackMsg::PauseAndSeekBy(-SEEK_STEP_NS).into(),
             "ArrowRight" if event.shift_key() => PlaybackMsg::PauseAndSeekBy(SEEK_STEP_NS).into(),
-            "ArrowLeft" => PlaybackMsg::StepEvent { forward: false }.into(),
-            "ArrowRight" => PlaybackMsg::StepEvent { forward: true }.into(),
-            "," => PlaybackMsg::JumpToLandmark { forward: false }.into(),
-            "." => PlaybackMsg::JumpToLandmark { forward: true }.into(),
+            "ArrowLeft" => PlaybackMsg::StepEvent(Direction::Backward).into(),
+            "ArrowRight" => PlaybackMsg::StepEvent(Direction::Forward).into(),
+            "," => PlaybackMsg::JumpToLandmark(Direction::Backward).into(),
+            "." => PlaybackMsg::JumpToLandmark(Direction::Forward).into(),
             "[" => PlaybackMsg::StepSpeed { faster: false }.into(),
             "]" => PlaybackMsg::StepSpeed { faster: true }.into(),
             "+" | "=" => StageMsg::Zoom(ZoomStep::In).into(),

@@ -37,6 +37,7 @@ use crate::event_log::model::EventLog;
 use crate::event_log::update::LogScroller;
 use crate::navigation::request::OpenRequest;
 use crate::navigation::startup::{initial_request, initial_scenario};
+use crate::playback::model::PlayState;
 use crate::run::model::Run;
 use crate::sheets::model::SheetData;
 use crate::shell::mode::{Mode, UrlOptions};
@@ -212,11 +213,14 @@ impl App {
                 let scenario = self.enter_lesson(*scenario);
                 let links_to_cursor = scenario.view.cursor.is_some() && mode != Mode::Welcome;
                 let start_paused = links_to_cursor || self.ui.lesson.is_some();
-                if self.open_scenario(scenario, autoplay && !start_paused) && !start_paused {
+                let play_state = PlayState::playing_if(autoplay && !start_paused);
+                if self.open_scenario(scenario, play_state) && !start_paused {
                     self.show_notes();
                 }
             }
-            OpenRequest::Empty | OpenRequest::Remote(_) => drop(self.open_scenario(scenario, autoplay)),
+            OpenRequest::Empty | OpenRequest::Remote(_) => {
+                self.open_scenario(scenario, PlayState::playing_if(autoplay));
+            }
             OpenRequest::Invalid(bad_link) => {
                 self.open_paused(scenario);
                 self.resume_after_dialog = autoplay;

@@ -3,7 +3,7 @@
 //! The stage and the clock are drawn on canvases in every frame. The panels go through Yew's virtual DOM,
 //! which is much slower, so they refresh only a few times per second. All durations here are wall-clock time.
 
-use netsplit_lab::present::event_log::LogKind;
+use netsplit_lab::present::event_log::{LogKind, SentenceParts};
 use netsplit_lab::present::frame::FrameUpdate;
 
 use super::App;
@@ -12,7 +12,7 @@ use crate::run::session::panels::PanelOptions;
 use crate::shell::mode::Mode;
 use crate::shell::model::{Selection, Tab};
 use crate::stage::render::{CROWD_THRESHOLD, MAX_GLYPHS};
-use crate::util::{format, scale};
+use crate::util::scale;
 use crate::{browser, out_of_line};
 
 /// The time that the simulation may use per frame.
@@ -184,8 +184,8 @@ impl App {
         let newest =
             past.iter().rev().find(|entry| matches!(entry.kind(), LogKind::Notable | LogKind::Fault));
         let line = newest.map(|entry| {
-            let (subject, rest) = format::split_subject(&entry.node, &entry.sentence);
-            (entry.event, format!("{subject}{rest}."))
+            let SentenceParts { subject, predicate, .. } = entry.sentence_parts();
+            (entry.event, format!("{subject}{predicate}."))
         });
         let line = line.as_ref().map(|(event, line)| (*event, line.as_str()));
         if let Some(delay_ms) = self.ui.announcer.enqueue(line, self.panels_updated_ms) {

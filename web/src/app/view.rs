@@ -63,7 +63,7 @@ impl App {
         let footer = el("footer")
             .class("time")
             .attr("aria-label", raw_message("share-transport"))
-            .child(playback_controls(run, welcome, refs, dispatch))
+            .child(playback_controls(run, ui.mode, refs, dispatch))
             .child(match (ui.mode, ui.compact) {
                 (Mode::Story, _) => out_of_line(|| story_timeline(run, ui, refs, dispatch)),
                 (_, true) => compact_timeline(run, ui, refs, dispatch),

@@ -7,7 +7,7 @@ use netsplit_lab::i18n::text::{from_english, raw_message, translate};
 use netsplit_lab::present::breakpoint_choices::{fact_choices, fact_label, metric_choices, promise_choices};
 use yew::prelude::*;
 
-use super::model::{BREAKPOINT_KINDS, BreakpointMsg, EVENT_OPTIONS, FormField, GRADE_OPTIONS};
+use super::model::{BreakpointKind, BreakpointMsg, EVENT_OPTIONS, FormField, GRADE_OPTIONS};
 use crate::app::msg::Msg;
 use crate::run::model::Run;
 use crate::run::session::Session;
@@ -38,7 +38,11 @@ pub(super) fn breakpoint_form(run: &Run, dispatch: &Callback<Msg>) -> El {
         .class("brkform")
         .attr("role", "group")
         .attr("aria-label", raw_message("breaks-form"))
-        .child(form.select(FormField::Kind, "label-kind", translated_choices(&BREAKPOINT_KINDS)))
+        .child(form.select(
+            FormField::Kind,
+            "label-kind",
+            translated_choices(&BreakpointKind::ALL.map(BreakpointKind::option)),
+        ))
         .child(form.condition_fields())
         .child(button("btn line sm", submit_label, BreakpointMsg::Submit))
         .child(cancel_button)
@@ -60,29 +64,29 @@ impl Form<'_> {
     /// Renders the fields for the selected kind of breakpoint.
     fn condition_fields(&self) -> El {
         let experiment = self.session.experiment();
-        match self.value(FormField::Kind) {
-            "time" => {
+        match self.run.breakpoints.selected_kind() {
+            BreakpointKind::Time => {
                 fragment().child(self.text_input(FormField::Time, "breaks-instant", "2.5 s".to_owned()))
             }
-            "event" => self.event_fields(),
-            "metric" => {
+            BreakpointKind::Event => self.event_fields(),
+            BreakpointKind::Metric => {
                 let comparisons = translated_choices(&[("above", "breaks-above"), ("below", "breaks-below")]);
                 fragment()
                     .child(self.select(FormField::Metric, "label-metric", metric_choices(experiment)))
                     .child(self.select(FormField::Comparison, "breaks-side", comparisons))
                     .child(self.text_input(FormField::Threshold, "breaks-limit", "10".to_owned()))
             }
-            "promise" => {
+            BreakpointKind::Promise => {
                 let prompt = (String::new(), raw_message("breaks-choose").to_owned());
                 let promises = once(prompt).chain(promise_choices(experiment)).collect();
                 fragment()
                     .child(self.select(FormField::Promise, "break-of-promise", promises))
                     .child(self.select(FormField::Grade, "breaks-grade", translated_choices(&GRADE_OPTIONS)))
             }
-            "answered" => fragment()
+            BreakpointKind::Answered => fragment()
                 .child(self.text_input(FormField::Percentage, "breaks-share", "99 %".to_owned()))
                 .child(self.text_input(FormField::Deadline, "breaks-within", "200 ms".to_owned())),
-            _ => self.fact_fields(),
+            BreakpointKind::Fact => self.fact_fields(),
         }
     }
 

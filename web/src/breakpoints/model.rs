@@ -12,17 +12,47 @@ use netsplit_lab::{Experiment, LegendEntry};
 
 use crate::util::format;
 
-/// The kinds of breakpoint, as pairs of an option value and the message id of its label.
-pub const BREAKPOINT_KINDS: [(&str, &str); 6] = [
-    ("time", "break-time"),
-    ("event", "label-event"),
-    ("metric", "label-metric"),
-    ("fact", "break-fact"),
-    ("promise", "break-of-promise"),
-    ("answered", "break-of-answers"),
-];
+/// The kind of condition that a breakpoint waits for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BreakpointKind {
+    /// The run reaches a time.
+    Time,
+    /// An event of some kind happens, or a message of some type arrives.
+    Event,
+    /// A metric crosses a threshold.
+    Metric,
+    /// One of a node's facts takes a value.
+    Fact,
+    /// A promise gets a grade.
+    Promise,
+    /// A percentage of the requests is answered within a deadline.
+    Answered,
+}
 
-/// The outcomes of a promise that a breakpoint can wait for, in the same form as [`BREAKPOINT_KINDS`].
+impl BreakpointKind {
+    /// All kinds, in the order of the dropdown.
+    pub const ALL: [Self; 6] =
+        [Self::Time, Self::Event, Self::Metric, Self::Fact, Self::Promise, Self::Answered];
+
+    /// Returns the value of the kind's option in the dropdown, and the message id of its label.
+    pub fn option(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Time => ("time", "break-time"),
+            Self::Event => ("event", "label-event"),
+            Self::Metric => ("metric", "label-metric"),
+            Self::Fact => ("fact", "break-fact"),
+            Self::Promise => ("promise", "break-of-promise"),
+            Self::Answered => ("answered", "break-of-answers"),
+        }
+    }
+
+    fn option_value(self) -> &'static str {
+        self.option().0
+    }
+}
+
+/// The outcomes of a promise that a breakpoint can wait for, as pairs of an option value and the message id of
+/// its label.
 pub const GRADE_OPTIONS: [(&str, &str); 5] = [
     ("violated", "break-violated"),
     ("kept", "break-kept"),
@@ -31,7 +61,7 @@ pub const GRADE_OPTIONS: [(&str, &str); 5] = [
     ("never_promised", "break-never-promised"),
 ];
 
-/// The kinds of event that a breakpoint can wait for, in the same form as [`BREAKPOINT_KINDS`].
+/// The kinds of event that a breakpoint can wait for, in the same form as [`GRADE_OPTIONS`].
 pub const EVENT_OPTIONS: [(&str, &str); 10] = [
     ("notable", "break-on-notable"),
     ("fault", "break-on-fault"),
@@ -48,7 +78,7 @@ pub const EVENT_OPTIONS: [(&str, &str); 10] = [
 /// A field of the form. The kind of breakpoint determines which other fields apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FormField {
-    /// A value from [`BREAKPOINT_KINDS`].
+    /// The option value of a [`BreakpointKind`].
     Kind,
     /// The time to stop at. A number without a unit means seconds.
     Time,
@@ -129,7 +159,7 @@ impl Breakpoints {
     pub fn field(&self, field: FormField) -> &str {
         let text = self.form[field as usize].as_str();
         match field {
-            FormField::Kind if text.is_empty() => "time",
+            FormField::Kind if text.is_empty() => BreakpointKind::Time.option_value(),
             FormField::Event if text.is_empty() => "notable",
             FormField::Metric if text.is_empty() => "failed",
             FormField::Comparison if text.is_empty() => "above",
@@ -137,6 +167,15 @@ impl Breakpoints {
             FormField::Grade if text.is_empty() => "violated",
             _ => text,
         }
+    }
+
+    /// Returns the kind of breakpoint that is selected in the form.
+    pub fn selected_kind(&self) -> BreakpointKind {
+        let value = self.field(FormField::Kind);
+        BreakpointKind::ALL
+            .into_iter()
+            .find(|kind| kind.option_value() == value)
+            .unwrap_or(BreakpointKind::Fact)
     }
 
     /// Applies `msg` to the list and the form.
@@ -205,48 +244,48 @@ impl Breakpoints {
         let kind = match condition {
             StopCondition::At(time) => {
                 self.set_field(FormField::Time, Duration(*time).to_string());
-                "time"
+                BreakpointKind::Time
             }
             StopCondition::Event(kind, node) => {
                 self.set_field(FormField::Event, kind.clone());
                 self.set_field(FormField::Node, node.map(|node| node.to_string()).unwrap_or_default());
-                "event"
+                BreakpointKind::Event
             }
             StopCondition::Message(kind) => {
                 self.set_field(FormField::Event, format!("m{kind}"));
-                "event"
+                BreakpointKind::Event
             }
             StopCondition::Metric(id, is_above, threshold) => {
                 self.set_field(FormField::Metric, id.clone());
                 self.set_field(FormField::Comparison, if *is_above { "above" } else { "below" });
                 self.set_field(FormField::Threshold, format::number(*threshold));
-                "metric"
+                BreakpointKind::Metric
             }
             StopCondition::Fact(node, label, value) => {
                 self.set_field(FormField::Node, node.to_string());
                 self.set_field(FormField::FactLabel, label.clone());
                 self.set_field(FormField::FactValue, from_english(value));
-                "fact"
+                BreakpointKind::Fact
             }
             StopCondition::Promise(id, grade) => {
                 self.set_field(FormField::Promise, id.clone());
                 self.set_field(FormField::Grade, grade.clone());
-                "promise"
+                BreakpointKind::Promise
             }
             StopCondition::Answered(share, deadline) => {
                 self.set_field(FormField::Percentage, format::number(share * 100.0));
                 self.set_field(FormField::Deadline, Duration(*deadline).to_string());
-                "answered"
+                BreakpointKind::Answered
             }
         };
-        self.set_field(FormField::Kind, kind);
+        self.set_field(FormField::Kind, kind.option_value());
     }
 
     /// Builds the condition that the form describes. An error is the id of the message to show.
     fn parse_form(&self) -> Result<StopCondition, &'static str> {
         let node = || self.field(FormField::Node).parse::<u32>().ok();
-        Ok(match self.field(FormField::Kind) {
-            "time" => {
+        Ok(match self.selected_kind() {
+            BreakpointKind::Time => {
                 let text = normalize_input(self.field(FormField::Time));
                 let as_seconds = || {
                     let seconds = parse_number(&text).filter(|seconds| (0.0..1e9).contains(seconds))?;
@@ -255,7 +294,7 @@ impl Breakpoints {
                 let time = text.parse::<Duration>().ok().map(|duration| duration.0).or_else(as_seconds);
                 StopCondition::At(time.filter(|time| *time > 0).ok_or("break-wants-time")?)
             }
-            "event" => match self.field(FormField::Event) {
+            BreakpointKind::Event => match self.field(FormField::Event) {
                 event if EVENT_OPTIONS.iter().any(|(id, _)| *id == event) => {
                     StopCondition::Event(event.to_owned(), node())
                 }
@@ -264,7 +303,7 @@ impl Breakpoints {
                     StopCondition::Message(kind.ok_or("break-wants-event")?)
                 }
             },
-            "metric" => {
+            BreakpointKind::Metric => {
                 let threshold = parse_number(&normalize_input(self.field(FormField::Threshold)))
                     .ok_or("break-wants-limit")?;
                 StopCondition::Metric(
@@ -273,12 +312,14 @@ impl Breakpoints {
                     threshold,
                 )
             }
-            "promise" if self.field(FormField::Promise).is_empty() => return Err("break-wants-promise"),
-            "promise" => StopCondition::Promise(
+            BreakpointKind::Promise if self.field(FormField::Promise).is_empty() => {
+                return Err("break-wants-promise");
+            }
+            BreakpointKind::Promise => StopCondition::Promise(
                 self.field(FormField::Promise).to_owned(),
                 self.field(FormField::Grade).to_owned(),
             ),
-            "answered" => {
+            BreakpointKind::Answered => {
                 let percentage = parse_number(&normalize_input(self.field(FormField::Percentage)))
                     .filter(|percentage| (0.0..=100.0).contains(percentage));
                 let deadline = normalize_input(self.field(FormField::Deadline))
@@ -288,7 +329,7 @@ impl Breakpoints {
                 let (percentage, deadline) = percentage.zip(deadline).ok_or("break-wants-share")?;
                 StopCondition::Answered(percentage / 100.0, deadline.0)
             }
-            _ => {
+            BreakpointKind::Fact => {
                 let value = self.field(FormField::FactValue).trim();
                 if value.is_empty() {
                     return Err("break-wants-value");

@@ -296,7 +296,6 @@ impl<'a> TimeSeries<'a> {
 /// With up to three series, failures are red and dashed, and the other lines are solid, lighter and dotted in
 /// turn. With more, each series gets a hue.
 fn styled_lines<'a>(chart: &'a Chart, window: &TimeWindow, colors: LineColors) -> Vec<Line<'a>> {
-    let failure_labels = [raw_message("chart-failed"), raw_message("chart-timed-out")];
     let mut neutral_classes = ["ln", "ln soft"].into_iter();
     let mut lines = Vec::new();
     for (index, (label, samples)) in chart.lines.iter().enumerate() {
@@ -304,7 +303,7 @@ fn styled_lines<'a>(chart: &'a Chart, window: &TimeWindow, colors: LineColors) -
             ["ln ra", "ln rb"][index.min(1)].to_owned()
         } else if chart.lines.len() > 3 {
             format!("ln s{}", index % 6 + 1)
-        } else if failure_labels.contains(&label.as_str()) {
+        } else if chart.is_failure_line(index) {
             "ln bad".to_owned()
         } else {
             neutral_classes.next().unwrap_or("ln soft dots").to_owned()

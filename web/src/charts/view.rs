@@ -52,16 +52,23 @@ pub fn chart_list(run: &Run, settings: &ChartSettings, dispatch: &Callback<Msg>)
         .child(el("p").class("sr").attr("role", "status").child(announcement))
 }
 
+/// Whether a chart has its own time axis.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum TimeAxis {
+    Visible,
+    Hidden,
+}
+
 /// Renders a chart that has one line for each of two runs, and covers the whole run. In a stack of charts, only
-/// the last one needs `with_axis`.
-pub fn comparison_chart(run: &Run, chart: &Chart, plot_height: f64, with_axis: bool) -> El {
+/// the last one needs an axis.
+pub fn comparison_chart(run: &Run, chart: &Chart, plot_height: f64, axis: TimeAxis) -> El {
     let window = whole_run_window(run);
     // The headings above the two stages already explain what A and B are.
     let lines =
         chart.lines.iter().zip(["A", "B"]).map(|((_, samples), name)| (name.to_owned(), samples.clone()));
     let chart = Chart { lines: lines.collect(), ..chart.clone() };
     let drawing = TimeSeries::new(&chart, &window, plot_height, LineColors::ByRun).draw(&run.panels.faults);
-    el("div").class("chart").child(drawing).child(with_axis.then(|| time_axis(&window)))
+    el("div").class("chart").child(drawing).child((axis == TimeAxis::Visible).then(|| time_axis(&window)))
 }
 
 /// Returns a window over everything that has been simulated, but at least one second.

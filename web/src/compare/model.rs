@@ -11,6 +11,7 @@ use super::difference::{self, Difference};
 use crate::run::actions::Effects;
 use crate::run::model::{Run, error_toast};
 use crate::run::session::Session;
+use crate::run::session::panels::ViolationKind;
 use crate::run::session::second_run::ComparisonResults;
 use crate::shell::model::Selection;
 use crate::stage::render::Renderer;
@@ -33,9 +34,9 @@ pub enum CompareMsg {
     SetValue(Value),
     /// Seeks to the first event at which the runs differ.
     GoToDivergence,
-    /// Seeks to one of run B's violations, which occurs at `time` (ns). `index` refers to its invariant
-    /// violations if `is_breach` is set, and to its consistency violations otherwise.
-    GoToFinding { index: usize, is_breach: bool, time: u64 },
+    /// Seeks to one of run B's violations, which occurs at `time` (ns). `index` counts the violations of
+    /// that `kind`.
+    GoToFinding { index: usize, kind: ViolationKind, time: u64 },
     /// A click on run B's stage, relative to its top left corner (px).
     ClickStage { x: f64, y: f64 },
 }
@@ -99,8 +100,8 @@ impl Run {
                 Some(difference::with_value(scenario, &difference, value))
             }
             CompareMsg::GoToDivergence => return seek_to_divergence(session),
-            CompareMsg::GoToFinding { index, is_breach, time } => {
-                let description = session.describe_second_run_finding(*index, *is_breach);
+            CompareMsg::GoToFinding { index, kind, time } => {
+                let description = session.describe_second_run_finding(*index, *kind);
                 self.pause_at(*time);
                 let effects =
                     description.map(|text| Effects::notice(text, NOTICE_DURATION_MS)).unwrap_or_default();

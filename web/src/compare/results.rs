@@ -10,13 +10,13 @@ use super::model::{CompareMsg, Comparison};
 use super::view::shows_two_runs;
 use crate::app::msg::Msg;
 use crate::charts::time_series::PLOT_HEIGHT;
-use crate::charts::view::comparison_chart;
+use crate::charts::view::{TimeAxis, comparison_chart};
 use crate::charts::window::{PLOT_LEFT, PLOT_RIGHT};
 use crate::run::model::Run;
 use crate::run::session::second_run::ComparisonResults;
 use crate::shell::model::Ui;
 use crate::util::{format, math, scale};
-use crate::verdict::model::{Tone, grade_style, promised_grade_style};
+use crate::verdict::model::{Tone, consistency_style, grade_style};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::svg::{path, px, run_marker, run_marker_icon, svg_text};
@@ -46,8 +46,9 @@ pub fn comparison_results(run: &Run, comparison: &Comparison, location: ResultsL
     };
     let last_index = results.charts.len().saturating_sub(1);
     let charts = results.charts.iter().enumerate().map(|(index, chart)| {
-        let show_axis = location == ResultsLocation::MetricsPanel || index == last_index;
-        comparison_chart(run, chart, plot_height(chart), show_axis)
+        let needs_axis = location == ResultsLocation::MetricsPanel || index == last_index;
+        let axis = if needs_axis { TimeAxis::Visible } else { TimeAxis::Hidden };
+        comparison_chart(run, chart, plot_height(chart), axis)
     });
     let compared_until = translate("compare-reached", &[("time", format::time(results.compared_until))]);
     let numbers = el("div")
@@ -237,7 +238,7 @@ pub fn comparison_verdict(
     let p99_row = results.rows.iter().find(|row| row.id == "latency_ms.p99");
     // This metric includes operations that are still pending after an unusually long wait.
     let unanswered_row = results.rows.iter().find(|row| row.id == "operations.unanswered");
-    let violation_counts = [&run.panels.breaches, &results.breaches]
+    let violation_counts = [&run.panels.invariant_violations, &results.invariant_violations]
         .map(|marks| marks.iter().filter(|mark| mark.time <= run.panels.now).count() as u64);
     let run_summary = |run_index: usize, consistency: &Option<Consistency>| {
         let value_for_run = |row: &MetricComparison| [row.a, row.b][run_index];
@@ -248,11 +249,9 @@ pub fn comparison_verdict(
             // Invariant violations come first, even if no client happened to observe them.
             _ if violation_counts[run_index] > 0 => {
                 let title = translate_count("compare-breaches", violation_counts[run_index]);
-                (promised_grade_style(results.worst_breaches[run_index].unwrap_or(Grade::Undecided)), title)
+                (grade_style(results.worst_invariant_grades[run_index].unwrap_or(Grade::Undecided)), title)
             }
-            Some(consistency) => {
-                (grade_style(consistency.grade, consistency.promised), consistency.title.clone())
-            }
+            Some(consistency) => (consistency_style(consistency), consistency.title.clone()),
             None if unanswered > 0.0 => {
                 ((Tone::Warn, "i-warn"), translate_count("compare-unanswered", unanswered as u64))
             }

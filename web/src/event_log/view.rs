@@ -153,12 +153,10 @@ fn row(
         _ => "i-message",
     };
     let node = run.frame.nodes.iter().find(|node| node.name == entry.node).map(|node| node.id);
-    // The sentence for a lost message already names the sender and the receiver.
-    let subject_node = if entry.kind() == LogKind::Lost { "" } else { entry.node.as_str() };
-    let (subject, predicate) = format::split_subject(subject_node, &entry.sentence);
+    let parts = entry.sentence_parts();
     let time = format_decimal(entry.time as f64 / 1e9, 3);
     let is_selected = log.selected_line == Some(line);
-    let sentence = el("span").child(el("b").child(subject.to_owned())).child(predicate);
+    let sentence = el("span").child(el("b").child(parts.subject)).child(parts.predicate);
     let details = || {
         el("small").child(translate(
             "events-at",

@@ -1,6 +1,7 @@
 //! The toolbar of fault tools under the stage.
 
 use netsplit_lab::NodeFrame;
+use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::Action;
 use netsplit_lab::scenario::catalogue::{ActionDecl, FaultDecl, NodeUse};
@@ -142,11 +143,10 @@ impl Palette<'_> {
         } else {
             Msg::from(StageMsg::SelectTool(Some(action.kind.clone())))
         };
-        // Only one word fits: "Add" or "Remove" if the action's label contains it, otherwise its first word.
-        let verb = raw_message(if adds_node { "tool-add" } else { "tool-remove" });
-        let label_has_verb = action.label.to_lowercase().contains(&verb.to_lowercase());
-        let short_label =
-            if label_has_verb { verb } else { action.label.split(' ').next().unwrap_or_default() };
+        // Only one word fits on the button.
+        let default_label = raw_message(if adds_node { "tool-add" } else { "tool-remove" });
+        let short_label = labels::short_action(&self.run.scenario.system.algorithm, &action.kind)
+            .unwrap_or_else(|| default_label.to_owned());
         el("button")
             .class("tool")
             .attr("data-tool", &action.kind)
@@ -157,7 +157,7 @@ impl Palette<'_> {
             .bool_attr("disabled", lacks_spare_node)
             .emit_on_click(self.dispatch, msg)
             .child(icon(if adds_node { "i-plus" } else { "i-minus" }, "i20"))
-            .child(short_label.to_owned())
+            .child(short_label)
     }
 
     /// Renders a button for a lesson's tool, unless the palette already has one.

@@ -11,7 +11,7 @@ use crate::run::model::Run;
 use crate::sheets::model::SheetMsg;
 use crate::stage::model::StageMsg;
 use crate::util::format;
-use crate::verdict::model::{grade_label_id, promised_grade_style};
+use crate::verdict::model::{grade_label_id, grade_style};
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
@@ -34,7 +34,7 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
         Some(property_row(link.child(name), description))
     };
     let is_at_violation = run.panels.now == violation.time;
-    let (tone, icon_id) = promised_grade_style(violation.grade);
+    let (tone, icon_id) = grade_style(violation.grade);
     let grade_note = match violation.grade {
         Grade::AssumptionBroken => {
             let assumptions: Vec<String> = violation.assuming.iter().copied().map(condition_name).collect();
@@ -46,7 +46,8 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
     let jump_button = el("button")
         .class("btn line sm")
         .emit_on_click(dispatch, SheetMsg::GoToInvariantViolation { index, time: violation.time });
-    let args = [("number", (index + 1).to_string()), ("all", run.panels.breaches.len().to_string())];
+    let args =
+        [("number", (index + 1).to_string()), ("all", run.panels.invariant_violations.len().to_string())];
     let position = translate("label-of", &args);
     let summary = el("section")
         .class("why")

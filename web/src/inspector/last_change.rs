@@ -53,8 +53,8 @@ pub fn section(diff: &NodeDiff, node: &NodeFrame, now: u64) -> El {
     };
     let no_change_note = || el("p").class("muted").child(raw_message("changed-nothing"));
     let other_changes = diff.fields.iter().filter(has_no_fact_row);
-    let (subject, predicate) = format::split_subject(&node.name, &diff.sentence);
-    let sentence = el("p").class("last").child(el("b").child(subject.to_owned())).child(predicate);
+    let parts = diff.sentence_parts(&node.name);
+    let sentence = el("p").class("last").child(el("b").child(parts.subject)).child(parts.predicate);
     el("section")
         .class("lastev")
         .child(section_title(

@@ -10,7 +10,7 @@ use crate::app::msg::Msg;
 use crate::run::model::Run;
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
-use crate::widgets::icons::message_glyph;
+use crate::widgets::icons::{message_glyph, unknown_message_glyph};
 
 /// Renders the page. The selected message may have arrived since, or not be sent yet after a rewind.
 pub fn view(run: &Run, dispatch: &Callback<Msg>, message: &MessageFrame) -> El {
@@ -18,7 +18,8 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, message: &MessageFrame) -> El {
         run.frame.nodes.iter().find(|node| node.id == id).map_or_else(String::new, |node| node.name.clone())
     };
     let kind = run.session.as_ref().and_then(|session| session.legend.get(message.kind as usize));
-    let (label, role, shape) = kind.map_or(("", "", ""), |kind| (&kind.label, &kind.role, &kind.shape));
+    let label = kind.map_or("", |kind| &kind.label);
+    let glyph = kind.map_or_else(unknown_message_glyph, message_glyph);
     let is_in_flight = run.frame.messages.iter().any(|other| other.is_same_message(message) && !other.lost);
     let state = raw_message(if is_in_flight {
         "message-flying"
@@ -41,7 +42,7 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, message: &MessageFrame) -> El {
             ),
         )
     };
-    let kind_label = el("b").class("kind").child(message_glyph(role, shape)).child(label.to_owned());
+    let kind_label = el("b").class("kind").child(glyph).child(label.to_owned());
     let section = el("section")
         .child(section_title(label, state.to_owned()))
         .child(el("div").class("kv").child(el("span").child(raw_message("label-kind"))).child(kind_label))

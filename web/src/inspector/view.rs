@@ -28,7 +28,7 @@ pub fn inspector_panel(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         Selection::Link(a, b) => link::view(run, dispatch, *a, *b),
         Selection::Fault(index) => fault::view(run, dispatch, *index),
         Selection::Violation(index) => violation::view(run, dispatch, *index),
-        Selection::Breach(index) => invariant::view(run, dispatch, *index),
+        Selection::InvariantViolation(index) => invariant::view(run, dispatch, *index),
         Selection::Branch(id) => branch_inspector(run, dispatch, *id),
     };
     fragment().child(el("h2").class("sr").child(raw_message("label-inspector"))).child(page)

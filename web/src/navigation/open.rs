@@ -9,6 +9,7 @@ use netsplit_lab::scenario::Scenario;
 use super::request::{self, OpenRequest};
 use crate::app::App;
 use crate::browser;
+use crate::playback::model::PlayState;
 use crate::run::model::error_toast;
 use crate::run::session::Session;
 use crate::shell::mode::Mode;
@@ -17,10 +18,10 @@ use crate::shell::model::{Dialog, Drawer, Selection, Tab, Toast};
 impl App {
     /// Opens a scenario and returns whether that succeeded. On failure, the current run stays open and
     /// `open_error` is set.
-    pub fn open_scenario(&mut self, scenario: Scenario, playing: bool) -> bool {
+    pub fn open_scenario(&mut self, scenario: Scenario, play_state: PlayState) -> bool {
         match Session::open(scenario) {
             Ok(session) => {
-                self.install_session(session, playing);
+                self.install_session(session, play_state);
                 true
             }
             Err(problems) => {
@@ -31,17 +32,17 @@ impl App {
     }
 
     pub fn open_playing(&mut self, scenario: Scenario) -> bool {
-        self.open_scenario(scenario, true)
+        self.open_scenario(scenario, PlayState::Playing)
     }
 
     pub fn open_paused(&mut self, scenario: Scenario) -> bool {
-        self.open_scenario(scenario, false)
+        self.open_scenario(scenario, PlayState::Paused)
     }
 
     /// Makes `session` the current run, and resets the state that belonged to the previous one.
-    pub fn install_session(&mut self, mut session: Session, playing: bool) {
+    pub fn install_session(&mut self, mut session: Session, play_state: PlayState) {
         session.playback.reduced_motion = browser::media_matches("(prefers-reduced-motion: reduce)");
-        session.playback.set_playing(playing);
+        session.playback.set_playing(play_state == PlayState::Playing);
         if session.hash_mismatch {
             self.show_toast(Toast::notice(translate("link-differs", &[]), 10_000.0));
         }
@@ -99,7 +100,7 @@ impl App {
                 let scenario = self.enter_lesson(*scenario);
                 let start_paused = scenario.view.cursor.is_some() || self.ui.lesson.is_some();
                 self.choose_story_mode(!start_paused && !scenario.moments.is_empty());
-                if self.open_scenario(scenario, !start_paused) {
+                if self.open_scenario(scenario, PlayState::playing_if(!start_paused)) {
                     self.set_dialog(None);
                     self.show_notes();
                     self.clear_run_url();

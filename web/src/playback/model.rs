@@ -158,14 +158,32 @@ impl Playback {
     }
 }
 
+/// A direction in simulated time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Direction {
+    Forward,
+    Backward,
+}
+
+/// Whether a newly opened run starts to play.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PlayState {
+    Playing,
+    Paused,
+}
+
+impl PlayState {
+    pub fn playing_if(condition: bool) -> Self {
+        if condition { Self::Playing } else { Self::Paused }
+    }
+}
+
 /// A playback command. Times are simulated nanoseconds.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum PlaybackMsg {
     TogglePlay,
     /// Pauses and moves by one event.
-    StepEvent {
-        forward: bool,
-    },
+    StepEvent(Direction),
     /// Seeks to a time without pausing.
     Seek(u64),
     /// Pauses and seeks to a time.
@@ -175,9 +193,7 @@ pub enum PlaybackMsg {
     /// Seeks by an offset without pausing.
     SeekBy(i64),
     /// Jumps to the next or previous fault, violation or story moment.
-    JumpToLandmark {
-        forward: bool,
-    },
+    JumpToLandmark(Direction),
     /// Sets the speed, in simulated seconds per wall-clock second.
     SetSpeed(f64),
     /// Switches to the next or previous round speed.
@@ -187,9 +203,7 @@ pub enum PlaybackMsg {
     /// Turns automatic speed on, or keeps the current speed fixed.
     SetAutoSpeed(bool),
     /// Jumps to the story's next or previous moment.
-    JumpToMoment {
-        forward: bool,
-    },
+    JumpToMoment(Direction),
     /// Starts or ends a playhead drag. The timeline does not rescale during one.
     SetScrubbing(bool),
 }
@@ -204,7 +218,7 @@ impl Run {
         let session = self.session.as_mut()?;
         match msg {
             PlaybackMsg::TogglePlay => session.toggle_play(),
-            PlaybackMsg::StepEvent { forward } => session.step(forward),
+            PlaybackMsg::StepEvent(direction) => session.step(direction),
             PlaybackMsg::Seek(time) => session.seek(time),
             PlaybackMsg::PauseAt(time) => {
                 session.playback.set_playing(false);
@@ -218,8 +232,8 @@ impl Run {
                 let time = session.seek_target.unwrap_or(session.now()).saturating_add_signed(offset);
                 session.seek(time);
             }
-            PlaybackMsg::JumpToLandmark { forward } => {
-                session.jump_to_landmark(forward);
+            PlaybackMsg::JumpToLandmark(direction) => {
+                session.jump_to_landmark(direction);
                 // Check for a second run first, so that the comparison code runs only when it is needed.
                 let description = session.second_run().and_then(|_| session.second_run_finding_at_cursor());
                 return description.map(|description| Toast::notice(description, 12_000.0));
@@ -228,7 +242,7 @@ impl Run {
             PlaybackMsg::StepSpeed { faster: true } => session.playback.speed_up(),
             PlaybackMsg::StepSpeed { faster: false } => session.playback.slow_down(),
             PlaybackMsg::SetAutoSpeed(enabled) => session.playback.auto_speed = enabled,
-            PlaybackMsg::JumpToMoment { forward } => session.jump_to_moment(forward),
+            PlaybackMsg::JumpToMoment(direction) => session.jump_to_moment(direction),
             PlaybackMsg::SetScrubbing(_) => {}
         }
         None

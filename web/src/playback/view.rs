@@ -4,7 +4,7 @@ use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::json::parse_number;
 use yew::prelude::*;
 
-use super::model::{Playback, PlaybackMsg};
+use super::model::{Direction, Playback, PlaybackMsg};
 use super::speed::{self, SLIDER_STEPS};
 use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
@@ -14,6 +14,7 @@ use crate::run::model::Run;
 use crate::run::session::Session;
 use crate::run::undo::HistoryStep;
 use crate::setup::model::SetupMsg;
+use crate::shell::mode::Mode;
 use crate::shell::model::ShellMsg;
 use crate::story::view::{moment_stepper, pace_label, pace_toggle};
 use crate::util::format;
@@ -25,8 +26,9 @@ use crate::widgets::icons::{self, icon};
 ///
 /// The welcome screen shows only the play button and the clock. The other controls leave empty slots, so that
 /// these two keep their DOM nodes when the workbench opens.
-pub fn playback_controls(run: &Run, welcome: bool, refs: &Refs, dispatch: &Callback<Msg>) -> El {
+pub fn playback_controls(run: &Run, mode: Mode, refs: &Refs, dispatch: &Callback<Msg>) -> El {
     let Some(session) = run.session.as_ref() else { return fragment() };
+    let welcome = mode == Mode::Welcome;
     let playing = session.playback.playing;
     let state = raw_message(state_message_id(run, session));
     let (label, play_icon) = if playing {
@@ -51,7 +53,7 @@ pub fn playback_controls(run: &Run, welcome: bool, refs: &Refs, dispatch: &Callb
             "btn sq",
             "transport-back",
             "transport-back-key",
-            PlaybackMsg::StepEvent { forward: false },
+            PlaybackMsg::StepEvent(Direction::Backward),
             "i-stepb",
         ))
         .child(
@@ -63,7 +65,7 @@ pub fn playback_controls(run: &Run, welcome: bool, refs: &Refs, dispatch: &Callb
             "btn sq",
             "transport-on",
             "transport-on-key",
-            PlaybackMsg::StepEvent { forward: true },
+            PlaybackMsg::StepEvent(Direction::Forward),
             "i-stepf",
         ))
         .child(
@@ -89,7 +91,13 @@ fn state_message_id(run: &Run, session: &Session) -> &'static str {
         "state-end"
     } else if now == 0 {
         "state-start"
-    } else if run.panels.violations.iter().chain(&run.panels.breaches).any(|mark| mark.time == now) {
+    } else if run
+        .panels
+        .violations
+        .iter()
+        .chain(&run.panels.invariant_violations)
+        .any(|mark| mark.time == now)
+    {
         "state-violation"
     } else {
         "state-paused"
@@ -160,21 +168,21 @@ pub fn history_button(run: &Run, dispatch: &Callback<Msg>, step: HistoryStep, cl
 /// Builds the previous and next landmark buttons, with a counter between them.
 fn landmark_stepper(run: &Run, dispatch: &Callback<Msg>) -> El {
     let (passed, total) = (run.panels.landmarks_passed, run.panels.landmark_count);
-    let jump_button = |forward: bool, icon_id: &str, label: &'static str| {
+    let jump_button = |direction: Direction, icon_id: &str, label: &'static str| {
         let button = el("button")
             .class("btn sq")
             .attr("aria-label", raw_message(label))
             .attr("title", raw_message(label));
-        button.emit_on_click(dispatch, PlaybackMsg::JumpToLandmark { forward }).child(icon(icon_id, "i16"))
+        button.emit_on_click(dispatch, PlaybackMsg::JumpToLandmark(direction)).child(icon(icon_id, "i16"))
     };
     el("span")
         .class("jump opt")
-        .child(jump_button(false, "i-left", "transport-previous"))
+        .child(jump_button(Direction::Backward, "i-left", "transport-previous"))
         .child(el("span").child(translate(
             "transport-mark",
             &[("number", format::count(passed as u64)), ("all", format::count(total as u64))],
         )))
-        .child(jump_button(true, "i-right", "transport-next"))
+        .child(jump_button(Direction::Forward, "i-right", "transport-next"))
 }
 
 /// Builds the speed slider, and the dropdown that replaces it in narrow layouts.

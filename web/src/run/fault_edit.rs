@@ -5,14 +5,15 @@ use netsplit_lab::scenario::Duration;
 use super::actions::RunMsg;
 use super::model::Run;
 use super::session::panels::Panels;
-use crate::timeline::fault_drag::{self, DragHandle, FaultDrag};
+use crate::timeline::fault_drag::{self, DragHandle, FaultDrag, FaultEnd};
 
 impl Run {
-    /// Returns whether the fault lasts until the end of the run. Returns `None` for a fault that chaos mode
+    /// Returns whether the fault has a fixed or an open end. Returns `None` for a fault that chaos mode
     /// generated, because it is not in the scenario and cannot be edited.
-    fn is_open_ended(&self, index: usize) -> Option<bool> {
+    fn fault_end(&self, index: usize) -> Option<FaultEnd> {
         let fault = self.session.as_ref()?.fault(index)?;
-        Some(fault.lasts.is_none() && self.catalog.fault(&fault.kind).is_some_and(|decl| decl.has_duration))
+        let can_last = self.catalog.fault(&fault.kind).is_some_and(|decl| decl.has_duration);
+        Some(if can_last && fault.lasts.is_none() { FaultEnd::Open } else { FaultEnd::Fixed })
     }
 
     /// Returns the start and end time of the fault's block.
@@ -22,7 +23,7 @@ impl Run {
 
     /// Starts dragging a block, with the pointer at `x` (px).
     pub(super) fn start_fault_drag(&mut self, index: usize, handle: DragHandle, x: f64, ns_per_px: f64) {
-        if let (Some(_), Some(original)) = (self.is_open_ended(index), self.fault_interval(index)) {
+        if let (Some(_), Some(original)) = (self.fault_end(index), self.fault_interval(index)) {
             self.just_dragged = false;
             self.fault_drag = Some(FaultDrag {
                 fault_index: index,
@@ -48,19 +49,13 @@ impl Run {
     /// Moves the dragged block to an x coordinate (px).
     pub(super) fn drag_fault_to(&mut self, x: f64) {
         let Some(mut drag) = self.fault_drag.take() else { return };
-        let open_ended = self.is_open_ended(drag.fault_index).unwrap_or_default();
+        let end = self.fault_end(drag.fault_index).unwrap_or(FaultEnd::Fixed);
         let edge = if drag.handle == DragHandle::End { drag.original.1 } else { drag.original.0 };
         let delta_ns = fault_drag::snap_to_millisecond(edge, ((x - drag.start_x) * drag.ns_per_px) as i64);
         // Ignore the jitter of a click. A NaN, which cancels the drag, also fails this comparison.
         let moved = (x - drag.start_x).abs() >= 2.0;
         drag.current = if moved {
-            fault_drag::dragged_interval(
-                drag.original,
-                drag.handle,
-                delta_ns,
-                open_ended,
-                self.panels.duration,
-            )
+            fault_drag::dragged_interval(drag.original, drag.handle, delta_ns, end, self.panels.duration)
         } else {
             drag.original
         };
@@ -69,15 +64,14 @@ impl Run {
 
     /// Returns the edit that shifts a block or one of its edges by `delta_ns`, if that changes anything.
     pub(super) fn nudge_fault(&self, index: usize, handle: DragHandle, delta_ns: i64) -> Option<RunMsg> {
-        let open_ended = self.is_open_ended(index)?;
+        let end = self.fault_end(index)?;
         let (from, to) = self.fault_interval(index)?;
         if handle == DragHandle::End && from == to {
             return None;
         }
         let edge = if handle == DragHandle::End { to } else { from };
         let delta_ns = fault_drag::snap_to_millisecond(edge, delta_ns);
-        let nudged =
-            fault_drag::dragged_interval((from, to), handle, delta_ns, open_ended, self.panels.duration);
+        let nudged = fault_drag::dragged_interval((from, to), handle, delta_ns, end, self.panels.duration);
         if nudged == (from, to) { None } else { self.retime_fault(index, handle, nudged) }
     }
 

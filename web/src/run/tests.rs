@@ -8,7 +8,7 @@ use super::model::Run;
 use super::session::Session;
 use super::session::panels::PanelOptions;
 use super::undo::HistoryStep;
-use crate::playback::model::PlaybackMsg;
+use crate::playback::model::{Direction, PlaybackMsg};
 use crate::shell::model::Selection;
 use crate::timeline::fault_drag::DragHandle;
 
@@ -49,7 +49,7 @@ fn playback_messages_move_the_cursor_and_set_the_speed() {
     run.update_playback(PlaybackMsg::PauseAndSeekBy(-500_000_000));
     assert!(!session(&run).playback.playing && session(&run).now() == 600_000_000);
     let events = session(&run).event_count();
-    run.update_playback(PlaybackMsg::StepEvent { forward: true });
+    run.update_playback(PlaybackMsg::StepEvent(Direction::Forward));
     assert_eq!(session(&run).event_count(), events + 1);
     run.update_playback(PlaybackMsg::SetSpeed(0.5));
     run.update_playback(PlaybackMsg::StepSpeed { faster: true });

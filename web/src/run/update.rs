@@ -11,6 +11,7 @@ use super::undo::HistoryStep;
 use crate::app::App;
 use crate::browser;
 use crate::navigation::history::SEEK_BUDGET_MS;
+use crate::playback::model::PlayState;
 use crate::shell::mode::Mode;
 use crate::shell::model::{Dialog, Selection, Toast};
 use crate::stage::render::Line;
@@ -101,7 +102,7 @@ impl App {
             && document.seed == previous.seed;
         let selection = self.ui.selection.clone();
         let tool = self.stage.tool.clone();
-        if self.open_scenario(Scenario::clone(&document), playback.playing) {
+        if self.open_scenario(Scenario::clone(&document), PlayState::playing_if(playback.playing)) {
             if let Some(session) = self.run.session.as_mut() {
                 session.playback.copy_speed_from(&playback);
                 session.seek_eagerly(

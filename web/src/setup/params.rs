@@ -138,9 +138,8 @@ pub fn field_text(decl: &ParamDecl, value: &Value) -> FieldText {
         (ParamKind::Duration { .. }, Value::String(text)) => match text.parse::<Duration>() {
             Ok(Duration::ZERO) => ("0".to_owned(), "ms".to_owned()),
             Ok(duration) => {
-                let formatted = format::duration(duration.0);
-                let (number, unit) = formatted.split_once(' ').unwrap_or((&formatted, ""));
-                (number.to_owned(), unit.to_owned())
+                let (number, unit) = format::duration_parts(duration.0);
+                (number, unit.to_owned())
             }
             Err(_) => (text.clone(), String::new()),
         },

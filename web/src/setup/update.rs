@@ -9,6 +9,7 @@ use super::params;
 use crate::app::App;
 use crate::browser;
 use crate::navigation::history::SEEK_BUDGET_MS;
+use crate::playback::model::PlayState;
 use crate::run::model::error_toast;
 use crate::run::session::Session;
 use crate::shell::mode::Mode;
@@ -40,7 +41,7 @@ impl App {
         match session.reopen_with(&mut |scenario| SetupMsg::DoubleDuration.apply(&self.run.catalog, scenario))
         {
             Ok(next) => {
-                self.install_session(next, true);
+                self.install_session(next, PlayState::Playing);
                 if let Some(session) = self.run.session.as_mut() {
                     session.seek_eagerly(now, SEEK_BUDGET_MS, browser::now_ms);
                 }
@@ -57,7 +58,7 @@ impl App {
         let old_seed = self.run.scenario.seed.clone();
         match session.reopen_with(&mut |scenario| msg.apply(&self.run.catalog, scenario)) {
             Ok(next) => {
-                self.install_session(next, was_playing);
+                self.install_session(next, PlayState::playing_if(was_playing));
                 if now > 0 {
                     let text_id =
                         if old_seed == self.run.scenario.seed { "anew-same-seed" } else { "anew-other-seed" };

@@ -1,6 +1,6 @@
 //! Renders the setup panel: pattern, algorithm, parameters, workload, network and seed.
 
-use netsplit_lab::advice::{Advice, advice};
+use netsplit_lab::catalog::advice::{Advice, advice};
 use netsplit_lab::check_membership_changes;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::Duration;

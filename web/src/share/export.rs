@@ -8,22 +8,53 @@ use crate::app::App;
 use crate::browser;
 use crate::shell::model::Toast;
 
+/// A kind of file that the user can download.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ExportFormat {
+    /// The scenario document.
+    Scenario,
+    /// The space-time diagram as a vector image.
+    DiagramSvg,
+    /// The space-time diagram as a bitmap.
+    DiagramPng,
+    /// The stage as a vector image.
+    StageSvg,
+    /// The stage as a bitmap.
+    StagePng,
+    /// The trace, with one JSON object per event.
+    JsonLines,
+    /// The trace with vector clocks, for the ShiViz visualizer.
+    ShiViz,
+    /// The charts' values.
+    Csv,
+    /// The metrics in Prometheus's text format.
+    Prometheus,
+}
+
+impl ExportFormat {
+    /// Returns the `data-save` attribute of the format's button.
+    pub fn id(self) -> &'static str {
+        match self {
+            Self::Scenario => "scenario",
+            Self::DiagramSvg => "svg",
+            Self::DiagramPng => "png",
+            Self::StageSvg => "stage-svg",
+            Self::StagePng => "stage-png",
+            Self::JsonLines => "jsonl",
+            Self::ShiViz => "shiviz",
+            Self::Csv => "csv",
+            Self::Prometheus => "prometheus",
+        }
+    }
+}
+
 impl App {
-    /// Downloads the run in the format named by `kind`: `png` or `svg` for the diagram, `stage-png`, `stage-svg`,
-    /// `jsonl`, `shiviz`, `scenario` or `csv`. Any other kind exports Prometheus metrics.
-    pub fn export_file(&mut self, kind: &'static str) {
+    /// Downloads the run, the stage or the diagram in this format.
+    pub fn export_file(&mut self, format: ExportFormat) {
         let Some(session) = self.run.session.as_ref() else { return };
         let experiment = session.experiment();
         let title = &experiment.document().title;
         let title = if title.is_empty() { "netsplit" } else { title };
-        match kind {
-            "png" => return self.export_png(&[self.refs.diagram.cast()], "space-time.png"),
-            "stage-png" => {
-                return self
-                    .export_png(&[self.refs.stage_lower.cast(), self.refs.stage_upper.cast()], "stage.png");
-            }
-            _ => {}
-        }
         let mut text = String::new();
         let diagram_events = &self.diagram.data.events;
         // Traces cover the events in the diagram if it is open, and the whole run otherwise.
@@ -31,36 +62,43 @@ impl App {
             (Some(first), Some(last)) if self.ui.shows_diagram() => first.event..last.event + 1,
             _ => 1..u64::MAX,
         };
-        let (file_name, media_type) = match kind {
-            "svg" => {
+        let (file_name, media_type) = match format {
+            ExportFormat::DiagramPng => {
+                return self.export_png(&[self.refs.diagram.cast()], "space-time.png");
+            }
+            ExportFormat::StagePng => {
+                let layers = [self.refs.stage_lower.cast(), self.refs.stage_upper.cast()];
+                return self.export_png(&layers, "stage.png");
+            }
+            ExportFormat::DiagramSvg => {
                 let past = self.diagram.causal_past.as_ref().map_or(&[][..], |past| &past.events);
                 text = export::svg::space_time(&self.diagram.data, &session.legend, title, past);
                 ("space-time.svg", "image/svg+xml")
             }
-            "stage-svg" => {
+            ExportFormat::StageSvg => {
                 text = export::svg::stage(&session.frame(), &session.legend, title);
                 ("stage.svg", "image/svg+xml")
             }
-            "jsonl" => {
+            ExportFormat::JsonLines => {
                 export::trace::json_lines(experiment, event_range.start, event_range.end - 1, &mut |line| {
                     text.push_str(line)
                 });
                 ("trace.jsonl", "application/jsonl")
             }
-            "shiviz" => {
+            ExportFormat::ShiViz => {
                 let end = (event_range.end - 1).min(event_range.start + export::trace::SHIVIZ_EVENTS);
                 export::trace::shiviz(experiment, event_range.start, end, &mut |line| text.push_str(line));
                 ("shiviz.log", "text/plain")
             }
-            "scenario" => {
+            ExportFormat::Scenario => {
                 text = session.document().to_json_pretty();
                 ("scenario.json", "application/json")
             }
-            "csv" => {
+            ExportFormat::Csv => {
                 text = export::metrics::csv(experiment);
                 ("metrics.csv", "text/csv")
             }
-            _ => {
+            ExportFormat::Prometheus => {
                 text = export::metrics::prometheus(experiment);
                 ("metrics.prom", "text/plain")
             }

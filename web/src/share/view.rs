@@ -3,6 +3,7 @@
 use netsplit_lab::i18n::text::{raw_message, translate_count};
 use yew::prelude::*;
 
+use super::export::ExportFormat;
 use super::model::{EMBED_WIDTHS, EmbedOptions, Platform, PlatformOption, ShareInfo};
 use crate::app::msg::Msg;
 use crate::language;
@@ -43,17 +44,25 @@ const PANELS: [(&str, &str); 5] = [
     ("space-time", "label-space-time"),
 ];
 
-/// The export kind for a self-contained HTML page.
-const PAGE_EXPORT: &str = "page";
+/// What a Save button downloads.
+#[derive(Clone, Copy)]
+enum Download {
+    /// A self-contained HTML page.
+    Page,
+    File(ExportFormat),
+}
 
-/// The downloads in the Image and File tabs, each as an export kind and the message id of its label.
-const IMAGE_EXPORTS: [(&str, &str); 2] = [("stage-png", "share-png"), ("stage-svg", "share-svg")];
-const FILE_EXPORTS: [(&str, &str); 5] = [
-    (PAGE_EXPORT, "share-page"),
-    ("scenario", "share-scenario"),
-    ("jsonl", "save-trace"),
-    ("shiviz", "share-shiviz"),
-    ("csv", "share-numbers"),
+/// The downloads in the Image and File tabs, each with the message id of its label.
+const IMAGE_EXPORTS: [(Download, &str); 2] = [
+    (Download::File(ExportFormat::StagePng), "share-png"),
+    (Download::File(ExportFormat::StageSvg), "share-svg"),
+];
+const FILE_EXPORTS: [(Download, &str); 5] = [
+    (Download::Page, "share-page"),
+    (Download::File(ExportFormat::Scenario), "share-scenario"),
+    (Download::File(ExportFormat::JsonLines), "save-trace"),
+    (Download::File(ExportFormat::ShiViz), "share-shiviz"),
+    (Download::File(ExportFormat::Csv), "share-numbers"),
 ];
 
 /// The maximum width of the embed preview (px).
@@ -381,21 +390,16 @@ fn embed_preview(options: &EmbedOptions, run_url: &str, snippet: &str) -> El {
         .child(code)
 }
 
-/// Renders an introduction and a Save button for each export, given as its kind and its label's message id.
-fn download_list(
-    props: &IslandProps,
-    intro_id: &'static str,
-    exports: &[(&'static str, &'static str)],
-) -> El {
-    let row = |(kind, label_id): &(&'static str, &'static str)| {
-        let msg = if *kind == PAGE_EXPORT {
-            Msg::from(ShellMsg::ExportPage)
-        } else {
-            Msg::from(DiagramMsg::Export(kind))
+/// Renders an introduction and a Save button for each download. `exports` includes the labels' message ids.
+fn download_list(props: &IslandProps, intro_id: &'static str, exports: &[(Download, &'static str)]) -> El {
+    let row = |(download, label_id): &(Download, &'static str)| {
+        let (id, msg) = match *download {
+            Download::Page => ("page", Msg::from(ShellMsg::ExportPage)),
+            Download::File(format) => (format.id(), Msg::from(DiagramMsg::Export(format))),
         };
         let save = el("button")
             .class("btn line")
-            .attr("data-save", *kind)
+            .attr("data-save", id)
             .emit_on_click(&props.dispatch, msg)
             .child(raw_message("button-save"));
         el("li").child(icon("i-ok", "i16")).child(el("span").child(raw_message(label_id))).child(save)

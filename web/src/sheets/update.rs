@@ -75,7 +75,7 @@ impl App {
             }
             SheetMsg::GoToInvariantViolation { index, time } => {
                 self.run.pause_at(time);
-                self.ui.inspect(Selection::Breach(index));
+                self.ui.inspect(Selection::InvariantViolation(index));
                 self.ui.sheet = None;
             }
         }

@@ -43,8 +43,8 @@ pub fn dialog_view(
         Dialog::Help => ("dlg mid", "dialog", raw_message("dialog-help"), help_body()),
         Dialog::AboutModel => {
             let system = &run.scenario.system;
-            let folder =
-                netsplit_lab::declared::folder(&system.pattern, &system.algorithm).unwrap_or_default();
+            let folder = netsplit_lab::catalog::declarations::folder(&system.pattern, &system.algorithm)
+                .unwrap_or_default();
             ("dlg mid", "dialog", raw_message("fidelity-title"), fragment().child(pages::about_model(folder)))
         }
         Dialog::Faults => {

@@ -53,7 +53,7 @@ pub enum Selection {
     /// A consistency violation, by its index.
     Violation(usize),
     /// An invariant violation, by its index.
-    Breach(usize),
+    InvariantViolation(usize),
     /// A branch, by its id.
     Branch(u32),
 }

@@ -12,20 +12,21 @@ use yew::prelude::*;
 use super::model::{CauseGroup, Diagram, DiagramMsg, group_repeated_causes};
 use crate::app::msg::Msg;
 use crate::run::model::Run;
+use crate::share::export::ExportFormat;
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::{decorative_svg, icon, message_glyph};
 
 /// The formats for [`DiagramMsg::Export`], each with the message id of its button.
-const EXPORT_FORMATS: [(&str, &str); 8] = [
-    ("svg", "save-diagram-svg"),
-    ("png", "save-diagram-png"),
-    ("stage-svg", "save-stage-svg"),
-    ("stage-png", "save-stage-png"),
-    ("jsonl", "save-trace"),
-    ("shiviz", "save-shiviz-log"),
-    ("csv", "save-charts"),
-    ("prometheus", "save-numbers"),
+const EXPORT_FORMATS: [(ExportFormat, &str); 8] = [
+    (ExportFormat::DiagramSvg, "save-diagram-svg"),
+    (ExportFormat::DiagramPng, "save-diagram-png"),
+    (ExportFormat::StageSvg, "save-stage-svg"),
+    (ExportFormat::StagePng, "save-stage-png"),
+    (ExportFormat::JsonLines, "save-trace"),
+    (ExportFormat::ShiViz, "save-shiviz-log"),
+    (ExportFormat::Csv, "save-charts"),
+    (ExportFormat::Prometheus, "save-numbers"),
 ];
 
 /// The legend's icon for each kind of interval, as an SVG path.
@@ -98,7 +99,7 @@ fn cause_item(run: &Run, past: &CausalPast, index: usize, dispatch: &Callback<Ms
     let step = &past.chain[index];
     let message_kind = step.message.and_then(|kind| run.session.as_ref()?.legend.get(usize::from(kind)));
     let symbol = match message_kind {
-        Some(kind) => message_glyph(&kind.role, &kind.shape),
+        Some(kind) => message_glyph(kind),
         None if step.event_kind() == Some(EventKind::Schedule) => icon("i-bolt", "i16"),
         None => icon("i-message", "i16"),
     };
@@ -191,10 +192,10 @@ fn interval_legend(diagram: &Diagram) -> Option<El> {
 }
 
 fn export_buttons(dispatch: &Callback<Msg>) -> El {
-    let button = |(format, label_id): (&'static str, &'static str)| {
+    let button = |(format, label_id): (ExportFormat, &'static str)| {
         el("button")
             .class("btn sm")
-            .attr("data-save", format)
+            .attr("data-save", format.id())
             .emit_on_click(dispatch, DiagramMsg::Export(format))
             .child(raw_message(label_id))
     };

@@ -4,6 +4,7 @@
 //! identified by their number in the run, and times are nanoseconds of simulated time. This module does not use
 //! the DOM, so it can be tested natively.
 
+use crate::share::export::ExportFormat;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -69,8 +70,8 @@ pub enum DiagramMsg {
     GoToSelected,
     /// Extends the causal chain further into the past.
     LoadOlderCauses,
-    /// Downloads a file. The formats are listed in `causes::EXPORT_FORMATS`.
-    Export(&'static str),
+    /// Downloads a file.
+    Export(ExportFormat),
 }
 
 impl DiagramMsg {
@@ -444,7 +445,7 @@ pub fn group_repeated_causes(chain: &[CausalStep]) -> Vec<CauseGroup> {
     while start < chain.len() {
         let cycle_of = |len: usize| {
             let recurs =
-                |&index: &usize| index + len < last && is_repetition(&chain[index], &chain[index + len]);
+                |&index: &usize| index + len < last && chain[index].is_repetition_of(&chain[index + len]);
             CauseGroup { start, len, repeats: (start..).take_while(recurs).count() / len }
         };
         let shortest_cycle = (1..=MAX_CYCLE_LEN).map(cycle_of).find(|group| group.repeats > 1);
@@ -453,12 +454,6 @@ pub fn group_repeated_causes(chain: &[CausalStep]) -> Vec<CauseGroup> {
         start += group.len * (group.repeats + 1);
     }
     groups
-}
-
-/// Returns whether two steps are the same apart from numbers, such as terms and log indices.
-fn is_repetition(a: &CausalStep, b: &CausalStep) -> bool {
-    let without_digits = |step: &CausalStep| step.sentence.replace(|c: char| c.is_ascii_digit(), "");
-    a.node == b.node && a.kind == b.kind && a.message == b.message && without_digits(a) == without_digits(b)
 }
 
 #[cfg(test)]

@@ -25,7 +25,7 @@ use crate::shell::top_bar;
 use crate::util::format;
 use crate::widgets::controls::roving_tabindex;
 use crate::widgets::dom::{El, el, fragment};
-use crate::widgets::icons::{decorative_svg, icon, message_glyph};
+use crate::widgets::icons::{decorative_svg, icon, lost_message_glyph, message_glyph};
 use crate::widgets::terms::link_first_term;
 
 /// The number of nodes that always have a button. Beyond that, only the focused node and its neighbors do.
@@ -237,9 +237,8 @@ fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
     let groups = if groups.len() > 1 { groups.as_slice() } else { &[] };
     let hues_are_shards = hues_are_shards(&run.scenario);
     let kind_count = if is_huge_graph(&run.frame) { 0 } else { session.legend.len() };
-    let lost_item = || {
-        el("li").key(String::new()).child(message_glyph("fault", "cross")).child(raw_message("stage-lost"))
-    };
+    let lost_item =
+        || el("li").key(String::new()).child(lost_message_glyph()).child(raw_message("stage-lost"));
     el("ul")
         .class("legend")
         .optional_attr("tabindex", ui.compact.then_some("0"))
@@ -266,7 +265,7 @@ fn message_kind_item(kinds: &[LegendEntry], index: usize, stage: &StageState) ->
     let item = el("li")
         .key(format!("{} {}", kind.role, kind.shape))
         .attr("title", labels.join(", "))
-        .child(message_glyph(&kind.role, &kind.shape))
+        .child(message_glyph(kind))
         .child(link_first_term(&kind.label));
     Some(item)
 }

@@ -4,6 +4,7 @@
 //! interesting parts. Two kinds of time appear here: simulated time (ns), and *viewing time*, the number of
 //! seconds that it takes to watch a part of the run at the planned speed.
 
+use crate::playback::model::Direction;
 use std::rc::Rc;
 
 use netsplit_lab::check::client_impact::ClientImpact;
@@ -204,9 +205,9 @@ impl Lookahead {
     }
 
     /// Returns the time to jump to for the next or previous moment (ns). After the last moment, that is `end`.
-    pub fn seek_target(&self, now: u64, forward: bool, end: u64) -> u64 {
+    pub fn seek_target(&self, now: u64, direction: Direction, end: u64) -> u64 {
         let targets = self.seek_targets();
-        if forward {
+        if direction == Direction::Forward {
             if now < self.start_time() {
                 return self.start_time();
             }
@@ -347,15 +348,15 @@ mod tests {
         };
         assert_eq!(next(&session), Some(MomentCue::upcoming(0)));
         for index in 1..moments.len() {
-            session.jump_to_moment(true);
+            session.jump_to_moment(Direction::Forward);
             finish_seek(&mut session);
             assert_eq!(next(&session), Some(MomentCue::upcoming(index)), "{} of {moments:?}", session.now());
         }
-        session.jump_to_moment(true);
+        session.jump_to_moment(Direction::Forward);
         finish_seek(&mut session);
         assert!(session.finished() && next(&session) == Some(MomentCue::passed(moments.len() - 1)));
         for index in (0..moments.len()).rev() {
-            session.jump_to_moment(false);
+            session.jump_to_moment(Direction::Backward);
             assert_eq!(next(&session), Some(MomentCue::upcoming(index)), "{} of {moments:?}", session.now());
         }
     }

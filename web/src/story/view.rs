@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::lookahead::{Lookahead, MomentCue};
 use crate::app::msg::Msg;
-use crate::playback::model::PlaybackMsg;
+use crate::playback::model::{Direction, PlaybackMsg};
 use crate::run::model::Run;
 use crate::run::session::Session;
 use crate::util::format;
@@ -115,8 +115,8 @@ pub fn moment_stepper(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
     let position = translate("story-moment", &[("number", number.to_string()), ("of", total.to_string())]);
     let row = el("span")
         .class("jump moments")
-        .child(button(PlaybackMsg::JumpToMoment { forward: false }, "i-left", "story-previous"))
+        .child(button(PlaybackMsg::JumpToMoment(Direction::Backward), "i-left", "story-previous"))
         .child(el("span").child(position))
-        .child(button(PlaybackMsg::JumpToMoment { forward: true }, "i-right", "story-next"));
+        .child(button(PlaybackMsg::JumpToMoment(Direction::Forward), "i-right", "story-next"));
     Some(row)
 }

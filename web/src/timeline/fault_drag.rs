@@ -11,6 +11,15 @@ pub enum DragHandle {
     End,
 }
 
+/// How a fault ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FaultEnd {
+    /// The fault has a fixed duration, which may be zero.
+    Fixed,
+    /// The fault lasts until the end of the run.
+    Open,
+}
+
 const MILLISECOND_NS: u64 = 1_000_000;
 /// Resizing cannot make a fault shorter than this.
 const MIN_DURATION_NS: u64 = MILLISECOND_NS;
@@ -45,7 +54,7 @@ pub fn dragged_interval(
     (from, to): (u64, u64),
     handle: DragHandle,
     delta_ns: i64,
-    is_open_ended: bool,
+    end: FaultEnd,
     run_end: u64,
 ) -> (u64, u64) {
     let length = to.saturating_sub(from);
@@ -56,7 +65,7 @@ pub fn dragged_interval(
         DragHandle::End => {
             (from, to.saturating_add_signed(delta_ns).clamp((from + MIN_DURATION_NS).min(run_end), run_end))
         }
-        DragHandle::Whole if is_open_ended => {
+        DragHandle::Whole if end == FaultEnd::Open => {
             (from.saturating_add_signed(delta_ns).min(run_end.saturating_sub(MIN_DURATION_NS)), to)
         }
         DragHandle::Whole => {
@@ -76,26 +85,26 @@ mod tests {
     fn blocks_move_and_stretch_within_the_run() {
         let run_end = 1000 * MS;
         let ms_to_ns = |ms: i64| ms * MS as i64;
-        let drag = |interval_ms: (u64, u64), handle, ms, is_open_ended| {
+        let drag = |interval_ms: (u64, u64), handle, ms, end| {
             let (from, to) = dragged_interval(
                 (interval_ms.0 * MS, interval_ms.1 * MS),
                 handle,
                 ms_to_ns(ms),
-                is_open_ended,
+                end,
                 run_end,
             );
             (from / MS, to / MS)
         };
-        assert_eq!(drag((100, 300), DragHandle::Whole, 50, false), (150, 350));
-        assert_eq!(drag((100, 300), DragHandle::Whole, -500, false), (0, 200));
-        assert_eq!(drag((100, 300), DragHandle::Whole, 5000, false), (800, 1000));
-        assert_eq!(drag((100, 1000), DragHandle::Whole, 50, true), (150, 1000));
-        assert_eq!(drag((100, 300), DragHandle::Start, 500, false), (299, 300));
-        assert_eq!(drag((100, 300), DragHandle::End, -500, false), (100, 101));
-        assert_eq!(drag((100, 300), DragHandle::End, 5000, false), (100, 1000));
+        assert_eq!(drag((100, 300), DragHandle::Whole, 50, FaultEnd::Fixed), (150, 350));
+        assert_eq!(drag((100, 300), DragHandle::Whole, -500, FaultEnd::Fixed), (0, 200));
+        assert_eq!(drag((100, 300), DragHandle::Whole, 5000, FaultEnd::Fixed), (800, 1000));
+        assert_eq!(drag((100, 1000), DragHandle::Whole, 50, FaultEnd::Open), (150, 1000));
+        assert_eq!(drag((100, 300), DragHandle::Start, 500, FaultEnd::Fixed), (299, 300));
+        assert_eq!(drag((100, 300), DragHandle::End, -500, FaultEnd::Fixed), (100, 101));
+        assert_eq!(drag((100, 300), DragHandle::End, 5000, FaultEnd::Fixed), (100, 1000));
         assert_eq!(snap_to_millisecond(2_000_000_001, 1_472_911_392), 1_472_999_999);
         assert_eq!((snap_to_millisecond(5, -50), snap_to_millisecond(3 * MS, 0)), (-5, 0));
         // An instantaneous fault stays instantaneous.
-        assert_eq!(drag((100, 100), DragHandle::Whole, 50, false), (150, 150));
+        assert_eq!(drag((100, 100), DragHandle::Whole, 50, FaultEnd::Fixed), (150, 150));
     }
 }

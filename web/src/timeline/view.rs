@@ -52,16 +52,16 @@ pub fn timeline_view(
 
     // A run gets a violation lane if it has a consistency check or has violated an invariant.
     let mut findings = Vec::new();
-    if panels.consistency.is_some() || !panels.breaches.is_empty() {
+    if panels.consistency.is_some() || !panels.invariant_violations.is_empty() {
         findings.push(RunFindings::of_main_run(run, role));
     }
     if let Some((results, _)) = compared
-        && (results.consistency.b.is_some() || !results.breaches.is_empty())
+        && (results.consistency.b.is_some() || !results.invariant_violations.is_empty())
     {
         findings.push(RunFindings {
             role: RunRole::B,
             consistency_violations: &results.violations,
-            invariant_violations: &results.breaches,
+            invariant_violations: &results.invariant_violations,
             grades: &results.grades,
         });
     }

@@ -10,7 +10,7 @@ use crate::app::msg::Msg;
 use crate::compare::model::CompareMsg;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
-use crate::run::session::panels::{EventMark, Grades};
+use crate::run::session::panels::{EventMark, Grades, ViolationKind};
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::model::{Selection, Ui};
 use crate::util::format;
@@ -20,12 +20,6 @@ use crate::widgets::svg::{estimate_text_width, path, px, svg_text};
 
 /// Violations that are closer than this (px) share one marker.
 const MIN_MARKER_DISTANCE: f64 = 9.0;
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum ViolationKind {
-    Consistency,
-    Invariant,
-}
 
 /// A violation that is drawn on the lane.
 #[derive(Clone, Copy)]
@@ -52,7 +46,7 @@ impl<'a> RunFindings<'a> {
         Self {
             role,
             consistency_violations: &run.panels.violations,
-            invariant_violations: &run.panels.breaches,
+            invariant_violations: &run.panels.invariant_violations,
             grades: &run.panels.grades,
         }
     }
@@ -62,7 +56,7 @@ impl<'a> RunFindings<'a> {
     fn markers(&self, axis: &Axis) -> Vec<Marker> {
         let mut candidates = Vec::new();
         for (kind, violations, grades) in [
-            (ViolationKind::Invariant, self.invariant_violations, &self.grades.breaches),
+            (ViolationKind::Invariant, self.invariant_violations, &self.grades.invariant_violations),
             (ViolationKind::Consistency, self.consistency_violations, &self.grades.violations),
         ] {
             for (index, &EventMark { time, .. }) in violations.iter().enumerate() {
@@ -98,7 +92,7 @@ impl<'a> RunFindings<'a> {
             ([], _) => invariant_count(),
             _ => format!("{}, {}", consistency_count(), invariant_count()),
         };
-        let mut grades = self.grades.violations.iter().chain(&self.grades.breaches);
+        let mut grades = self.grades.violations.iter().chain(&self.grades.invariant_violations);
         let first_grade = grades.next().copied().unwrap_or_default();
         if grades.all(|grade| *grade == first_grade) { counts + &grade_suffix(first_grade) } else { counts }
     }
@@ -260,13 +254,11 @@ fn marker_button(
             ("violations-one", findings.consistency_violations, Selection::Violation(index))
         }
         ViolationKind::Invariant => {
-            ("violations-breach", findings.invariant_violations, Selection::Breach(index))
+            ("violations-breach", findings.invariant_violations, Selection::InvariantViolation(index))
         }
     };
     let msg = match kind {
-        _ if is_run_b => {
-            Msg::from(CompareMsg::GoToFinding { index, is_breach: kind == ViolationKind::Invariant, time })
-        }
+        _ if is_run_b => Msg::from(CompareMsg::GoToFinding { index, kind, time }),
         ViolationKind::Consistency => Msg::from(SheetMsg::GoToViolation { index, time }),
         ViolationKind::Invariant => Msg::from(SheetMsg::GoToInvariantViolation { index, time }),
     };

@@ -36,8 +36,14 @@ pub fn precise_time(ns: u64) -> String {
 
 /// Formats a duration in a suitable unit: "850 ns", "1.5 ms", "12.5 s".
 pub fn duration(ns: u64) -> String {
+    let (amount, unit) = duration_parts(ns);
+    format!("{amount} {unit}")
+}
+
+/// Like [`duration`], but returns the number and the unit separately.
+pub fn duration_parts(ns: u64) -> (String, &'static str) {
     if ns == 0 {
-        return "0 s".to_owned();
+        return ("0".to_owned(), "s");
     }
     let (unit_ns, unit) = match ns {
         0..1_000 => (1.0, "ns"),
@@ -46,7 +52,7 @@ pub fn duration(ns: u64) -> String {
         1_000_000_000..120_000_000_000 => (1e9, "s"),
         _ => (60e9, "min"),
     };
-    format!("{} {unit}", number(ns as f64 / unit_ns))
+    (number(ns as f64 / unit_ns), unit)
 }
 
 /// Formats a number with about three significant digits and no trailing zeros: "0.153", "12.5", "1,234".
@@ -109,25 +115,6 @@ pub fn sentence_case(id: &str) -> String {
     first.into_iter().chain(chars).collect()
 }
 
-/// Splits a log entry into its node's name and the text that follows the name.
-///
-/// If the sentence starts with another node's name, a colon separates the two, as in "c2: n1 could not
-/// serve".
-pub fn split_subject<'a>(node: &'a str, sentence: &'a str) -> (&'a str, String) {
-    if node.is_empty() {
-        return ("", sentence.to_owned());
-    }
-    if let Some(rest) =
-        sentence.strip_prefix(node).filter(|rest| !rest.starts_with(|c: char| c.is_ascii_digit()))
-    {
-        return (node, rest.to_owned());
-    }
-    let first_word = sentence.split([' ', ',', ':']).next().unwrap_or_default();
-    let starts_with_node_name = first_word.starts_with(|c: char| c.is_ascii_lowercase())
-        && first_word.ends_with(|c: char| c.is_ascii_digit());
-    (node, if starts_with_node_name { format!(": {sentence}") } else { format!(" {sentence}") })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -172,13 +159,5 @@ mod tests {
         {
             assert_eq!(sentence_case(id), words);
         }
-    }
-
-    #[test]
-    fn log_entries_are_split_after_the_node_name() {
-        assert_eq!(split_subject("n1", "n1 votes for n2"), ("n1", " votes for n2".to_owned()));
-        assert_eq!(split_subject("n1", "is leader of term 1"), ("n1", " is leader of term 1".to_owned()));
-        assert_eq!(split_subject("c2", "n1 could not serve"), ("c2", ": n1 could not serve".to_owned()));
-        assert_eq!(split_subject("n1", "n12 is down"), ("n1", ": n12 is down".to_owned()));
     }
 }

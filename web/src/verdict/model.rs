@@ -85,11 +85,9 @@ pub fn verdict_cells(
 }
 
 /// Returns the tone and icon id for a grade. Each grade has its own shape, so color is never the only cue.
-/// A property that holds is only shown as good if the system `promised` it.
-pub fn grade_style(grade: Grade, promised: bool) -> (Tone, &'static str) {
+pub fn grade_style(grade: Grade) -> (Tone, &'static str) {
     match grade {
-        Grade::Kept if promised => (Tone::Ok, "i-ok"),
-        Grade::Kept => (Tone::Plain, "i-ok"),
+        Grade::Kept => (Tone::Ok, "i-ok"),
         Grade::Broken => (Tone::Bad, "i-bad"),
         Grade::NeverPromised => (Tone::Warn, "i-never"),
         Grade::AssumptionBroken => (Tone::Warn, "i-warn"),
@@ -97,9 +95,12 @@ pub fn grade_style(grade: Grade, promised: bool) -> (Tone, &'static str) {
     }
 }
 
-/// Like [`grade_style`], for results that are always shown as if they were promised.
-pub fn promised_grade_style(grade: Grade) -> (Tone, &'static str) {
-    grade_style(grade, true)
+/// Like [`grade_style`], but a consistency model that holds is only shown as good if the system promised it.
+pub fn consistency_style(consistency: &Consistency) -> (Tone, &'static str) {
+    match consistency.grade {
+        Grade::Kept if !consistency.promised => (Tone::Plain, "i-ok"),
+        grade => grade_style(grade),
+    }
 }
 
 /// Returns the id of the message that says whether a violation breaks a promise. The id is empty for grades
@@ -115,7 +116,7 @@ pub fn grade_label_id(grade: Grade) -> &'static str {
 
 /// Builds the correctness cell for the latest of `count` invariant violations.
 pub fn invariant_cell(violation: &InvariantViolation, text: ViolationText, count: u64) -> VerdictCell {
-    let (tone, icon) = promised_grade_style(violation.grade);
+    let (tone, icon) = grade_style(violation.grade);
     let time = ("time", format::time(violation.time));
     let (title, detail) = if violation.is_lost_write() {
         // The headline says how many writes were lost, and the detail lists them.
@@ -139,7 +140,7 @@ pub fn invariant_cell(violation: &InvariantViolation, text: ViolationText, count
 }
 
 fn consistency_cell(consistency: &Consistency) -> VerdictCell {
-    let (tone, icon) = grade_style(consistency.grade, consistency.promised);
+    let (tone, icon) = consistency_style(consistency);
     let short_title = match consistency.violations as u64 {
         0 if consistency.grade == Grade::Undecided => translate("verdict-undecided", &[]),
         count => translate_count("cell-violations", count),
@@ -198,7 +199,7 @@ fn availability_cell(counts: &OperationCounts, unanswered_grade: Option<Grade>) 
         // Overdue requests may still succeed, so they do not violate a promise yet.
         _ if counts.window_failed == 0 => ((Tone::Warn, "i-warn"), ""),
         None | Some(Grade::Kept | Grade::Undecided) => ((Tone::Warn, "i-warn"), ""),
-        Some(grade) => (promised_grade_style(grade), grade_label_id(grade)),
+        Some(grade) => (grade_style(grade), grade_label_id(grade)),
     };
     // Never round up to 100%.
     let share = counts.window_ok as f64 / total as f64;

@@ -27,7 +27,7 @@ pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
 
     let why_msg = if let Some((index, cell)) = latest_invariant_cell(run) {
         correctness = cell;
-        Some(SheetMsg::GoToInvariantViolation { index, time: panels.breaches[index].time })
+        Some(SheetMsg::GoToInvariantViolation { index, time: panels.invariant_violations[index].time })
     } else if matches!(ui.sheet, Some(Sheet::Witness(_))) {
         None
     } else {
@@ -66,7 +66,7 @@ fn latest_partition(run: &Run) -> usize {
 
 /// Returns the index and cell of the latest invariant violation, if it should replace the consistency verdict.
 fn latest_invariant_cell(run: &Run) -> Option<(usize, VerdictCell)> {
-    let index = latest_index(&run.panels.breaches, run.panels.now)?;
+    let index = latest_index(&run.panels.invariant_violations, run.panels.now)?;
     let checks = run.session.as_ref()?.experiment().checks();
     let violation = checks.invariant_violation(index)?;
     if !takes_precedence(&violation, run.panels.consistency.as_ref()) {

@@ -88,7 +88,7 @@ fn welcome_page() -> El {
     let dispatch = Callback::noop();
     let footer = el("footer")
         .class("time")
-        .child(playback_controls(&run, true, &refs, &dispatch))
+        .child(playback_controls(&run, Mode::Welcome, &refs, &dispatch))
         // The welcome screen shows only the compact timeline.
         .child(el("div").class("strip line-area"))
         .child(workbench_button(&dispatch));

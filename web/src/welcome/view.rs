@@ -85,7 +85,7 @@ fn recent_events(run: &Run, since: u64) -> El {
     let mut lines: Vec<(&LogEntry, u64)> = Vec::new();
     for entry in past.iter().filter(|entry| entry.kind() == LogKind::Notable && entry.time >= since) {
         match lines.last_mut() {
-            Some((last, count)) if differ_only_in_numbers(last, entry) => *count += 1,
+            Some((last, count)) if last.is_similar_to(entry) => *count += 1,
             _ => lines.push((entry, 1)),
         }
     }
@@ -93,25 +93,16 @@ fn recent_events(run: &Run, since: u64) -> El {
         return fragment();
     }
     let line = |(entry, count): &(&LogEntry, u64)| {
-        let (subject, rest) = format::split_subject(&entry.node, &entry.sentence);
+        let parts = entry.sentence_parts();
         let repeat_note = (*count > 1)
             .then(|| el("small").child(translate("first-alike", &[("count", count.to_string())])));
-        el("li").child(el("b").child(subject.to_owned())).child(rest).child(" ").child(repeat_note)
+        el("li").child(el("b").child(parts.subject)).child(parts.predicate).child(" ").child(repeat_note)
     };
     let first_visible = lines.len().saturating_sub(MAX_EVENT_LINES);
     el("div")
         .class("happened")
         .child(el("h2").child(translate("first-happened", &[])))
         .child(el("ol").children(lines[first_visible..].iter().map(line)))
-}
-
-/// Returns whether two entries come from the same node and share a long prefix before their first digit.
-fn differ_only_in_numbers(a: &LogEntry, b: &LogEntry) -> bool {
-    let prefix = |entry: &LogEntry| {
-        let letters = entry.sentence.chars().take_while(|letter| !letter.is_ascii_digit());
-        letters.collect::<String>()
-    };
-    a.node == b.node && prefix(a).len() > 12 && prefix(a) == prefix(b)
 }
 
 /// Renders links that answer the [`COMMON_QUESTIONS`].
@@ -131,7 +122,7 @@ fn legend(run: &Run, screen: &FirstScreen) -> El {
     let kinds = run.session.iter().flat_map(|session| &session.legend);
     let entry = |kind: &LegendEntry| {
         let (_, description) = screen.legend.iter().find(|(label, _)| *label == kind.label)?;
-        Some(el("li").child(message_glyph(&kind.role, &kind.shape)).child(description))
+        Some(el("li").child(message_glyph(kind)).child(description))
     };
     el("ul")
         .class("legend plain")

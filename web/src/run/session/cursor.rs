@@ -1,6 +1,7 @@
 //! Moves the cursor: playing, stepping and seeking.
 
 use super::{EVENTS_PER_CHUNK, Session};
+use crate::playback::model::Direction;
 use crate::story::lookahead::Lookahead;
 
 impl Session {
@@ -102,10 +103,11 @@ impl Session {
 
     /// Pauses and jumps to the next or previous landmark. If no later landmark is known yet, this simulates
     /// ahead to find one.
-    pub fn jump_to_landmark(&mut self, forward: bool) {
+    pub fn jump_to_landmark(&mut self, direction: Direction) {
         self.playback.set_playing(false);
         let now = self.now();
         let landmarks = self.landmarks();
+        let forward = direction == Direction::Forward;
         let split = landmarks.partition_point(|time| if forward { *time <= now } else { *time < now });
         let nearest = if forward { landmarks.get(split) } else { landmarks[..split].last() };
         match nearest {
@@ -151,15 +153,15 @@ impl Session {
     }
 
     /// Pauses and moves by one event.
-    pub fn step(&mut self, forward: bool) {
+    pub fn step(&mut self, direction: Direction) {
         self.playback.set_playing(false);
         self.seek_target = None;
-        if forward && !self.branches.current().stop_conditions().goal_progress().is_empty() {
-            self.step_with_breakpoints();
-        } else if forward {
-            self.branches.current_mut().step();
-        } else {
+        if direction == Direction::Backward {
             self.branches.current_mut().step_back();
+        } else if !self.branches.current().stop_conditions().goal_progress().is_empty() {
+            self.step_with_breakpoints();
+        } else {
+            self.branches.current_mut().step();
         }
         self.sync_second_run();
     }

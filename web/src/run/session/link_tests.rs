@@ -58,7 +58,7 @@ fn visible_state(session: &mut Session) -> Vec<String> {
         state.push(format!("{:?} {:?}", results.titles, results.compared_until));
         state.push(format!("{:?} {:?} {:?}", results.charts, results.bands, results.amounts));
         state.push(format!("{:?} {:?} {:?}", results.latency_curves, results.rows, results.verdicts));
-        state.push(format!("{:?} {:?}", results.consistency, results.breaches));
+        state.push(format!("{:?} {:?}", results.consistency, results.invariant_violations));
     }
     state
 }

@@ -11,9 +11,8 @@
 //! - `story` drives the lookahead, `panels` takes snapshots for the views, and `document` exports the run as
 //!   a scenario or a link.
 //!
-//! The *cursor* is the simulated time on display, and the *frontier* is the latest time simulated so far. A
-//! *breach* is a violation of a system's invariant, as opposed to a consistency violation that clients
-//! observe. Times are in nanoseconds.
+//! The *cursor* is the simulated time on display, and the *frontier* is the latest time simulated so far.
+//! Times are in nanoseconds.
 
 mod cursor;
 pub mod document;

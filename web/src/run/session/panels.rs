@@ -11,7 +11,16 @@ use super::stops::CHECKER_STEPS_PER_FRAME;
 use crate::out_of_line;
 use crate::verdict::model::OperationCounts;
 
-/// The position of a violation or an invariant breach in the run.
+/// The two kinds of violation. A run numbers the violations of each kind separately.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ViolationKind {
+    /// Clients observed results that the consistency model forbids.
+    Consistency,
+    /// The nodes' internal state broke one of the system's invariants.
+    Invariant,
+}
+
+/// The position of a violation in the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EventMark {
     pub event: u64,
@@ -25,18 +34,18 @@ impl EventMark {
     }
 }
 
-/// The grade of each violation and each invariant breach, in the order of their marks.
+/// The grade of each consistency violation and each invariant violation, in the order of their marks.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Grades {
     pub violations: Vec<Grade>,
-    pub breaches: Vec<Grade>,
+    pub invariant_violations: Vec<Grade>,
 }
 
 impl Grades {
     pub fn of(experiment: &Experiment) -> Self {
         Self {
             violations: experiment.checks().violation_grades(),
-            breaches: experiment.checks().invariant_violation_grades(),
+            invariant_violations: experiment.checks().invariant_violation_grades(),
         }
     }
 }
@@ -68,7 +77,7 @@ pub struct Panels {
     /// The consistency violations found so far.
     pub violations: Vec<EventMark>,
     /// The invariant violations found so far.
-    pub breaches: Vec<EventMark>,
+    pub invariant_violations: Vec<EventMark>,
     pub grades: Grades,
     /// Whether the recently unanswered requests violate an availability guarantee.
     pub availability_grade: Option<Grade>,
@@ -108,7 +117,7 @@ impl Session {
             operations: self.operation_counts(),
             consistency: experiment.checks().consistency(),
             violations: EventMark::from_pairs(experiment.checks().violations()),
-            breaches: EventMark::from_pairs(experiment.checks().invariant_violation_marks()),
+            invariant_violations: EventMark::from_pairs(experiment.checks().invariant_violation_marks()),
             grades: Grades::of(experiment),
             availability_grade: experiment.checks().unanswered_grade(),
             remedy: experiment.remedy(),

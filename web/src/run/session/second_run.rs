@@ -9,7 +9,7 @@ use netsplit_lab::i18n::text::{translate, translate_count};
 use netsplit_lab::scenario::{Compare, Problems};
 use netsplit_lab::{AmountLane, Band, Chart, Consistency, Experiment, Grade, LegendEntry};
 
-use super::panels::{EventMark, Grades};
+use super::panels::{EventMark, Grades, ViolationKind};
 use super::stops::{CHECKER_STEPS_PER_FRAME, StopReason};
 use super::{EVENTS_PER_CHUNK, Session};
 use crate::branches::model::branch_title;
@@ -217,16 +217,15 @@ impl Session {
     /// Marks a violation in the second run as reported, and returns the message for the pause.
     pub(super) fn second_run_stop_message(&mut self, reason: &StopReason) -> Option<String> {
         let SecondRun { experiment, reported_kinds, .. } = self.second_run.as_mut()?;
-        reported_kinds.extend(reason.kind);
+        reported_kinds.extend(reason.finding_id);
         reason.describe(experiment).map(|description| translate("stop-beside", &[("what", description)]))
     }
 
-    /// Describes the second run's invariant violation (if `is_breach`) or consistency violation with this
-    /// index.
-    pub fn describe_second_run_finding(&self, index: usize, is_breach: bool) -> Option<String> {
+    /// Describes the second run's violation with this index among those of its `kind`.
+    pub fn describe_second_run_finding(&self, index: usize, kind: ViolationKind) -> Option<String> {
         let second_run = self.second_run.as_ref()?;
         let description =
-            StopReason { time: 0, index, kind: None, is_breach }.describe(&second_run.experiment);
+            StopReason { time: 0, index, kind, finding_id: None }.describe(&second_run.experiment);
         description.map(|description| translate("beside-broke", &[("what", description)]))
     }
 
@@ -235,11 +234,13 @@ impl Session {
         let experiment = &self.second_run.as_ref()?.experiment;
         let now = self.now();
         let index_at_cursor = |marks: Vec<(u64, u64)>| marks.iter().position(|(_, time)| *time == now);
-        let (index, is_breach) = match index_at_cursor(experiment.checks().violations()) {
-            Some(index) => (index, false),
-            None => (index_at_cursor(experiment.checks().invariant_violation_marks())?, true),
+        let (index, kind) = match index_at_cursor(experiment.checks().violations()) {
+            Some(index) => (index, ViolationKind::Consistency),
+            None => {
+                (index_at_cursor(experiment.checks().invariant_violation_marks())?, ViolationKind::Invariant)
+            }
         };
-        self.describe_second_run_finding(index, is_breach)
+        self.describe_second_run_finding(index, kind)
     }
 
     /// Compares the current branch with the branch `id`.
@@ -276,9 +277,9 @@ impl Session {
             verdicts: both.verdicts(),
             consistency: Pair { a: both.a.checks().consistency(), b: both.b.checks().consistency() },
             violations: EventMark::from_pairs(both.b.checks().violations()),
-            breaches: EventMark::from_pairs(both.b.checks().invariant_violation_marks()),
+            invariant_violations: EventMark::from_pairs(both.b.checks().invariant_violation_marks()),
             grades: Grades::of(both.b),
-            worst_breaches: [both.a, both.b].map(worst_breach_grade),
+            worst_invariant_grades: [both.a, both.b].map(worst_invariant_grade),
             compared_until: both.a.now().min(both.b.now()),
         })
     }
@@ -286,13 +287,13 @@ impl Session {
 
 /// Returns `Broken` if any invariant violation up to the cursor has that grade, or else the grade of the
 /// first.
-fn worst_breach_grade(run: &Experiment) -> Option<Grade> {
+fn worst_invariant_grade(run: &Experiment) -> Option<Grade> {
     let mut grades = run
         .checks()
         .invariant_violations()
         .into_iter()
-        .filter(|breach| breach.time <= run.now())
-        .map(|breach| breach.grade);
+        .filter(|violation| violation.time <= run.now())
+        .map(|violation| violation.grade);
     let first = grades.next()?;
     Some(if grades.any(|grade| grade == Grade::Broken) { Grade::Broken } else { first })
 }
@@ -318,11 +319,11 @@ pub struct ComparisonResults {
     /// The second run's consistency violations.
     pub violations: Vec<EventMark>,
     /// The second run's invariant violations.
-    pub breaches: Vec<EventMark>,
-    /// The grades of `violations` and `breaches`.
+    pub invariant_violations: Vec<EventMark>,
+    /// The grades of `violations` and `invariant_violations`.
     pub grades: Grades,
     /// The worst grade among each run's invariant violations up to the cursor.
-    pub worst_breaches: [Option<Grade>; 2],
+    pub worst_invariant_grades: [Option<Grade>; 2],
     /// The time up to which the results count both runs.
     pub compared_until: u64,
 }

@@ -6,6 +6,7 @@ use netsplit_lab::scenario::BreakpointSpec;
 use netsplit_lab::{Experiment, Grade};
 
 use super::Session;
+use super::panels::ViolationKind;
 use crate::story::lookahead::WaitCondition;
 
 /// The checker's step budget per animation frame.
@@ -18,11 +19,11 @@ const MAX_FINDINGS_PER_FRAME: usize = 64;
 #[derive(Clone, Copy)]
 pub struct StopReason {
     pub(super) time: u64,
-    /// The index among the run's invariant violations if `is_breach`, or else among its consistency
-    /// violations.
+    pub(super) kind: ViolationKind,
+    /// The index among the run's violations of that `kind`.
     pub(super) index: usize,
-    pub(super) kind: Option<&'static str>,
-    pub(super) is_breach: bool,
+    /// The id of the violated invariant, or of the kind of anomaly that clients observed.
+    pub(super) finding_id: Option<&'static str>,
 }
 
 impl StopReason {
@@ -35,33 +36,30 @@ impl StopReason {
         to: u64,
     ) -> Option<Self> {
         let mut first: Option<Self> = None;
-        for is_breach in [false, true] {
-            let marks = if is_breach {
-                experiment.checks().invariant_violation_marks()
-            } else {
-                experiment.checks().violations()
+        for kind in [ViolationKind::Consistency, ViolationKind::Invariant] {
+            let marks = match kind {
+                ViolationKind::Consistency => experiment.checks().violations(),
+                ViolationKind::Invariant => experiment.checks().invariant_violation_marks(),
             };
             let start = marks.partition_point(|(_, time)| *time <= from);
             if start == marks.len() {
                 continue;
             }
-            let grades = if is_breach {
-                experiment.checks().invariant_violation_grades()
-            } else {
-                experiment.checks().violation_grades()
+            let grades = match kind {
+                ViolationKind::Consistency => experiment.checks().violation_grades(),
+                ViolationKind::Invariant => experiment.checks().invariant_violation_grades(),
             };
             for (index, (_, time)) in marks.into_iter().enumerate().skip(start).take(MAX_FINDINGS_PER_FRAME) {
-                let kind = if is_breach {
-                    experiment.checks().violated_invariant(index)
-                } else {
-                    experiment.checks().finding_kind(index)
+                let finding_id = match kind {
+                    ViolationKind::Consistency => experiment.checks().finding_kind(index),
+                    ViolationKind::Invariant => experiment.checks().violated_invariant(index),
                 };
                 if time > to || first.is_some_and(|first| first.time <= time) {
                     break;
                 }
                 let was_promised = grades.get(index).is_none_or(|grade| *grade != Grade::NeverPromised);
-                if was_promised && kind.is_some_and(|kind| !reported_kinds.contains(&kind)) {
-                    first = Some(Self { time, index, kind, is_breach });
+                if was_promised && finding_id.is_some_and(|id| !reported_kinds.contains(&id)) {
+                    first = Some(Self { time, kind, index, finding_id });
                 }
             }
         }
@@ -71,7 +69,7 @@ impl StopReason {
     /// Describes the violation for the user.
     pub(super) fn describe(&self, experiment: &Experiment) -> Option<String> {
         let checks = experiment.checks();
-        if self.is_breach {
+        if self.kind == ViolationKind::Invariant {
             checks.invariant_violation(self.index).map(|violation| violation.sentence)
         } else {
             checks.finding(self.index).map(|finding| format!("{}: {}", finding.title, finding.sentence))
@@ -125,7 +123,7 @@ impl Session {
         if second_is_earlier {
             self.stop_message = self.second_run_stop_message(&reason);
         } else {
-            self.reported_kinds.extend(reason.kind);
+            self.reported_kinds.extend(reason.finding_id);
             let description = reason.describe(self.branches.current());
             self.stop_message =
                 description.map(|description| translate("stop-here", &[("what", description)]));

@@ -1,6 +1,7 @@
 //! Drives the lookahead, which finds the run's automatic speed and the moments of its story.
 
 use super::Session;
+use crate::playback::model::Direction;
 use crate::story::lookahead::Lookahead;
 
 impl Session {
@@ -43,12 +44,12 @@ impl Session {
     }
 
     /// Jumps to the story's next or previous moment, or to a landmark if no moment lies ahead.
-    pub fn jump_to_moment(&mut self, forward: bool) {
+    pub fn jump_to_moment(&mut self, direction: Direction) {
         let (now, end) = (self.seek_target.unwrap_or(self.now()), self.duration());
         let story = self.lookahead.as_ref().filter(|lookahead| lookahead.next_moment(now).is_some());
-        match story.map(|lookahead| lookahead.seek_target(now, forward, end)) {
+        match story.map(|lookahead| lookahead.seek_target(now, direction, end)) {
             Some(time) => self.seek(time),
-            None => self.jump_to_landmark(forward),
+            None => self.jump_to_landmark(direction),
         }
     }
 

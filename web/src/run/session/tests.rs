@@ -6,6 +6,7 @@ use netsplit_lab::{Experiment, Grade, default_scenario, gallery};
 
 use super::Session;
 use super::document::LinkTarget;
+use crate::playback::model::Direction;
 
 const SECOND: u64 = 1_000_000_000;
 
@@ -37,7 +38,7 @@ fn visit_landmarks(session: &mut Session) -> Vec<u64> {
     let mut times = Vec::new();
     loop {
         let before = session.now();
-        session.jump_to_landmark(true);
+        session.jump_to_landmark(Direction::Forward);
         if session.now() == before || session.finished() {
             return times;
         }

@@ -12,7 +12,7 @@ use crate::run::model::Run;
 use crate::sheets::model::{SheetData, SheetMsg};
 use crate::sheets::view::side_header;
 use crate::util::format;
-use crate::verdict::model::promised_grade_style;
+use crate::verdict::model::grade_style;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
@@ -55,7 +55,7 @@ fn model_picker(run: &Run, sheets: &SheetData, dispatch: &Callback<Msg>) -> El {
     let verdicts = &sheets.model_verdicts;
     let selected = verdicts.iter().find(|verdict| verdict.id == sheets.selected_model).or(verdicts.first());
     let entry = |verdict: &CheckResult| {
-        let (tone, icon_id) = promised_grade_style(verdict.grade);
+        let (tone, icon_id) = grade_style(verdict.grade);
         let result = match (verdict.grade, verdict.number) {
             (Grade::Undecided, 0) => raw_message("why-undecided").to_owned(),
             (_, 0) if verdict.promised => raw_message("why-promised").to_owned(),
