@@ -38,7 +38,7 @@ pub fn base_url() -> String {
 }
 
 thread_local! {
-/// The URL suffix of the open run.
+    /// The URL suffix of the open run.
     static RUN_URL: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
@@ -61,7 +61,7 @@ pub fn replace_url_suffix(suffix: &str) {
 }
 
 thread_local! {
-/// The id under which the open run was saved, or empty if it was not saved.
+    /// The id under which the open run was saved, or empty if it was not saved.
     static SAVED_HISTORY_ID: RefCell<String> = const { RefCell::new(String::new()) };
 }
 

@@ -28,7 +28,8 @@ pub(super) struct CrashContext {
 }
 
 thread_local! {
-pub(super) static CRASH_CONTEXT: RefCell<CrashContext> = const { RefCell::new(CrashContext { link: String::new(), cursor: 0 }) };
+    pub(super) static CRASH_CONTEXT: RefCell<CrashContext> =
+        const { RefCell::new(CrashContext { link: String::new(), cursor: 0 }) };
 }
 
 /// Records the cursor for the crash dialog, along with the run's link if one is given.

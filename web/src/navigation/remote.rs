@@ -21,7 +21,7 @@ struct Fetched {
 }
 
 thread_local! {
-static FETCHED: RefCell<Option<Fetched>> = const { RefCell::new(None) };
+    static FETCHED: RefCell<Option<Fetched>> = const { RefCell::new(None) };
 }
 
 /// Fetches the URL `source`, stores the result for [`fetched_request`], and calls `done`.

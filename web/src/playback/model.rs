@@ -192,7 +192,7 @@ pub enum PlaybackMsg {
     PauseAndSeekBy(i64),
     /// Seeks by an offset without pausing.
     SeekBy(i64),
-    /// Jumps to the next or previous fault, violation or story moment.
+    /// Jumps to the next or previous landmark, such as a notable event, a fault or a violation.
     JumpToLandmark(Direction),
     /// Sets the speed, in simulated seconds per wall-clock second.
     SetSpeed(f64),

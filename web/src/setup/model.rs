@@ -33,8 +33,8 @@ pub enum SetupMsg {
 impl SetupMsg {
     /// Applies the change to `scenario`.
     ///
-    /// `ChooseAlgorithm` keeps all other settings here, which is what lessons need. `RandomizeSeed` does
-    /// nothing: the caller replaces it with [`Self::from_random_bits`].
+    /// `ChooseAlgorithm` drops only the parameters that the new algorithm does not declare, which is what
+    /// lessons need. `RandomizeSeed` does nothing: the caller replaces it with [`Self::from_random_bits`].
     pub fn apply(&self, catalog: &Catalogue, scenario: &mut Scenario) {
         match self {
             Self::ChooseAlgorithm { algorithm, .. } => {

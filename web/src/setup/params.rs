@@ -64,7 +64,8 @@ pub fn set(scenario: &mut Scenario, section: Section, id: &str, value: Value) ->
 
 /// Carries settings from `scenario` over to `defaults`, the default scenario of the newly chosen algorithm.
 ///
-/// The seed is always kept. Within the same pattern, so are the network, workload, duration, faults and topology.
+/// The seed is always kept. For another algorithm of the same pattern, so are the network, workload, duration,
+/// faults and topology, except for latency overrides that name the old algorithm's message kinds.
 pub fn switch_algorithm(scenario: &Scenario, pattern: &str, algorithm: &str, defaults: Scenario) -> Scenario {
     let mut next = defaults;
     next.seed = scenario.seed.clone();

@@ -208,7 +208,7 @@ pub struct Ui {
     pub compact: bool,
     /// The width and height of the timeline (px).
     pub timeline_size: (f64, f64),
-    /// Whether to show that an action is waiting for a system to download.
+    /// Whether a message is waiting for a system to download.
     pub loading: bool,
     /// An urgent message, which screen readers announce immediately.
     pub alert: String,

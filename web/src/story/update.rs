@@ -61,8 +61,8 @@ impl App {
         self.ui.compact = self.is_compact();
     }
 
-    /// Advances the lookahead for one frame, and returns whether its plan changed. While the run is paused, the
-    /// time budget is multiplied by `budget_factor`.
+    /// Advances the lookahead for one frame, and returns whether its plan changed. `budget_factor` is the
+    /// frame's length relative to a normal frame. It scales the time budget while the run is paused.
     pub fn advance_lookahead(&mut self, budget_factor: f64) -> bool {
         let is_crowded = self.is_crowded();
         let Some(session) = self.run.session.as_mut().filter(|session| session.needs_lookahead()) else {

@@ -133,8 +133,8 @@ pub fn to_sim_distribution(distribution: &Distribution) -> SimDistribution {
     }
 }
 
-/// 1,000 durations (ns) that represent a distribution, in ascending order. They are sampled at evenly spaced
-/// random inputs.
+/// Returns 1,000 durations (ns) that represent a distribution, taken at equal steps of probability and
+/// sorted in ascending order.
 #[must_use]
 pub fn quantiles(distribution: &Distribution) -> Vec<u64> {
     const STEPS: u64 = 1000;

@@ -30,8 +30,8 @@ pub struct Report {
     pub seed: String,
     /// Simulated time (ns).
     pub time_ns: u64,
-    /// Why the run stopped: "duration" at its end, "until" before its end, or the id of the limit that it
-    /// hit.
+    /// Why the run stopped: "duration" at its end, "until" before its end, or a description of the limit that
+    /// it hit, such as "more than 200,000,000 events".
     pub ended: String,
     /// The hash of the trace, as 32 hexadecimal digits.
     pub trace_hash: String,
@@ -41,7 +41,7 @@ pub struct Report {
     pub engine: Engine,
     /// Operation counts, latencies and other measurements.
     pub metrics: Metrics,
-    /// One verdict for each promise that the algorithm declares.
+    /// The verdicts on the algorithm's declared promises, followed by those on violated invariants.
     pub verdicts: Vec<Verdict>,
     /// The labels of the faults and actions that had no target.
     pub no_effect: Vec<String>,

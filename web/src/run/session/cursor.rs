@@ -120,8 +120,8 @@ impl Session {
         }
     }
 
-    /// Returns the sorted times of the faults, violations and story moments simulated so far, including the
-    /// second run's violations.
+    /// Returns the sorted times of the landmarks simulated so far: notable events, faults, violations and the
+    /// start of each burst of failed operations. Includes the second run's violations.
     pub(super) fn landmarks(&self) -> Vec<u64> {
         let mut times = self.branches.current().event_log().landmarks();
         if let Some(second_run) = &self.second_run {

@@ -184,7 +184,7 @@ impl Session {
         self.new_branch_name.take()
     }
 
-    /// Applies `change` to the current branch, or to a new one if the user has seen events beyond the cursor.
+    /// Applies `change` to the current branch, or to a new one if it alters events that the user has seen.
     fn apply_edit<R>(
         &mut self,
         change: impl FnOnce(&mut Experiment) -> Result<R, Problems>,

@@ -68,7 +68,7 @@ pub struct Panels {
     pub frontier: u64,
     pub duration: u64,
     pub operations: OperationCounts,
-    /// The number of landmarks (faults, violations and story moments) up to the cursor.
+    /// The number of landmarks (see [`Session::landmarks`]) up to the cursor.
     pub landmarks_passed: usize,
     /// The number of landmarks simulated so far.
     pub landmark_count: usize,

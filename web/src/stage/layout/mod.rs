@@ -469,7 +469,7 @@ mod tests {
 
     #[test]
     fn presentation_mode_more_than_doubles_sizes_on_a_projector() {
-        // A 1280 × 720 screen index 125% zoom, minus 112 px for the verdict bar.
+        // A 1280 × 720 screen at 125% zoom, minus 112 px for the verdict bar.
         assert!((presentation_scale((1024.0, 464.0), 7) - 2.3).abs() < 0.01);
         assert!(
             presentation_scale((1920.0, 968.0), 7) > 4.0 && presentation_scale((1024.0, 464.0), 48) < 1.2

@@ -62,7 +62,7 @@ pub struct Band {
     pub label: String,
     /// The hue class, which selects the band's color.
     pub hue: u32,
-    /// The start time (ns).
+    /// The lane's id: "queues", "failures", or the id of one of the algorithm's series.
     pub from: u64,
     /// The end time (ns).
     pub to: u64,

@@ -45,7 +45,7 @@ pub struct Viewport<'a> {
 /// The bar for a lease, lock or wait.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct IntervalBar {
-    /// The id of a [`Form`]: "lease", "lock" or "wait".
+    /// The id of a [`IntervalStyle`]: "lease", "lock" or "wait".
     pub form: &'static str,
     /// The hue class, which selects the bar's color.
     pub hue: u32,
