@@ -217,7 +217,7 @@ impl History {
 
     /// The call that a record invokes or completes.
     #[must_use]
-    pub fn call<'write>(&'write self, record: &'write Record) -> Option<&'write Call> {
+    pub fn call<'a>(&'a self, record: &'a Record) -> Option<&'a Call> {
         match &record.what {
             Event::Invoke(call) => Some(call),
             Event::Complete { invoke, .. } => match &self.records.get(*invoke)?.what {

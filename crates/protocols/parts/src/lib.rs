@@ -106,7 +106,7 @@
 //!                 let answer = self.store.apply(client.0, &operation).answer();
 //!                 let reply = Reply { number: operation.number, attempt, answer, session: 0 };
 //!                 ctx.send(client, ClientMessage::Reply(reply).into());
-//!                 if operation.function.changes() {
+//!                 if operation.function.may_write() {
 //!                     ctx.set_timer(self.config.delay, request);
 //!                 }
 //!             }

@@ -4,8 +4,8 @@
 //! list determines what the workload generates, what documents and the page's console accept, and how the
 //! history is checked.
 //!
-//! An answer that is a list travels as a handle. The server replies with `Answer::Ok(Some(ctx.keep(&list)))`,
-//! and `ctx.kept(handle)` returns the list. The test system in `crates/protocols/tests/all/shop` serves
+//! An answer that is a list travels as a handle. The server replies with `Answer::Ok(Some(ctx.store_list(&list)))`,
+//! and `ctx.list(handle)` returns the list. The test system in `crates/testkit/src/toy_system.rs` serves
 //! queues, logs, sets, counters, locks and lists, and is a good example to follow.
 
 use netsplit_sim::history::Function;
@@ -71,7 +71,7 @@ pub struct Object {
     pub promise: &'static str,
     /// Whether the system's own nodes invoke these functions, instead of the workload's clients. Such
     /// operations are checked, but do not count toward latency. Their numbers start at
-    /// [`netsplit_sim::history::Operation::ASIDE`].
+    /// [`netsplit_sim::history::Operation::FIRST_BACKGROUND`].
     pub aside: bool,
 }
 

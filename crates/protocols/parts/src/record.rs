@@ -50,7 +50,8 @@ pub struct Algorithm {
     /// How to find the node that a fault on `"leader"` targets.
     pub leader: Leader,
     /// Its kinds of node, indexed by [`NodeMeta::role`]; see [`crate::node_roles`]. The server count in
-    /// `nodes` applies to the role with the highest `tier`.
+    /// `nodes` applies to the role with the highest `tier`, ignoring clients and roles that have their own count
+    /// parameter, such as `balancers`.
     pub roles: &'static [NodeRole],
     /// The objects that it offers to clients.
     pub operations: &'static [Object],

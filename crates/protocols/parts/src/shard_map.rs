@@ -3,12 +3,12 @@
 //! A sharded system reports these things in [`Overview::overview`](crate::host::Overview::overview):
 //!
 //! - **The global shard map.** Use [`ClusterView::ring`] for a hash ring, which `Layout::Ring` draws around
-//!   the nodes, or [`Split::map`] for ranges or slots in a row. A migrating shard has `moving_from` set on a
+//!   the nodes, or [`Partitioning::map`] for ranges or slots in a row. A migrating shard has `moving_from` set on a
 //!   ring, and is not `solid` in a row. A server's own, possibly stale, copy of the map belongs in its node
 //!   view, as an `Item::Ring` or `Item::Strip`.
-//! - **The load.** Add a [`Share`] for each server that owns keys. Count requests from the server's last
+//! - **The load.** Add a [`ServerShare`] for each server that owns keys. Count requests from the server's last
 //!   start. Frontends derive the recent load from that count and compare it with an even distribution.
-//! - **The cost of rebalancing,** in [`Moved`] and [`Split::misrouted`].
+//! - **The cost of rebalancing,** in [`KeyMovement`] and [`Partitioning::misrouted`].
 //!
 //! It also implements [`Overview::find`](crate::host::Overview::find), or `Node::find` if it has no clients.
 //! Given the text that the user typed, `find` explains how the key is hashed, which server owns it and how a
@@ -17,7 +17,7 @@
 //!
 //! ```
 //! use netsplit_parts::shard_map;
-//! use netsplit_sim::view::{ClusterView, Share};
+//! use netsplit_sim::view::{ClusterView, ServerShare};
 //!
 //! // Of eight slots, n1 (node 0) owns five, one of which is still migrating from n2. The last slot is unassigned.
 //! let n1 = Some((0, None));
@@ -25,7 +25,7 @@
 //! let migrating = Some((0, Some(1)));
 //! let mut view = ClusterView::default();
 //! view.ring = shard_map::arcs(&[n1, n1, n1, n1, migrating, n2, n2, None]);
-//! view.split.shares = vec![Share { node: 0, keys: 50, requests: 7 }, Share { node: 1, keys: 20, requests: 9 }];
+//! view.split.shares = vec![ServerShare { node: 0, keys: 50, requests: 7 }, ServerShare { node: 1, keys: 20, requests: 9 }];
 //!
 //! let owners: Vec<(u32, Option<u32>)> = view.ring.iter().map(|arc| (arc.owner, arc.moving_from)).collect();
 //! assert_eq!(owners, [(0, None), (0, Some(1)), (1, None)]);
@@ -33,10 +33,10 @@
 //! ```
 //!
 //! [`ClusterView::ring`]: netsplit_sim::view::ClusterView::ring
-//! [`Split::map`]: netsplit_sim::view::Split::map
-//! [`Split::misrouted`]: netsplit_sim::view::Split::misrouted
-//! [`Share`]: netsplit_sim::view::Share
-//! [`Moved`]: netsplit_sim::view::Moved
+//! [`Partitioning::map`]: netsplit_sim::view::Partitioning::map
+//! [`Partitioning::misrouted`]: netsplit_sim::view::Partitioning::misrouted
+//! [`ServerShare`]: netsplit_sim::view::ServerShare
+//! [`KeyMovement`]: netsplit_sim::view::KeyMovement
 //! [`parse_key`]: crate::names::parse_key
 //! [`format_key`]: crate::names::format_key
 

@@ -62,7 +62,7 @@ pub struct Band {
     pub label: String,
     /// The hue class, which selects the band's color.
     pub hue: u32,
-    /// The lane's id: "queues", "failures", or the id of one of the algorithm's series.
+    /// The start time (ns).
     pub from: u64,
     /// The end time (ns).
     pub to: u64,
@@ -71,7 +71,7 @@ pub struct Band {
 /// A timeline lane that shows a count or a level for each bucket since the start of the run.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct AmountLane {
-    /// The lane's id: "queues" or "failures".
+    /// The lane's id: "queues", "failures", or the id of one of the algorithm's series.
     pub lane: String,
     /// The text beside the lane.
     pub label: String,

@@ -1,7 +1,7 @@
 //! Generates a client's operations and arrival times.
 //!
-//! Every random draw is keyed by the operation's number, so faults and retries never change which operations
-//! the workload generates.
+//! Every random draw is keyed by the operation's number, so retries and server faults do not shift the
+//! draws of later operations.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::draw::{self, Purpose};

@@ -61,7 +61,7 @@ pub const ASKING: u64 = u64::MAX;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
     /// The operation succeeded, with the result that its [`Function`] defines. A list is passed as a handle
-    /// from [`netsplit_sim::Context::keep`].
+    /// from [`netsplit_sim::Context::store_list`].
     Ok(Option<u64>),
     /// The request failed and definitely had no effect.
     Refused(Cause),

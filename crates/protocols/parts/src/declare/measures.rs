@@ -27,7 +27,7 @@ pub const fn total() -> Series {
 ///     /// Cluster-wide metrics.
 ///     struct Metrics {
 ///         coordinators: gauge(),
-///         jobs: total().on("work"),
+///         jobs: total().in_chart("work"),
 ///     }
 /// }
 ///

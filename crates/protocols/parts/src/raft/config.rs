@@ -56,7 +56,8 @@ pub struct RaftConfig {
 choices! {
     /// Bugs seen in real Raft implementations, which learners can enable and then track down.
     ///
-    /// Each variant needs a row in `crates/protocols/tests/all/raft.rs` with the settings that expose it.
+    /// Each variant needs a row in `crates/protocols/systems/raft/tests/raft/random_schedules.rs` with the
+    /// settings that expose it.
     pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
