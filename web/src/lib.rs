@@ -1,5 +1,12 @@
 //! The netsplit web app: a Yew frontend for the simulator.
 //!
+//! # Terms
+//!
+//! - The *stage* is the drawing of the cluster, and the *cursor* is the simulated time on display.
+//! - The *workbench* is the full interface. New visitors get the simpler *welcome screen* instead.
+//! - A *sheet* is an analysis that replaces the stage, such as a sweep over many seeds.
+//! - A *pattern* is a family of algorithms that solve one problem, such as leader election.
+//!
 //! # Layout
 //!
 //! Each feature has a folder. In it, `model.rs` holds the state and a `…Msg` enum, `update.rs` holds the
@@ -110,13 +117,15 @@ fn load_systems_then_mount() {
         if success {
             mount();
         } else {
-            browser::show_startup_error(&text::translate("boot-part", &[]));
+            let system_not_fetched = text::translate("boot-part", &[]);
+            browser::show_startup_error(&system_not_fetched);
         }
     });
 }
 
 fn mount() {
     if let Some(root) = browser::document().get_element_by_id("app") {
+        // Clear the static content that the page showed while loading.
         root.set_inner_html("");
         yew::Renderer::<App>::with_root(root).render();
     }

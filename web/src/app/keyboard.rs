@@ -100,7 +100,7 @@ impl App {
         let in_slider = target
             .as_ref()
             .and_then(|element| element.get_attribute("type"))
-            .is_some_and(|element| element == "range");
+            .is_some_and(|input_type| input_type == "range");
         let in_form_field = matches!(tag.as_str(), "INPUT" | "TEXTAREA" | "SELECT");
         if event.ctrl_key() || event.meta_key() {
             let msg: Msg = match key.as_str() {
@@ -215,6 +215,7 @@ impl App {
                     _ => return None,
                 }
             }
+            // Toggle the analysis of what the partitions cost in consistency and availability (CAP).
             "g" | "G" if self.run.panels.consistency.is_some() => match self.ui.sheet {
                 Some(Sheet::Cap(_)) => SheetMsg::Open(None).into(),
                 _ => SheetMsg::Open(Some(Sheet::Cap(0))).into(),
@@ -228,6 +229,7 @@ impl App {
             },
             "h" | "H" => RunMsg::HealAll.into(),
             "v" | "V" => StageMsg::SelectTool(None).into(),
+            // Any other key may be the shortcut of a tool in the fault palette.
             letter => {
                 let tool = PALETTE.iter().find(|tool| tool.key.eq_ignore_ascii_case(letter))?;
                 StageMsg::SelectTool(Some(tool.kind.to_owned())).into()
@@ -248,7 +250,7 @@ impl App {
         // Presentation mode allows only playback and leaving the mode.
         let blocked_by_presentation =
             self.ui.presenting && !matches!(msg, Msg::Playback(_) | Msg::Shell(ShellMsg::SetPresenting(_)));
-        if blocked_by_presentation || edits_run && !self.ui.options.editable {
+        if blocked_by_presentation || (edits_run && !self.ui.options.editable) {
             return None;
         }
         let needs_workbench = edits_run
@@ -284,5 +286,6 @@ fn focus_neighbor(target: Option<&Element>, key: &str, item_selector: &str) -> O
         .find(|index| items.get(*index as u32).is_some_and(|item| target.is_same_node(Some(&item))))
         .unwrap_or(0);
     let next = items.get((index + step).rem_euclid(count.max(1)) as u32)?;
-    Some(KeyAction::Focus { element: next.dyn_into().ok()?, click: item_selector != "button" })
+    let is_tab = item_selector != "button";
+    Some(KeyAction::Focus { element: next.dyn_into().ok()?, click: is_tab })
 }

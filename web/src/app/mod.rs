@@ -8,6 +8,12 @@
 //! - `render_loop` runs once per animation frame and draws on the canvases in `surfaces`.
 //! - `listeners`, `keyboard` and `timers` turn browser events into messages, and `focus` manages keyboard
 //!   focus.
+//!
+//! The *stage* is the drawing of the cluster, and the *cursor* is the simulated time on display. New visitors
+//! start on the *welcome screen*, a reduced layout that has to appear quickly.
+//!
+//! `out_of_line(|| …)` just runs its closure. It keeps code that the welcome screen does not need in a
+//! separate WebAssembly function, which the browser then does not have to compile at startup.
 
 mod focus;
 mod keyboard;
@@ -49,28 +55,39 @@ use crate::sweep::model::SweepSheet;
 use crate::sweep::pool::WorkerPool;
 use crate::{browser, out_of_line};
 
+/// Matches if `web/first.js` is showing the placeholder, a prerendered picture of the welcome screen.
+const PLACEHOLDER_VISIBLE_SELECTOR: &str = ":root[data-first]";
+
 /// The root component: every feature's model, plus the browser resources.
 pub struct App {
     /// Sends a message to the app. It is created once, because a new callback would rerender the setup panel
     /// and discard any text being typed there.
     pub dispatch: Callback<Msg>,
+
+    /// The open scenario and its simulation.
     pub run: Run,
+    /// The interface around the run: mode, tab, dialog and selection.
     pub ui: Ui,
     pub stage: StageState,
     pub comparison: Comparison,
     pub charts: ChartSettings,
+    /// The data for sheets, the analyses that replace the stage.
     pub sheets: SheetData,
     pub event_log: EventLog,
+    /// The space-time diagram.
     pub diagram: Diagram,
     /// The seed sweep, created when its sheet first opens.
     pub sweep: Option<SweepSheet>,
 
+    /// The DOM elements that are accessed outside the virtual DOM.
     pub refs: Refs,
+    /// The canvases that the render loop draws on, and their sizes.
     pub surfaces: Surfaces,
     pub focus: FocusState,
     timers: Timers,
     pub log_scroller: LogScroller,
     pub diagram_canvas: DiagramCanvas,
+    /// The web workers that run seed sweeps.
     pub workers: WorkerPool,
     /// The connection to the host page, if the app runs in an iframe.
     pub host: Option<HostConnection>,
@@ -84,13 +101,15 @@ pub struct App {
     work_finished_ms: f64,
     /// Forces a redraw on the next animation frame, even if playback is paused.
     pub needs_redraw: bool,
-    /// Whether the embed is scrolled out of view, which suspends playback.
+    /// Whether the app's iframe is scrolled out of view, which suspends playback.
     offscreen: bool,
     /// The id of the browser history entry that stores this run.
     pub history_id: String,
     /// Whether playback resumes when the open dialog closes.
     pub resume_after_dialog: bool,
+    /// Never read, but dropping it would stop the animation frames.
     _animation_loop: AnimationLoop,
+    /// The listeners registered outside of Yew. Dropping one removes it.
     listeners: Vec<Listener>,
 }
 
@@ -144,11 +163,13 @@ impl Component for App {
         app
     }
 
+    /// Handles a message, and returns whether the page needs to render.
     fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::AnimationFrame(time) => self.on_animation_frame(time),
             Msg::TimerFired(timer) => out_of_line(|| self.on_timer(timer)),
             Msg::SystemsLoaded { success, deferred } => {
+                // Lets `restore_focus` notice if the next render removes the focused element.
                 self.focus.previous = browser::document().active_element();
                 out_of_line(|| self.on_systems_loaded(success, deferred.map(|msg| *msg)));
                 true
@@ -168,10 +189,9 @@ impl Component for App {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first_render: bool) {
-        // Yew registers passive listeners, which cannot prevent scrolling.
-        if let Some(stage) =
-            self.stage_canvas().filter(|_| first_render).and_then(|canvas| canvas.parent_element())
-        {
+        if first_render && let Some(stage) = self.stage_canvas().and_then(|canvas| canvas.parent_element()) {
+            // Register these directly, because Yew's listeners are passive and cannot prevent scrolling or
+            // the browser's own context menu.
             let listeners = [
                 Listener::new(
                     &stage,
@@ -189,6 +209,7 @@ impl Component for App {
         }
         self.sync_surfaces();
         if let Some(root) = self.refs.root.cast::<Element>() {
+            // Views put inline styles in `data-css`, because the content security policy forbids `style`.
             browser::apply_data_css(&root);
         }
         self.sync_event_log_scroll();
@@ -204,40 +225,46 @@ impl App {
         let saved_cursor = browser::saved_run().and_then(|saved| saved.cursor);
         let (request, mode) = initial_request();
         self.ui.mode = mode;
-        if !browser::element_exists(":root[data-first]") {
+        // A visible placeholder stays until the first animation frame. A hidden one is not needed at all.
+        if !browser::element_exists(PLACEHOLDER_VISIBLE_SELECTOR) {
             self.remove_placeholder();
         }
-        let scenario = initial_scenario(&request, mode);
+        // This is the default scenario if the request contains none.
+        let initial = initial_scenario(&request, mode);
         match request {
             OpenRequest::Scenario(scenario) => {
                 let scenario = self.enter_lesson(*scenario);
+                // Pause if the link points at a particular time, or if a lesson has to be read first.
                 let links_to_cursor = scenario.view.cursor.is_some() && mode != Mode::Welcome;
                 let start_paused = links_to_cursor || self.ui.lesson.is_some();
                 let play_state = PlayState::playing_if(autoplay && !start_paused);
-                if self.open_scenario(scenario, play_state) && !start_paused {
+                let opened = self.open_scenario(scenario, play_state);
+                if opened && !start_paused {
                     self.show_notes();
                 }
             }
             OpenRequest::Empty | OpenRequest::Remote(_) => {
-                self.open_scenario(scenario, PlayState::playing_if(autoplay));
+                self.open_scenario(initial, PlayState::playing_if(autoplay));
             }
             OpenRequest::Invalid(bad_link) => {
-                self.open_paused(scenario);
+                self.open_paused(initial);
                 self.resume_after_dialog = autoplay;
                 self.ui.dialog = Some(Dialog::BadLink(Rc::new(bad_link)));
             }
         }
         if let Some(session) = self.run.session.as_mut() {
+            // A speed in the URL overrides the scenario's.
             session.playback.auto_speed |= self.ui.options.auto_speed;
             if let Some(speed) = self.ui.options.speed {
                 session.playback.set_speed(speed);
             }
         }
         self.save_run_to_history();
+        // A lesson resumes at its current step instead of the saved cursor.
         self.restore_cursor(saved_cursor.filter(|_| self.ui.lesson.is_none()));
     }
 
-    /// Returns the stage's lower canvas, or `None` before the first render.
+    /// Returns the lower of the stage's two stacked canvases, or `None` before the first render.
     pub fn stage_canvas(&self) -> Option<HtmlCanvasElement> {
         self.refs.stage_lower.cast()
     }

@@ -2,6 +2,9 @@
 //!
 //! The stage and the clock are drawn on canvases in every frame. The panels go through Yew's virtual DOM,
 //! which is much slower, so they refresh only a few times per second. All durations here are wall-clock time.
+//!
+//! `out_of_line(|| …)` just runs its closure. It keeps code that the welcome screen does not need in a
+//! separate WebAssembly function, which the browser then does not have to compile at startup.
 
 use netsplit_lab::present::event_log::{LogKind, SentenceParts};
 use netsplit_lab::present::frame::FrameUpdate;
@@ -21,6 +24,8 @@ const BUDGET_MS: f64 = 6.0;
 const LAGGING_BUDGET_MS: f64 = 20.0;
 /// The frame interval that the budgets assume.
 const FRAME_MS: f64 = 1000.0 / 60.0;
+/// The most elapsed time that one frame accounts for, however long the browser paused the page.
+const MAX_ELAPSED_MS: f64 = 250.0;
 /// The largest factor by which the budget grows when frames are further apart than [`FRAME_MS`].
 const MAX_BUDGET_SCALE: f64 = 4.0;
 /// The interval between panel refreshes during playback.
@@ -38,9 +43,10 @@ impl App {
     /// Advances and draws one frame. Returns whether the page needs to render.
     pub(super) fn on_animation_frame(&mut self, time: f64) -> bool {
         let wall_ms = browser::now_ms();
-        let elapsed_ms = (time - self.last_frame_ms).clamp(0.0, 250.0);
+        let elapsed_ms = (time - self.last_frame_ms).clamp(0.0, MAX_ELAPSED_MS);
         self.last_frame_ms = time;
         self.surfaces.pixel_ratio = browser::pixel_ratio();
+        // The prerendered welcome screen, if it is still there, is no longer needed.
         self.remove_placeholder();
         if self.offscreen {
             return false;
@@ -64,9 +70,10 @@ impl App {
             self.ui.alert = message;
         }
         self.report_breakpoint_hit();
+        // Borrow the session again, because the call above needed all of `self`.
         let Some(session) = self.run.session.as_mut() else { return false };
         let busy = playing || session.seek_target.is_some() || session.is_catching_up();
-        let stopped = was_busy && !busy || session.checker_caught_up();
+        let just_settled = (was_busy && !busy) || session.checker_caught_up();
         let mut nodes_are_current = true;
         if moved || self.needs_redraw {
             // In a large cluster, most frames update only the messages.
@@ -78,11 +85,13 @@ impl App {
             if nodes_are_current && large_cluster {
                 self.nodes_updated_ms = wall_ms;
             }
+            // Skip the messages' ids while too many are moving to draw them individually.
             let message_ids = !playing || self.run.frame.messages.len() <= MAX_GLYPHS;
             session.update_frame(
                 &mut self.run.frame,
                 FrameUpdate { messages_only: !nodes_are_current, message_ids },
             );
+            // The second frame belongs to the other run of a comparison.
             self.update_second_frame(nodes_are_current);
         }
         self.stage.overlay.playing = playing;
@@ -102,7 +111,7 @@ impl App {
             && out_of_line(|| self.run_background_work(wall_ms, budget_ms, budget_scale));
         let panels_are_stale =
             moved && nodes_are_current && wall_ms - self.panels_updated_ms > panel_interval_ms;
-        let panels_due = panels_are_stale || stopped || resized;
+        let panels_due = panels_are_stale || just_settled || resized;
         if panels_due {
             self.refresh_panels();
         }
@@ -116,6 +125,7 @@ impl App {
     fn run_background_work(&mut self, wall_ms: f64, budget_ms: f64, budget_scale: f64) -> bool {
         let diagram_moved = self.poll_diagram(wall_ms);
         self.draw_diagram_if_open();
+        // `|` does not short-circuit, so every task gets its turn.
         diagram_moved
             | self.advance_cap_analysis(budget_ms)
             | self.poll_sweep(budget_ms)
@@ -142,11 +152,14 @@ impl App {
             .panels(PanelOptions { log_entries: RECENT_LOG_ENTRIES, charts: self.ui.mode != Mode::Welcome });
         let message_ids = !session.playback.playing || self.run.frame.messages.len() <= MAX_GLYPHS;
         session.update_frame(&mut self.run.frame, FrameUpdate { messages_only: false, message_ids });
-        self.run.frame.sought = session.find_key(&self.charts.lookup_key).and_then(|key| key.at);
+        // `sought` marks the key that the user is looking up on the hash ring.
+        let ring_position = session.find_key(&self.charts.lookup_key).and_then(|key| key.at);
+        self.run.frame.sought = ring_position;
         if !session.playback.playing && session.seek_target.is_none() {
             self.run.trace_hash = session.trace_hash();
         }
         let playing = session.playback.playing;
+        // A term in the legend has `aria-describedby` while its tooltip is open.
         let legend_in_use = browser::element_exists(".legend:hover, .legend [aria-describedby]");
         self.stage.update_legend(&self.run.frame, playing, self.panels_updated_ms, legend_in_use);
         self.run.preview_fault_drag(&mut panels);
@@ -180,7 +193,8 @@ impl App {
     /// Queues the latest notable event or fault for screen readers.
     fn announce_latest_event(&mut self) {
         let log = &self.run.panels.log;
-        let past = &log.rows[..log.rows.len() - log.later];
+        let rows_after_cursor = log.later;
+        let past = &log.rows[..log.rows.len() - rows_after_cursor];
         let newest =
             past.iter().rev().find(|entry| matches!(entry.kind(), LogKind::Notable | LogKind::Fault));
         let line = newest.map(|entry| {

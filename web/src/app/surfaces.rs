@@ -68,7 +68,8 @@ impl StageCanvases {
 
     /// Marks the buttons as unplaced if a render changed their number.
     fn on_rendered(&mut self, node_count: usize) {
-        self.buttons_placed &= std::mem::replace(&mut self.button_count, node_count) == node_count;
+        let previous_count = std::mem::replace(&mut self.button_count, node_count);
+        self.buttons_placed &= previous_count == node_count;
     }
 }
 
@@ -80,7 +81,7 @@ pub struct Surfaces {
     pub second_stage: StageCanvases,
     pub preview: StageCanvases,
     pub indicators: TimeIndicators,
-    /// The static preview from `first.html`, until the app replaces it.
+    /// The prerendered welcome screen from `first.html`, until the app replaces it.
     pub placeholder: Option<Element>,
     pub stage_size: (f64, f64),
     pub second_stage_size: (f64, f64),
@@ -142,6 +143,7 @@ impl App {
             self.surfaces.clock_size = size(&self.refs.clock);
             self.surfaces.second_stage_size = size(&self.refs.second_stage_lower);
             self.ui.timeline_size = size(&self.refs.timeline);
+            // The fault palette can cover the bottom of the main run's stage.
             self.stage.renderer.bottom_inset =
                 browser::bottom_overlap(".palette", ".half:first-child .stage");
             if self.refs.sheet.get().is_some() {

@@ -59,6 +59,7 @@ impl App {
                 self.on_context_menu(&event);
                 self.stage.menu.is_some()
             }
+            // Only leaving fullscreen needs handling, because the browser can do that without the app.
             Msg::Browser(BrowserMsg::FullscreenChanged) if browser::is_fullscreen() => false,
             other => {
                 self.focus.previous = browser::document().active_element();
@@ -75,9 +76,11 @@ impl App {
         // Any routed message closes the context menu.
         self.stage.menu = None;
         match msg {
+            // `Component::update` has already handled these.
             Msg::AnimationFrame(_) | Msg::TimerFired(_) | Msg::SystemsLoaded { .. } => {}
             Msg::Browser(msg) => self.update_browser(&msg),
             Msg::Playback(msg) => {
+                // The speed is part of the saved run.
                 if matches!(
                     msg,
                     PlaybackMsg::SetSpeed(_) | PlaybackMsg::StepSpeed { .. } | PlaybackMsg::SetAutoSpeed(_)
@@ -106,6 +109,7 @@ impl App {
                     browser::push_run_url();
                 }
                 self.open_request(request::from_gallery(&id));
+                // On success, no dialog is left open.
                 if self.ui.dialog.is_none() {
                     browser::set_scenario_url(&id);
                 }
@@ -118,6 +122,7 @@ impl App {
         match msg {
             BrowserMsg::UrlChanged => self.on_url_changed(),
             BrowserMsg::ThemeChanged => self.reload_theme(),
+            // This arrives only after the page has left fullscreen.
             BrowserMsg::FullscreenChanged => {
                 self.set_fullscreen(false);
                 if self.ui.presenting {
@@ -126,6 +131,7 @@ impl App {
             }
             BrowserMsg::VisibilityChanged(visible) => self.offscreen = !visible,
             BrowserMsg::HostMessage(text) => self.on_host_message(text),
+            // `update_and_refresh` has already handled these.
             BrowserMsg::KeyDown(_)
             | BrowserMsg::StageWheel(_)
             | BrowserMsg::DiagramWheel(_)

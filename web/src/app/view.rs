@@ -1,4 +1,10 @@
 //! Lays out the page, passing each view the models that it reads.
+//!
+//! The page has a header, three columns and a footer with the timeline. The left column is the *rail*, and
+//! the center one holds the *stage*, which is the drawing of the cluster.
+//!
+//! `out_of_line(|| …)` just runs its closure. It keeps code that the welcome screen does not need in a
+//! separate WebAssembly function, which the browser then does not have to compile at startup.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::teach::lesson;
@@ -87,6 +93,7 @@ impl App {
             .child((!welcome).then(|| out_of_line(|| phone_nav(ui, dispatch))));
         el("div")
             .node_ref(&refs.root)
+            // These attributes expose the state of the run to scripts, such as the browser tests.
             .optional_attr("data-time", session.map(|session| session.now()))
             .optional_attr("data-events", session.map(|session| session.event_count()))
             .attr("data-messages", run.frame.messages.len() as u64)
@@ -107,6 +114,7 @@ impl App {
             )
             .child(fragment().child(terms::tooltip_host()))
             .child(toast_view(ui, dispatch))
+            // The class "sr" hides an element from everything but screen readers.
             .child(el("div").class("sr").attr("aria-live", "polite").child(&ui.announcer.text))
             .child(el("div").class("sr").attr("role", "alert").child(&ui.alert))
             .build()
@@ -116,6 +124,7 @@ impl App {
     fn view_rail(&self) -> El {
         let Self { run, ui, refs, dispatch, .. } = self;
         let setup_panel = || {
+            // With zero clients configured, keep the workload section so that the user can add some.
             let has_clients = top_bar::client_count(&run.frame) > 0 || run.scenario.workload.clients == 0;
             fragment().child(island(self.island_props(IslandKind::SetupPanel { has_clients })))
         };
@@ -220,9 +229,11 @@ impl App {
         let ui = &self.ui;
         let mode = ui.mode;
         let single_line = self.has_single_line_footer();
-        let tools = ui.lesson.as_ref().map_or_else(Vec::new, |active_lesson| {
-            lesson::tools(&active_lesson.lesson, active_lesson.step_index).0
+        let unlocked_tools = ui.lesson.as_ref().map_or_else(Vec::new, |active_lesson| {
+            let (unlocked, _) = lesson::tools(&active_lesson.lesson, active_lesson.step_index);
+            unlocked
         });
+        // The class names are fixed for compatibility. The condition beside each one is its definition.
         let conditional_classes = [
             (mode == Mode::Welcome, "first"),
             (mode == Mode::Embed, "embed"),
@@ -236,7 +247,7 @@ impl App {
             (ui.fullscreen, "full"),
             (ui.presenting, "presenting"),
             (ui.lesson.is_some(), "taught"),
-            (tools.contains(&"panels"), "panelled"),
+            (unlocked_tools.contains(&"panels"), "panelled"),
             (ui.lesson.as_ref().is_some_and(|active_lesson| active_lesson.blocks_playback()), "locked"),
             (ui.sheet.is_some(), "sheeted"),
             (matches!(ui.sheet, Some(Sheet::Cap(_) | Sheet::Sweep)), "costs"),

@@ -119,6 +119,7 @@ pub fn saved_run() -> Option<SavedRun> {
 pub fn save_cursor() {
     let history_id = SAVED_HISTORY_ID.with_borrow(String::clone);
     if let Some((storage, key)) = cursor_storage(&history_id).filter(|_| !history_id.is_empty()) {
+        // The render loop records the cursor there on every frame, so this needs no access to the app.
         let now = CRASH_CONTEXT.with(|context| context.try_borrow().map_or(0, |context| context.cursor));
         let _ = storage.set_item(&key, &now.to_string());
     }

@@ -47,7 +47,8 @@ impl CachedCanvas {
         size: (f64, f64),
         ratio: f64,
     ) -> Option<(&CanvasRenderingContext2d, bool)> {
-        let node = canvas.get().filter(|_| size.0 > 2.0 && size.1 > 2.0)?;
+        let (width, height) = size;
+        let node = canvas.get().filter(|_| width > 2.0 && height > 2.0)?;
         let is_current = |cached: &CachedContext| {
             cached.node == node && cached.size == size && cached.ratio.to_bits() == ratio.to_bits()
         };

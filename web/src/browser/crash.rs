@@ -69,7 +69,8 @@ pub fn install_panic_hook() {
 fn show_crash_dialog(reason: &str) {
     let document = document();
     let Some(body) = document.body() else { return };
-    if document.query_selector(".stopped").ok().flatten().is_some() {
+    let is_already_open = document.query_selector(".stopped").ok().flatten().is_some();
+    if is_already_open {
         return;
     }
     let CrashContext { link, cursor } =
@@ -102,5 +103,6 @@ fn show_crash_dialog(reason: &str) {
         body.append_child(&overlay).ok()?;
         Some(())
     };
+    // If a DOM call fails, there is no other way left to report the crash.
     build();
 }

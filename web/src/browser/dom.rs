@@ -8,6 +8,9 @@ use super::document;
 /// The attribute that marks a text field with uncommitted input.
 pub const TYPING_ATTRIBUTE: &str = "data-typing";
 
+/// The id of the polite ARIA live region in `index.html`.
+const LIVE_REGION_ID: &str = "said";
+
 /// Returns the uncommitted text of the field with this id, if it has the focus.
 pub fn draft_text(id: &str) -> Option<String> {
     let field: web_sys::HtmlInputElement = document().active_element()?.dyn_into().ok()?;
@@ -18,7 +21,7 @@ pub fn draft_text(id: &str) -> Option<String> {
 
 /// Announces a message to screen readers through the polite live region.
 pub fn announce(message: &str) {
-    if let Some(region) = document().get_element_by_id("said") {
+    if let Some(region) = document().get_element_by_id(LIVE_REGION_ID) {
         region.set_text_content(Some(message));
     }
 }

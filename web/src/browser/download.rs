@@ -11,6 +11,7 @@ use super::{document, window};
 /// Copies text to the clipboard, and calls `done` with whether that succeeded.
 pub fn copy_to_clipboard(text: &str, done: impl FnOnce(bool) + 'static) {
     let clipboard = js_sys::Reflect::get(&window().navigator(), &"clipboard".into());
+    // Browsers leave `navigator.clipboard` undefined on pages that are not served securely.
     if clipboard.is_ok_and(|value| value.is_undefined()) {
         return done(false);
     }

@@ -1,4 +1,7 @@
 //! Fetches the app's assets, using callbacks instead of futures.
+//!
+//! The *loader* is the JavaScript that starts the app. It passes data through globals whose names start with
+//! `netsplit`. In those names and in file names, "words" means a language's message bundle.
 
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -9,7 +9,8 @@ use super::style::media_matches;
 use super::{document, window};
 
 /// The width and height (px) that the workbench needs. A smaller iframe gets embed mode.
-const MIN_WORKBENCH_SIZE: (f64, f64) = (900.0, 560.0);
+const MIN_WORKBENCH_WIDTH: f64 = 900.0;
+const MIN_WORKBENCH_HEIGHT: f64 = 560.0;
 
 /// Returns whether the app runs in an iframe.
 pub fn is_framed() -> bool {
@@ -22,7 +23,7 @@ pub fn is_small() -> bool {
     // Measure only in an iframe, because measuring forces a layout.
     is_framed()
         .then(viewport_size)
-        .is_some_and(|(width, height)| width < MIN_WORKBENCH_SIZE.0 || height < MIN_WORKBENCH_SIZE.1)
+        .is_some_and(|(width, height)| width < MIN_WORKBENCH_WIDTH || height < MIN_WORKBENCH_HEIGHT)
 }
 
 /// Returns whether the wheel should scroll the host page, which it does until the user focuses the iframe.
@@ -42,6 +43,7 @@ pub fn host_is_light() -> Option<bool> {
         let scheme =
             style.and_then(|style| style.get_property_value("color-scheme").ok()).unwrap_or_default();
         match (scheme.contains("dark"), scheme.contains("light")) {
+            // A host that supports both schemes follows the operating system.
             (true, true) => !media_matches("(prefers-color-scheme: dark)"),
             (dark, _) => !dark,
         }

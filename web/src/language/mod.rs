@@ -66,7 +66,7 @@ fn read_available() -> Vec<(String, String)> {
 
 /// Derives a language's number format from examples that the browser formats.
 fn number_format(code: &str) -> NumberFormat {
-    // Always use Latin digits, as scenarios do.
+    // The suffix selects Latin digits, which scenarios always use.
     let locale = format!("{code}-u-nu-latn");
     let localize = |number: f64| String::from(js_sys::Number::from(number).to_locale_string(&locale));
     let example = localize(12_345.5);

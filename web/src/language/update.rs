@@ -16,6 +16,7 @@ impl App {
     /// Fetches a language's message bundle, and reloads the page in that language if the fetch succeeds.
     pub fn switch_language(&self, code: String) {
         let dispatch = self.dispatch.clone();
+        // The history id identifies the saved run, which the page restores after the reload.
         let history_id = match self.ui.mode {
             Mode::Welcome => format!("{WELCOME_HISTORY_PREFIX}{}", browser::new_history_id()),
             _ => self.history_id.clone(),

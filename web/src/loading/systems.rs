@@ -21,8 +21,10 @@ extern "C" {
     fn load(system: &str) -> Result<JsValue, JsValue>;
 }
 
-/// Returns the address of the table of functions that the app calls on every system, loaded or not.
-/// `xtask::split` finds this export by name, and keeps those functions in the main module.
+/// Returns the address of `PROMISE_FUNCTIONS`, the table of functions that report each system's promises.
+///
+/// The app calls those functions even on systems that are not loaded, so `xtask::split` must keep them in
+/// the main module. It finds them by looking for an export with exactly this name.
 #[wasm_bindgen]
 pub fn asked() -> usize {
     declarations::PROMISE_FUNCTIONS.as_ptr() as usize
@@ -34,6 +36,7 @@ pub fn is_loaded(system: &str) -> bool {
 }
 
 /// Returns the system that implements an algorithm, or an empty list if the algorithm is unknown.
+/// `pattern` is the algorithm's family, such as `leader_election`.
 pub fn for_algorithm(pattern: &str, algorithm: &str) -> Vec<&'static str> {
     declarations::folder(pattern, algorithm).into_iter().collect()
 }

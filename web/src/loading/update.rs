@@ -53,6 +53,7 @@ impl App {
     /// Returns the systems that handling `msg` would run.
     fn required_systems(&self, msg: &Msg) -> Vec<&'static str> {
         match msg {
+            // The welcome screen has one fixed scenario per pattern, a family such as leader election.
             Msg::Setup(SetupMsg::ChooseAlgorithm { pattern, .. }) if self.ui.mode == Mode::Welcome => {
                 systems_for_request(&request::from_gallery(scenarios::for_pattern(pattern)))
             }
@@ -94,6 +95,7 @@ impl App {
                 .algorithm
         };
         let algorithm = match msg {
+            // The value may be an algorithm's id. Any other value matches no system.
             CompareMsg::SetValue(value) => value.as_str().map(str::to_owned),
             CompareMsg::Toggle
             | CompareMsg::GoToDivergence

@@ -47,9 +47,11 @@ impl App {
             browser::save_cursor();
             self.leave_welcome();
             self.history_id = saved.history_id;
+            // A saved run has a cursor, which would rule out story mode, so use the original URL.
             self.choose_story_mode(opens_story(&request::from_url(&browser::url_suffix())));
             let scenario = self.enter_lesson(*scenario);
             self.open_paused(scenario);
+            // A lesson resumes at its current step instead of the saved cursor.
             self.restore_cursor(saved.cursor.filter(|_| self.ui.lesson.is_none()));
         }
         true

@@ -46,12 +46,14 @@ impl App {
         if session.hash_mismatch {
             self.show_toast(Toast::notice(translate("link-differs", &[]), 10_000.0));
         }
+        // The zoom and the breakpoints refer to particular nodes, so a different cluster resets them.
         let system = |scenario: &Scenario| (scenario.system.algorithm.clone(), scenario.system.nodes);
         if system(&session.scenario) != system(&self.run.scenario) {
             self.stage.renderer.reset_view();
             self.run.breakpoints.reset();
         }
         if self.run.session.as_ref().is_none_or(|previous| previous.duration() != session.duration()) {
+            // Metrics are recorded in time buckets, whose width depends on the length of the run.
             self.charts.fit_window_to_bucket(bucket_width(session.duration()));
         }
         if let Some(window) = session.linked_chart_window {

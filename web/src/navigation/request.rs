@@ -91,6 +91,7 @@ pub fn from_gallery(id: &str) -> OpenRequest {
     };
     let mut request = from_json(document, id);
     if let OpenRequest::Scenario(scenario) = &mut request {
+        // `story` records which gallery scenario this is, so that a shared link can be localized.
         scenario.view.story = Some(id.to_owned());
     }
     request
@@ -125,11 +126,12 @@ fn explain_broken_link(broken: &BrokenLink) -> BadLink {
         BrokenLinkKind::Invalid(problems) | BrokenLinkKind::NewerVersion(problems) => {
             let mut list: Vec<LinkProblem> =
                 problems.list.iter().take(MAX_LISTED_PROBLEMS).map(localize_problem).collect();
-            let rest = problems.list.len().saturating_sub(MAX_LISTED_PROBLEMS) + problems.more;
-            if rest > 0 {
+            // `more` counts the problems that did not even fit in `problems.list`.
+            let omitted_count = problems.list.len().saturating_sub(MAX_LISTED_PROBLEMS) + problems.more;
+            if omitted_count > 0 {
                 list.push(LinkProblem {
                     path: String::new(),
-                    message: translate_count("link-more", rest as u64),
+                    message: translate_count("link-more", omitted_count as u64),
                 });
             }
             list

@@ -20,6 +20,7 @@ impl App {
     /// Opens the page that the URL names at startup, if any.
     pub fn open_initial_route(&mut self) {
         let route = self.requested_route();
+        // A page's fragment is not part of the run's URL.
         let fragment = if route.is_some() { String::new() } else { browser::url_fragment() };
         browser::set_run_url_suffix(&(browser::url_query() + &fragment));
         if self.ui.dialog.is_none() && route.is_some() {
@@ -51,6 +52,7 @@ impl App {
                 }
                 other => self.open_request(other),
             }
+            // Opening a scenario clears the URL. Put a gallery id back, unless an error dialog has opened.
             if let (UrlTarget::Gallery(id), None) = (url_params::target(&suffix), &self.ui.dialog) {
                 browser::set_scenario_url(&id);
             }

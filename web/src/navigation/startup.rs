@@ -12,13 +12,16 @@ use crate::shell::mode::{Mode, UrlOptions, Visit};
 use crate::story::update::{opens_story, prefers_workbench};
 use crate::welcome::scenarios;
 
+/// The `localStorage` key that is set once the visitor has used the workbench.
+const VISITED_STORAGE_KEY: &str = "netsplit-known";
+
 /// Returns the scenario request from the URL or the history entry, and the mode to show it in.
 pub fn initial_request() -> (OpenRequest, Mode) {
     let request = match request::from_url(&browser::requested_run()) {
         OpenRequest::Remote(source) => remote::fetched_request(&source),
         other => other,
     };
-    let visited_before = browser::storage_get("netsplit-known").is_some();
+    let visited_before = browser::storage_get(VISITED_STORAGE_KEY).is_some();
     let options = UrlOptions::parse(&browser::url_suffix(), iframe::is_small());
     // Switching the language on the welcome screen saves the run, but must not open the workbench.
     let returns_to_welcome =

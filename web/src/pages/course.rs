@@ -42,6 +42,7 @@ impl CourseEntry {
         let parse_entry = |entry: &netsplit_lab::GalleryEntry| {
             let document = json::parse(entry.json).ok()?;
             let lesson = document.get("lesson")?;
+            // A lesson has a "number". A challenge has "after" instead: the number of the lesson before it.
             let number = |name: &str| lesson.get(name).and_then(Value::as_u64);
             Some(Self {
                 id: entry.id,

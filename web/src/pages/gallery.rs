@@ -1,4 +1,7 @@
 //! The gallery page: scenario cards that can be searched and filtered by pattern, system and topic.
+//!
+//! A *pattern* is a family of algorithms, such as leader election. Some CSS classes and message ids use other
+//! words: a "scene" is a scenario's card, "set-ups" are sandboxes, and "mistakes" are planted bugs.
 
 use std::collections::BTreeMap;
 
@@ -324,7 +327,8 @@ fn filter_dropdowns(index: &GalleryIndex, query: &GalleryQuery, on_query: &Callb
 pub fn parse_thumbnails(file: &str) -> BTreeMap<String, AttrValue> {
     let thumbnail = |symbol: &str| {
         let (id, rest) = symbol.split_once('"')?;
-        let content = rest.split_once('>')?.1.split("</symbol>").next()?;
+        let (_, after_opening_tag) = rest.split_once('>')?;
+        let content = after_opening_tag.split("</symbol>").next()?;
         let svg = format!("<svg class=\"pic\" viewBox=\"0 0 280 124\" aria-hidden=\"true\">{content}</svg>");
         Some((id.to_owned(), AttrValue::from(svg)))
     };

@@ -1,4 +1,6 @@
 //! The list of gallery scenarios, with the filters and the search index for it.
+//!
+//! A *pattern* is a family of algorithms that solve one problem, such as leader election.
 
 use netsplit_lab::i18n::text::lookup;
 use netsplit_lab::scenario::{Catalogue, json};

@@ -42,6 +42,7 @@ pub fn Glossary(props: &Props) -> Html {
             query.set(String::new());
             let focused_term = !term.is_empty() && browser::focus(&format!("[id='glossary/{term}']"));
             if !focused_term {
+                // On a touch screen, focusing the search field would open the on-screen keyboard.
                 browser::focus(if browser::media_matches("(hover:hover) and (pointer:fine)") {
                     SEARCH_FIELD_SELECTOR
                 } else {
@@ -60,6 +61,7 @@ pub fn Glossary(props: &Props) -> Html {
             );
         }
     };
+    // The first Escape clears the field. Only a second one closes the page.
     let on_key_down = {
         let query = query.clone();
         move |event: KeyboardEvent| {
@@ -100,7 +102,8 @@ pub fn Glossary(props: &Props) -> Html {
 fn term_card(term: &Term, target_id: &str, dispatch: &Callback<PageMsg>) -> Html {
     // The DOM id equals the URL fragment that links to the term.
     let id = format!("glossary/{}", term.id);
-    let examples = term.scenes.iter().filter_map(|id| gallery::find(id)).take(MAX_EXAMPLES).map(|entry| {
+    let Term { also: synonyms, scenes: scenario_ids, .. } = term;
+    let examples = scenario_ids.iter().filter_map(|id| gallery::find(id)).take(MAX_EXAMPLES).map(|entry| {
         let href = format!("?scenario={}", entry.id);
         html! { <li><a {href} onclick={open_on_click(dispatch, entry.id)}>{entry.title}</a></li> }
     });
@@ -112,16 +115,16 @@ fn term_card(term: &Term, target_id: &str, dispatch: &Callback<PageMsg>) -> Html
                 <a href={format!("#glossary/{}", term.id)}>{&term.term}</a>
             </h2>
             <p>{&term.text}</p>
-            if !term.also.is_empty() {
-                <p class="muted">{translate("glossary-also", &[("names", term.also.join(", "))])}</p>
+            if !synonyms.is_empty() {
+                <p class="muted">{translate("glossary-also", &[("names", synonyms.join(", "))])}</p>
             }
             if !term.source.is_empty() {
                 <p class="muted">{translate("glossary-source", &[("source", term.source.clone())])}</p>
             }
-            if !term.scenes.is_empty() {
+            if !scenario_ids.is_empty() {
                 <ul>
                     {for examples}
-                    if term.scenes.len() > MAX_EXAMPLES {
+                    if scenario_ids.len() > MAX_EXAMPLES {
                         <li><a href={gallery_query.to_fragment()}>{translate("glossary-more", &[])}</a></li>
                     }
                 </ul>

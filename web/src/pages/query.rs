@@ -9,7 +9,7 @@ use netsplit_lab::scenario::url_params::parameter;
 pub struct GalleryQuery {
     /// The search text as typed.
     pub text: String,
-    /// A pattern's id, or [`PLANTED_BUGS`].
+    /// The id of a pattern (a family of algorithms, such as `replication`), or [`PLANTED_BUGS`].
     pub pattern: String,
     /// An algorithm's id.
     pub system: String,

@@ -188,6 +188,7 @@ pub fn find(documents: &[Document], concepts: &[Concept], query: &str) -> Search
 /// Splits a query into terms. Stop words such as "what" and "the" are dropped, unless there is nothing else.
 fn parse_query(query: &str, documents: &[Document], concepts: &[Concept]) -> Vec<QueryTerm> {
     let mut words = normalized_words(query);
+    // This message is a space-separated list of the current language's stop words.
     let stop_words = format!(" {} ", translate("search-empty", &[]));
     let is_significant = |word: &String| !stop_words.contains(&format!(" {word} "));
     if words.iter().any(is_significant) {
@@ -242,12 +243,14 @@ fn term_scores(document: &Document, terms: &[QueryTerm], mentioned: &[MentionedC
 /// document scores by the heaviest field that contains one of the concept's names.
 fn concept_score(concept: &Concept, document: &Document) -> u32 {
     if let Some(rank) = concept.document_ids.iter().position(|id| *id == document.id) {
+        // The best example scores 40, and each later one 4 less, down to 20.
         return 40_u32.saturating_sub(4 * rank as u32).max(20);
     }
     let field_score = |(weight, words): &(u32, Vec<String>)| {
         let occurs = |name: &Vec<String>| {
             !name.is_empty() && words.windows(name.len()).any(|phrase| phrase == &name[..])
         };
+        // A synonym counts half as much as an exact match, which scores 6 in `match_score`.
         if concept.names.iter().any(occurs) { weight * 3 } else { 0 }
     };
     document.fields.iter().map(field_score).max().unwrap_or(0)

@@ -4,7 +4,7 @@ use serde::Deserialize;
 
 use super::search::{Concept, Document, tokenize};
 
-/// A glossary entry.
+/// A glossary entry. The field names are the keys of the JSON file.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Term {
@@ -32,6 +32,7 @@ impl Term {
     /// Builds the document for searching the glossary.
     pub fn to_document(&self) -> Document {
         let tokenize_all = |texts: &[String]| texts.iter().flat_map(|text| tokenize(text)).collect();
+        // Each field has a weight: a match counts most in the name and least in the definition.
         let fields = vec![
             (8, tokenize(&self.term)),
             (6, tokenize_all(&self.also)),

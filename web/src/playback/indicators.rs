@@ -57,9 +57,11 @@ impl App {
         let progress = (now as f64 / self.run.timeline_end.max(1) as f64).min(1.0);
         let axis::Gutters { left, right } = axis::gutters(self.ui.compact);
         let lookahead = session.lookahead.as_ref().filter(|_| self.ui.mode == Mode::Story);
+        let (timeline_width, _) = self.ui.timeline_size;
+        // In story mode, the story's own timeline positions the playhead.
         let x = match lookahead {
-            Some(lookahead) => timeline::playhead_x(lookahead, now, self.ui.timeline_size.0),
-            None => left + (self.ui.timeline_size.0 - left - right) * progress,
+            Some(lookahead) => timeline::playhead_x(lookahead, now, timeline_width),
+            None => left + (timeline_width - left - right) * progress,
         };
         if self.ui.compact {
             if let Some(playhead) = self.refs.playhead.cast::<Element>() {
@@ -90,6 +92,7 @@ impl App {
         let middle = x.clamp(LABEL_WIDTH / 2.0, (width - LABEL_WIDTH / 2.0).max(LABEL_WIDTH / 2.0));
         let left = middle - LABEL_WIDTH / 2.0;
         if !is_new {
+            // Erase only the strip that the previous label and line covered.
             context.clear_rect(indicators.label_left - 2.0, 0.0, LABEL_WIDTH + 4.0, height);
         }
         indicators.label_left = left;
@@ -117,14 +120,14 @@ impl App {
             return;
         };
         let theme = self.stage.renderer.theme();
-        let height = self.surfaces.clock_size.1;
+        let (clock_width, height) = self.surfaces.clock_size;
         let whole_seconds =
             |time: &str| time.find('.').and_then(|index| time.get(..index)).map(str::to_owned);
         let redraw_all = is_new
             || indicators.clock_color != theme.text
             || whole_seconds(&indicators.clock_text) != whole_seconds(&time);
         if redraw_all {
-            context.clear_rect(0.0, 0.0, self.surfaces.clock_size.0, height);
+            context.clear_rect(0.0, 0.0, clock_width, height);
             context.set_font(&format!("600 {height:.0}px {}", theme.font));
             context.set_fill_style_str(&theme.text);
             context.set_text_align("center");
@@ -132,6 +135,7 @@ impl App {
         }
         // Give every digit the same width, even in a proportional font.
         let digit_width = height * 0.585;
+        let baseline = height * 0.86;
         let mut x = 0.0;
         let mut previous = indicators.clock_text.chars();
         for character in time.chars() {
@@ -140,7 +144,7 @@ impl App {
                 if !redraw_all {
                     context.clear_rect(x, 0.0, width, height);
                 }
-                let _ = context.fill_text(character.encode_utf8(&mut [0; 4]), x + width / 2.0, height * 0.86);
+                let _ = context.fill_text(character.encode_utf8(&mut [0; 4]), x + width / 2.0, baseline);
             }
             x += width;
         }

@@ -23,7 +23,8 @@ pub struct Playback {
     pub playing: bool,
     /// Simulated seconds per wall-clock second.
     pub speed: f64,
-    /// Whether the lookahead chooses the speed. It is off once the user, a link or the host page sets one.
+    /// Whether the speed is chosen by the lookahead, a copy of the run that simulates ahead of the cursor. It
+    /// is off once the user, a link or the host page sets a speed.
     pub auto_speed: bool,
     /// Whether playback moves in discrete steps instead of animating.
     pub reduced_motion: bool,

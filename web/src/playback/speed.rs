@@ -1,4 +1,6 @@
 //! The range of playback speeds and the logarithmic scale of the speed slider.
+//!
+//! A speed is in simulated seconds per wall-clock second, so 1 is real time.
 
 use crate::util::math;
 
@@ -48,6 +50,8 @@ pub fn from_slider(position: f64) -> f64 {
 /// Returns a round speed at which a message with this latency is on screen for about 200 ms or more, long
 /// enough to follow.
 pub fn default_for_latency(latency_ns: u64) -> f64 {
-    let exact = latency_ns as f64 / 200e6;
+    let on_screen_ns = 200e6;
+    let exact = latency_ns as f64 / on_screen_ns;
+    // Allow 2% of slack, so that a result just below a round speed does not drop to the next slower one.
     round_speeds().filter(|round| *round <= exact * 1.02).last().unwrap_or(MIN_SPEED).clamp(0.005, 1.0)
 }

@@ -1,4 +1,7 @@
 //! The playback controls: play, step, the clock, undo and the speed slider.
+//!
+//! Message ids that start with `transport-` label these controls. The CSS class `opt` marks optional
+//! controls, which narrow layouts hide.
 
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::json::parse_number;

@@ -89,10 +89,17 @@ impl Run {
     pub fn update(&mut self, msg: RunMsg) -> Effects {
         match msg {
             RunMsg::InjectFault(fault) => self.inject(fault),
-            RunMsg::PerformAction(action) => self.try_edit(|session| session.perform_action(action)).1,
-            RunMsg::HealFault(index) => self.try_edit(|session| session.heal(index)).1,
+            RunMsg::PerformAction(action) => {
+                let (_, effects) = self.try_edit(|session| session.perform_action(action));
+                effects
+            }
+            RunMsg::HealFault(index) => {
+                let (_, effects) = self.try_edit(|session| session.heal(index));
+                effects
+            }
             RunMsg::HealAll => {
-                let count = self.try_edit(Session::heal_all).0.unwrap_or(0);
+                let (healed_count, _) = self.try_edit(Session::heal_all);
+                let count = healed_count.unwrap_or(0);
                 let message_id = if count == 0 { "done-none-healed" } else { "done-all-healed" };
                 Effects { run_changed: true, ..Effects::notice(translate(message_id, &[]), 3000.0) }
             }
@@ -105,7 +112,8 @@ impl Run {
                 },
             },
             RunMsg::ReplaceFault { index, fault } => {
-                self.try_edit(|session| session.edit_fault(index, fault)).1
+                let (_, effects) = self.try_edit(|session| session.edit_fault(index, fault));
+                effects
             }
             RunMsg::SendCommand { command, node } => self.send_command(&command, &node),
             RunMsg::StartFaultDrag { index, handle, x, ns_per_px } => {
@@ -141,6 +149,7 @@ impl Run {
         match session.send_command(command, node) {
             Err(error) => Effects::notice(error, 6000.0),
             Ok(_) if session.playback.playing => Effects::run_changed(),
+            // While paused, no reply arrives, so tell the user to resume playback.
             Ok(_) => Effects { run_changed: true, ..Effects::undoable(translate("done-asked", &[]), 4000.0) },
         }
     }

@@ -1,4 +1,7 @@
 //! Moves and resizes faults on the timeline, by dragging or with the keyboard.
+//!
+//! The timeline draws each fault as a *block* from its start to its end. Times are in nanoseconds. In the
+//! scenario, `Fault::at` is the start and `Fault::lasts` is the duration, if the fault has one.
 
 use netsplit_lab::scenario::Duration;
 
@@ -50,7 +53,8 @@ impl Run {
     pub(super) fn drag_fault_to(&mut self, x: f64) {
         let Some(mut drag) = self.fault_drag.take() else { return };
         let end = self.fault_end(drag.fault_index).unwrap_or(FaultEnd::Fixed);
-        let edge = if drag.handle == DragHandle::End { drag.original.1 } else { drag.original.0 };
+        let (from, to) = drag.original;
+        let edge = if drag.handle == DragHandle::End { to } else { from };
         let delta_ns = fault_drag::snap_to_millisecond(edge, ((x - drag.start_x) * drag.ns_per_px) as i64);
         // Ignore the jitter of a click. A NaN, which cancels the drag, also fails this comparison.
         let moved = (x - drag.start_x).abs() >= 2.0;
@@ -66,6 +70,7 @@ impl Run {
     pub(super) fn nudge_fault(&self, index: usize, handle: DragHandle, delta_ns: i64) -> Option<RunMsg> {
         let end = self.fault_end(index)?;
         let (from, to) = self.fault_interval(index)?;
+        // An instantaneous fault has no end to move.
         if handle == DragHandle::End && from == to {
             return None;
         }
@@ -79,11 +84,12 @@ impl Run {
     fn retime_fault(&self, index: usize, handle: DragHandle, (from, to): (u64, u64)) -> Option<RunMsg> {
         let mut fault = self.session.as_ref()?.fault(index)?;
         // Blocks are clipped to the run, so take the real end from the fault.
-        let end = fault.lasts.map(|lasts| fault.at.0 + lasts.0);
+        let end = fault.lasts.map(|lasts| fault.at.nanos() + lasts.nanos());
         fault.at = Duration(from);
         match handle {
             DragHandle::Whole => {}
             DragHandle::Start => fault.lasts = end.map(|end| Duration(end.saturating_sub(from))),
+            // A block that reaches the end of the run makes the fault permanent.
             DragHandle::End if to >= self.panels.duration => fault.lasts = None,
             DragHandle::End => fault.lasts = Some(Duration(to - from)),
         }

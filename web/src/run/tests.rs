@@ -15,7 +15,8 @@ use crate::timeline::fault_drag::DragHandle;
 /// Returns a Raft run that is paused at 2 s.
 fn raft() -> Run {
     let mut session = Session::open(default_scenario("leader_election", "raft")).expect("valid");
-    session.seek_eagerly(2_000_000_000, f64::MAX, || 0.0);
+    let (unlimited_budget_ms, stopped_clock) = (f64::MAX, || 0.0);
+    session.seek_eagerly(2_000_000_000, unlimited_budget_ms, stopped_clock);
     let mut run = Run::with_session(session);
     refresh(&mut run);
     run
@@ -69,7 +70,7 @@ fn faults_can_be_injected_moved_and_removed() {
     assert!(refused.new_fault.is_none() && refused.toast.is_some_and(|toast| toast.text.contains("n99")));
     refresh(&mut run);
     // Nudge the fault 200 ms earlier, and then drag it 100 ms later.
-    let fault_start = |run: &Run| session(run).fault(0).expect("the fault exists").at.0;
+    let fault_start = |run: &Run| session(run).fault(0).expect("the fault exists").at.nanos();
     let before = fault_start(&run);
     assert!(
         run.update(RunMsg::NudgeFault { index: 0, handle: DragHandle::Whole, delta_ns: -200_000_000 })

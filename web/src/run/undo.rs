@@ -1,4 +1,6 @@
 //! The undo history, which stores a snapshot of the scenario for each edit.
+//!
+//! A scenario's `view` holds display state, such as the playback speed. Changing it is not an edit.
 
 use std::rc::Rc;
 
@@ -46,6 +48,7 @@ impl UndoHistory {
         // Compare without the view. Keep only the parts of it that undo restores.
         let View { branch, compare, story, .. } = std::mem::take(&mut document.view);
         let restored_view = View { branch, compare, story, ..View::default() };
+        // These version numbers are added when a run is saved, so they must not count as an edit either.
         document.semantics = None;
         if let Some(current) = self.current.as_mut().filter(|current| current.matches(&document)) {
             if current.document.view != restored_view {

@@ -43,6 +43,7 @@ impl App {
             self.ui.selection = selection;
         }
         let announced_branch = effects.run_changed && self.on_run_changed();
+        // Do not replace the toast that announces a new branch.
         if let Some(toast) = effects.toast.filter(|_| !announced_branch) {
             self.show_toast(toast);
         }
@@ -119,12 +120,12 @@ impl App {
         let (before, after) = if is_undo { (&*document, &previous) } else { (&previous, &*document) };
         let description = describe_edit(before, after);
 
-        let id = match (is_undo, description.is_empty()) {
+        let message_id = match (is_undo, description.is_empty()) {
             (true, true) => "undone",
             (true, false) => "undone-what",
             (false, true) => "redone",
             (false, false) => "redone-what",
         };
-        self.show_toast(Toast::notice(translate(id, &[("what", description)]), 4000.0));
+        self.show_toast(Toast::notice(translate(message_id, &[("what", description)]), 4000.0));
     }
 }

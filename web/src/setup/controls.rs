@@ -1,4 +1,6 @@
 //! Builds the input control for a declared parameter.
+//!
+//! In CSS classes and message ids, "law" means a probability distribution and "prow" a parameter's row.
 
 use std::rc::Rc;
 
@@ -171,6 +173,7 @@ fn slider_control(param: &ParamControl<'_>) -> El {
         .attr("max", slider::STEP_COUNT.to_string())
         .attr("step", "1")
         .value(format!("{position:.0}"))
+        // `--v` is the position as a percentage of the slider's 1,000 steps.
         .attr("data-css", format!("--v:{:.1}%", position.round() / 10.0))
         .attr("aria-label", &decl.label)
         .attr("aria-valuetext", format!("{text} {unit}"))

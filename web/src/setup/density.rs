@@ -32,6 +32,7 @@ pub fn density_curve(quantiles: &[u64], width: f64, height: f64) -> DensityCurve
     let percentile =
         |share: f64| quantiles.get((share * quantiles.len() as f64) as usize).copied().unwrap_or(0);
     let (p50, p99) = (percentile(0.5), percentile(0.99));
+    // Leave a margin after the p99, and keep the p50 in the left half.
     let axis_max = (p99 as f64 * 1.12).max(p50 as f64 * 2.0).max(1.0);
 
     // A kernel density estimate with a parabolic kernel gives a smooth curve from few samples.

@@ -1,4 +1,6 @@
 //! Converts probability distributions to and from the fields that edit them.
+//!
+//! Every distribution here is over durations. In message ids, "law" means distribution.
 
 use netsplit_lab::i18n::numbers;
 use netsplit_lab::scenario::json::parse_number;
@@ -76,14 +78,15 @@ pub fn from_fields(kind: &str, fields: &[String]) -> Option<Distribution> {
 
 /// Converts a distribution to another kind with roughly the same typical value.
 pub fn convert(distribution: &Distribution, kind: &str) -> Option<Distribution> {
+    // Use at least 1 µs, so that the derived parameters are not zero.
     let typical = Duration(typical_value(distribution).max(1_000));
-    let half = Duration(typical.0 / 2);
+    let half = Duration(typical.nanos() / 2);
     Some(match kind {
         "constant" => Distribution::Constant(typical),
-        "uniform" => Distribution::Uniform { min: half, max: Duration(typical.0 + half.0) },
+        "uniform" => Distribution::Uniform { min: half, max: Duration(typical.nanos() + half.nanos()) },
         "log_normal" => Distribution::LogNormal { median: typical, sigma: 0.5 },
         "exponential" => Distribution::Exponential { mean: typical },
-        "normal" => Distribution::Normal { mean: typical, sd: Duration(typical.0 / 4) },
+        "normal" => Distribution::Normal { mean: typical, sd: Duration(typical.nanos() / 4) },
         "pareto" => Distribution::Pareto { scale: half, shape: 2.0 },
         _ => return None,
     })
@@ -92,14 +95,14 @@ pub fn convert(distribution: &Distribution, kind: &str) -> Option<Distribution> 
 /// Returns a rough central value (ns), which is the median or the mean for most kinds.
 pub fn typical_value(distribution: &Distribution) -> u64 {
     match distribution {
-        Distribution::Constant(value) => value.0,
-        Distribution::Uniform { min, max } => min.0 / 2 + max.0 / 2,
-        Distribution::Normal { mean, .. } | Distribution::Exponential { mean } => mean.0,
-        Distribution::LogNormal { median, .. } => median.0,
-        Distribution::Pareto { scale, .. } => scale.0.saturating_mul(3) / 2,
+        Distribution::Constant(value) => value.nanos(),
+        Distribution::Uniform { min, max } => min.nanos() / 2 + max.nanos() / 2,
+        Distribution::Normal { mean, .. } | Distribution::Exponential { mean } => mean.nanos(),
+        Distribution::LogNormal { median, .. } => median.nanos(),
+        Distribution::Pareto { scale, .. } => scale.nanos().saturating_mul(3) / 2,
         Distribution::Mixture { parts } => parts.first().map_or(0, |part| typical_value(&part.of)),
         Distribution::Empirical { quantiles } => {
-            quantiles.get(quantiles.len() / 2).map_or(0, |median| median.0)
+            quantiles.get(quantiles.len() / 2).map_or(0, |median| median.nanos())
         }
     }
 }

@@ -10,7 +10,7 @@ use super::presets;
 /// A change to the setup. Applying it restarts the run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SetupMsg {
-    /// Selects an algorithm by its id and the id of its pattern.
+    /// Selects an algorithm by its id and the id of its pattern (its family, such as `leader_election`).
     ChooseAlgorithm { pattern: String, algorithm: String },
     /// Sets the parameter with this id.
     SetParam { section: Section, id: String, value: Value },
@@ -58,7 +58,7 @@ impl SetupMsg {
             }
             Self::SetSeed(text) => scenario.seed = Seed::from_text(text.trim()),
             Self::DoubleDuration => {
-                scenario.duration = Duration((scenario.duration.0 * 2).min(limits::DURATION.0));
+                scenario.duration = Duration((scenario.duration.nanos() * 2).min(limits::DURATION.nanos()));
             }
         }
     }

@@ -1,4 +1,6 @@
 //! Reads, writes, formats and parses a scenario's parameters according to their declarations.
+//!
+//! A *pattern* is a family of algorithms that solve one problem, such as leader election.
 
 use netsplit_lab::i18n::numbers;
 use netsplit_lab::i18n::text::translate;
@@ -110,7 +112,7 @@ pub fn describe_value(decl: &ParamDecl, value: &Value) -> String {
 pub fn to_number(decl: &ParamDecl, value: &Value) -> Option<f64> {
     match decl.kind {
         ParamKind::Duration { .. } => {
-            value.as_str()?.parse::<Duration>().ok().map(|duration| duration.0 as f64)
+            value.as_str()?.parse::<Duration>().ok().map(|duration| duration.nanos() as f64)
         }
         _ => value.as_f64(),
     }
@@ -139,7 +141,7 @@ pub fn field_text(decl: &ParamDecl, value: &Value) -> FieldText {
         (ParamKind::Duration { .. }, Value::String(text)) => match text.parse::<Duration>() {
             Ok(Duration::ZERO) => ("0".to_owned(), "ms".to_owned()),
             Ok(duration) => {
-                let (number, unit) = format::duration_parts(duration.0);
+                let (number, unit) = format::duration_parts(duration.nanos());
                 (number, unit.to_owned())
             }
             Err(_) => (text.clone(), String::new()),
@@ -166,7 +168,7 @@ fn short_unit(unit: &str) -> String {
 /// Describes the values that a parameter accepts, such as "1 to 1,000".
 pub fn describe_range(decl: &ParamDecl) -> String {
     let (min, max) = match &decl.kind {
-        ParamKind::Duration { min, max } => (format::duration(min.0), format::duration(max.0)),
+        ParamKind::Duration { min, max } => (format::duration(min.nanos()), format::duration(max.nanos())),
         ParamKind::Int { min, max } => return describe_int_range(*min, *max),
         ParamKind::Real { min, max } => (format::number(*min), format::number(*max)),
         _ => return translate("value-other", &[]),

@@ -17,9 +17,10 @@ fn in_presets(algorithm: &AlgorithmDecl, id: &str) -> bool {
 /// are left unchanged.
 pub fn apply(scenario: &mut Scenario, algorithm: &AlgorithmDecl, id: &str) {
     let params = &mut scenario.system.params;
-    for (id, value) in std::mem::take(params) {
-        if !in_presets(algorithm, &id) {
-            params.insert(id, value);
+    // Remove the values that an earlier preset may have set.
+    for (param_id, value) in std::mem::take(params) {
+        if !in_presets(algorithm, &param_id) {
+            params.insert(param_id, value);
         }
     }
     for setting in algorithm.presets.iter().filter(|preset| preset.id == id).flat_map(|preset| &preset.values)
@@ -39,6 +40,7 @@ pub fn current<'a>(scenario: &Scenario, algorithm: &'a AlgorithmDecl) -> &'a str
             )
         })
     };
+    // An empty list compares every parameter with its default.
     if matches_values(&[]) {
         return "";
     }

@@ -31,6 +31,7 @@ pub fn range(decl: &ParamDecl, value: f64) -> SliderRange {
         low = min.max(center / 50.0);
         high = max.min(center * 50.0);
     } else if max - min > 1000.0 || (min >= 0.0 && default > 0.0 && max > default * 50.0) {
+        // A very wide linear range is cut off at about ten times the default.
         high = max.min(default.max(min + 1.0) * 10.0);
     }
     if value > high {
@@ -47,7 +48,7 @@ fn bounds(decl: &ParamDecl) -> (f64, f64) {
     match &decl.kind {
         ParamKind::Int { min, max } => (*min as f64, *max as f64),
         ParamKind::Real { min, max } => (*min, *max),
-        ParamKind::Duration { min, max } => (min.0 as f64, max.0 as f64),
+        ParamKind::Duration { min, max } => (min.nanos() as f64, max.nanos() as f64),
         _ => (0.0, 1.0),
     }
 }

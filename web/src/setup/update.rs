@@ -26,7 +26,8 @@ impl App {
                 self.switch_algorithm(&pattern, &algorithm);
             }
             SetupMsg::RandomizeSeed => {
-                let bits = (js_sys::Math::random() * 4_294_967_296.0) as u32;
+                let two_to_the_32 = 4_294_967_296.0;
+                let bits = (js_sys::Math::random() * two_to_the_32) as u32;
                 self.apply_setup_change(&SetupMsg::from_random_bits(bits));
             }
             SetupMsg::DoubleDuration => self.extend_run(),
@@ -54,6 +55,7 @@ impl App {
     fn apply_setup_change(&mut self, msg: &SetupMsg) {
         let Some(session) = self.run.session.as_ref() else { return };
         let now = session.now();
+        // A run that has reached its end counts as playing, so that its replacement starts right away.
         let was_playing = session.playback.playing || session.finished();
         let old_seed = self.run.scenario.seed.clone();
         match session.reopen_with(&mut |scenario| msg.apply(&self.run.catalog, scenario)) {
@@ -89,6 +91,7 @@ impl App {
             .filter(|compare| compare.algorithm.is_some() && current.system.pattern == pattern);
         next.view.compare = current.view.compare && comparison.is_some();
         next.compare = comparison;
+        // An empty pattern never matches the current one, so only the seed is carried over.
         let seed_only = params::switch_algorithm(&current, "", "", defaults);
         let had_faults = self.run.session.is_some() && !current.faults.is_empty();
         if self.open_playing(next) || self.open_playing(seed_only) {

@@ -1,4 +1,7 @@
 //! Renders the setup panel: pattern, algorithm, parameters, workload, network and seed.
+//!
+//! A *pattern* is a family of algorithms, such as leader election. Message ids and CSS classes call the panel
+//! the "rail". It is an island (see `shell::island`), which keeps the value of a slider during a drag.
 
 use netsplit_lab::catalog::advice::{Advice, advice};
 use netsplit_lab::check_membership_changes;
@@ -370,6 +373,7 @@ impl SetupPanel<'_> {
         let (mut main_controls, mut other_decls) = (fragment(), Vec::new());
         for decl in decls {
             let id = decl.id.as_str();
+            // Closed-loop clients have a think time, whereas an open loop has an arrival rate.
             if section == Section::Workload
                 && matches!((id, is_closed_loop), ("rate" | "client_skew", true) | ("think", false))
             {

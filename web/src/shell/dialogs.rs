@@ -29,12 +29,14 @@ pub fn dialog_view(
         let dispatch = dispatch.clone();
         Callback::from(move |event: MouseEvent| {
             let target: Option<web_sys::Element> = event.target_dyn_into();
+            // The scrim is the backdrop. Clicks inside the dialog bubble up to it, so check the target.
             if target.is_some_and(|target| target.class_list().contains("scrim")) {
                 dispatch.emit(ShellMsg::SetDialog(None).into());
             }
         })
     };
     let autofocus = |button: El| island(island_props(IslandKind::AutoFocus(button.build())));
+    // An empty title means that the body has its own heading.
     let (class, role, title, body) = match dialog {
         Dialog::Share(info) => {
             let tabs = island(island_props(IslandKind::ShareDialog(info.clone())));

@@ -30,7 +30,7 @@ pub struct RunTitle {
     pub subtitle: String,
 }
 
-/// Builds the heading. A scenario without a title uses the name of its pattern.
+/// Builds the heading. A scenario without a title uses the name of its pattern, such as "Leader election".
 pub fn run_title(run: &Run) -> RunTitle {
     let scenario = &run.scenario;
     let algorithm = params::algorithm_of(&run.catalog, scenario);
@@ -47,10 +47,13 @@ pub fn run_title(run: &Run) -> RunTitle {
         let (first, second) = (&second_run.titles.a, &second_run.titles.b);
         let args = [("name", name.clone()), ("first", first.clone()), ("second", second.clone())];
         if first == "A" && second == "B" {
+            // "{name}, two runs"
             translate("top-two", &args)
         } else if first == "A" {
+            // "{name}, compared: {second}"
             translate("top-compared", &args)
         } else if *first == name {
+            // "{first} against {second}"
             translate("top-against", &args)
         } else {
             format!("{name}: {}", translate("top-against", &args))

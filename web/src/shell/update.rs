@@ -74,6 +74,7 @@ impl App {
             ShellMsg::OpenWorkbench => self.set_story_mode(false),
             ShellMsg::EnterStoryMode => self.set_story_mode(true),
             ShellMsg::RefreshExternalLink => self.refresh_external_link(),
+            // Focus the one node button that is in the tab order.
             ShellMsg::SkipToStage => drop(browser::focus(".nodes button:not([tabindex='-1'])")),
         }
     }
@@ -103,6 +104,7 @@ impl App {
             }
         }
         browser::set_fullscreen(presenting);
+        // Focus the play button on entering, and the button that started the presentation on leaving.
         self.focus.pending_selector = Some(if presenting { ".play" } else { ".present" });
     }
 

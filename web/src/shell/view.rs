@@ -30,7 +30,8 @@ pub fn scenario_notes(run: &Run, ui: &Ui, dispatch: &Callback<Msg>, location: No
     let in_panel = location == NotesLocation::SidePanel;
     // The inspector tab already includes the notes.
     let is_duplicate = in_panel && ui.tab == Tab::Inspector;
-    if in_panel != browser::media_matches(SIDE_PANEL_VISIBLE_QUERY) || is_duplicate {
+    let belongs_in_panel = browser::media_matches(SIDE_PANEL_VISIBLE_QUERY);
+    if in_panel != belongs_in_panel || is_duplicate {
         return None;
     }
     let close = el("button")

@@ -109,6 +109,7 @@ pub fn sentence_case(id: &str) -> String {
     let mut chars = words.chars();
     // Capitalize only Latin-1 letters, because the Unicode case tables would add 10 KB to the download.
     let first = chars.next().map(|first| match u8::try_from(first) {
+        // These are à to ö and ø to þ, whose capitals are 0x20 lower.
         Ok(letter @ (0xe0..=0xf6 | 0xf8..=0xfe)) => char::from(letter - 0x20),
         _ => first.to_ascii_uppercase(),
     });

@@ -2,6 +2,9 @@
 
 use super::math;
 
+/// A hard limit on the result of [`time_ticks`].
+const MAX_TIME_TICKS: usize = 64;
+
 /// Returns the smallest step of 1, 2 or 5 times a power of ten that covers `range` in at most `max_steps`
 /// steps.
 pub fn round_step(range: f64, max_steps: usize) -> f64 {
@@ -10,6 +13,7 @@ pub fn round_step(range: f64, max_steps: usize) -> f64 {
     }
     let min_step = range / max_steps.max(1) as f64;
     let magnitude = math::pow(10.0, math::log10(min_step).floor());
+    // The 0.999_999 keeps a rounding error from selecting the next larger step.
     let factor = [1.0, 2.0, 5.0, 10.0]
         .into_iter()
         .find(|factor| factor * magnitude >= min_step * 0.999_999)
@@ -20,6 +24,7 @@ pub fn round_step(range: f64, max_steps: usize) -> f64 {
 /// Returns evenly spaced ticks from 0 to the first one at or above `max`.
 pub fn linear_ticks(max: f64, max_steps: usize) -> Vec<f64> {
     let step = round_step(if max > 0.0 { max } else { 1.0 }, max_steps);
+    // The 1e-9 keeps a rounding error from adding a tick.
     let count = ((max / step) - 1e-9).ceil().max(1.0) as usize;
     (0..=count).map(|index| index as f64 * step).collect()
 }
@@ -56,15 +61,16 @@ pub fn time_ticks(from: u64, to: u64, max_steps: usize) -> Vec<u64> {
     }
     .max(1.0) as u64;
     let first = from.div_ceil(step) * step;
-    (0..).map(|index| first + index * step).take_while(|time| *time <= to).take(64).collect()
+    (0..).map(|index| first + index * step).take_while(|time| *time <= to).take(MAX_TIME_TICKS).collect()
 }
 
 /// Returns the time at which the timeline's axis ends.
 ///
 /// At first, only a small part of the run has been simulated. The axis therefore grows in round steps that
-/// cover the frontier, a margin, and every scheduled fault.
+/// cover the frontier (the latest time simulated so far), a margin, and every scheduled fault.
 pub fn timeline_end(frontier: u64, duration: u64, faults: &[netsplit_lab::FaultBlock]) -> u64 {
     let second = 1_000_000_000;
+    // For a fault that lasts until the end of the run, showing its first second is enough.
     let scheduled = faults
         .iter()
         .map(|fault| if fault.to < duration { fault.to } else { fault.from + second })

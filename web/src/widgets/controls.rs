@@ -9,6 +9,9 @@ use super::dom::{El, el};
 use super::icons::icon;
 use crate::browser;
 
+/// Matches every kind of row that contains a field. CSS displays a row's `data-wrong` attribute as its error.
+const FIELD_ROW_SELECTOR: &str = ".prow,.law,.kv,.aimbar,.sh";
+
 /// Builds an on/off switch.
 pub fn switch(label: &String, checked: bool) -> El {
     el("button")
@@ -70,7 +73,7 @@ pub fn duration_hint() -> &'static str {
 /// describes the valid values, and `None` clears the error.
 pub fn set_validation_error(event: &Event, expected: Option<&str>) {
     let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
-    let row = input.closest(".prow,.law,.kv,.aimbar,.sh").ok().flatten();
+    let row = input.closest(FIELD_ROW_SELECTOR).ok().flatten();
     let message = expected.map(|expected| {
         translate("control-wrong", &[("value", input.value()), ("possible", expected.to_owned())])
     });

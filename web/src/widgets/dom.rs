@@ -23,10 +23,12 @@ pub struct El(Box<Parts>);
 
 struct Parts {
     tag: &'static str,
+    /// The attributes' names. `values` has each one's value at the same index, or `None` if it is absent.
     names: Vec<&'static str>,
     values: Vec<Option<AttributeOrProperty>>,
     listeners: Vec<Option<Rc<dyn Listener>>>,
     children: Vec<Html>,
+    /// A form field's value.
     value: Option<AttrValue>,
     key: Option<Key>,
     node: NodeRef,

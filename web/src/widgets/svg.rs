@@ -9,6 +9,7 @@ pub fn run_marker(run: usize, x: f64, y: f64) -> El {
         1 => format!("M{} {}h11v11h-11z", x - 5.5, y - 5.5),
         _ => format!("M{} {}l6.500 11h-13z", x, y - 6.0),
     };
+    // The classes stand for "run marker" and for runs A, B and C.
     path(["rm ra", "rm rb", "rm rc"][run.min(2)], d)
 }
 
@@ -48,6 +49,7 @@ pub fn path(class: &'static str, d: String) -> El {
 
 /// Fills a rectangle with up to 400 diagonal lines, 6 px apart.
 pub fn hatch(x: f64, y: f64, width: f64, height: f64) -> El {
+    // Each line moves 0.6 px to the left for every pixel that it descends.
     let lines = (width / 6.0) as usize;
     let slant = |index: usize| {
         let top_x = x + index as f64 * 6.0;

@@ -15,6 +15,13 @@ use super::dom::{Content, El, el, fragment};
 use crate::browser::Listener;
 use crate::{browser, pages};
 
+/// The hover time before the tooltip opens, so that a passing pointer does not trigger it.
+const SHOW_DELAY_MS: u32 = 180;
+/// The time that the pointer has to move from a term to its tooltip.
+const HIDE_DELAY_MS: u32 = 300;
+/// The DOM id of the definition in the tooltip. The tooltip's CSS class has the same name.
+const TOOLTIP_ID: &str = "explained";
+
 /// Builds a link to the entry with this id in `static/glossary.json`.
 pub fn term_link(id: &'static str, label: impl Content) -> El {
     el("a").class("term").attr("href", format!("#glossary/{id}")).attr("data-term", id).child(label)
@@ -137,11 +144,6 @@ pub fn tooltip_host() -> Html {
     html! { <TermTooltip /> }
 }
 
-/// The hover time before the tooltip opens, so that a passing pointer does not trigger it.
-const SHOW_DELAY_MS: u32 = 180;
-/// The time that the pointer has to move from a term to its tooltip.
-const HIDE_DELAY_MS: u32 = 300;
-
 /// The term link whose tooltip is open, and the timer that will change it.
 struct TooltipState {
     set_visible_link: UseStateSetter<Option<Element>>,
@@ -161,7 +163,7 @@ impl TooltipState {
                 let _ = previous.remove_attribute("aria-describedby");
             }
             if let Some(link) = &link {
-                let _ = link.set_attribute("aria-describedby", "explained");
+                let _ = link.set_attribute("aria-describedby", TOOLTIP_ID);
                 position_tooltip(link);
             }
             state.set_visible_link.set(link.clone());
@@ -197,6 +199,7 @@ impl TooltipState {
             }
             "click" if link.is_some() => self.show_after(None, 0),
             "pointerover" if is_touch => {}
+            // Keep the tooltip open while the pointer or the focus is inside it.
             _ if closest(".explained").is_some() => self.cancel_pending_change(),
             "pointerover" if link.is_some() => self.show_after(link, if is_open { 0 } else { SHOW_DELAY_MS }),
             // A tooltip that the keyboard opened stays open when the pointer moves.

@@ -1,8 +1,14 @@
 //! Moves the cursor: playing, stepping and seeking.
+//!
+//! The *cursor* is the simulated time on display (ns). The *lookahead* is a copy of the run that simulates
+//! ahead of it, to choose the automatic speed. The *second run* is the other run of a comparison.
 
 use super::{EVENTS_PER_CHUNK, Session};
 use crate::playback::model::Direction;
 use crate::story::lookahead::Lookahead;
+
+/// A time budget that lets the simulation run until it reaches its target.
+const UNLIMITED_BUDGET_MS: f64 = f64::MAX;
 
 impl Session {
     /// Advances playback or a pending seek by one animation frame, and returns whether the cursor moved.
@@ -32,10 +38,11 @@ impl Session {
         let start = self.now();
         let lookahead = self.lookahead.as_ref().filter(|_| self.playback.auto_speed);
         if self.playback.reduced_motion {
+            // Instead of animating, jump to the next still frame, or to the next event if there is none.
             let next_still = lookahead.map(|lookahead| lookahead.next_still_frame(start));
             if self.playback.step_due(wall_ms, next_still.is_some()) {
                 match next_still {
-                    Some(time) => self.advance_to(time, f64::MAX, clock),
+                    Some(time) => self.advance_to(time, UNLIMITED_BUDGET_MS, clock),
                     None => self.step_with_breakpoints(),
                 }
             }
@@ -114,6 +121,7 @@ impl Session {
             Some(time) => self.seek(*time),
             None if forward => {
                 self.seek(self.duration());
+                // If that seek is still pending, make it stop at the first landmark after `now`.
                 self.landmark_search_from = self.seek_target.map(|_| now);
             }
             None => self.seek(0),
@@ -170,6 +178,7 @@ impl Session {
     pub fn go_to_event(&mut self, event: u64, time: u64) {
         self.playback.set_playing(false);
         self.cancel_seek();
+        // Several events can share one time, so stop just before it and step to the exact event.
         self.branches.current_mut().seek(time.saturating_sub(1));
         self.branches.current_mut().run_to_event(event);
         self.sync_second_run();

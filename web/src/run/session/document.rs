@@ -21,6 +21,7 @@ impl Session {
     pub fn reopen_with(&self, change: &mut dyn FnMut(&mut Scenario)) -> Result<Self, Problems> {
         let mut scenario = self.document();
         scenario.view.clear_cursor();
+        // The version numbers that the old run was recorded with do not apply to the new one.
         scenario.semantics = None;
         let before = scenario.clone();
         change(&mut scenario);

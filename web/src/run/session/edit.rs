@@ -121,6 +121,7 @@ impl Session {
             return self.rebuild_second_run();
         }
         self.apply_edit(change)?;
+        // Later edits may amend the branch only if this edit created it.
         self.fault_being_edited = self.new_branch_name.is_some().then(|| (self.branches.current_id(), index));
         Ok(())
     }
@@ -191,6 +192,7 @@ impl Session {
     ) -> Result<R, Problems> {
         self.cancel_seek();
         self.fault_being_edited = None;
+        // Events that were simulated ahead but never displayed are not worth a branch.
         if self.viewed_until <= self.now() {
             self.branches.discard_future();
         }

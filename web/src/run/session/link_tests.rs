@@ -11,13 +11,15 @@ use crate::shell::model::Selection;
 use crate::verdict::model::{Tone, verdict_cells};
 
 const SECOND: u64 = 1_000_000_000;
+/// The wall-clock time between two ticks.
+const FRAME_MS: f64 = 16.0;
 
 /// Ticks until seeking has finished and the second run has caught up.
 fn settle(session: &mut Session) {
     while session.seek_target.is_some() || session.is_catching_up() {
-        session.tick(16.0, f64::INFINITY, || 0.0);
+        session.tick(FRAME_MS, f64::INFINITY, || 0.0);
     }
-    session.tick(16.0, f64::INFINITY, || 0.0);
+    session.tick(FRAME_MS, f64::INFINITY, || 0.0);
 }
 
 fn open(scenario: Scenario) -> Session {
@@ -120,13 +122,14 @@ fn hanging_requests_lower_availability() {
             Target::Role(if pattern == "leader_election" { "server" } else { "backend" }.to_owned());
         scenario.faults.push(pause_all);
         let mut session = open(scenario);
-        let mut availability_at = |tenths: u64| {
-            session.seek(tenths * SECOND / 10);
+        let mut availability_at = |tenths_of_second: u64| {
+            session.seek(tenths_of_second * SECOND / 10);
             settle(&mut session);
             let panels = session.panels(PanelOptions::default());
             let cells =
                 verdict_cells(None, &panels.operations, panels.availability_grade, &Frame::default(), &[]);
-            (cells[1].tone, cells[1].title.clone())
+            let availability = &cells[1];
+            (availability.tone, availability.title.clone())
         };
         assert_eq!(
             availability_at(79),

@@ -12,7 +12,8 @@
 //!   a scenario or a link.
 //!
 //! The *cursor* is the simulated time on display, and the *frontier* is the latest time simulated so far.
-//! Times are in nanoseconds.
+//! A *landmark* is a time worth jumping to, such as a fault or a violation. The *lookahead* is a copy of the
+//! run that simulates ahead of the cursor. Times are in nanoseconds.
 
 mod cursor;
 pub mod document;
@@ -43,6 +44,8 @@ use crate::story::lookahead::{Lookahead, WaitCondition};
 
 /// The number of events to simulate between checks of the time budget.
 const EVENTS_PER_CHUNK: u64 = 512;
+/// The number of replies that the inspector's console shows.
+const MAX_CONSOLE_REPLIES: usize = 6;
 
 /// An open scenario and its simulation.
 pub struct Session {
@@ -179,7 +182,7 @@ impl Session {
 
     /// Returns the latest replies to console commands, oldest first.
     pub fn console_replies(&self) -> Vec<LogEntry> {
-        self.branches.current().event_log().page(Some("answer"), 6, 0).rows
+        self.branches.current().event_log().page(Some("answer"), MAX_CONSOLE_REPLIES, 0).rows
     }
 
     /// Returns the indices of the scenario's faults that are active at the cursor. Faults from chaos mode are
@@ -252,6 +255,6 @@ impl Session {
 
     /// Returns whether the run has reached its duration and that duration can be increased.
     pub fn can_extend(&self) -> bool {
-        self.now() >= self.duration() && self.duration() < limits::DURATION.0
+        self.now() >= self.duration() && self.duration() < limits::DURATION.nanos()
     }
 }

@@ -11,6 +11,9 @@ use super::stops::CHECKER_STEPS_PER_FRAME;
 use crate::out_of_line;
 use crate::verdict::model::OperationCounts;
 
+/// The checker's step budget per snapshot. It exceeds a frame's, because snapshots are less frequent.
+const CHECKER_STEPS_PER_SNAPSHOT: u64 = 8 * CHECKER_STEPS_PER_FRAME;
+
 /// The two kinds of violation. A run numbers the violations of each kind separately.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ViolationKind {
@@ -104,7 +107,7 @@ impl Session {
     /// Takes a snapshot of the data that the panels display.
     pub fn panels(&mut self, options: PanelOptions) -> Panels {
         let PanelOptions { log_entries, charts } = options;
-        self.checker_behind = !self.branches.current_mut().run_checker(8 * CHECKER_STEPS_PER_FRAME);
+        self.checker_behind = !self.branches.current_mut().run_checker(CHECKER_STEPS_PER_SNAPSHOT);
         let experiment = self.branches.current();
         let now = experiment.now();
         let landmarks = self.landmarks();
@@ -125,6 +128,7 @@ impl Session {
             faults: experiment.faults(),
             bands: experiment.time_series().bands(),
             amounts: experiment.time_series().amounts(),
+            // `out_of_line` spares the browser from compiling the chart code until a chart is needed.
             charts: if charts { out_of_line(|| experiment.time_series().charts()) } else { Vec::new() },
             plots: if charts { out_of_line(|| experiment.time_series().plots()) } else { Vec::new() },
             log: experiment.event_log().page(None, log_entries, 0),

@@ -1,5 +1,7 @@
 //! The second run of a comparison. It has the same seed, workload and faults as the main run, and follows its
 //! cursor.
+//!
+//! A run's *cursor* is the simulated time on display, and its *frontier* is the latest time simulated so far.
 
 use netsplit_lab::batch::compare::{
     Comparison, LatencyCurve, MetricComparison, VerdictComparison, default_titles,
@@ -192,7 +194,8 @@ impl Session {
         } else if experiment.now() != now && now <= experiment.frontier() {
             experiment.seek(now);
         }
-        experiment.run_checker(EVENTS_PER_CHUNK);
+        let checker_steps = EVENTS_PER_CHUNK;
+        experiment.run_checker(checker_steps);
     }
 
     /// Advances the second run's checker. During playback, returns the first new violation since
@@ -224,6 +227,7 @@ impl Session {
     /// Describes the second run's violation with this index among those of its `kind`.
     pub fn describe_second_run_finding(&self, index: usize, kind: ViolationKind) -> Option<String> {
         let second_run = self.second_run.as_ref()?;
+        // `describe` reads only the index and the kind.
         let description =
             StopReason { time: 0, index, kind, finding_id: None }.describe(&second_run.experiment);
         description.map(|description| translate("beside-broke", &[("what", description)]))
@@ -252,7 +256,8 @@ impl Session {
         let main = self.branches.list().first().map(|branch| branch.id);
         // The second run is referenced by name, and the main branch has none, so it always goes first. If
         // `id` is the current branch, compare it with its parent.
-        let (first, second) = match (Some(id) == main, id == current) {
+        let (is_main, is_current) = (Some(id) == main, id == current);
+        let (first, second) = match (is_main, is_current) {
             (true, false) => (id, current),
             (false, true) => (self.branch_info(id).and_then(|branch| branch.parent).unwrap_or(current), id),
             _ => (current, id),

@@ -1,4 +1,8 @@
 //! Pauses playback at violations, breakpoints and lesson goals.
+//!
+//! Only the first violation of each *finding id* pauses playback. That id names the violated invariant or
+//! the anomaly, and `reported_kinds` lists the ids seen so far. [`ViolationKind`] is coarser: it only tells
+//! consistency violations from invariant violations.
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::breakpoints::Breakpoint;
@@ -12,10 +16,10 @@ use crate::story::lookahead::WaitCondition;
 /// The checker's step budget per animation frame.
 pub(super) const CHECKER_STEPS_PER_FRAME: u64 = 4_096;
 
-/// The most violations of each category that one frame examines.
+/// The most violations of each [`ViolationKind`] that one frame examines.
 const MAX_FINDINGS_PER_FRAME: usize = 64;
 
-/// A violation that pauses playback because it is the first of its kind.
+/// A violation that pauses playback because it is the first with its finding id.
 #[derive(Clone, Copy)]
 pub struct StopReason {
     pub(super) time: u64,
@@ -27,7 +31,7 @@ pub struct StopReason {
 }
 
 impl StopReason {
-    /// Finds the first violation in `(from, to]` whose kind has not been reported. Skips violations of
+    /// Finds the first violation in `(from, to]` whose finding id has not been reported. Skips violations of
     /// guarantees that the system never made.
     pub(super) fn first_between(
         experiment: &Experiment,
@@ -96,11 +100,12 @@ impl Session {
         self.condition_met_at = met_at;
     }
 
-    /// Advances the checker, and pauses playback at the first violation of each kind in either run.
+    /// Advances the checker, and pauses playback at the first violation of each finding id in either run.
     ///
     /// Violations do not interrupt a seek, or playback that is waiting for a goal.
     pub(super) fn run_checker(&mut self, tick_start: u64, is_playing: bool) {
-        let may_pause = is_playing && self.branches.current().stop_conditions().goal_progress().is_empty();
+        let has_goal = !self.branches.current().stop_conditions().goal_progress().is_empty();
+        let may_pause = is_playing && !has_goal;
         let caught_up = self.branches.current_mut().run_checker(CHECKER_STEPS_PER_FRAME);
         self.checker_caught_up = self.checker_behind && caught_up;
         self.checker_behind &= !caught_up;
@@ -134,6 +139,7 @@ impl Session {
     /// Arms the breakpoints during playback and disarms them otherwise, so that they never interrupt a seek.
     pub(super) fn sync_breakpoints(&mut self, is_playing: bool) {
         let wanted = if is_playing { self.breakpoints.as_slice() } else { &[] };
+        // Compare only the condition (`at`) and whether it is enabled (`on`), not the last evaluation.
         let key = |breakpoint: &Breakpoint| (breakpoint.at.clone(), breakpoint.on);
         if !self.branches.current().stop_conditions().breakpoints().iter().map(key).eq(wanted.iter().map(key))
         {

@@ -1,4 +1,7 @@
 //! Drives the lookahead, which finds the run's automatic speed and the moments of its story.
+//!
+//! The *lookahead* is a copy of the run that simulates ahead of the cursor. `budget_ms` is always wall-clock
+//! time, as measured by `clock`.
 
 use super::Session;
 use crate::playback::model::Direction;

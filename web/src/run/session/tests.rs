@@ -9,6 +9,8 @@ use super::document::LinkTarget;
 use crate::playback::model::Direction;
 
 const SECOND: u64 = 1_000_000_000;
+/// A time budget that no tick exhausts.
+const AMPLE_BUDGET_MS: f64 = 1e9;
 
 fn open_from_gallery(id: &str) -> Session {
     let entry = gallery().iter().find(|entry| entry.id == id).expect("in the gallery");
@@ -22,7 +24,7 @@ fn tick_until_idle(session: &mut Session, playing: bool) {
     session.playback.set_playing(playing);
     while session.seek_target.is_some() || session.playback.playing {
         wall_ms += 16.0;
-        session.tick(wall_ms, 1e9, || 0.0);
+        session.tick(wall_ms, AMPLE_BUDGET_MS, || 0.0);
     }
 }
 
