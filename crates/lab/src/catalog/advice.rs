@@ -39,6 +39,7 @@ pub fn advice(scenario: &Scenario) -> Vec<Advice> {
     if (workload.timeout.0 as f64) < request_time {
         warn("timeout", "advice-timeout", &[("trip", format_nanos(request_time))]);
     }
+    // The remaining rules apply to any system that has parameters with these ids.
     if has_param("election_min") && has_param("heartbeat") {
         let election_min = settings.duration("election_min");
         let heartbeat = settings.duration("heartbeat");
@@ -51,6 +52,7 @@ pub fn advice(scenario: &Scenario) -> Vec<Advice> {
             warn("election_max", "advice-range", &[]);
         }
     }
+    // A load balancer's health checks.
     if has_param("check_interval") && settings.duration("check_interval") > 0 {
         let interval = settings.duration("check_interval");
         let timeout = settings.duration("check_timeout");
@@ -60,13 +62,14 @@ pub fn advice(scenario: &Scenario) -> Vec<Advice> {
             warn("check_timeout", "advice-check-trip", &[("trip", format_nanos(round_trip))]);
         }
     }
+    // Overload. Closed-loop clients wait for each response, so `rate` does not apply to them.
     if has_param("service") && has_param("workers") && workload.mode != Mode::Closed {
         let (_, _, default_nodes) = algorithm.nodes;
         let nodes = f64::from(scenario.system.nodes.unwrap_or(default_nodes));
         let total_workers = nodes * settings.int("workers").max(1) as f64;
         let fan_out = if has_param("fan_out") { settings.int("fan_out").max(1) as f64 } else { 1.0 };
-        let utilization =
-            workload.rate * fan_out * settings.distribution("service").mean() / 1e9 / total_workers;
+        let mean_service_ns = settings.distribution("service").mean();
+        let utilization = workload.rate * fan_out * mean_service_ns / 1e9 / total_workers;
         if utilization > 1.0 {
             warn("rate", "advice-load", &[("load", format_decimal(utilization, 2))]);
         }

@@ -2,6 +2,8 @@
 //!
 //! The simulator and the systems declare these in static tables. This module converts the tables to the
 //! scenario crate's types, and adds translated labels.
+//!
+//! A *pattern* is a family of algorithms that solve the same problem, such as leader election.
 
 use std::sync::OnceLock;
 
@@ -22,10 +24,15 @@ use crate::catalog::params::{declare_param, value_to_json};
 use crate::catalog::promises::promise_ids;
 use crate::i18n::{labels, text};
 
+// Re-exported for frontends, which do not depend on the registry. `PROMISE_FUNCTIONS` lists each algorithm's
+// `promises` function, and `folder` names the folder of an algorithm's system.
 pub use netsplit_protocols::registry::{PROMISE_FUNCTIONS, folder};
 
 /// The version of the simulator's behavior. Increment it whenever the trace of an unchanged scenario changes.
 pub const ENGINE_SEMANTICS: u32 = 5;
+
+/// The id of the action that starts a spare node.
+pub(crate) const ADD_NODE: &str = "add_node";
 
 /// An owned copy of [`catalog`].
 #[must_use]
@@ -86,6 +93,7 @@ fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
         id: algorithm.id.to_owned(),
         label: labels::system_name(algorithm),
         summary: labels::system_summary(algorithm),
+        // The id of the algorithm that supersedes this one, if any.
         instead: (!algorithm.instead.is_empty()).then(|| algorithm.instead.to_owned()),
         semantics: algorithm.semantics,
         nodes: NodeCount { min, max, default },
@@ -97,6 +105,7 @@ fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
             .map(|preset| without_unknown_params(declare_preset(algorithm, preset), algorithm))
             .collect(),
         messages: message_labels(algorithm).into_iter().map(str::to_owned).collect(),
+        // The old names of message kinds, which documents may still use.
         former: algorithm.former.iter().map(|(old_name, _)| (*old_name).to_owned()).collect(),
         actions: algorithm
             .actions
@@ -156,20 +165,21 @@ pub(crate) fn message_labels(algorithm: &Algorithm) -> Vec<&'static str> {
 
 /// The ids of the operations that a user can issue. An empty list means the default, [`OPERATIONS`].
 fn manual_operations(algorithm: &Algorithm) -> Vec<String> {
+    // An *object* is a data type that the system offers, such as a register or a queue. `aside` marks
+    // background objects, which users cannot call, and `is_special` those other than registers and plain
+    // requests.
     let client_objects = || algorithm.operations.iter().filter(|object| !object.aside);
     let extra_ids = |object: &'static Object| {
         let ids = object.functions.iter().map(|(function, _)| function.id());
         ids.filter(|id| object.is_special() || !OPERATIONS.contains(id))
     };
     let mut ids: Vec<String> = client_objects().flat_map(extra_ids).map(str::to_owned).collect();
+    // A list that is not empty replaces the default, so it has to repeat the default operations.
     if !ids.is_empty() && client_objects().any(|object| !object.is_special()) {
         ids.extend(OPERATIONS.map(str::to_owned));
     }
     ids
 }
-
-/// The id of the action that starts a spare node.
-pub(crate) const ADD_NODE: &str = "add_node";
 
 /// Declares a role and works out how many nodes have it.
 ///

@@ -10,6 +10,7 @@ use crate::catalog::params::value_to_json;
 #[must_use]
 pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
     let mut scenario = Scenario::new(pattern, algorithm);
+    // The load and parameters that the algorithm suggests. A rate of 0 means a closed loop.
     let start =
         registry::find(pattern, algorithm).map_or(Algorithm::DEFAULTS.start, |algorithm| algorithm.start);
     for (param, value) in start.params {

@@ -23,7 +23,7 @@ pub struct GalleryEntry {
     pub title: &'static str,
     /// A translated description of two or three sentences.
     pub notes: &'static str,
-    /// The id of the pattern.
+    /// The id of the pattern (a family of systems), such as `"leader_election"`.
     pub pattern: &'static str,
     /// The id of the algorithm.
     pub algorithm: &'static str,

@@ -16,8 +16,8 @@ pub trait StringId: Copy {
     fn from_id(id: &str) -> Option<Self>;
 }
 
-/// Implements [`StringId`] for an existing enum. A variant with a field names the value that `from_id` gives
-/// it.
+/// Implements [`StringId`] for an existing enum. A variant with a field also lists the value that `from_id`
+/// gives that field, as in `Joining(0) = "joining"`.
 macro_rules! impl_string_id {
     ($name:ty { $($variant:ident $(($field:expr))? = $id:literal),* $(,)? }) => {
         impl $crate::catalog::ids::StringId for $name {
@@ -109,6 +109,8 @@ string_id_enum! {
     }
 }
 
+// The simulator's enums. Their ids appear in serialized data, so they cannot change, even where they differ
+// from the variant's name.
 impl_string_id!(Aspect { Consistency = "consistency", Durability = "durability", Liveness = "liveness" });
 impl_string_id!(Body { Ring = "ring", Client = "client", Balancer = "balancer", Backend = "backend" });
 impl_string_id!(Dot { Full = "", Faint = "faint", Fresh = "fresh", Ring = "ring" });

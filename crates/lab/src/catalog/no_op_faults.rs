@@ -16,6 +16,7 @@ use crate::i18n::text;
 pub fn no_op_reason(scenario: &Scenario, kind: &str) -> Option<String> {
     let system = &scenario.system;
     let algorithm = registry::find(&system.pattern, &system.algorithm)?;
+    // The resources that the system uses with these settings. A fault on any other resource does nothing.
     let uses = (algorithm.uses)(&resolve_settings(algorithm.params, &[&system.params]));
     // A stream transport hides duplicated and reordered messages.
     let all_links_are_streams = || {
@@ -27,6 +28,7 @@ pub fn no_op_reason(scenario: &Scenario, kind: &str) -> Option<String> {
         is_stream(scenario.network.transport) && links.iter().all(|link| link.transport.is_none_or(is_stream))
     };
     let has_requests = scenario.workload.clients > 0 && uses.clients;
+    // Each reason names what is missing or in the way, and selects the message `idle-REASON`.
     let reason = match kind {
         "traffic_spike" | "hot_key" if !has_requests => "clients",
         "traffic_spike" if scenario.workload.mode != Mode::Open => "closed",

@@ -42,6 +42,7 @@ fn link_breaks(experiment: &Experiment, link: &Profile, condition: Condition) ->
         // A system's `timeout` is the bound that it assumes for a round trip.
         let timeout = experiment.instance().settings().duration("timeout");
         let reorder_delay = if is_datagram && link.reorder > 0.0 { link.reorder_by } else { 0 };
+        // A timeout of 0 means that there is none. One direction may take half of the round trip.
         return timeout > 0 && link.latency.sample(P999_DRAW).saturating_add(reorder_delay) > timeout / 2;
     }
     // A lossy link counts as a permanent `loss` fault, unless a stream transport retransmits what it drops.
@@ -54,6 +55,7 @@ pub(crate) fn is_network_too_slow(experiment: &Experiment, promise: &Promise) ->
         return true;
     }
     let Some(timeout) = assumed_timeout(experiment, promise.assuming) else { return false };
+    // The median time of a disk sync. `Value::Law` holds a distribution.
     let sync_delay = match experiment.instance().settings().get("sync") {
         Some(Value::Law(distribution)) => distribution.sample(MEDIAN_DRAW),
         _ => 0,
@@ -68,6 +70,7 @@ pub(crate) fn is_network_too_slow(experiment: &Experiment, promise: &Promise) ->
 /// errors.
 pub(crate) fn has_failing_backend(experiment: &Experiment, promise: &Promise) -> bool {
     let instance = experiment.instance();
+    // `OthersCarry` assumes that the remaining backends can carry the whole load.
     let needs_backends =
         |condition: &Condition| matches!(condition, Condition::BackendsWork | Condition::OthersCarry);
     // An `error_from` of 0 means never.
@@ -90,6 +93,8 @@ pub(crate) fn fault_breaks(experiment: &Experiment, fault: &FaultBlock, conditio
         fault.kind == "crash" && !scripted.or_else(from_chaos).is_some_and(|fault| cuts_power(&fault))
     };
     let stays_down = fault.kind == "crash" && fault.to >= experiment.duration();
+    // Two crashes are harmless: one without a restart under `NoRestart`, and one that kills only the process
+    // under a condition that tolerates it.
     let breaks = |condition: &Condition| {
         condition.broken_by().contains(&fault.kind.as_str())
             && !(*condition == Condition::NoRestart && stays_down)

@@ -1,6 +1,9 @@
 //! Measures a run from the clients' point of view: waiting times, the longest outage, and lost writes.
 //!
 //! An *outage* is a period in which clients wait unusually long and no request succeeds.
+//!
+//! The *cursor* is the run's current position. The fields of the public structs are JSON keys, so their names
+//! are fixed: *asked* means sent, and *answered* means succeeded.
 
 use netsplit_checker::{Call, Cause, Event, Outcome};
 use netsplit_sim::small;
@@ -15,8 +18,10 @@ use crate::run::experiment::Experiment;
 
 /// A wait is unusually long if it exceeds both this multiple of the median latency and [`MIN_LONG_WAIT`].
 const LONG_WAIT_FACTOR: u64 = 4;
+/// 50 ms, in ns.
 const MIN_LONG_WAIT: u64 = 50_000_000;
-/// A stall that delays at least this many new requests is an outage, no matter which clients sent them.
+/// A stall (a period in which requests are pending and none succeeds) that delays at least this many new
+/// requests is an outage, no matter which clients sent them.
 const MIN_DELAYED_REQUESTS: usize = 8;
 /// The approximate limit on the length of [`ClientImpact::waits`].
 const MAX_PLOTTED_WAITS: usize = 160;
@@ -111,6 +116,7 @@ pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact 
         }
         None => translate("ending-served", &[("count", unanswered.to_string())]),
     }];
+    // The second sentence counts the lost writes. If none are known, a consistency violation takes its place.
     let has_violation = || experiment.checks().violations().iter().any(|(_, time)| *time >= from);
     if lost_writes.unwrap_or(0) == 0 && has_violation() {
         sentences.push(translate("ending-contradicted", &[]));
@@ -237,6 +243,7 @@ struct LullDetector {
 impl LullDetector {
     fn new(requests: &Requests, long_wait: u64) -> Self {
         let node_count = requests.clients.iter().max().map_or(0, |last| last + 1);
+        // Each period starts out inverted, so that `min` and `max` below replace both ends.
         let mut active_periods = vec![Period { from: u64::MAX, to: 0 }; node_count];
         let mut delayed = Vec::new();
         let mut longest_delay = 0;

@@ -1,5 +1,9 @@
 //! Summarizes the online checker's progress as a single verdict: does some valid order of the operations
 //! explain the responses that clients received?
+//!
+//! The online checker examines the history while the run is in progress. It gives a result for each kind of
+//! *object* that the system offers, such as registers, queues or locks. The *cursor* is the run's current
+//! position.
 
 use netsplit_sim::declare::Promise;
 use serde::Serialize;
@@ -136,6 +140,7 @@ pub(crate) fn violation_grades(experiment: &Experiment) -> Vec<Grade> {
     }
     let promises = experiment.instance().promises();
     let mut promised_objects = Vec::new();
+    // Only each summary's promise is needed, and that is the same at every event, so event 0 will do.
     for (object_index, summary) in checker.summaries(experiment.instance().history(), 0) {
         if let Some(promise) =
             promises.iter().find(|promise| promise.id == summary.promise && promise.promised)

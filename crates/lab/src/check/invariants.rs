@@ -95,6 +95,7 @@ impl InvariantTerms {
     }
 }
 
+/// Whether the system promises an invariant, and the conditions that the invariant assumes.
 fn promised_and_conditions(experiment: &Experiment, invariant: &str) -> (bool, Vec<Condition>) {
     let promises = experiment.instance().promises();
     let mut conditions = vec![BASE_ASSUMPTION];
@@ -144,6 +145,7 @@ pub(crate) fn violation_grades(experiment: &Experiment) -> Vec<Grade> {
 /// invariants are not being monitored.
 pub(super) fn evidence_for_promise(experiment: &Experiment, promise_id: &str) -> Option<Evidence> {
     let declarations = experiment.instance().algorithm().invariants;
+    // `whole` means that the invariant is the entire promise.
     let invariant = declarations.iter().find(|declared| declared.whole && declared.promise == promise_id)?;
     if !experiment.options.watch_invariants {
         return None;
@@ -172,6 +174,7 @@ pub(crate) fn invariant_results(experiment: &Experiment) -> Vec<CheckResult> {
             continue;
         }
         if let Some(result) = results.iter_mut().find(|result| result.id == violation.invariant) {
+            // `number` counts the violations.
             result.number += 1;
             continue;
         }

@@ -3,6 +3,8 @@
 //! A finite run cannot refute "eventually". This module looks for *stalls* instead: periods in which at least
 //! one request is pending and none succeeds. A stall is a violation if it goes on, with no fault to excuse
 //! it, for longer than the system needs to recover ([`recovery_time`]).
+//!
+//! The *cursor* is the run's current position.
 
 use netsplit_checker::{Event, Outcome};
 use netsplit_sim::declare::{Aspect, Condition};
@@ -91,27 +93,27 @@ fn longest_unexcused(stall: Period, excuses: &[Period]) -> u64 {
 }
 
 /// The periods up to the cursor in which every server was down.
-fn total_outages(experiment: &Experiment) -> Vec<Period> {
+fn all_servers_down_periods(experiment: &Experiment) -> Vec<Period> {
     let meta = &experiment.simulation.core().meta;
     let roles = experiment.instance().algorithm().roles;
     let is_server =
         |node: u32| roles.get(usize::from(meta[node as usize].role)).is_none_or(|role| !role.client);
-    let mut outages = Vec::new();
+    let mut periods = Vec::new();
     let mut running_count = 0_usize;
-    let mut outage_start = None;
+    let mut all_down_since = None;
     let changes = experiment.recorder.lifecycle.iter();
     for change in changes.filter(|change| change.event <= experiment.events() && is_server(change.node)) {
         let is_crash = change.crash_lost_writes.is_some();
         if is_crash {
             running_count = running_count.saturating_sub(1);
-            outage_start = (running_count == 0).then_some(change.time);
+            all_down_since = (running_count == 0).then_some(change.time);
         } else {
             running_count += 1;
-            outages.extend(outage_start.take().map(|from| Period { from, to: change.time }));
+            periods.extend(all_down_since.take().map(|from| Period { from, to: change.time }));
         }
     }
-    outages.extend(outage_start.map(|from| Period { from, to: experiment.now() }));
-    outages
+    periods.extend(all_down_since.map(|from| Period { from, to: experiment.now() }));
+    periods
 }
 
 /// The periods in which the system is not expected to answer, sorted by start time: a fault breaks one of the
@@ -120,7 +122,7 @@ fn excuses(experiment: &Experiment, conditions: &[Condition]) -> Vec<Period> {
     let faults = experiment.faults().into_iter().filter(|fault| fault_breaks(experiment, fault, conditions));
     let mut excuses: Vec<Period> = faults.map(|fault| Period { from: fault.from, to: fault.to }).collect();
     excuses.extend(operator_waits(experiment));
-    excuses.extend(total_outages(experiment));
+    excuses.extend(all_servers_down_periods(experiment));
     small::sort_by_key(&mut excuses, |excuse| excuse.from);
     excuses
 }
@@ -191,6 +193,7 @@ pub(crate) fn unanswered_grade(experiment: &Experiment) -> Option<Grade> {
         fault.from <= now && is_recent(fault.to) && fault_breaks(experiment, fault, promise.assuming)
     };
     let is_excused = experiment.faults().iter().any(is_excusing_fault)
+        // A node is down. An `absent` node is a spare that has not joined yet.
         || experiment.simulation.core().nodes.iter().any(|node| !node.up && !node.absent)
         || is_network_too_slow(experiment, promise)
         || has_failing_backend(experiment, promise)

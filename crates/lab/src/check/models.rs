@@ -3,6 +3,8 @@
 //! The algorithms are in `netsplit_checker`. This module supplies their input, including what only the
 //! servers know (the order of versions and the contents of replicas), and turns their results into
 //! [`Evidence`].
+//!
+//! The *cursor* is the run's current position.
 
 use std::cell::OnceCell;
 
@@ -83,11 +85,12 @@ impl<'a> ModelChecker<'a> {
     }
 
     fn applies(&self, model: &str) -> bool {
-        // Producers only write to a topic, so the models about reads say nothing.
+        // In a message broker, producers only write to a topic, so the models about reads say nothing.
         if self.has_topic() && model != "durable" {
             return false;
         }
         let objects = self.experiment.instance().algorithm().operations;
+        // A *special* object is any other data type, such as a queue or a lock.
         let has_registers = objects.iter().any(|object| !object.is_special());
         // A system without registers still has replicas that can diverge.
         self.answered_count > 0 || (!has_registers && model == "eventual")
@@ -108,6 +111,7 @@ impl<'a> ModelChecker<'a> {
     fn linearizability_summary(&self, step_budget: u64) -> Option<&PrefixSummary> {
         let summary = self.linearizability.get_or_init(|| {
             let mut checker = LiveChecker::new();
+            // Reading a record costs one step, which should not come out of the search's budget.
             let caught_up =
                 checker.feed(self.history(), step_budget.saturating_add(self.records.len() as u64));
             let summary = checker.as_of(self.experiment.events());
@@ -176,6 +180,7 @@ impl<'a> ModelChecker<'a> {
                 )
             }
             (Verdict::Kept, _) => self.kept(),
+            // The search gave up, but linearizability implies every session guarantee.
             _ if report.why == Some(Undecidable::Budget) && self.is_linearizable(step_budget) => self.kept(),
             _ => Self::undecided(match report.why {
                 Some(Undecidable::ValueWrittenTwice) => "values",
@@ -183,6 +188,7 @@ impl<'a> ModelChecker<'a> {
                 Some(Undecidable::NoSession) => "session",
                 Some(Undecidable::NoOrder) => "order",
                 Some(Undecidable::Budget) => "budget",
+                // A guarantee was violated, but it is unclear which one.
                 None => "which",
             }),
         }
@@ -202,6 +208,7 @@ impl<'a> ModelChecker<'a> {
             None => staleness::lower_bound(self.records),
         };
         let Some(report) = report else { return Self::undecided("values") };
+        // `time` is how long the value had been out of date (ns).
         let Some(stalest) = report.stale.iter().max_by_key(|stale| stale.time) else { return self.kept() };
         let args = [
             ("reads", report.reads.to_string()),
@@ -220,6 +227,7 @@ impl<'a> ModelChecker<'a> {
         let is_durability = check == LossCheck::Durability;
         let lost_writes: Vec<usize> = match surviving_versions(&self.data) {
             Some(versions) if is_durability => missing_writes(self.history(), self.records, &versions),
+            // A write that is `Gone` is a durability problem, not a lost update.
             _ => losses.iter().filter(|loss| loss.how != Loss::Gone).map(|loss| loss.write).collect(),
         };
         let Some(&first_write) = lost_writes.first() else { return self.kept() };
@@ -304,7 +312,9 @@ impl<'a> ModelChecker<'a> {
         Evidence { sentence, ..Evidence::default() }
     }
 
-    /// An undecided result, explained by the message `judged-undecided-{reason}`.
+    /// An undecided result, explained by the message `judged-undecided-{reason}`. Common reasons are `budget`
+    /// (the search ran out of steps), `values` (a value was written twice) and `order` (the version order is
+    /// unknown).
     fn undecided(reason: &str) -> Evidence {
         let sentence = translate(&format!("judged-undecided-{reason}"), &[]);
         Evidence { undecided: true, sentence, ..Evidence::default() }

@@ -7,6 +7,8 @@
 //! case, so each has a budget of search steps and is [`Grade::Undecided`] if the budget runs out. Facts that
 //! clients cannot observe, such as the order of versions and the contents of replicas, come from
 //! `Node::data`.
+//!
+//! The *cursor* is the run's current position.
 
 use netsplit_protocols::operations::Object;
 use netsplit_sim::declare::{Aspect, Promise};
@@ -62,7 +64,7 @@ impl CheckResult {
     }
 }
 
-/// A checker's findings, before grading. The last three fields are copied to the [`CheckResult`].
+/// A checker's findings, before grading. [`CheckResult`] documents `sentence`, `first` and `operations`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Evidence {
     /// The number of violations.
@@ -166,6 +168,8 @@ fn run_checks(
 
     // The promises that no model has covered.
     for promise in &promises {
+        // `Object::LISTS` is the object for transactions. Its promise also gets a result for each weaker
+        // isolation level.
         let with_weaker_levels = scope == Scope::AllModels && promise.id == Object::LISTS.promise;
         let is_needed = is_wanted(promise.id) || with_weaker_levels;
         if !is_needed || results.iter().any(|result| result.id == promise.id) {
@@ -205,6 +209,7 @@ fn promise_evidence(
                 || has_failing_backend(experiment, promise);
             Evidence { excused, ..evidence }
         }),
+        // The promise that a write is never lost once a client has read it.
         _ if promise.id == "read_lasts" => model_checker.check_reads_survive().or_else(from_invariant),
         _ => object_evidence(experiment, promise.id, step_budget).or_else(from_invariant),
     };
@@ -219,6 +224,7 @@ fn promise_evidence(
 fn check_weaker_isolation_levels(experiment: &Experiment, promise: &Promise) -> Vec<CheckResult> {
     let records = experiment.instance().history().records();
     let grade_level = |level: IsolationResult| {
+        // A violation is dated at the last completion in its witness.
         let first = level.last.map(|record| (records[record].event, records[record].time));
         let time = first.map_or_else(String::new, |(_, time)| format_time(time));
         let args = [("count", level.count.to_string()), ("names", level.anomaly_names), ("time", time)];
@@ -254,6 +260,7 @@ fn object_evidence(experiment: &Experiment, promise_id: &str, step_budget: u64) 
     }
     let history = experiment.instance().history();
     let mut checkers = ObjectCheckers::new(algorithm);
+    // Reading a record costs one step, which should not come out of the search's budget.
     let caught_up = checkers.feed(history, step_budget.saturating_add(history.records().len() as u64));
     let to_evidence = |summary: &ObjectSummary| {
         let Some(first) = summary.first else {

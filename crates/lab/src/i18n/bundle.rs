@@ -1,6 +1,7 @@
 //! The language bundle: the compiled messages and the gallery of one language, as a single string.
 //!
-//! With the `gallery` feature, the English bundle is part of the program. Without it, load a bundle and pass it to [`install`].
+//! With the `gallery` feature, the English bundle is part of the program. Without it, load a bundle and pass
+//! it to [`install`].
 
 use std::sync::OnceLock;
 

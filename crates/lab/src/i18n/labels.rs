@@ -24,6 +24,7 @@ fn slug(id: &str) -> String {
 
 /// Looks up the message `id` with the system's prefix, and then without it.
 fn find(algorithm: &Algorithm, id: &str) -> Option<String> {
+    // `words` is the id prefix of algorithms that share their messages.
     let prefix = if algorithm.words.is_empty() { algorithm.id } else { algorithm.words };
     lookup(&format!("{}-{id}", slug(prefix))).or_else(|| lookup(id))
 }
@@ -148,8 +149,8 @@ pub fn action(algorithm: &Algorithm, action: &ActionKind) -> String {
     literal_or_message(action.label, algorithm, &format!("action-{}", slug(action.id)))
 }
 
-/// Returns the one-word name of a system's operator action, for a small button. This is the message's `.short`
-/// attribute, which most actions do not have.
+/// Returns the one-word name of a system's operator action, for a small button. This is the message's
+/// `.short` attribute, which most actions do not have.
 #[must_use]
 pub fn short_action(algorithm_id: &str, action_id: &str) -> Option<String> {
     let algorithm = registry::algorithms().find(|algorithm| algorithm.id == algorithm_id)?;
@@ -168,15 +169,15 @@ pub fn preset_summary(algorithm: &Algorithm, preset: &Preset) -> String {
     find(algorithm, &format!("preset-{}.summary", slug(preset.id))).unwrap_or_default()
 }
 
-/// Returns a plain-language sentence stating that a guarantee or consistency model holds, or that it does
-/// not. Returns `None` if there is no such message.
+/// Returns a plain-language sentence stating that a promise or consistency model holds, or that it does not.
+/// Returns `None` if there is no such message.
 #[must_use]
 pub fn promise_outcome(algorithm: &Algorithm, promise: &str, holds: bool) -> Option<String> {
     find(algorithm, &format!("outcome-{}{}", slug(promise), if holds { "" } else { ".not" }))
 }
 
-/// Returns the sentence that states a guarantee. Its message is named by [`Promise::sentence`], or by the
-/// guarantee's id if that is empty.
+/// Returns the sentence that states a promise. Its message is named by [`Promise::sentence`], or by the
+/// promise's id if that is empty.
 #[must_use]
 pub fn promise(algorithm: &Algorithm, promise: &Promise) -> String {
     let id = if promise.sentence.is_empty() { promise.id } else { promise.sentence };
@@ -202,6 +203,7 @@ pub(crate) fn metric(id: &str) -> String {
 pub(crate) fn operation_target(function: Function, key: u64) -> String {
     let name = names::format_key(key);
     match function {
+        // A lock that is named "lock" gets a phrase without the name.
         Function::Acquire | Function::Release if name == "lock" => text::translate("named-lock", &[]),
         Function::Acquire | Function::Release => text::translate("named-lock-of", &[("name", name)]),
         _ => name,

@@ -1,6 +1,7 @@
 //! Formats and parses numbers, durations and times in the active language.
 //!
-//! The format is English unless [`install`] is called. Documents, exports and the command line always use English.
+//! The format is English unless [`install`] is called. Documents, exports and the command line always use
+//! English.
 
 use std::sync::OnceLock;
 
@@ -49,9 +50,11 @@ impl NumberFormat {
     /// Inserts thousands separators into an integer, which may be negative.
     pub(crate) fn group_digits(&self, digits: &str) -> String {
         let (sign, digits) = digits.strip_prefix('-').map_or(("", digits), |rest| ("-", rest));
+        let min_grouped_digits = self.least;
+        let needs_separators = digits.len() >= min_grouped_digits;
         let mut out = String::from(sign);
         for (index, digit) in digits.chars().enumerate() {
-            if index > 0 && digits.len() >= self.least && (digits.len() - index).is_multiple_of(3) {
+            if index > 0 && needs_separators && (digits.len() - index).is_multiple_of(3) {
                 out.push(self.group);
             }
             out.push(digit);
@@ -106,6 +109,7 @@ pub fn format_duration(nanos: u64) -> String {
         1_000_000..1_000_000_000 => (1_000_000, "ms"),
         _ => (1_000_000_000, "s"),
     };
+    // Rounding to the nearest thousandth can give 1000, which carries over into the whole part.
     let thousandths = (nanos % unit * 1000 + unit / 2) / unit;
     let whole = nanos / unit + thousandths / 1000;
     let fraction = thousandths % 1000;

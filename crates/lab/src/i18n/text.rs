@@ -1,7 +1,7 @@
 //! Looks up messages in the active [`bundle`] and fills in their arguments.
 //!
-//! Messages are Fluent source that `netsplit_words::messages::compile` has turned into one line each: the id, a
-//! NUL, and the text, in which control characters mark arguments and select expressions.
+//! Messages are Fluent source that `netsplit_words::messages::compile` has turned into one line each: the id,
+//! a NUL, and the text, in which control characters mark arguments and select expressions.
 //!
 //! Documents refer to node states, facts and captions in English, whatever the active language is. For that
 //! purpose, a translated bundle keeps the English text of those messages under `ID.en`.
@@ -16,7 +16,10 @@ use netsplit_sim::view::{Arg, Localized, Text};
 use crate::i18n::bundle;
 use crate::i18n::numbers::{self, NumberFormat, active_format, format_duration};
 
-// The control characters in a compiled message.
+// The control characters in a compiled message:
+//
+//     argument: ARGUMENT_START name NAME_END
+//     select:   SELECT_START name NAME_END (VARIANT_START key KEY_END text)... SELECT_END
 const ARGUMENT_START: u8 = 1;
 const NAME_END: char = '\u{2}';
 const SELECT_START: u8 = 3;
@@ -38,7 +41,7 @@ fn find(id: &str) -> Option<&'static str> {
         // Do not cache an empty index: a bundle may still be installed.
         None if bundle::contents().is_empty() => return None,
         None => LINE_INDEX.get_or_init(|| {
-            let messages = bundle::sections().0;
+            let (messages, _gallery) = bundle::sections();
             let line_ends = messages.match_indices('\n').map(|(newline, _)| newline as u32 + 1);
             (messages, std::iter::once(0).chain(line_ends).collect())
         }),
@@ -110,7 +113,7 @@ pub fn render_localized_in_english(text: String) -> String {
     render_message(message, english, &numbers::ENGLISH)
 }
 
-/// Renders `compiled` with the arguments of `message`. If there is no compiled text, returns the message's id.
+/// Renders `compiled` with the arguments of `message`. Without a compiled text, returns the message's id.
 fn render_message(message: Localized, compiled: Option<&str>, format: &NumberFormat) -> String {
     let mut out = String::new();
     render(compiled.unwrap_or(message.id()), &|name| message.arg(name), format, &mut out);
@@ -158,7 +161,10 @@ fn label_translations() -> &'static [(&'static str, String)] {
     if bundle::contents().is_empty() {
         return &[];
     }
-    TRANSLATIONS.get_or_init(|| bundle::sections().0.lines().filter_map(parse_line).collect())
+    TRANSLATIONS.get_or_init(|| {
+        let (messages, _gallery) = bundle::sections();
+        messages.lines().filter_map(parse_line).collect()
+    })
 }
 
 /// Translates the English label of a state or fact, such as "Leader". Other text is returned unchanged.
@@ -186,7 +192,7 @@ pub fn problem_sentence(sentence: &ProblemMessage) -> String {
     translate(sentence.id, &args)
 }
 
-/// Returns a short description of an assumption that a guarantee depends on.
+/// Returns a short description of an assumption that a promise depends on.
 #[must_use]
 pub fn condition_name(condition: Condition) -> String {
     translate(&format!("condition-{}", condition.id()), &[])
@@ -205,7 +211,8 @@ pub fn render_text(text: &Text, node_name: impl Fn(u32) -> String) -> String {
     render_with_id(text.id, text, node_name)
 }
 
-/// Like [`render_text`], but renders an attribute of the message. Returns `None` if the message lacks that attribute.
+/// Like [`render_text`], but renders an attribute of the message. Returns `None` if the message lacks that
+/// attribute.
 pub(crate) fn render_attribute(
     text: &Text,
     attribute: &str,
@@ -231,13 +238,15 @@ fn render_with_id(id: &str, text: &Text, node_name: impl Fn(u32) -> String) -> S
         })
         .collect();
     let sentence = translate(id, &args);
+    // The reserved argument `Text::LABEL` names an outer message that wraps this one.
     match args.iter().find(|(key, _)| *key == Text::LABEL) {
         Some((_, label)) => translate(label, &[("sentence", sentence)]),
         None => sentence,
     }
 }
 
-/// Appends a compiled message to `out`. `arg` returns the value of an argument. A missing one appears as `$name`.
+/// Appends a compiled message to `out`. `arg` returns the value of an argument. A missing one appears as
+/// `$name`.
 fn render<'a>(text: &str, arg: &dyn Fn(&str) -> Option<&'a str>, format: &NumberFormat, out: &mut String) {
     let mut rest = text;
     while let Some(start) = rest.bytes().position(|byte| matches!(byte, ARGUMENT_START | SELECT_START)) {
@@ -267,8 +276,8 @@ fn render<'a>(text: &str, arg: &dyn Fn(&str) -> Option<&'a str>, format: &Number
     out.push_str(rest);
 }
 
-/// Returns the text of the variant whose key is `value`, or else the value's plural category. Falls back to the
-/// default variant, which is the last.
+/// Returns the text of the variant whose key is `value`, or else the value's plural category. Falls back to
+/// the default variant, which is the last.
 fn select_variant<'a>(compiled: &'a str, value: &str, format: &NumberFormat) -> Option<&'a str> {
     let variants = || compiled.split(VARIANT_START).filter_map(|variant| variant.split_once(KEY_END));
     let with_key = |wanted: &str| variants().find(|(key, _)| *key == wanted);

@@ -81,7 +81,7 @@ impl Instance {
         (self.algorithm.promises)(&self.settings)
     }
 
-    /// The operations of the instance's clients, up to the frontier.
+    /// The operations of the instance's clients, up to the furthest point simulated so far.
     #[must_use]
     pub fn history(&self) -> &History {
         &self.history

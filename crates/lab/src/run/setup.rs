@@ -1,4 +1,7 @@
 //! Builds the initial simulation from a validated scenario: parameters, workload, network and zones.
+//!
+//! A [`Profile`] holds the properties of a link, such as latency and loss. Its `own` field lists the message
+//! kinds that have their own latency.
 
 use netsplit_protocols::parts::workload::{Arrivals, Workload};
 use netsplit_protocols::registry::{self, Algorithm, Setup};
@@ -48,6 +51,7 @@ pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -
         spares: algorithm.spares,
         settings,
         overrides,
+        // No node has an index yet, so all link overrides are skipped.
         network: build_network(scenario, &|_| None),
         // Zone 0 is for the nodes that the scenario assigns to no zone.
         zones: zones
@@ -67,6 +71,7 @@ pub(crate) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> Built
         let network = build_network(scenario, &|name| node_index(simulation.as_ref(), name));
         simulation = (algorithm.build)(&Setup { network, ..setup });
     }
+    // The restart time applies to servers only.
     for node in (0..simulation.core().meta.len() as u32).map(NodeId) {
         let role = algorithm.roles.get(usize::from(simulation.core().meta[node.index()].role));
         if role.is_none_or(|role| !role.client) {
@@ -163,6 +168,7 @@ fn add_zone_profiles(network: &mut Network, scenario: &Scenario, base: &Profile)
     let zone_count = zones.len() + 1;
     let zone_number = |name: &str| zones.iter().position(|zone| zone.name == name).map(|index| index + 1);
     network.zones = zone_count as u16;
+    // A matrix of profile indices, with one row for each sending zone. Profile 0 is the base profile.
     network.by_zone = vec![0; zone_count * zone_count];
     for entry in &scenario.topology.zone_latency {
         let (Some(from), Some(to)) = (zone_number(&entry.from), zone_number(&entry.to)) else { continue };

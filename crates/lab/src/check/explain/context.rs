@@ -1,8 +1,13 @@
 //! Lays out the operations surrounding a violation for a diagram.
 //!
+//! A *witness* is a minimal set of operations that no valid order explains, and the *culprit* is the one
+//! whose response completes the violation.
+//!
 //! The diagram has one lane per client and one bar per operation on the key. It also shows a linearization of
 //! all operations except the culprit, and the key's value along that order. The operations of a witness can
 //! be far apart, so only *spans* of time around them are shown, and the gaps between spans are collapsed.
+//!
+//! The fields of the public structs are JSON keys, so their names are fixed.
 
 use netsplit_checker::Record;
 use netsplit_checker::linear::{End, Op};
@@ -71,6 +76,7 @@ pub(crate) fn witness_context(
     let records = experiment.instance().history().records();
     let key_history = KeyHistory::new(records, checker.registers(), violation)?;
     let ops = key_history.ops.list();
+    // The witness's operations, as indices in `ops`.
     let witness_ops =
         key_history.witness().map_or_else(|| vec![key_history.culprit], |witness| witness.sources);
     let witness_periods: Vec<Period> =
@@ -82,6 +88,7 @@ pub(crate) fn witness_context(
     let mut client_nodes: Vec<u32> = Vec::new();
     let mut total_ops = 0;
     for (index, op) in ops.iter().enumerate() {
+        // Skip operations that say nothing about the key: reads without a result, and anything that failed.
         if !op.is_relevant() || matches!(op.end, End::Failed(_)) {
             continue;
         }
@@ -97,12 +104,13 @@ pub(crate) fn witness_context(
             client_nodes.push(client_node);
         }
         bar_of_op[index] = Some(bars.len());
+        let is_read_only = op.action.observes();
         bars.push(OperationBar {
             // Replaced by the lane's index below, once all clients are known.
             client: client_node as usize,
             from: period.from,
             to: response_time(records, op),
-            write: !op.action.observes(),
+            write: !is_read_only,
             label: key_history.label(op.action),
             number: witness_position.map_or(0, |position| position + 1),
             odd: index == key_history.culprit,
@@ -140,6 +148,7 @@ pub(crate) fn witness_context(
         bars,
         order,
         held: value_changes,
+        // The linearization may include the culprit, which never counts as explained.
         fits: (linearization.len().min(total_ops - 1), total_ops),
         spans: with_hidden_counts(records, ops, &spans),
     })

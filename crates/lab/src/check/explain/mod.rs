@@ -36,6 +36,7 @@ pub(crate) fn describe_operation(experiment: &Experiment, invoke: usize) -> Stri
         Some((time, Outcome::Ok(value))) => (Some(time), value),
         _ => (None, None),
     };
+    // `shown-write-open` describes a write that has no successful response.
     let (value, message_id) = match call {
         Call::Write { value, .. } | Call::Cas { new: value, .. } => {
             (Some(*value), if answered_at.is_some() { "shown-write" } else { "shown-write-open" })

@@ -1,5 +1,9 @@
 //! Describes operations and violations on objects other than registers, such as queues, locks and
 //! transactions.
+//!
+//! The *culprit* is the operation whose response completes a violation. The public types have fixed field
+//! names: in a `WitnessOperation`, `odd` marks the culprit and `words` is a short label, and `Finding::shown`
+//! lists the operations.
 
 use netsplit_checker::{Call, Event, History, ObjectCall, Outcome};
 use netsplit_protocols::operations::{Model, Object};
@@ -62,6 +66,7 @@ fn format_transaction(history: &History, invoke: usize, response: Response) -> S
     let mut reads = Step::decode_reads(history.list(response.record)).into_iter();
     let format_step = |step: Step| {
         let key = names::format_key(step.key);
+        // Appending 0 encodes a read.
         match step.append {
             0 => format!("{key} {}", reads.next().map_or_else(|| "?".to_owned(), value_list)),
             element => format!("{key} + {}", names::format_value(element)),
@@ -119,6 +124,8 @@ fn describe_completed(history: &History, invoke: usize, call: &ObjectCall, respo
         Function::Erase => (call.value + 1).to_string(),
         _ => names::format_value(call.value),
     };
+    // `-none` selects the message for an operation that had no effect, and `-part` for a partial search
+    // result.
     let id_suffix = match (function, response.value) {
         (Function::Dequeue, None) | (Function::Transfer | Function::Remove | Function::Erase, Some(0)) => {
             "-none"
@@ -126,6 +133,7 @@ fn describe_completed(history: &History, invoke: usize, call: &ObjectCall, respo
         (Function::Search, _) if !search.partial_shards.is_empty() => "-part",
         _ => "",
     };
+    // The message's second argument: the shards that responded to a search, or else the call's second key.
     let other =
         if function == Function::Search { search.partial_shards } else { names::format_key(call.other) };
     let args = [("key", labels::operation_target(function, call.key)), ("value", value), ("other", other)];
@@ -191,12 +199,15 @@ fn object_finding(
     let args = [
         ("client", culprit.map_or_else(String::new, |op| op.client.clone())),
         ("what", culprit.map_or_else(String::new, |op| op.words.clone())),
+        // The client of the conflicting operation.
         ("newer", conflicting.map_or_else(String::new, |op| op.client.clone())),
         ("time", format_time(mark.time)),
         ("count", operations.len().to_string()),
+        // The numbers of operations checked in total, and on the culprit's key.
         ("all", format_count(checked_count as u64)),
         ("own", format_count(counterexample.object_operations as u64)),
         ("key", key),
+        // The number of an operation that is shown only to make the proof easier to follow.
         ("beside", counterexample.redundant.map_or_else(String::new, |index| (index + 1).to_string())),
     ];
 

@@ -2,6 +2,10 @@
 //!
 //! [`netsplit_checker::witness`] finds the operations involved. This module puts them into words for the
 //! page, the command line and reports.
+//!
+//! Those operations are the *witness*, and the one whose response completes the violation is the *culprit*.
+//! The public types have fixed field names: in a `WitnessOperation`, `odd` marks the culprit and `words` is a
+//! short label.
 
 use netsplit_checker::linear::{End, Op, Ops};
 use netsplit_checker::live::{LiveChecker, Violation};
@@ -139,7 +143,8 @@ impl KeyHistory {
                 ("to", to.map(format_time).unwrap_or_default()),
                 ("other", conflict.map_or_else(String::new, |conflict| (conflict + 1).to_string())),
             ];
-            let is_write = !op.action.observes();
+            let is_read_only = op.action.observes();
+            let is_write = !is_read_only;
             let is_culprit = index == culprit;
             let message_id = match to {
                 Some(_) if is_write => "shown-write",
@@ -164,6 +169,7 @@ fn find_conflict(ops: &[Op], culprit: usize) -> Option<usize> {
             return false;
         };
         let completed_earlier = matches!(op.end, End::Done(record) if record < read.begin);
+        // Value id 0 is the initial state, which cannot be newer than what the culprit read.
         completed_earlier && value != 0 && value != read_value
     };
     (0..ops.len()).filter(|index| conflicts(&ops[*index])).max_by_key(|index| ops[*index].end.position())
@@ -192,8 +198,9 @@ pub(super) fn register_finding(
     let witness = key_history.as_ref().and_then(KeyHistory::witness);
     let (operations, conflict_index) = match (&key_history, &witness) {
         (Some(key_history), Some(witness)) if kind != FindingKind::UnwrittenValue.id() => {
-            let conflict = find_conflict(witness.ops.list(), witness.last);
-            (key_history.describe(experiment, witness.ops.list(), witness.last, conflict), conflict)
+            let culprit = witness.last;
+            let conflict = find_conflict(witness.ops.list(), culprit);
+            (key_history.describe(experiment, witness.ops.list(), culprit, conflict), conflict)
         }
         // Show only the culprit. Either no witness was found, or it read a value that was never written,
         // which is a violation on its own.
@@ -215,6 +222,8 @@ pub(super) fn register_finding(
         (Some(conflict_end), Some(culprit)) => culprit.from.saturating_sub(conflict_end),
         _ => 0,
     };
+    // `what` and `last` are the culprit's label and number, and `newer` and `other` are the conflicting
+    // operation's. `all` counts the operations checked in total, and `own` those on this key.
     let args = [
         ("client", client),
         ("what", culprit.map_or_else(|| key.clone(), |op| op.words.clone())),

@@ -1,5 +1,9 @@
 //! Compares the timelines of two scenarios: finds the first difference, describes the differences, and
 //! encodes them as a [`Branch`].
+//!
+//! A scenario's *timeline* is its faults, actions and operations. In a [`Branch`], `of` names the parent,
+//! `from` is the start time, and `keep` says whether the parent's entries from that time on are inherited
+//! too. A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
 use netsplit_scenario::{Action, Branch, Duration, Fault, Operation, Scenario};
 use netsplit_sim::small;
@@ -26,6 +30,8 @@ impl Entry for Fault {
         let end =
             |fault: &Self| fault.lasts.map_or(u64::MAX, |duration| fault.at.0.saturating_add(duration.0));
         let only_duration_differs = Self { lasts: other.lasts, ..self.clone() } == *other;
+        // If only the duration changed, the runs agree until the earlier end. Chaos entries do not get this
+        // shortcut.
         if only_duration_differs && self.chaos().is_none() {
             end(self).min(end(other))
         } else {
@@ -34,6 +40,7 @@ impl Entry for Fault {
     }
     fn label(&self) -> String {
         let mut label = fault_label(self);
+        // Lowercase the first letter, because the label appears inside a phrase.
         label.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
         label
     }
@@ -188,8 +195,10 @@ fn expand_branches(document: &Scenario) -> Vec<(usize, Scenario)> {
     let mut expanded = vec![(0, Scenario { branches: Vec::new(), ..document.clone() })];
     for branch in &document.branches {
         let parent = document.branches.iter().position(|other| Some(&other.name) == branch.of.as_ref());
+        // Add 1 to skip the main branch. The `min` guards against a parent that is listed after its child.
         let parent = parent.map_or(0, |index| index + 1).min(expanded.len() - 1);
-        let scenario = apply_branch(&expanded[parent].1, branch);
+        let (_, parent_scenario) = &expanded[parent];
+        let scenario = apply_branch(parent_scenario, branch);
         expanded.push((parent, scenario));
     }
     expanded
@@ -207,11 +216,13 @@ fn describe_branch_changes(before: &Scenario, after: &Scenario, phrases: &mut Ve
     for (index, branch) in after.branches.iter().enumerate() {
         let (parent, scenario) = &new[index + 1];
         if let Some(old_index) = counterpart(&before.branches, index, &branch.name) {
-            describe_timeline_changes(&old[old_index + 1].1, scenario, &EDIT_WORDING, phrases);
+            let (_, old_scenario) = &old[old_index + 1];
+            describe_timeline_changes(old_scenario, scenario, &EDIT_WORDING, phrases);
         } else {
             // Describe a new branch by how it differs from its parent, or else by its name.
             let len_before = phrases.len();
-            describe_timeline_changes(&new[*parent].1, scenario, &EDIT_WORDING, phrases);
+            let (_, parent_scenario) = &new[*parent];
+            describe_timeline_changes(parent_scenario, scenario, &EDIT_WORDING, phrases);
             if phrases.len() == len_before {
                 phrases.push(translate(EDIT_WORDING.added, &[("what", branch.name.clone())]));
             }

@@ -7,6 +7,8 @@
 //! Branches share their snapshots and event log up to the point where they diverge. An inactive branch keeps
 //! its experiment while the memory budget allows. After that it is evicted, and rebuilt from the most similar
 //! branch when it is needed.
+//!
+//! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 
 pub mod diff;
 
@@ -99,13 +101,15 @@ impl Branches {
         let mut main = scenario.clone();
         let branches = std::mem::take(&mut main.branches);
         let compare = main.compare.take();
+        // The saved view belongs to the current branch, so every other branch gets an empty one.
         if current_name.is_some() {
             main.view = View::default();
         }
         let mut tree = Self::from_experiment(Experiment::open(&main)?);
         tree.compare = compare;
         for branch in &branches {
-            let parent_index = branch.of.as_ref().and_then(|name| tree.index_by_name(name));
+            let parent_name = branch.of.as_ref();
+            let parent_index = parent_name.and_then(|name| tree.index_by_name(name));
             let parent = &tree.branches[parent_index.unwrap_or(0)];
             let mut child = diff::apply_branch(parent.document(), branch);
             child.view = View::default();
@@ -238,7 +242,8 @@ impl Branches {
         let branch = &self.branches[self.current];
         let has_children = self.branches.iter().any(|other| other.parent == Some(branch.id));
         let Some(parent) = self.parent(branch).filter(|_| !has_children) else {
-            return Ok(self.edit(change)?.0);
+            let (result, _new_branch) = self.edit(change)?;
+            return Ok(result);
         };
         let mut changed = self.current().fork();
         let result = change(&mut changed)?;
@@ -270,11 +275,13 @@ impl Branches {
         let now = self.current().now();
         let mut fork = self.current().fork();
         fork.discard_future();
+        // The branches share everything up to and including `now`.
         self.branch_off(&translate("branch-fork", &[("at", format_time(now))]), now + 1, fork)
     }
 
     /// Adds a child of the current branch, makes it current, and returns its id.
     fn branch_off(&mut self, name: &str, from: u64, experiment: Experiment) -> Result<u32, Problems> {
+        // The list includes the main branch, which does not count toward the limit.
         if self.branches.len() > limits::BRANCHES {
             let accepted = format!("at most {} branches", limits::BRANCHES);
             let problem = Problem::new("out_of_range", "branches", "problem-branches", accepted);
@@ -373,6 +380,7 @@ impl Branches {
             self.activate(parent.and_then(|id| self.index_by_id(id)).unwrap_or(0))?;
         }
         let branch = self.branches.remove(index);
+        // The removal shifted all later branches down by one.
         self.current -= usize::from(self.current > index);
         self.compare.take_if(|compare| compare.branch.as_ref() == Some(&branch.name));
         for child in self.branches.iter_mut().filter(|child| child.parent == Some(id)) {
@@ -394,7 +402,7 @@ impl Branches {
         self.document_with_view(self.current().document())
     }
 
-    /// The document with all branches, using the view and semantics of `current`.
+    /// The document with all branches, using the view and the semantics versions of `current`.
     fn document_with_view(&self, current: &Scenario) -> Scenario {
         let mut scenario = self.branches[0].document().clone();
         scenario.compare.clone_from(&self.compare);

@@ -3,6 +3,9 @@
 //! A condition is either an *occurrence*, such as the arrival of a message, or a *state*, such as a metric
 //! above a threshold. [`has_occurred`] detects occurrences and [`condition_holds`] tests states. Testing a
 //! state is expensive, so it is done only when [`may_have_changed`] returns true.
+//!
+//! A [`Breakpoint`] keeps its condition in `at`, and `on` says whether it is enabled. A *fact* is a labeled
+//! value in a node's view. The *cursor* is the run's current position.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::history::{Observation, ObservationKind, Outcome};
@@ -19,7 +22,8 @@ use crate::run::time_travel::Position;
 
 /// The checker's step budget for each evaluation of a promise.
 const PROMISE_CHECK_STEPS: u64 = 100_000;
-/// The `together` metric takes quadratic time, so it is undefined for more servers than this.
+/// The `together` metric ([`max_reachable_servers`]) takes quadratic time, so it is undefined for more
+/// servers than this.
 const MAX_SERVERS_FOR_REACHABILITY: usize = 256;
 
 /// The current value of a node's fact, by its English label. The labels `"state"` and `"caption"` select
@@ -33,7 +37,7 @@ pub(crate) fn fact_value(experiment: &Experiment, node: u32, label: &str) -> Opt
     if label == "state" && !state.up {
         return Some("crashed".to_owned());
     }
-    // This runs after each of the node's events, so request no more detail than needed.
+    // This runs after each of the node's events, so request no more detail than needed. `Dot` is the least.
     let view = |detail| experiment.simulation.observe(NodeId(node), detail);
     match label {
         "state" => Some(text::english_label(view(Detail::Dot).role)),
@@ -78,6 +82,7 @@ fn metric_value(experiment: &Experiment, id: &str) -> Option<f64> {
         "waiting" => Some(core.nodes.iter().map(|node| u64::from(node.queued)).sum::<u64>() as f64),
         "up" => Some(running_servers(experiment).len() as f64),
         "together" => max_reachable_servers(experiment).map(|count| count as f64),
+        // The lab counts lost writes itself, because a node forgets what it acknowledged when it crashes.
         LOST_WRITES_SERIES
             if experiment.instance().algorithm().series.iter().any(|series| series.id == id) =>
         {

@@ -46,6 +46,7 @@ impl GoalTracker {
         let now = experiment.now();
         for (condition, since) in self.conditions.iter().zip(&mut self.true_since) {
             *since = match condition {
+                // An occurrence cannot be tested afterward, so keep it if it lies in the past.
                 StopCondition::Event(..) | StopCondition::Message(_) => since.filter(|since| *since <= now),
                 StopCondition::At(time) => (*time <= now).then_some(*time),
                 _ => {

@@ -2,6 +2,9 @@
 //!
 //! A breakpoint is edge-triggered: it fires when its condition becomes true, and not again while it stays
 //! true. A goal is a set of conditions that stops the run once, when all of them hold together.
+//!
+//! Expensive conditions are *polled* instead of being tested after every event: either at each of the
+//! recorder's periodic samples, or once per chart bucket, which spans several samples.
 
 pub(crate) mod evaluate;
 pub(crate) mod goal;
@@ -32,14 +35,14 @@ pub enum StopCondition {
     /// [`EventKind`](crate::catalog::ids::EventKind), `"notable"` for a note that a node marks as important,
     /// or `"failed"` for a failed operation.
     Event(String, Option<u32>),
-    /// A message arrives whose kind has this index in the legend.
+    /// A message arrives whose kind has this index in the algorithm's `messages`.
     Message(u8),
     /// `(id, above, threshold)`: a metric rises above the threshold, or falls below it if `above` is false.
     /// The id names one of the algorithm's series or of [`COMMON_METRICS`]. Polled at every sample.
     Metric(String, bool, f64),
-    /// `(node, label, value)`: a fact of the node takes this value. The labels `"state"` and `"caption"`
-    /// select those parts of its view. As in documents, both strings are in English regardless of the display
-    /// language.
+    /// `(node, label, value)`: a fact (a labeled value in the node's view) takes this value. The labels
+    /// `"state"` and `"caption"` select those parts of the view. As in documents, both strings are in English
+    /// regardless of the display language.
     Fact(u32, String, String),
     /// `(promise id, grade id)`: the promise gets this grade. `"violated"` matches every grade that means it
     /// does not hold. Polled once per chart bucket.

@@ -1,4 +1,7 @@
 //! Converts breakpoints to and from their form in documents.
+//!
+//! A [`BreakpointSpec`] is a flat record of optional fields, and those that are set determine the kind of
+//! condition. A [`Breakpoint`] keeps its condition in `at`, and `on` says whether it is enabled.
 
 use netsplit_scenario::{BreakpointSpec, Duration, limits};
 
@@ -81,6 +84,7 @@ fn from_spec(experiment: &Experiment, spec: &BreakpointSpec) -> Option<Breakpoin
         StopCondition::Event(kind.clone(), node)
     } else if let Some(name) = &spec.message {
         let algorithm = experiment.instance().algorithm();
+        // The document may use a former name of the message kind.
         let renamed = algorithm.former.iter().find(|(old_name, _)| old_name == name);
         let name = renamed.map_or(name.as_str(), |(_, new_name)| new_name);
         let kind = algorithm.messages.iter().position(|kind| kind.label == name)?;

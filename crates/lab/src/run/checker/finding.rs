@@ -1,5 +1,8 @@
 //! The explanation of a consistency violation, as plain data. The `check` layer builds it, and the experiment
 //! caches it.
+//!
+//! The field names are JSON keys, so they cannot change. Elsewhere, `shown` is called the *witness*, the
+//! `odd` operation the *culprit*, and `clash` the *conflicting* operation.
 
 use crate::catalog::ids::StringId;
 use crate::catalog::ids::string_id_enum;

@@ -98,6 +98,7 @@ impl OnlineChecker {
     /// Merges the sorted violations of both checkers into `violations`.
     fn merge_violations(&mut self) {
         let object_marks = self.objects.as_ref().map_or(&[][..], ObjectCheckers::violations);
+        // Equal counts mean that neither checker has found anything new.
         if self.violations.len() == self.registers.violations().len() + object_marks.len() {
             return;
         }

@@ -28,7 +28,7 @@ pub(super) trait ObjectChecker {
     fn boxed_clone(&self) -> Box<dyn ObjectChecker>;
 }
 
-/// A minimal set of operations that proves a violation.
+/// A *witness*: a minimal set of operations that proves a violation.
 #[derive(Default)]
 pub(crate) struct Counterexample {
     /// The history indices of the operations' invocations.
@@ -104,6 +104,7 @@ pub(crate) struct IsolationResult {
 pub(crate) fn weaker_isolation_results(experiment: &Experiment) -> Vec<IsolationResult> {
     let has_transactions =
         experiment.instance().algorithm().operations.iter().any(|object| object.model == Model::Lists);
+    // `Lists` is the model for transactions. The `const` test lets a build without them omit the checker.
     if const { is_compiled_in(Model::Lists) } && has_transactions {
         check_weaker_levels(experiment)
     } else {
@@ -125,7 +126,8 @@ impl ObjectCheckers {
         Self { records_fed: 0, objects: objects.collect(), violations: Vec::new(), completions: Vec::new() }
     }
 
-    /// The index of the object that has this call's function. Background objects count too, so `offers` won't do.
+    /// The index of the object that has this call's function. This avoids `Object::offers`, which leaves out
+    /// the objects that only the system itself calls.
     fn object_index(&self, call: &Call) -> Option<usize> {
         let Call::Other(call) = call else { return None };
         let function = function_of(call);

@@ -85,8 +85,8 @@ pub(super) fn checker_for(model: Model) -> Option<Box<dyn ObjectChecker>> {
             new_checker(counter::Counter, counter_action)
         }
         Model::Lock if const { is_compiled_in(Model::Lock) } => new_checker(mutex::Mutex, mutex_action),
-        Model::Accounts(each) if const { is_compiled_in(Model::Accounts(0)) } => {
-            new_checker(accounts::Accounts { each }, accounts_action)
+        Model::Accounts(initial_balance) if const { is_compiled_in(Model::Accounts(0)) } => {
+            new_checker(accounts::Accounts { each: initial_balance }, accounts_action)
         }
         _ => return None,
     })
@@ -112,6 +112,8 @@ fn queue_action(
 ) -> queue::Action {
     match (function_of(call), response.map(|response| response.value)) {
         (Function::Enqueue, _) => queue::Action::Enqueue(elements.intern(call.value)),
+        // A dequeue whose result is unknown, one that found the queue empty, and one that returned an
+        // element.
         (_, None) => queue::Action::Take,
         (_, Some(None)) => queue::Action::Empty,
         (_, Some(Some(element))) => queue::Action::Took(elements.intern(element)),
@@ -174,6 +176,7 @@ fn accounts_action(
     response: Option<Response<'_>>,
 ) -> accounts::Action {
     if function_of(call) == Function::Transfer {
+        // A transfer returns 1 if it moved the money.
         let done = response.map(|response| response.value == Some(1));
         let amount = i64::try_from(call.value).unwrap_or(i64::MAX);
         return accounts::Action::Transfer { from: call.key, to: call.other, amount, done };

@@ -3,6 +3,10 @@
 //! Transactions read and append to lists, as in the Elle checker. Each element is appended only once, so a
 //! read reveals the order of all earlier appends, and a violation usually shows up as a cycle of dependencies
 //! between transactions.
+//!
+//! A *witness* is the evidence for one anomaly, usually such a cycle, and a *link* is one edge of it. A
+//! transaction consists of [`Step`]s, in which `append` is the element to append, or 0 for a read. In the
+//! checker's report, `ruled` holds the isolation levels that the anomalies rule out.
 
 use std::collections::BTreeMap;
 
@@ -63,6 +67,7 @@ impl TransactionHistory {
     /// Adds the invocation or completion at history index `index`.
     fn add_record(&mut self, history: &History, index: usize) {
         let record = &history.records()[index];
+        // The checker's positions start at 1.
         let position = index as u64 + 1;
         match &record.what {
             Event::Invoke(_) => {
@@ -123,6 +128,7 @@ impl TransactionHistory {
             LinkReason::Read { key, value } => {
                 (DependencyKind::WriteRead, vec![key_arg(*key), element_arg("value", *value)])
             }
+            // The second transaction appended `after` on top of the first one's `before`.
             LinkReason::Over { key, before, after } => (
                 DependencyKind::WriteWrite,
                 vec![key_arg(*key), element_arg("before", *before), element_arg("after", *after)],
@@ -222,7 +228,8 @@ pub(super) fn check_weaker_levels(experiment: &Experiment) -> Vec<IsolationResul
             report.anomalies.iter().filter(|(anomaly, _)| forbids(level, **anomaly)).collect();
         let witness = forbidden.iter().find_map(|(_, cases)| cases.witnesses.first());
         let invocations = witness.map(|witness| transactions.invocations(witness)).unwrap_or_default();
-        let ran_out_of_steps = report.spent && report.ruled.allows(level);
+        let is_budget_spent = report.spent;
+        let ran_out_of_steps = is_budget_spent && report.ruled.allows(level);
         IsolationResult {
             model: level.id(),
             count: forbidden.iter().map(|(_, cases)| cases.count).sum(),

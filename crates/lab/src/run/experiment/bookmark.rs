@@ -1,4 +1,7 @@
 //! Saves the cursor position in a scenario, and picks the position at which a scenario opens.
+//!
+//! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
+//! A scenario saves them as `view.cursor` and `view.reached`.
 
 use netsplit_scenario::document::{Cursor, Semantics, TraceHash};
 use netsplit_scenario::{Duration, Scenario};
@@ -75,6 +78,7 @@ impl Experiment {
     /// Moves to the exact event of the saved cursor. Does nothing if the scenario has none.
     pub fn seek_saved_cursor(&mut self) {
         let Some(cursor) = self.scenario.view.cursor else { return };
+        // Go to just before the cursor's time, then run the saved number of events at that time.
         let time = cursor.time.0.min(self.duration());
         if time == 0 {
             self.restore_snapshot(|snapshot| snapshot.events == 0);
@@ -84,6 +88,7 @@ impl Experiment {
         // `cursor.events` counts only the events at the cursor's time.
         let target = self.events().saturating_add(cursor.events);
         while self.events() < target && self.run_until(time, 1) == RunOutcome::OutOfBudget {}
+        // No event has moved the clock to the cursor's time.
         if cursor.events == 0 {
             self.seek_forward(time);
         }

@@ -3,6 +3,9 @@
 //!
 //! Every edit discards what was simulated beyond the cursor. An edit in the past also reruns the simulation
 //! up to the cursor.
+//!
+//! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
+//! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
 use netsplit_scenario::{Action, Duration, Fault, Operation, Problem, Problems, Scenario};
 use netsplit_sim::fault::FAULTS;
@@ -70,7 +73,8 @@ impl Experiment {
             let fault = changed.faults.remove(index);
             // A chaos entry's random draws depend on its position among the chaos entries, so the others may
             // change too.
-            self.rewrite_from(changed, if fault.chaos().is_some() { 0 } else { fault.at.0 });
+            let from = if fault.chaos().is_some() { 0 } else { fault.at.0 };
+            self.rewrite_from(changed, from);
         }
     }
 
@@ -119,6 +123,7 @@ impl Experiment {
     /// The earliest time at which something can be injected, or an error if the run has ended.
     fn injection_time(&self) -> Result<u64, Problems> {
         let at = self.now() + 1;
+        // `limit` is set if a resource limit ended the run early.
         if at > self.duration() || self.time_travel.limit.is_some() {
             let accepted = "a moment before the end of the run";
             return Err(Problems::one(Problem::new("conflict", "at", "problem-over", accepted)));
@@ -132,6 +137,7 @@ impl Experiment {
         self.discard_future();
         self.scenario = changed;
         self.rebuild_timeline();
+        // Nothing after the cursor may be scheduled yet, or the new entry could land among scheduled ones.
         assert!(self.timeline.entries[..self.timeline.scheduled].iter().all(|entry| entry.at <= self.now()));
         Ok(())
     }

@@ -1,4 +1,8 @@
 //! The loop that drives the simulation and records its observations, and the restoring of snapshots.
+//!
+//! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
+//! At the frontier the loop records what happens, and behind it the loop only replays. Events run in batches,
+//! which stop before each timeline *entry* (a fault, action or operation) so that it can be scheduled.
 
 use netsplit_sim::cluster::Stop;
 use netsplit_sim::history::Observation;
@@ -66,6 +70,7 @@ impl Experiment {
             if remaining == 0 {
                 return RunOutcome::OutOfBudget;
             }
+            // A resource limit has ended the run at the frontier.
             if self.time_travel.limit.is_some() && self.is_at_frontier() {
                 return RunOutcome::Done;
             }
@@ -76,6 +81,7 @@ impl Experiment {
             }
             let next_entry = self.timeline.next_time().filter(|at| *at <= until);
             let is_recording = self.is_at_frontier();
+            // `listen` turns on the optional observations, such as notes, and `watch` the invariant checks.
             let wants_notes = is_recording && self.options.record_details;
             self.simulation.listen(wants_notes || self.stop_conditions.is_collecting);
             self.simulation.watch(self.options.watch_invariants);
@@ -91,7 +97,8 @@ impl Experiment {
             }
             self.observation_buffer.clear();
 
-            settled = stop != Stop::Events && self.now() >= target;
+            let hit_event_limit = stop == Stop::Events;
+            settled = !hit_event_limit && self.now() >= target;
             if settled && target >= until && next_entry.is_none() {
                 return RunOutcome::Done;
             }
@@ -154,6 +161,7 @@ impl Experiment {
         } else if self.events() >= MAX_EVENTS {
             self.time_travel.limit = Some("more than 200,000,000 events");
         }
+        // A batch that stopped at its event limit may have left events at this time, so its sample waits.
         if self.options.record_details
             && stop != Stop::Events
             && self.now() >= self.recorder.next_sample_time()

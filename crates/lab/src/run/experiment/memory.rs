@@ -1,4 +1,6 @@
 //! Estimates an experiment's memory use and keeps it within a budget.
+//!
+//! Forks of an experiment share data. Methods that take `others` leave out what is shared with those forks.
 
 use crate::run::experiment::Experiment;
 

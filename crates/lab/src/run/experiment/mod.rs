@@ -68,7 +68,7 @@ pub struct Experiment {
     /// The simulation at the cursor.
     pub(crate) simulation: Box<dyn Simulation>,
     pub(crate) node_names: Vec<String>,
-    /// Always exactly one.
+    /// The systems in the run. There is always exactly one.
     instances: Vec<Instance>,
     pub(crate) timeline: Timeline,
     pub(crate) recorder: Recorder,

@@ -1,4 +1,6 @@
 //! Counts and latencies of client operations up to the cursor.
+//!
+//! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 
 use std::rc::Rc;
 
@@ -24,6 +26,7 @@ impl Experiment {
             if self.is_at_frontier() {
                 return self.recorder.metrics().clone();
             }
+            // Add 1 so that a snapshot exactly at the cursor qualifies too.
             let event = self.events() + 1;
             let snapshot = self.time_travel.snapshots.latest(|snapshot| snapshot.events < event);
             let mut counter = OperationCounter::from_checkpoint(&snapshot.checkpoint);

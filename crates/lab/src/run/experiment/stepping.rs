@@ -1,4 +1,6 @@
 //! Moves the cursor: advance, step, step back and seek.
+//!
+//! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 
 use crate::run::experiment::Experiment;
 use crate::run::experiment::event_loop::RunOutcome;
@@ -51,6 +53,7 @@ impl Experiment {
 
     /// Runs until `event` events have been processed in total, or the run ends. Ignores stop conditions.
     pub fn run_to_event(&mut self, event: u64) {
+        // Stop if a pass runs no event, which means that the run has ended.
         let mut before = None;
         while self.events() < event && before != Some(self.events()) {
             before = Some(self.events());
@@ -113,6 +116,7 @@ impl Experiment {
         // Evaluating conditions reads the whole experiment, so they are moved out of it for the duration of
         // the call.
         let mut conditions = std::mem::take(&mut self.stop_conditions);
+        // The empty placeholder that is left behind collects each event's observations.
         self.stop_conditions.is_collecting = true;
         let mut done = until <= self.now();
         done |= conditions.arm(self);

@@ -25,8 +25,8 @@ pub const ACKED_WRITES_SURVIVE: &str = "acknowledged_lasts";
 /// it crashes.
 pub(crate) const LOST_WRITES_SERIES: &str = "lost_writes";
 
-/// A history with more records is searched only to update [`LOST_WRITES_SERIES`], and only after a likely
-/// cause.
+/// Searching is expensive, so a history with more records than this is searched only after a
+/// [`likely_cause`], and only if the system has the series [`LOST_WRITES_SERIES`].
 const LONG_HISTORY_RECORDS: usize = 100_000;
 /// A shorter history is searched at least once per this many samples, even without a likely cause.
 const SAMPLES_PER_SEARCH: usize = 25;
@@ -81,13 +81,14 @@ impl LostWriteMonitor {
         } else {
             cause.is_some() || has_unreported || recorder.samples.len().is_multiple_of(SAMPLES_PER_SEARCH)
         };
+        // If no search is due, the empty data has no versions, so the previous count is returned below.
         let data = if is_due { simulation.data() } else { StoredData::default() };
         let Some(versions) = surviving_versions(&data) else {
             return LostWritePoll { lost_count: previous_count, violation: None };
         };
         let lost = missing_writes(history, records, &versions);
         let lost_count = Some(lost.len() as u64);
-        // Wait with the report while any replica still holds a value outside the surviving versions.
+        // Postpone the report while any replica still holds a value outside the surviving versions.
         let is_settled = data.replicas.iter().flatten().all(|write| versions.contains_key(write));
         let violation = if is_settled { self.report(lost, cause, simulation, history) } else { None };
         LostWritePoll { lost_count, violation }
@@ -139,6 +140,7 @@ fn written_version(call: &Call) -> Option<(u64, u64)> {
 /// The surviving versions as `(key, value)` pairs, or `None` if the system does not order its versions.
 pub(crate) fn surviving_versions(data: &StoredData) -> Option<Set<(u64, u64)>> {
     let keys = data.versions.as_ref()?.iter();
+    // A `Set` is a map whose values are `()`.
     Some(keys.flat_map(|(key, values)| values.iter().map(|value| ((*key, *value), ()))).collect())
 }
 

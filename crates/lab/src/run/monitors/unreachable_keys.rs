@@ -27,6 +27,7 @@ const MIN_REQUESTS: u64 = 6;
 const MIN_RESPONSES_PER_FAILURE: u64 = 20;
 /// A node with a longer queue is overloaded, which would explain the failures.
 const MAX_HEALTHY_QUEUE: u32 = 16;
+/// The monitor is polled at each of the recorder's periodic samples, but searches only once per this many.
 const SAMPLES_PER_SEARCH: usize = 10;
 
 /// Searches for unreachable keys during a run.
@@ -84,6 +85,7 @@ fn unreachable_keys(history: &History, since: u64) -> Vec<(u64, u64)> {
 /// that is in the future, or if a node is down or overloaded.
 fn healthy_since(experiment: &Experiment) -> Option<u64> {
     let core = experiment.simulation.core();
+    // An `absent` node is a spare that has not joined yet.
     let nodes_are_healthy =
         core.nodes.iter().all(|node| node.absent || (node.up && node.queued <= MAX_HEALTHY_QUEUE));
     let promises = experiment.instance().promises();

@@ -45,6 +45,7 @@ pub fn bucket_width(duration: u64) -> u64 {
             unit *= 10;
         }
     };
+    // A short run gets buckets narrower than 100 ms, so that it still has up to 40 of them.
     round_up(duration / 200).max(round_up(duration / 40).min(100 * MILLISECOND))
 }
 
@@ -120,7 +121,7 @@ impl LatencyHistogram {
 
     /// The estimated size in memory.
     fn bytes(&self) -> usize {
-        self.histogram.distinct_values() * 4 + size_of::<Self>()
+        self.histogram.distinct_values() * size_of::<u32>() + size_of::<Self>()
     }
 
     /// The statistics including `overdue_waits` (ns), or `None` if there are no requests.
@@ -165,6 +166,7 @@ impl Bucket {
     fn add_latency(&mut self, latency: u64, start_delay: u64) {
         // A delay below the histogram's resolution is only rounding from clock drift.
         if start_delay >= MICROSECOND && self.intended.is_none() {
+            // All earlier operations started on time, so both measures have been equal so far.
             self.intended = Some(Box::new(self.latency.clone()));
         }
         self.latency.add(latency);

@@ -29,11 +29,13 @@ pub(crate) fn to_call(operation: &Operation, objects: &'static [Object]) -> Call
         // Treat a published record as a version of its key, so that losing it counts as a lost write.
         Function::Write | Function::Publish => Call::Write { key, value },
         Function::Delete => Call::Write { key, value: Call::NOTHING },
+        // An expected value of 0 means that the key has no value.
         Function::Cas => Call::Cas { key, old: Some(expected).filter(|old| *old != 0), new: value },
         Function::Call => Call::Work,
         _ => {
-            let aside = number >= Operation::FIRST_BACKGROUND;
-            Call::Other(ObjectCall { function: function as u8, key, value, other: expected, aside })
+            let is_background = number >= Operation::FIRST_BACKGROUND;
+            let function = function as u8;
+            Call::Other(ObjectCall { function, key, value, other: expected, aside: is_background })
         }
     }
 }
@@ -56,6 +58,7 @@ impl Processes {
     /// Updates the state of `process` when its operation completes.
     pub(crate) fn end(&mut self, client: u32, process: u64, operation: &Operation, outcome: Outcome) {
         let holds_lock = match (operation.function, outcome) {
+            // The operation may still take effect, so its process is never reused.
             (_, Outcome::Unknown(_)) => return,
             (Function::Acquire, Outcome::Ok(_)) | (Function::Release, Outcome::Fail(_)) => true,
             _ => false,
@@ -78,6 +81,7 @@ impl Processes {
         }
         for ((_, key), process) in client_locks {
             let function = Function::Release as u8;
+            // `aside` marks a call that is not part of the workload.
             let release = ObjectCall { function, key, value: 0, other: 0, aside: true };
             history.invoke(process, Call::Other(release), time, event);
         }

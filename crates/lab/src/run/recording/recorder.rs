@@ -3,6 +3,9 @@
 //!
 //! Most of the data is append-only. A [`Checkpoint`] stores the lengths of those lists and a copy of the
 //! rest, which is enough to rewind the recorder.
+//!
+//! The *history* lists the clients' operations for the checkers. Charts divide time into *buckets*, each of
+//! which spans [`SAMPLES_PER_BUCKET`] samples. The *frontier* is the furthest position simulated so far.
 
 use netsplit_checker::{Call, History};
 use netsplit_protocols::operations::Object;
@@ -75,7 +78,8 @@ pub(crate) struct Recorder {
     /// The time between two samples (ns).
     pub sample_interval: u64,
     pub samples: Vec<Sample>,
-    /// The timeline's bands at each time when they changed.
+    /// The bands (labeled intervals, drawn on the page's timeline) that were active at each time when they
+    /// changed.
     pub band_changes: Vec<(u64, ActiveBands)>,
     pub lifecycle: Vec<LifecycleEvent>,
     pub invariant_violations: Vec<ViolationRecord>,
@@ -195,9 +199,8 @@ impl Recorder {
         &self.samples[start..end]
     }
 
-    /// The 99th percentile of latency in a bucket of time (ms), for charts and the first screen. A request
-    /// that is overdue at the bucket's end counts with the time it has waited so far. Otherwise latency would
-    /// seem to fall while a queue grows.
+    /// The 99th percentile of latency in a bucket (ms). A request that is overdue at the bucket's end counts
+    /// with the time it has waited so far. Otherwise latency would seem to fall while a queue grows.
     pub(crate) fn p99(&self, bucket: usize) -> Option<f64> {
         let last_sample = self.samples.get((bucket + 1) * SAMPLES_PER_BUCKET as usize - 1);
         let completed = || self.metrics().buckets.get(bucket)?.quantile(0.99);
@@ -242,11 +245,12 @@ impl Recorder {
         };
         let ends_bucket = (self.samples.len() as u64 + 1).is_multiple_of(SAMPLES_PER_BUCKET);
         let p99_with_overdue = ends_bucket.then(|| self.p99_with_overdue(&core.tally, core.now)).flatten();
+        let partitioning = &view.split;
         self.samples.push(Sample {
             p99_with_overdue,
             load: core.nodes.iter().map(|node| node.busy + node.queued).collect(),
             values: self.series.iter().map(series_value).collect(),
-            requests_served: view.split.shares.iter().map(|share| (share.node, share.requests)).collect(),
+            requests_served: partitioning.shares.iter().map(|share| (share.node, share.requests)).collect(),
             awaits_operator: view.remedy.is_some(),
         });
         if self.band_changes.last().is_none_or(|(_, bands)| *bands != view.bands) {
@@ -323,8 +327,10 @@ impl Recorder {
     ) {
         let operation = op.operation;
         let call = to_call(&operation, self.objects);
+        // `Call::Work` is a request without data.
         if self.records_calls || call != Call::Work {
             let process = self.state.processes.begin(client, &operation);
+            // Processes are numbered consecutively, so this one is new.
             if process == self.process_owners.len() as u64 {
                 self.process_owners.push(client);
             }
@@ -333,6 +339,7 @@ impl Recorder {
         }
         self.state.begin(client, op, lists);
         if operation.function == Function::Transact {
+            // A transaction's value is the id of its list of steps.
             history.add_list(lists.get(operation.value));
         }
     }
@@ -366,6 +373,7 @@ impl Recorder {
 
     /// The estimated size in memory, without the parts of the event log that are shared with `others`.
     pub(crate) fn bytes<'a>(&'a self, others: impl Iterator<Item = &'a Self> + Clone) -> usize {
+        // A load is a 4-byte `u32`, and a value is a 16-byte `Option<f64>`.
         let samples = self
             .samples
             .iter()

@@ -21,6 +21,7 @@ pub struct WriteOutage {
 /// Whether an operation changes data. A transaction that only reads does not.
 pub(crate) fn is_write(operation: &Operation, lists: &Lists) -> bool {
     match operation.function {
+        // A transaction's value is the id of its list of steps, in which appending 0 encodes a read.
         Function::Transact => Step::decode(&lists.get(operation.value)).any(|step| step.append != 0),
         function => function.may_write(),
     }
@@ -51,6 +52,7 @@ impl WriteGaps {
         self.open = self.open.saturating_sub(1);
         self.last_end = time;
         if succeeded {
+            // A success ends the current gap and begins the next.
             let from = self.since.replace(time).unwrap_or(time).max(warm_up);
             if time.saturating_sub(from) > self.longest_length {
                 self.longest_start = from;

@@ -3,6 +3,9 @@
 //! The simulator keeps only its latest trace records, in a ring buffer. Features that need older ones, such
 //! as the space-time diagram, exports and comparisons, restore a snapshot and read the buffer while they
 //! replay.
+//!
+//! The *cursor* is the experiment's current position. A replay schedules the same timeline *entries* (faults,
+//! actions and operations) as the original run.
 
 use netsplit_sim::Simulation;
 use netsplit_sim::cluster::Stop;
@@ -47,10 +50,13 @@ impl Replay {
             }
             let next_entry = experiment.timeline.entries.get(self.scheduled);
             let next_entry_time = next_entry.map(|entry| entry.at).filter(|time| *time <= until);
+            // Stop just before the next entry, which is scheduled only when all earlier events have run.
             let stop = self.simulation.run(next_entry_time.map_or(until, |time| time - 1), remaining);
+            // A resource limit has ended the run.
             if stop == Stop::Limit {
                 return true;
             }
+            // The budget is used up, which the next pass reports.
             if stop == Stop::Events {
                 continue;
             }

@@ -156,6 +156,7 @@ impl Snapshots {
         let Some(last) = self.list.last().filter(|last| PREALLOCATED_SIZES.contains(&last.bytes)) else {
             return;
         };
+        // Allow for 25% growth since the last snapshot.
         let expected_bytes = last.bytes + last.bytes / 4;
         let interval = self.next_due_event().saturating_sub(last.events).max(1);
         let elapsed = events.saturating_sub(last.events).min(interval);

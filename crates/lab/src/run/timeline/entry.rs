@@ -13,7 +13,7 @@ use crate::run::timeline::leader::{engine_fault, leader_at};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Origin {
     Fault(usize),
-    /// An index into the faults that the chaos entries generate.
+    /// An index into the random faults that the scenario's `chaos` entries generate.
     Chaos(usize),
     Action(usize),
     Operation(usize),

@@ -1,4 +1,6 @@
 //! The scenario's faults as labeled time intervals, including those that chaos entries generate.
+//!
+//! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
 use netsplit_scenario::{Fault, Scenario, Target};
 use serde::{Deserialize, Serialize};
@@ -49,6 +51,7 @@ pub(crate) fn fault_blocks(experiment: &Experiment) -> Vec<FaultBlock> {
             Some(duration) => from.saturating_add(duration.0).min(run_end),
             None => run_end,
         };
+        // Generated faults are numbered after the scenario's own.
         let origin = index.checked_sub(scenario.faults.len()).map_or(Origin::Fault(index), Origin::Chaos);
         let label = fault_label(&experiment.with_leader_resolved(fault, origin));
         let mut no_op_entries = experiment.recorder.no_op_entries.iter();

@@ -29,12 +29,15 @@ fn current_leader(simulation: &dyn Simulation, algorithm: &Algorithm) -> Option<
             Leader::InState(states) => states.contains(&view.role),
             Leader::None | Leader::OfKey => false,
         };
-        // A deposed leader may not know it yet, so the highest term wins. Among shards, the first one wins.
+        // A node's `hue` (its color) is its term or its shard. A deposed leader may not know it yet, so the
+        // highest term wins. Among shards, the first one wins. Ties go to a node that is not paused, and then
+        // to the lowest index.
         let rank = if algorithm.hues == Hues::Terms { u32::MAX - view.hue } else { view.hue };
         claims_leadership.then_some((rank, core.nodes[node.index()].paused(), node.0))
     };
     match algorithm.leader {
         Leader::None => None,
+        // Each key has its own leader.
         Leader::OfKey => simulation.find(LEADER_KEY)?.owner.map(NodeId).filter(is_up),
         Leader::Marked(_) | Leader::InState(_) => {
             let nodes = (0..core.nodes.len() as u32).map(NodeId).filter(is_up);
@@ -79,6 +82,7 @@ pub(crate) fn engine_fault(
         _ => fault::Fault {
             at: entry.at,
             duration: None,
+            // The kind is a placeholder, because the fault selects no node.
             kind: FaultKind::Restart,
             from: Vec::new(),
             to: Vec::new(),

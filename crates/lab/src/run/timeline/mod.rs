@@ -3,6 +3,9 @@
 //! An entry is scheduled in the simulation only when the run is about to reach its time. Entries are ordered
 //! by time, then by kind, then by their position in the document. A fault that is injected 1 ns after the
 //! cursor therefore takes the same place as it would in a document, and a recorded session replays exactly.
+//!
+//! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
+//! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
 pub(crate) mod entry;
 pub(crate) mod faults;
@@ -47,6 +50,7 @@ impl Timeline {
 
     /// Counts the next entry as scheduled. `leader` is the node that it hit, if it targets the leader.
     pub(super) fn mark_scheduled(&mut self, leader: Option<NodeId>) {
+        // After a rewind, the entry is scheduled again, but its hit is already recorded.
         if let (Some(leader), None) = (leader, self.leader_hit(self.scheduled)) {
             self.leader_hits.push((self.scheduled, leader));
         }

@@ -1,8 +1,17 @@
 //! How long a system may take to recover after a fault has ended.
+//!
+//! A liveness promise assumes [`Condition`]s. Those named `QuickBesideX` mean that message delays are far
+//! below the timeout X.
 
 use netsplit_sim::declare::Condition;
 
 use crate::run::experiment::Experiment;
+
+/// The minimum time that a system is given to start up, or to recover after a fault (ns).
+pub(crate) const MIN_RECOVERY_TIME: u64 = 10_000_000_000;
+/// How long a restarted HDFS name node refuses writes after the block reports have arrived (ns). This is
+/// `dfs.namenode.safemode.extension`.
+const SAFE_MODE_EXTENSION: u64 = 30_000_000_000;
 
 /// The ids of the parameters that may hold the timeout behind a liveness condition, in order of preference.
 fn timeout_params(condition: Condition) -> &'static [&'static str] {
@@ -26,11 +35,9 @@ fn timeout_params(condition: Condition) -> &'static [&'static str] {
 pub(crate) fn assumed_timeout(experiment: &Experiment, conditions: &[Condition]) -> Option<u64> {
     let settings = experiment.instance().settings();
     let param_ids = conditions.iter().flat_map(|condition| timeout_params(*condition));
+    // A parameter that the system lacks reads as 0.
     param_ids.map(|id| settings.duration(id)).find(|timeout| *timeout > 0)
 }
-
-/// The minimum time that a system is given to start up, or to recover after a fault (ns).
-pub(crate) const MIN_RECOVERY_TIME: u64 = 10_000_000_000;
 
 /// The time that the system is given to recover under these conditions (ns).
 ///
@@ -46,7 +53,6 @@ pub(crate) fn recovery_time(experiment: &Experiment, conditions: &[Condition]) -
         .restart_time
         .0
         .saturating_add(experiment.simulation.core().longest_supervisor_delay());
-    // dfs.namenode.safemode.extension: a restarted NameNode refuses writes for 30 s after the block reports.
-    let safe_mode = if conditions.contains(&Condition::OutOfSafeMode) { 30_000_000_000 } else { 0 };
+    let safe_mode = if conditions.contains(&Condition::OutOfSafeMode) { SAFE_MODE_EXTENSION } else { 0 };
     recovery.saturating_add(restart).saturating_add(safe_mode)
 }

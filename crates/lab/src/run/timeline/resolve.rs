@@ -1,4 +1,6 @@
 //! Resolves the names in a scenario's faults, actions and operations to the simulator's node indices.
+//!
+//! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
 use netsplit_protocols::parts::client::UNIQUE_ELEMENT;
 use netsplit_protocols::parts::names;
@@ -17,6 +19,7 @@ use crate::catalog::params::resolve_settings;
 use crate::run::setup::node_index;
 use crate::run::timeline::entry::{Entry, EntryKind, Origin};
 
+/// Keeps the random draws for chaos entries independent of all other draws from the same seed.
 const CHAOS: Purpose = Purpose::named("lab.chaos");
 
 /// The context needed to turn a scenario's faults, actions and operations into timeline entries.
@@ -55,6 +58,7 @@ fn chaos_candidates(
         }
         Target::Role(id) => {
             let prefix = algorithm.roles.iter().find(|role| role.id == *id).map_or("", |role| role.prefix);
+            // A node's name is its role's prefix followed by a number, such as `n3`.
             let in_role = |name: &&String| {
                 !prefix.is_empty() && name.trim_end_matches(|c: char| c.is_ascii_digit()) == prefix
             };
@@ -108,6 +112,7 @@ impl Resolver<'_> {
             Target::Nodes(names) => names.iter().filter_map(node).collect(),
             Target::Zone(name) => {
                 let index = self.scenario.topology.zones.iter().position(|zone| zone.name == *name);
+                // Zone 0 is for the nodes that the scenario assigns to no zone.
                 index.map(|index| Selector::Zone(index as u16 + 1)).into_iter().collect()
             }
             Target::Role(id) => {
@@ -191,6 +196,8 @@ impl Resolver<'_> {
             spec.node.as_deref().and_then(|name| self.node(name)).map_or(0, |node| u64::from(node.0) + 1);
         let list = spec.value.as_ref().and_then(Value::as_array);
         let list_item = |index: usize| list.and_then(|list| list.get(index));
+        // Functions with two arguments take a list: `[expected, new]` for a compare-and-set, and `[receiving
+        // account, amount]` for a transfer.
         let (value, expected) = match function {
             Function::Read => (0, 0),
             Function::Cas | Function::Insert => (encode_value(list_item(1)), encode_value(list_item(0))),
@@ -261,6 +268,7 @@ fn fault_kind(id: &str, settings: &Settings) -> Option<FaultKind> {
         "clock_offset" => FaultKind::ClockOffset(signed_duration("offset", "behind")),
         "clock_drift" => FaultKind::ClockDrift(settings.real("ppm")),
         "clock_jump" => FaultKind::ClockJump(signed_duration("by", "back")),
+        // The caller fills in the groups from the fault's target.
         "partition" => FaultKind::Partition(Vec::new()),
         "one_way" => FaultKind::OneWay,
         "cut" => FaultKind::Cut,
