@@ -1,5 +1,7 @@
 //! Shows how a sharded system distributes its keys: the load on each server, the share of keys that had to
 //! move, and the location of a key that the user enters.
+//!
+//! In `Frame::split` and the `split-…` message ids, "split" means sharding, not a network partition.
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
@@ -23,6 +25,9 @@ const MAX_BARS: usize = 16;
 const ROW_HEIGHT: f64 = 20.0;
 const BARS_LEFT: f64 = 96.0;
 const BARS_RIGHT: f64 = 262.0;
+// A hue is an index into the color palette. A measured value is colored, and reference values are not.
+const MEASURED_HUE: u32 = 1;
+const NEUTRAL_HUE: u32 = 0;
 
 /// Renders the sections above the charts, or returns `None` if the system does not shard its keys.
 pub fn key_distribution(run: &Run, settings: &ChartSettings, dispatch: &Callback<Msg>) -> Option<El> {
@@ -36,9 +41,9 @@ pub fn key_distribution(run: &Run, settings: &ChartSettings, dispatch: &Callback
         .then(|| structures::range_strip(raw_message("split-map"), &sharding.map, hues_are_shards));
     let moved_keys = sharding.moved.map(|(measured, expected, with_modulo_hashing)| {
         let bars = [
-            Bar::new(raw_message("split-moved"), measured, 1),
-            Bar::new(raw_message("split-theory"), expected, 0),
-            Bar::new(raw_message("split-modulo"), with_modulo_hashing, 0),
+            Bar::new(raw_message("split-moved"), measured, MEASURED_HUE),
+            Bar::new(raw_message("split-theory"), expected, NEUTRAL_HUE),
+            Bar::new(raw_message("split-modulo"), with_modulo_hashing, NEUTRAL_HUE),
         ];
         section("split-moves", bar_chart(&bars, None, hues_are_shards))
     });
@@ -83,6 +88,7 @@ fn load_section(sharding: &ShardingFrame, hues_are_shards: bool) -> El {
 
 /// Draws horizontal bars, with a dotted reference line at `even_share` if it is given.
 fn bar_chart(bars: &[Bar], even_share: Option<f64>, hues_are_shards: bool) -> El {
+    // The scale extends past the reference line, and is never zero.
     let max_share = bars.iter().map(|bar| bar.share).fold(even_share.unwrap_or(0.01) * 1.25, f64::max);
     let x = |share: f64| BARS_LEFT + (BARS_RIGHT - BARS_LEFT) * share / max_share;
     let top = if even_share.is_some() { 16.0 } else { 0.0 };
@@ -133,15 +139,16 @@ fn lookup_section(settings: &ChartSettings, location: Option<&KeyFrame>, dispatc
         .attr("aria-label", raw_message("split-field"));
     let location_rows = |key: &KeyFrame| {
         let no_owner = || raw_message("split-nobody").to_owned();
+        let KeyFrame { hash: hashing_steps, heir: future_owner, way: routing_steps, .. } = key;
         fragment()
-            .children(key.hash.iter().map(|(label, value)| property_row(label, value)))
+            .children(hashing_steps.iter().map(|(label, value)| property_row(label, value)))
             .child(property_row(raw_message("split-owner"), key.owner.clone().unwrap_or_else(no_owner)))
             .child(
                 (!key.replicas.is_empty())
                     .then(|| property_row(raw_message("split-copies"), key.replicas.join(", "))),
             )
-            .child(key.heir.as_ref().map(|successor| property_row(raw_message("split-heir"), successor)))
-            .children(key.way.iter().map(|step| el("p").class("muted").child(step)))
+            .child(future_owner.as_ref().map(|owner| property_row(raw_message("split-heir"), owner)))
+            .children(routing_steps.iter().map(|step| el("p").class("muted").child(step)))
     };
     section("split-look", property_row(raw_message("split-key"), field))
         .child(el("div").attr("role", "status").child(location.map(location_rows)))

@@ -54,9 +54,11 @@ impl ChartSettings {
         *self != before
     }
 
-    /// Picks the shortest window that holds at least 20 samples, given the time between samples.
+    /// Picks the shortest window that holds at least 20 samples, given the time between samples. If neither
+    /// 10 nor 30 seconds is enough, picks the whole run.
     pub fn fit_window_to_bucket(&mut self, bucket_ns: u64) {
-        let min_secs = bucket_ns / (1_000_000_000 / 20);
+        const MIN_SAMPLES: u64 = 20;
+        let min_secs = bucket_ns / (1_000_000_000 / MIN_SAMPLES);
         self.window_secs = [10, 30].into_iter().find(|seconds| *seconds >= min_secs).unwrap_or(0);
     }
 }

@@ -16,7 +16,8 @@ fn enclosing_chart(target: Option<Element>) -> Option<Element> {
     target.and_then(|target| target.closest("svg").ok().flatten())
 }
 
-/// Adds the pointer and keyboard listeners to the element that contains the charts.
+/// Adds the pointer and keyboard listeners to the element that contains the charts. `bucket_ns` is the
+/// time that one sample covers.
 pub fn attach_listeners(container: El, dispatch: &Callback<Msg>, window: &TimeWindow, bucket_ns: u64) -> El {
     let TimeWindow { from, to, now, readout_time, .. } = *window;
     let bucket_ns = bucket_ns.max(1);

@@ -1,4 +1,7 @@
 //! Plots a measured curve next to the curve that theory predicts, with shares on a logarithmic y axis.
+//!
+//! The CSS classes are `tt` (title), `tv` (value), `ax` (axis label), `gridl` (grid line), `ln` (curve) and
+//! `lnlab` (a curve's label).
 
 use netsplit_lab::Plot;
 use netsplit_lab::i18n::text::raw_message;
@@ -17,6 +20,7 @@ const MIN_SHARE: f64 = 1e-4;
 
 /// Renders `plot`. Each of its points is a value on the x axis and a share from 0 to 1.
 pub(super) fn theory_plot(plot: &Plot) -> El {
+    let Plot { run: measured, along: x_axis_label, .. } = plot;
     let max_x_value = plot.expected.last().map_or(1.0, |(x_value, _)| *x_value).max(1e-9);
     let x = |x_value: f64| LEFT + (RIGHT - LEFT) * (x_value / max_x_value).min(1.0);
     let y =
@@ -44,11 +48,11 @@ pub(super) fn theory_plot(plot: &Plot) -> El {
         let label = svg_text("ax", px(x(x_value)), px(BOTTOM + 14.0)).attr("text-anchor", "middle");
         label.child(format::number(x_value))
     });
-    let latest_point = plot.run.last().copied();
+    let latest_point = measured.last().copied();
     let description = latest_point.map_or_else(
         || raw_message("label-no-values").to_owned(),
         |(x_value, share)| {
-            format!("{} %, {} {}", format::number(100.0 * share), format::number(x_value), plot.along)
+            format!("{} %, {} {}", format::number(100.0 * share), format::number(x_value), x_axis_label)
         },
     );
     let latest_dot = latest_point.filter(|(_, share)| *share >= MIN_SHARE).map(|(x_value, share)| {
@@ -75,10 +79,10 @@ pub(super) fn theory_plot(plot: &Plot) -> El {
             [(1.0, "100 %"), (0.1, "10 %"), (0.01, "1 %"), (1e-3, "0.1 %"), (1e-4, "0.01 %")].map(y_tick),
         )
         .children(x_ticks)
-        .child(x_title.child(&plot.along))
+        .child(x_title.child(x_axis_label))
         .child(path("ln soft", path_data(&plot.expected)))
         .child(theory_label)
-        .child(path("ln", path_data(&plot.run)))
+        .child(path("ln", path_data(measured)))
         .child(latest_dot);
     el("div").class("chart").child(drawing)
 }

@@ -1,4 +1,6 @@
 //! Draws the two strips that all charts share: the fault names above them, and the time axis below.
+//!
+//! Lengths are in SVG units, and a strip is 344 units wide. The CSS calls a fault's shading a "wash".
 
 use netsplit_lab::i18n::numbers::format_decimal;
 use netsplit_lab::i18n::text::translate;
@@ -9,6 +11,9 @@ use crate::util::{format, scale};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{px, rect, svg_text};
 
+/// The estimated width of a character in a fault's name.
+const CHAR_WIDTH: f64 = 6.0;
+
 /// Draws a labeled bar for each span of faults, under a note about the warm-up if that is in the window.
 pub fn fault_strip(run: &Run, window: &TimeWindow) -> El {
     let mut previous_label_end = f64::MIN;
@@ -18,7 +23,7 @@ pub fn fault_strip(run: &Run, window: &TimeWindow) -> El {
         if fault_count > 1 {
             name = format!("{name} +{}", fault_count - 1);
         }
-        let label_width = name.chars().count() as f64 * 6.0;
+        let label_width = name.chars().count() as f64 * CHAR_WIDTH;
         let label_x = left.min(PLOT_RIGHT - label_width);
         let label_fits = label_x > previous_label_end;
         if label_fits {
@@ -44,7 +49,8 @@ pub fn fault_strip(run: &Run, window: &TimeWindow) -> El {
     el("div").class("chart").child(warm_up_note).child(drawing)
 }
 
-/// Draws the tick labels, and a flag with the time of the playhead and of the readout.
+/// Draws the tick labels, and a flag with the time of the playhead and of the readout, which is the time
+/// that the user is pointing at.
 pub fn time_axis(window: &TimeWindow) -> El {
     let flag_positions = [window.x(window.now), window.readout_x()];
     let avoids_flags =
@@ -56,6 +62,7 @@ pub fn time_axis(window: &TimeWindow) -> El {
     };
     let flag = |class: &'static str, time: u64| {
         let x = window.x(time);
+        // The flag is centered on its time, but stops short of the right edge.
         let background = rect("back", (x - 24.0).min(293.0), 0.0, 48.0, px(17.0)).attr("rx", "4");
         let label = svg_text("", px(x.min(317.0)), px(12.5)).attr("text-anchor", "middle");
         el("g").class(class).child(background).child(label.child(format_decimal(time as f64 / 1e9, 2)))

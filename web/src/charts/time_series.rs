@@ -1,7 +1,12 @@
 //! Draws one line chart over time, with the faults shaded behind it.
 //!
 //! A line has one optional sample per *bucket*, a fixed slice of time. Its *current value* is the sample at
-//! the readout, or the latest sample before the playhead if there is no readout.
+//! the *readout*, the time that the user is pointing at. Without a readout, it is the latest sample before
+//! the playhead.
+//!
+//! Lengths are in SVG units, and a chart is 344 units wide. The CSS classes are `tt` (title), `tv` (value),
+//! `ax` (axis label), `gridl` (grid line), `ln` (line), `lnlab` (a line's label), `wash` (fault shading),
+//! `nowl` (playhead), `readl` (readout) and `keyed` (a chart with legend rows).
 
 use std::ops::Range;
 
@@ -139,6 +144,7 @@ impl<'a> TimeSeries<'a> {
         } else {
             (value - min) / (max - min)
         };
+        // The highest tick is 6 units below the top of the plot area.
         self.bottom() - share.clamp(0.0, 1.0) * (self.height - 6.0)
     }
 
@@ -172,11 +178,9 @@ impl<'a> TimeSeries<'a> {
                 .attr("fill", if counts_failures { "var(--bad)" } else { "var(--ink)" })
                 .attr("font-weight", "600")
                 .child(format!("\u{a0}\u{a0}{}", format::number(value)));
-            Some(fragment().child(number).child(muted_suffix(if self.lines.len() == 1 {
-                ""
-            } else {
-                line.label
-            })))
+            // The chart's title already names a single line.
+            let label = if self.lines.len() == 1 { "" } else { line.label };
+            Some(fragment().child(number).child(muted_suffix(label)))
         };
         let values = (self.label_placement == LabelPlacement::Header)
             .then(|| fragment().children(self.lines.iter().filter_map(labeled_value)));
@@ -300,6 +304,7 @@ fn styled_lines<'a>(chart: &'a Chart, window: &TimeWindow, colors: LineColors) -
     let mut lines = Vec::new();
     for (index, (label, samples)) in chart.lines.iter().enumerate() {
         let class = if colors == LineColors::ByRun {
+            // The colors of run A and run B.
             ["ln ra", "ln rb"][index.min(1)].to_owned()
         } else if chart.lines.len() > 3 {
             format!("ln s{}", index % 6 + 1)

@@ -20,7 +20,7 @@ use crate::widgets::terms::heading_overlay;
 const SECOND_NS: u64 = 1_000_000_000;
 const MAX_TABLE_ROWS: usize = 60;
 
-/// Renders all of the run's charts, followed by its theory plots.
+/// Renders all of the run's charts, followed by the plots that compare it with theory.
 pub fn chart_list(run: &Run, settings: &ChartSettings, dispatch: &Callback<Msg>) -> El {
     let panels = &run.panels;
     let window = selected_window(run, settings);
@@ -34,9 +34,11 @@ pub fn chart_list(run: &Run, settings: &ChartSettings, dispatch: &Callback<Msg>)
     // client metrics move to the end.
     let moves_to_end =
         |chart: &&Chart| !panels.plots.is_empty() && ["throughput", "latency"].contains(&&*chart.id);
-    let (last_charts, first_charts) =
-        panels.charts.split_at(panels.charts.iter().take_while(moves_to_end).count());
+    let moved_count = panels.charts.iter().take_while(moves_to_end).count();
+    let (moved_charts, other_charts) = panels.charts.split_at(moved_count);
 
+    // The readout is the time at which the user is reading the charts. If the keyboard moved it, a hidden
+    // status element announces that chart's values to screen readers.
     let announced_chart = settings
         .readout
         .as_ref()
@@ -46,7 +48,7 @@ pub fn chart_list(run: &Run, settings: &ChartSettings, dispatch: &Callback<Msg>)
     readout::attach_listeners(el("div"), dispatch, &window, bucket_ns)
         .class("charts")
         .child(fault_strip(run, &window))
-        .children(first_charts.iter().chain(last_charts).map(chart_view))
+        .children(other_charts.iter().chain(moved_charts).map(chart_view))
         .child(time_axis(&window))
         .children(panels.plots.iter().map(theory_plot))
         .child(el("p").class("sr").attr("role", "status").child(announcement))

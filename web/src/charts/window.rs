@@ -15,7 +15,7 @@ pub struct TimeWindow {
     pub to: u64,
     /// The time of the playhead.
     pub now: u64,
-    /// The time of the readout, if the user has set one.
+    /// The time of the readout, the line at which the user is reading values, if there is one.
     pub readout_time: Option<u64>,
     /// The end of the warm-up. The metrics exclude operations that started earlier.
     pub warm_up: u64,

@@ -1,4 +1,8 @@
 //! The side panel with the selected event's causal chain and logical clocks.
+//!
+//! The *causal past* is every event that happened before the selected one, in Lamport's sense. The *chain* is
+//! the sequence of causes that led to it. An *interval* is a lease, lock or wait. Intervals are called
+//! `spans` in a [`Lane`], and "lasting" in message ids and CSS classes.
 
 use std::ops::Range;
 
@@ -47,10 +51,13 @@ pub fn causes_panel(run: &Run, diagram: &Diagram, dispatch: &Callback<Msg>) -> E
     };
     let title =
         translate("why-event", &[("who", selected.name.clone()), ("what", selected.sentence.clone())]);
+    let CausalPast { of: events_in_window, older: next_older_cause, .. } = *past;
+    // Event number 0 means that the chain is complete.
+    let has_older_causes = next_older_cause > 0;
     let counts = [
         ("number", past.events.len().to_string()),
-        ("events", past.of.to_string()),
-        ("others", (past.of - past.events.len()).to_string()),
+        ("events", events_in_window.to_string()),
+        ("others", (events_in_window - past.events.len()).to_string()),
     ];
     let button = |label_id: &'static str, msg: DiagramMsg| {
         el("button").class("btn sm").emit_on_click(dispatch, msg).child(raw_message(label_id))
@@ -60,7 +67,7 @@ pub fn causes_panel(run: &Run, diagram: &Diagram, dispatch: &Callback<Msg>) -> E
         .class("because")
         .child(el("h3").attr("aria-live", "polite").child(title.trim_end().to_owned()))
         .child(el("p").child(translate("why-past", &counts)))
-        .child((past.older > 0).then(|| button("why-older", DiagramMsg::LoadOlderCauses)))
+        .child(has_older_causes.then(|| button("why-older", DiagramMsg::LoadOlderCauses)))
         .child(
             el("ol")
                 .class("causes")
@@ -177,12 +184,13 @@ fn interval_legend(diagram: &Diagram) -> Option<El> {
     };
     let lanes = &diagram.data.lanes;
     let mut items = Vec::new();
-    for (form, svg_path) in INTERVAL_ICONS {
-        if lanes.iter().flat_map(|lane| &lane.spans).any(|interval| interval.form() == form) {
-            items.push(item(form.id(), svg_path));
+    for (style, svg_path) in INTERVAL_ICONS {
+        if lanes.iter().flat_map(|lane| &lane.spans).any(|interval| interval.form() == style) {
+            items.push(item(style.id(), svg_path));
         }
     }
-    if lanes.iter().any(|lane| !lane.readings.is_empty()) {
+    let shows_clock_uncertainty = lanes.iter().any(|lane| !lane.readings.is_empty());
+    if shows_clock_uncertainty {
         items.push(item("clock", CLOCK_UNCERTAINTY_ICON));
     }
     if items.is_empty() {

@@ -2,6 +2,9 @@
 //!
 //! Without a GPU, drawing 20,000 events as canvas paths takes most of a second. Even rasterizing them takes
 //! longer than one animation frame, so the work is done in slices, and the previous image is shown meanwhile.
+//!
+//! With a selected event, the diagram is drawn in two *passes*: first the unrelated events, faded, and then
+//! the event's causal past. Each pass has its own image.
 
 use netsplit_lab::present::spacetime::MessageArrow;
 use netsplit_raster::{Color, Raster};
@@ -42,6 +45,7 @@ struct Layer {
     raster: Raster,
     /// An offscreen canvas with the last finished image.
     canvas: Option<HtmlCanvasElement>,
+    /// The key of the image in `canvas`.
     finished: Option<ImageKey>,
     /// The key of the unfinished image in `raster`, and the number of items drawn so far.
     in_progress: Option<(ImageKey, usize)>,
@@ -114,6 +118,7 @@ impl Layer {
         let projection = diagram.projection_for(key.window, (painter.width, painter.height));
         let kind_colors: Vec<Color> =
             painter.legend.iter().map(|entry| theme.role_color(entry.role()).rgb).collect();
+        // A stamp is a reusable dot shape. A line width of 0 makes it filled.
         let dot_stamp = self.raster.stamp((DOT_RADIUS * pixel_ratio) as f32, 0.0);
 
         // The items are all arrows, followed by all events.
@@ -174,7 +179,8 @@ fn to_device((x, y): (f64, f64), pixel_ratio: f64) -> (f32, f32) {
     ((x * pixel_ratio) as f32, (y * pixel_ratio) as f32)
 }
 
-/// Returns a message's points in device pixels. A lost message ends short of its receiver's line.
+/// Returns a message's points in device pixels. A lost message ends short of its receiver's line. If its
+/// connection held it at a cut link, its path is left as it is.
 fn device_path(arrow: &MessageArrow, projection: &Projection<'_>, pixel_ratio: f64) -> Vec<(f32, f32)> {
     let (points, _) = arrow_path(arrow, projection);
     let mut points: Vec<_> = points.iter().map(|point| to_device(*point, pixel_ratio)).collect();

@@ -43,8 +43,9 @@ pub fn draw_bars(painter: &Painter<'_>) -> Vec<Label> {
             IntervalStyle::Wait => draw_wait(canvas, theme, bar),
         }
     }
-    layout.doubts.iter().for_each(|bar| draw_uncertainty(canvas, theme, bar));
-    layout.words
+    let (uncertainty_bars, labels) = (layout.doubts, layout.words);
+    uncertainty_bars.iter().for_each(|bar| draw_uncertainty(canvas, theme, bar));
+    labels
 }
 
 /// Draws a lease as a translucent band. Any part after it expired by the node's own clock is only outlined.
@@ -69,9 +70,9 @@ fn draw_lease(canvas: &Canvas, color: &str, bar: &IntervalBar) {
 
 /// Draws a lock as a solid bar.
 fn draw_lock(canvas: &Canvas, color: &str, bar: &IntervalBar) {
-    let (left, right) = bar.x;
+    let IntervalBar { x: (left, right), top, tall: height, .. } = *bar;
     canvas.set_fill_style_str(color);
-    canvas.fill_rect(left, bar.top, right - left, bar.tall);
+    canvas.fill_rect(left, top, right - left, height);
 }
 
 /// Draws a wait as a hatched box, which is open at any end that lies outside the window.

@@ -1,8 +1,9 @@
 //! The state of the space-time diagram: the visible time window, its data, and the selected event.
 //!
 //! The data for a window is built by replaying that part of the run, a few events at a time. Events are
-//! identified by their number in the run, and times are nanoseconds of simulated time. This module does not use
-//! the DOM, so it can be tested natively.
+//! identified by their number in the run, and times are nanoseconds of simulated time. Event number 0 means
+//! "none". The *cursor* is the current playback time, and the *frontier* is the latest time that has been
+//! simulated. This module does not use the DOM, so it can be tested natively.
 
 use crate::share::export::ExportFormat;
 use std::cell::{Cell, RefCell};
@@ -93,7 +94,7 @@ pub struct TimeWindow {
 struct BuildRange {
     start: u64,
     end: u64,
-    /// Whether the simulation had got no further than `end`. If so, the data is rebuilt once it advances.
+    /// Whether `end` was the frontier. If so, the data is rebuilt once the simulation advances.
     ends_at_frontier: bool,
 }
 
@@ -194,6 +195,7 @@ impl Diagram {
             DiagramMsg::Scale { factor, anchor } => self.zoom(factor, anchor),
             DiagramMsg::Pan(fraction) => self.pan(fraction),
             DiagramMsg::LoadOlderCauses => self.load_older_causes(experiment),
+            // `App::update_diagram` handles these, because they reach beyond the diagram.
             DiagramMsg::GoToSelected | DiagramMsg::Export(_) => {}
         }
         None
@@ -201,10 +203,12 @@ impl Diagram {
 
     /// Brings the data up to date with the window, however long that takes.
     pub fn build_now(&mut self, experiment: &Experiment) {
+        const UNLIMITED_EVENTS: u64 = u64::MAX;
+        // Finish any earlier build that is in the way, and then the build for this window.
         while !self.start_build(experiment) {
-            self.continue_build(experiment, u64::MAX);
+            self.continue_build(experiment, UNLIMITED_EVENTS);
         }
-        self.continue_build(experiment, u64::MAX);
+        self.continue_build(experiment, UNLIMITED_EVENTS);
     }
 
     /// Starts a build for the window, unless the data is up to date or that build is already running.
@@ -213,7 +217,6 @@ impl Diagram {
     /// mean that nothing appears for as long as the user keeps dragging.
     pub fn start_build(&mut self, experiment: &Experiment) -> bool {
         self.follow_cursor(experiment);
-        // The frontier is the latest time that has been simulated.
         let frontier = experiment.frontier();
         let start = self.window_start;
         let end = self.window_end().min(frontier);
@@ -280,6 +283,7 @@ impl Diagram {
 
     /// Selects an event and computes its causal past. Centers the window on the event if it is not visible.
     pub fn select_event(&mut self, experiment: &Experiment, event: u64) {
+        // Search back to the start of the window, but not beyond the lookback limit.
         let first_visible = self.data.events.first().map_or(event, |dot| dot.event).min(event);
         let lookback_limit = event.saturating_sub(causality::DEFAULT_LOOKBACK_EVENTS);
         self.causal_past = causality::causal_past(experiment, event, first_visible.max(lookback_limit));
@@ -301,6 +305,7 @@ impl Diagram {
     fn load_older_causes(&mut self, experiment: &Experiment) {
         let Some(past) = self.causal_past.as_mut() else { return };
         let mut chain = causality::causal_chain(experiment, past.older, causality::MAX_CHAIN_STEPS);
+        // `older` is the event from which the next batch continues.
         past.older = chain.first().map_or(0, |step| step.cause);
         chain.append(&mut past.chain);
         past.chain = chain;
@@ -342,10 +347,10 @@ impl Diagram {
     /// Going backward, returns its cause.
     fn other_end_of_message(&self, forward: bool) -> Option<u64> {
         let origin = self.navigation_origin()?;
-        // Event number 0 means "none".
         if !forward {
             return Some(origin.cause).filter(|cause| *cause > 0);
         }
+        // An arrow leads from `cause`, the sending event, to `event`, the arrival.
         let delivered = self.data.arrows.iter().find(|arrow| arrow.cause == origin.event && arrow.event > 0);
         let any_effect =
             || self.data.events.iter().find(|dot| dot.cause == origin.event).map(|dot| dot.event);

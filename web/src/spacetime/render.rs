@@ -1,4 +1,7 @@
 //! Draws the space-time diagram on its canvas. All lengths are in CSS pixels.
+//!
+//! Time runs from left to right, and each node has a horizontal *lane*. If an event is selected, its *causal
+//! past* (the events that happened before it) is emphasized, and everything else is faded.
 
 use std::f64::consts::TAU;
 
@@ -19,7 +22,7 @@ const AXIS_INTERVALS: u64 = 6;
 const PRECISE_LABELS_BELOW_NS: u64 = 100_000_000;
 /// The space that a lane's name or a step's number needs.
 const LABEL_SPACE: f64 = 14.0;
-/// If lanes are lower than this, only those with a name get a line.
+/// If lanes are closer together than this, only those with a name get a line.
 const MIN_LINE_SPACING: f64 = 4.0;
 /// The opacity of everything outside the selected event's causal past.
 const FADED_OPACITY: f64 = 0.22;
@@ -103,10 +106,12 @@ impl Painter<'_> {
         if pass == Pass::All {
             return true;
         }
-        let has_arrived = arrow.event > 0;
+        let MessageArrow { cause: send_event, event: arrival_event, .. } = *arrow;
+        // Event number 0 means "none".
+        let has_arrived = arrival_event > 0;
         let in_causal_past = has_arrived
-            && self.is_in_causal_past(arrow.event)
-            && (arrow.sent < self.diagram.window_start || self.is_in_causal_past(arrow.cause));
+            && self.is_in_causal_past(arrival_event)
+            && (arrow.sent < self.diagram.window_start || self.is_in_causal_past(send_event));
         in_causal_past == (pass == Pass::CausalPast)
     }
 
@@ -266,6 +271,7 @@ impl Painter<'_> {
     /// Returns the points of a lost message, which ends short of its receiver's line.
     fn lost_arrow_path(&self, arrow: &MessageArrow) -> Vec<(f64, f64)> {
         let (mut points, _) = arrow_path(arrow, &self.projection);
+        // A message that was held at a cut link keeps its own path, which shows it waiting between two lanes.
         if arrow.held.is_some() {
             return points;
         }

@@ -1,4 +1,7 @@
 //! Handles input for the space-time diagram, and schedules its building and drawing.
+//!
+//! A *build* replays part of the run to collect the events in the visible time window. It runs in *slices* of
+//! a few milliseconds, so that the page stays responsive.
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use wasm_bindgen::JsCast;
@@ -61,7 +64,7 @@ impl App {
         }
     }
 
-    /// Attaches a wheel listener to the diagram's element, if a render has replaced that. Yew's own listeners
+    /// Attaches a wheel listener to the diagram's element, unless it already has one. Yew's own listeners
     /// are passive, so they cannot stop the page from scrolling.
     pub fn attach_diagram_wheel(&mut self, link: &Scope<Self>) {
         let element = self.refs.diagram.cast::<Element>().and_then(|canvas| canvas.parent_element());
@@ -132,6 +135,7 @@ impl App {
         let Some(session) = self.run.session.as_ref().filter(|_| self.ui.shows_diagram()) else { return };
         let experiment = session.experiment();
         let deadline = browser::now_ms() + SLICE_MS;
+        // `panning` stays set until a build for the latest window has started, so that this is retried.
         if self.diagram.start_build(experiment) {
             self.diagram.panning = false;
         }
@@ -152,7 +156,9 @@ impl App {
         let Some(canvas) = self.refs.diagram.cast::<HtmlCanvasElement>() else { return };
         let Some(session) = self.run.session.as_ref() else { return };
         // Measuring forces a page layout, so do it only before a redraw or while the size is unknown.
-        if (self.diagram.needs_redraw || self.diagram_canvas.size.0 < 2.0)
+        let (last_width, _) = self.diagram_canvas.size;
+        let is_size_unknown = last_width < 2.0;
+        if (self.diagram.needs_redraw || is_size_unknown)
             && let Some(container) = canvas.parent_element()
         {
             self.diagram_canvas.size = browser::client_size(&container);

@@ -38,6 +38,7 @@ pub fn diagram_view(diagram: &Diagram, refs: &Refs, dispatch: &Callback<Msg>) ->
     let event_count = diagram.data.events.len() as u64;
     let interval_count: u64 = diagram.data.lanes.iter().map(|lane| lane.spans.len() as u64).sum();
     let label_args = [("events", event_count.to_string()), ("time", format::time(diagram.window_start))];
+    // The window has more events than the diagram can hold. The class `slow` styles any notice on a canvas.
     let is_truncated = diagram.data.cut;
     el("div")
         .class("spacetime")
@@ -57,6 +58,7 @@ pub fn diagram_view(diagram: &Diagram, refs: &Refs, dispatch: &Callback<Msg>) ->
                 .attr("role", "group")
                 .attr("aria-label", raw_message("spacetime-view"))
                 .child(button("i-left", "spacetime-earlier", DiagramMsg::Pan(-BUTTON_PAN)))
+                // Zooming out shows more time, and zooming in less.
                 .child(button("i-minus", "spacetime-more", ZOOM_OUT))
                 .child(button("i-plus", "spacetime-less", ZOOM_IN))
                 .child(button("i-right", "spacetime-later", DiagramMsg::Pan(BUTTON_PAN))),

@@ -71,6 +71,7 @@ pub fn transform_layout(base: &Layout, camera: Camera, moved_nodes: &MovedNodes)
         let moved_to = moved_nodes.get(id).map(|(x, y)| (x * base.width, y * base.height));
         (node.x, node.y) = camera.to_screen(moved_to.unwrap_or((node.x, node.y)));
         node.radius = (node.radius * camera.zoom).min(MAX_NODE_RADIUS.max(node.radius));
+        // `free_right` is the space for a node's queue. It was measured at the automatic position.
         node.free_right = if moved_to.is_some() { 0.0 } else { node.free_right * camera.zoom };
     }
     if let Some(ring) = layout.ring.as_mut() {

@@ -1,4 +1,4 @@
-//! Counts the servers of a large cluster by state, for the legend.
+//! Counts the servers of a large cluster by state, for the legend. Such a cluster draws its nodes as dots.
 
 use netsplit_lab::catalog::ids::Dot;
 use netsplit_lab::i18n::text::translate;
@@ -8,9 +8,13 @@ use netsplit_lab::{Frame, NodeFrame, small};
 /// How a node's dot looks. The legend lists groups in this order, which starts with unaffected nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DotStyle {
+    /// Faded, for a node that has not been involved yet.
     Faint,
+    /// Filled with the text color, for a node that just changed.
     Fresh,
+    /// Filled with the node's hue. This is the normal style.
     Full,
+    /// Outlined, for a node that has finished.
     Ring,
     Crashed,
 }
@@ -42,6 +46,7 @@ impl DotStyle {
 pub struct StateGroup {
     /// The translated name of the state.
     pub state: String,
+    /// The number that selects the dot's color.
     pub hue: u32,
     pub dot_style: DotStyle,
     pub count: u64,
@@ -64,6 +69,7 @@ pub fn group_by_state(frame: &Frame) -> Vec<StateGroup> {
             }
         }
     }
+    // The sort takes a single `u64` key, so both values are packed into one.
     small::sort_by_key(&mut groups, |group| ((group.dot_style as u64) << 32) | u64::from(group.hue));
     groups
 }

@@ -95,7 +95,7 @@ struct InfiniteLine {
 }
 
 /// Returns a line across the stage that separates the nodes marked `true` from those marked `false`, or `None`
-/// if there is no such line.
+/// if there is no such line. It stays out of `bottom_inset`, the strip at the bottom that controls cover.
 ///
 /// Both groups are projected onto a number of axes. The line runs through the widest gap between them.
 pub fn separating_line(

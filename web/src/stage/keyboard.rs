@@ -1,6 +1,7 @@
 //! Moves the keyboard focus between nodes with the arrow keys, Home and End.
 //!
-//! These keys apply in a crowd, where Tab stops at only one node, and while a fault tool is active.
+//! These keys apply in a *crowd*, a cluster so large that Tab stops at only one node, and while the user is
+//! choosing the target of a fault.
 
 use web_sys::Element;
 
@@ -51,6 +52,7 @@ impl App {
         let Some(id) = focus_move.node_id else { return };
         let pane = if focus_move.in_second_run { SECOND_PANE_SELECTOR } else { "" };
         self.stage.focused_node = id;
+        // In a crowd, the next render makes `focused_node` the only button with a tabindex of 0.
         if !browser::focus(&format!("{pane} .nodes [data-node='{id}']")) {
             self.focus.pending_selector = Some(if focus_move.in_second_run {
                 ".half+.half .nodes [tabindex='0']"

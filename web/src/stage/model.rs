@@ -1,5 +1,7 @@
 //! The stage's interaction state: pointer gestures, the active fault tool, the context menu and the legend.
 //!
+//! A *tool* is a kind of fault that the user has chosen, and now aims by clicking or by drawing a line.
+//!
 //! This module does not use the DOM, so it can be tested natively. Points are `(x, y)` in CSS pixels from the
 //! stage's top left corner.
 
@@ -140,7 +142,7 @@ pub struct StageState {
     pub menu: Option<ContextMenu>,
     /// Whether the menu ignores clicks. Otherwise, lifting the finger that opened it would choose an item.
     pub menu_locked: bool,
-    /// The id of the node that is a crowd's only tab stop.
+    /// The id of the node that Tab stops at if the cluster is too large to stop at every node.
     pub focused_node: u32,
     /// The message kinds in the legend, each with the wall-clock time in milliseconds when it was last visible.
     legend_kinds: Vec<(u8, f64)>,
@@ -167,7 +169,7 @@ impl StageState {
             }
             (StageMsg::SetToolDuration(text), Some(tool)) => {
                 let duration = normalize_input(&text).parse::<Duration>().ok();
-                tool.duration = duration.filter(|duration| duration.0 > 0);
+                tool.duration = duration.filter(|&Duration(nanos)| nanos > 0);
             }
             (StageMsg::ApplyTool, Some(tool)) => return tool.finish(),
             (StageMsg::Click(Some(hit)), Some(tool)) => return tool.click(&hit),
@@ -183,6 +185,7 @@ impl StageState {
         self.overlay.dragged_line = None;
     }
 
+    /// Returns whether the active tool splits the nodes into groups, which the user does by drawing a line.
     fn tool_draws_lines(&self) -> bool {
         self.tool.as_ref().is_some_and(|tool| tool.decl.target == TargetKind::Groups)
     }
@@ -408,6 +411,7 @@ impl StageState {
         {
             self.move_node(id, (position.x + dx, position.y + dy));
         } else {
+            // Looking to the right moves the content to the left.
             self.pan(-dx * 2.0, -dy * 2.0);
         }
     }

@@ -122,6 +122,7 @@ impl Theme {
         let background = rgb("--stage");
         let color = |name: &str| {
             let base = rgb(name);
+            // Yellow has its own text color. All other palette colors share `--on-cat`.
             let text_property = if base == rgb("--yellow") { "--on-yellow" } else { "--on-cat" };
             Color {
                 css: base.to_css(),

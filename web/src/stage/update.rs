@@ -1,4 +1,6 @@
 //! Handles input on the stage and draws it for the current frame.
+//!
+//! A *tool* is a kind of fault that the user has chosen, and now aims by clicking or by drawing a line.
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::translate;
@@ -178,7 +180,8 @@ impl App {
         let ((width, height), pixel_ratio) =
             self.stage_layout_size(self.surfaces.stage_size, self.run.frame.nodes.len());
         if width < 2.0 || height < 2.0 {
-            // A sheet has replaced the stage, but the clock and the playhead are still visible.
+            // A sheet, such as an explanation of a violation, has replaced the stage. The clock and the
+            // playhead are still visible.
             return self.draw_time_indicators();
         }
         let canvases = (&self.refs.stage_lower, &self.refs.stage_upper);
@@ -197,7 +200,8 @@ impl App {
         // Draw these before moving any element, because setting a canvas's font flushes pending style changes.
         self.draw_time_indicators();
         if layout_changed || self.needs_redraw || !self.surfaces.stage.buttons_placed {
-            self.position_node_buttons(".half:first-child", &self.stage.renderer);
+            let main_pane_selector = ".half:first-child";
+            self.position_node_buttons(main_pane_selector, &self.stage.renderer);
             self.position_welcome_pointer();
             self.surfaces.stage.buttons_placed = true;
         }
@@ -218,6 +222,7 @@ impl App {
             _ => {}
         }
         let unfinished_lesson = self.ui.lesson.as_ref().filter(|lesson| lesson.goal_reached_at.is_none());
+        // Highlight the tool's targets, or else the nodes that the lesson's current step points out.
         overlay.picked_nodes = match (&self.stage.tool, unfinished_lesson) {
             (Some(tool), _) => tool.picked_nodes.clone(),
             (None, Some(lesson)) => lesson.step().look_at.clone(),

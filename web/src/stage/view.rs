@@ -1,4 +1,10 @@
 //! The DOM around the stage's canvases: node buttons, the legend and the zoom controls.
+//!
+//! A *tool* is a kind of fault that the user has chosen and is now aiming. A *crowd* is a cluster with more
+//! than [`CROWD_THRESHOLD`] nodes.
+//!
+//! The CSS classes are `saying` (a line of text on the stage), `slow` (a notice in its corner), `look` (the
+//! view buttons), `aim` and `aims` (a tool is active), and `sr` (only for screen readers).
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
@@ -46,6 +52,7 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
         .open_error
         .as_ref()
         .map(|error| el("p").class("saying err").attr("role", "alert").child(error_toast(error).text));
+    let latest_decision = run.frame.line.as_ref();
     // A sole balancer's decision is drawn on the canvas, so only screen readers need the element.
     let decision_class = if sole_balancer(&run.frame).is_some() { "sr" } else { "saying" };
     el("div")
@@ -56,7 +63,7 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
         .child(el("canvas").node_ref(&refs.stage_lower).attr("aria-hidden", true))
         .child(el("canvas").class("above").node_ref(&refs.stage_upper).attr("aria-hidden", true))
         .child(node_buttons(run, ui, stage, (&run.frame, &stage.renderer), dispatch))
-        .child(run.frame.line.as_ref().map(|decision| el("p").class(decision_class).child(decision)))
+        .child(latest_decision.map(|decision| el("p").class(decision_class).child(decision)))
         .child(lag_notice)
         .child(seek_notice)
         .child(open_error)
@@ -236,6 +243,7 @@ fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
     // A count is not informative if all nodes are in the same state.
     let groups = if groups.len() > 1 { groups.as_slice() } else { &[] };
     let hues_are_shards = hues_are_shards(&run.scenario);
+    // A huge graph does not draw its messages.
     let kind_count = if is_huge_graph(&run.frame) { 0 } else { session.legend.len() };
     let lost_item =
         || el("li").key(String::new()).child(lost_message_glyph()).child(raw_message("stage-lost"));

@@ -1,4 +1,7 @@
 //! Draws a timeline lane as a bar chart of a quantity over time, such as failed requests.
+//!
+//! There is one value per *bucket*, a fixed slice of time. A *gauge* is a level, such as the length of a
+//! queue, and a *counter* is the number of events in the bucket.
 
 use netsplit_lab::AmountLane;
 use netsplit_lab::i18n::text::translate;

@@ -51,7 +51,8 @@ pub struct Axis {
 impl Axis {
     /// Fits the axis to the timeline's measured width, or to the window if it has not been measured yet.
     pub(super) fn new(run: &Run, ui: &Ui) -> Self {
-        let total_width = Some(ui.timeline_size.0)
+        let (measured_width, _) = ui.timeline_size;
+        let total_width = Some(measured_width)
             .filter(|width| *width > 10.0)
             .or_else(|| browser::window().inner_width().ok().and_then(|width| width.as_f64()))
             .unwrap_or(1200.0);
@@ -94,7 +95,7 @@ impl Axis {
         self.total_width - x
     }
 
-    /// Returns where a label that belongs at `x` should start: to the right of the playhead if that would cross it.
+    /// Returns where a label should start: at `x`, or to the right of the playhead if that would cross it.
     pub(super) fn avoid_playhead(&self, x: f64, label: &str) -> f64 {
         let is_crossed = (x - 5.0..x + estimate_text_width(label) + 4.0).contains(&self.playhead_x);
         if is_crossed { self.playhead_x + 6.0 } else { x }

@@ -1,4 +1,7 @@
 //! Draws bands: intervals during which a node had a role, such as leader.
+//!
+//! A band is cut into *pieces* wherever another band starts or ends, and concurrent pieces share the lane's
+//! height. A band's *hue* is the number that selects its color.
 
 use std::ops::Range;
 

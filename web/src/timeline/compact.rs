@@ -1,4 +1,6 @@
 //! The timeline for small screens: one strip with faults, bands and violations, and no labels.
+//!
+//! A *band* is an interval during which a node had a role, such as leader.
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use yew::prelude::*;
@@ -36,10 +38,11 @@ pub fn compact_timeline(run: &Run, ui: &Ui, refs: &Refs, dispatch: &Callback<Msg
             .child(rect("fblock", x + 0.5, 1.5, width - 1.0, px(FAULT_LANE_HEIGHT - 3.0)).attr("rx", "2"))
             .child(hatch(x, 1.5, width, FAULT_LANE_HEIGHT - 3.0))
     };
+    let simulated_shading = rect("simmed", 0.0, 0.0, axis.x(run.panels.frontier), px(HEIGHT));
     let drawing = time_slider(run, dispatch, session.duration())
         .attr("viewBox", format!("0 0 {:.0} {HEIGHT}", axis.width))
         .attr("preserveAspectRatio", "none")
-        .child(rect("simmed", 0.0, 0.0, axis.x(run.panels.frontier), px(HEIGHT)))
+        .child(simulated_shading)
         .children(run.panels.faults.iter().map(fault_block))
         .children(session.lanes.iter().enumerate().map(lane))
         .child(violations::compact_markers(run, &axis, (FAULT_LANE_HEIGHT + HEIGHT) / 2.0))

@@ -1,4 +1,7 @@
 //! The blocks in the fault lane, and the buttons that select, drag and remove them.
+//!
+//! A fault's *position* is its place in `Panels::faults`, and its *index* is its place in the scenario. In
+//! CSS classes, `f` stands for fault. `data-css` replaces the `style` attribute (see `browser::style`).
 
 use netsplit_lab::FaultBlock;
 use netsplit_lab::i18n::text::{raw_message, translate};
@@ -16,12 +19,17 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::svg::{hatch, px, rect, svg_text};
 
+/// An arrow key moves a fault by the timeline's length divided by this, but at least by [`MIN_KEY_STEP_NS`].
+const KEY_STEPS_PER_TIMELINE: u64 = 200;
+const MIN_KEY_STEP_NS: u64 = 1_000_000;
+
 /// Draws the hatched block of `faults[position]`. The label goes inside the block if it fits there, or else
 /// after the block if the next fault leaves room.
 pub(super) fn fault_block(axis: &Axis, position: usize, faults: &[FaultBlock]) -> El {
     let fault = &faults[position];
     let Extent { x, width } = fault_extent(axis, fault);
     let y = axis.fault_row_top(position) + 4.0;
+    // The start of the next block in the same row, or `f64::MAX` if there is none.
     let next_fault_x = faults
         .iter()
         .zip(&axis.fault_rows)
@@ -29,6 +37,7 @@ pub(super) fn fault_block(axis: &Axis, position: usize, faults: &[FaultBlock]) -
         .map(|(other, _)| axis.x(other.from))
         .fold(f64::MAX, f64::min);
 
+    // The estimated width of the text, plus padding.
     let label_width = fault.label.chars().count() as f64 * 5.9 + 12.0;
     let label_at = |x: f64| svg_text("flab", px(x), px(y + 12.0)).child(&fault.label);
     let label = if label_width <= width.min(next_fault_x - x) {
@@ -46,7 +55,6 @@ pub(super) fn fault_block(axis: &Axis, position: usize, faults: &[FaultBlock]) -
 }
 
 /// Renders the button that covers a fault's block, followed by a remove button if the fault is selected.
-/// `position` is the fault's position in `Panels::faults`.
 pub(super) fn fault_button(
     ui: &Ui,
     dispatch: &Callback<Msg>,
@@ -81,7 +89,7 @@ pub(super) fn fault_button(
         .attr("aria-label", description)
         .attr("aria-pressed", is_selected)
         .on_click(click_without_bubbling(dispatch, ShellMsg::Select(Selection::Fault(index)).into()))
-        .on_key_down(key_handler(dispatch, index, axis.duration / 200))
+        .on_key_down(key_handler(dispatch, index, axis.duration / KEY_STEPS_PER_TIMELINE))
         .child(resize_handle("edge"))
         .child(resize_handle("edge end"));
     let ns_per_px = axis.duration as f64 / axis.width;
@@ -136,7 +144,7 @@ fn key_handler(dispatch: &Callback<Msg>, index: usize, step_ns: u64) -> Callback
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
         let handle = if event.shift_key() { DragHandle::End } else { DragHandle::Whole };
-        let step_ns = step_ns.max(1_000_000) as i64;
+        let step_ns = step_ns.max(MIN_KEY_STEP_NS) as i64;
         let msg = match event.key().as_str() {
             "ArrowLeft" => RunMsg::NudgeFault { index, handle, delta_ns: -step_ns },
             "ArrowRight" => RunMsg::NudgeFault { index, handle, delta_ns: step_ns },

@@ -69,7 +69,9 @@ pub fn scrub_handlers_with(
     };
     let on_move = Callback::from(move |event: PointerEvent| {
         let target: Option<Element> = event.target_dyn_into();
-        if event.buttons() & 1 == 1
+        let is_primary_button_down = event.buttons() & 1 == 1;
+        // `on_down` captures the pointer, so this ignores drags that started outside the timeline.
+        if is_primary_button_down
             && target.is_some_and(|target| target.has_pointer_capture(event.pointer_id()))
         {
             seek(&event);

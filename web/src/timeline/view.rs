@@ -2,6 +2,9 @@
 //!
 //! From top to bottom, it has the ruler, the fault lane, the system's own lanes, the violations and the
 //! branches. In a comparison, run B's system lanes and violations follow those of run A.
+//!
+//! A system's lane shows either *bands*, the intervals during which a node had a role such as leader, or
+//! *amounts*, a bar chart of a quantity over time. A *branch* is an alternative history of the run.
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::raw_message;
@@ -66,11 +69,13 @@ pub fn timeline_view(
         });
     }
 
+    // Lane 0 is the fault lane.
     let first_lane_a = 1;
     let first_lane_b = first_lane_a + lanes_a.count();
     let first_violation_lane = first_lane_b + lanes_b.as_ref().map_or(0, SystemLanes::count);
     let branch_lane_index = first_violation_lane + findings.len();
     let violation_lanes = || findings.iter().zip(first_violation_lane..);
+    // The list includes the current history, so one entry means that there is no alternative.
     let has_branches = panels.branches.len() > 1;
     let height = axis.lane_top(branch_lane_index) + branch_lane_height(&panels.branches) + 6.0;
     let bottom = height - 4.0;

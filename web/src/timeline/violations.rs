@@ -1,4 +1,8 @@
 //! Draws the timeline lane that marks consistency violations and invariant violations.
+//!
+//! A violation's [`Grade`] says whether it breaks one of the system's promises. In a comparison, run A is the
+//! main run and run B is the second one. In field names, plain `violations` are consistency violations, and
+//! in message ids, a "breach" is an invariant violation.
 
 use netsplit_lab::Grade;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
@@ -204,7 +208,8 @@ fn place_summary(axis: &Axis, markers: &[Marker], summary: &str) -> (f64, &'stat
     (end_x, "end")
 }
 
-/// Renders a button over each marker, and over each operation of the witness if its sheet is open.
+/// Renders a button over each marker. While a *witness* is open, which is the small set of operations that
+/// proves a violation, each of its operations gets a numbered button too.
 ///
 /// The buttons are not in the tab order. Keyboard users step through violations in the inspector, or with the
 /// comma and period keys.
@@ -224,9 +229,10 @@ pub(super) fn buttons(
         && let Some(Sheet::Witness(index)) = ui.sheet
         && let Some(finding) = run.session.as_ref().and_then(|session| session.finding(index))
     {
-        // The violating operation already has a marker.
-        for (operation, number) in finding.shown.iter().zip(1usize..).filter(|(operation, _)| !operation.odd)
-        {
+        let witness = finding.shown.iter().zip(1usize..);
+        // `odd` flags the violating operation, which already has a marker.
+        for (operation, number) in witness.filter(|(operation, _)| !operation.odd) {
+            // An operation that never completed is shown at its start.
             let time = operation.to.unwrap_or(operation.from);
             let button = el("button")
                 .class("wbtn")

@@ -1,6 +1,6 @@
 //! Computes the position of every node for a frame and a stage size. All lengths are in CSS pixels.
 //!
-//! The frame names the arrangement: a circle, a hash ring, a grid or `tiers`. Except in tiers, clients form
+//! The frame names the arrangement: a circle, a hash ring, a graph or `tiers`. Except in tiers, clients form
 //! columns at the left and right edges, and servers fill the area between them. During a partition, `sides`
 //! moves clients so that a straight line can separate the two sides.
 //!
@@ -101,9 +101,11 @@ pub struct Layout {
 /// A cache key with the inputs of a layout.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LayoutKey {
+    /// `None` in the default key, which therefore matches no frame.
     arrangement: Option<Arrangement>,
     nodes: Vec<NodeKey>,
     groups: Vec<Vec<u32>>,
+    /// The node ids on each side of a partition.
     sides: Vec<Vec<u32>>,
     has_ring: bool,
     width: f64,
@@ -235,8 +237,9 @@ impl Layout {
         for &(index, node) in &present {
             if node.client || node.body() == Body::Client { clients.push(index) } else { servers.push(index) }
         }
+        // Clients alternate between the right and the left edge.
         let mut server_area = layout.place_clients(&clients, &|order| order % 2 == 0, area);
-        // Unlike real clients, such nodes have a label below them.
+        // Unlike real clients, nodes that only look like clients have a label below them.
         if present.iter().any(|(_, node)| node.body() == Body::Client && !node.client) {
             server_area.left += LABEL_MARGIN;
             server_area.right -= LABEL_MARGIN;
@@ -364,8 +367,9 @@ impl Layout {
             return;
         }
 
-        // Leave space above a node for a crown, and below it for its label and log.
+        // Leave space above a node for a leader's crown, and below it for its label and log.
         let (space_above, space_below) = match count {
+            // With this many servers, keep only a small margin.
             17.. => (4.0, 6.0),
             _ if is_short => (24.0, 28.0),
             _ => (24.0, 52.0),

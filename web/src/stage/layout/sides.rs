@@ -18,6 +18,7 @@ pub(super) fn partition_sides(frame: &Frame) -> &[Vec<u32>] {
 /// separate the sides. `clients` holds node indices. Servers never move.
 pub(super) fn move_clients_to_their_side(layout: &mut Layout, frame: &Frame, clients: &[usize], area: Area) {
     let [first, second] = partition_sides(frame) else { return };
+    // A `radius_factor` of 0 treats the nodes as points, and 1 requires the line to clear their outlines.
     let is_separable = |layout: &Layout, radius_factor: f64| {
         let members = first.iter().map(|id| (id, true)).chain(second.iter().map(|id| (id, false)));
         let nodes = members.filter_map(|(id, on_first_side)| {

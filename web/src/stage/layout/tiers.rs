@@ -10,7 +10,7 @@ use super::{Area, Layout, NodePosition};
 
 /// The minimum distance between a tier and the edge of the stage.
 const EDGE_MARGIN: f64 = 10.0;
-/// A tier gets another column instead of rows lower than this, as long as it has the width for that.
+/// A tier gets another column if its rows would be shorter than this, as long as it is wide enough.
 const MIN_ROW_HEIGHT: f64 = 20.0;
 
 impl Layout {
@@ -38,6 +38,7 @@ impl Layout {
 
     /// Places one tier's nodes in columns around `x`.
     fn place_tier(&mut self, members: &[(usize, &NodeFrame)], x: f64, max_width: f64, area: Area) {
+        // If the nodes do not fit at the minimum row height, they fill the tier's space as square cells.
         let square_cell_size = (max_width * area.height() / members.len().max(1) as f64).sqrt();
         let max_rows = (area.height() / square_cell_size.min(MIN_ROW_HEIGHT)).floor().max(1.0) as usize;
         let columns = members.len().div_ceil(max_rows);

@@ -30,10 +30,12 @@ pub fn are_laid_out_in_rows(frame: &Frame) -> bool {
     frame.layout() == Arrangement::Tiers && has_multi_node_group && frame.groups.len() <= MAX_ROWS
 }
 
-/// Moves grouped nodes from their tier into one row per group, between the top and bottom of `area`.
+/// Moves grouped nodes from their tier, a column of the tiered layout, into one row per group. The rows lie
+/// between the top and bottom of `area`.
 pub fn arrange_in_rows(layout: &mut Layout, frame: &Frame, area: Area) {
     let mut members = frame.groups.iter().flat_map(|group| &group.nodes);
     let Some(NodePosition { x: tier_x, .. }) = members.find_map(|id| layout.position_of(*id)) else { return };
+    // A tier can have several columns, so only nodes well to the left count as another tier.
     let earlier_tiers =
         layout.positions.iter().filter(|node| node.is_placed() && node.x + node.radius < tier_x - 40.0);
     let previous_tier_x = earlier_tiers.map(|node| node.x).fold(0.0, f64::max);

@@ -36,6 +36,7 @@ impl Renderer {
         for arc in &frame.ring {
             let start = angle_at(arc.from);
             let mut end = angle_at(arc.to);
+            // The range wraps around the top of the ring.
             if end <= start {
                 end += TAU;
             }
@@ -69,7 +70,8 @@ impl Renderer {
             }
         }
         // A tick across the band marks the key that the user looked up.
-        if let Some(key_position) = frame.sought {
+        let looked_up_position = frame.sought;
+        if let Some(key_position) = looked_up_position {
             let angle = angle_at(key_position);
             let inner = point_at(ring, angle, ring.radius - ring.band);
             let outer = point_at(ring, angle, ring.radius + ring.band);

@@ -1,7 +1,7 @@
 //! Draws the links between nodes: solid if healthy, dotted if cut, and dashed if degraded (lossy or slow).
 //!
 //! A small cluster shows all its links. In a larger one, a healthy link appears when it carries a message and
-//! then fades out. A crowd shows no healthy links.
+//! then fades out. A *crowd*, with more than [`CROWD_THRESHOLD`] nodes, shows no healthy links.
 
 use netsplit_lab::Frame;
 use netsplit_lab::catalog::ids::Layout as Arrangement;
@@ -39,6 +39,7 @@ impl Renderer {
     pub(super) fn draw_links(&mut self, canvas: &Canvas, frame: &Frame, overlay: &Overlay) {
         let mut opacities = self.link_opacities(frame, overlay.wall_ms);
         let cut_links = self.cut_links(frame, overlay, &opacities);
+        // `frame.links` lists only the links that a fault affects, so those that are not cut are degraded.
         let degraded_links = || frame.links.iter().filter(|link| !link.is_cut());
         let degraded_ends = degraded_links().take(MAX_LINKS).map(|link| (link.from, link.to));
         for (from, to) in degraded_ends.chain(overlay.selected_link) {
@@ -48,7 +49,8 @@ impl Renderer {
 
         let healthy_color = if overlay.presenting { &self.theme.line_strong } else { &self.theme.line };
         for (&key, &opacity) in opacities.iter() {
-            let Some((start, end)) = self.line_between(key.0, key.1, NODE_GAP) else { continue };
+            let (node_a, node_b) = key;
+            let Some((start, end)) = self.line_between(node_a, node_b, NODE_GAP) else { continue };
             let degraded = degraded_links().find(|link| link_key(link.from, link.to) == key);
             canvas.set_stroke_style_str(if degraded.is_some() { &self.theme.fault } else { healthy_color });
             canvas.set_global_alpha(if degraded.is_some() { 0.7 } else { opacity });
@@ -70,7 +72,8 @@ impl Renderer {
                 set_dash(canvas, &[]);
                 canvas.set_global_alpha(1.0);
                 let (x, y) = hit::midpoint(start, end);
-                self.draw_text(canvas, &link.state, x, y - 6.0, "center", TextStyle::Faint);
+                let fault_name = &link.state;
+                self.draw_text(canvas, fault_name, x, y - 6.0, "center", TextStyle::Faint);
             }
         }
         canvas.set_global_alpha(1.0);

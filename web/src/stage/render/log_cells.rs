@@ -2,7 +2,7 @@
 //!
 //! Committed entries are filled, and uncommitted ones are dashed. Acknowledged entries that the node has just
 //! discarded come first and are crossed out. Those that exist only on this node get a bracket. All lengths are
-//! in CSS pixels.
+//! in CSS pixels. In field names and message ids, "told" means acknowledged to a client.
 
 use std::ops::Range;
 
@@ -48,6 +48,7 @@ pub fn draw_log_cells(canvas: &Canvas, style: &NodeStyle<'_>, node: &NodeFrame, 
 
     let unsafe_writes = node.told.as_deref();
     let discarded = unsafe_writes.map_or(&[][..], |writes| &writes.gone);
+    // Discarded entries take up at most half of the row.
     let discarded = &discarded[..discarded.len().min(max_slots / 2)];
     let hidden_count = node.cells.len().saturating_sub(max_slots - discarded.len());
     let entries = &node.cells[hidden_count..];
@@ -90,10 +91,11 @@ pub fn draw_log_cells(canvas: &Canvas, style: &NodeStyle<'_>, node: &NodeFrame, 
         canvas.stroke();
     }
     if style.ack_note_fits {
-        let (message_id, count, color) = if writes.alone > 0 {
-            ("told-alone", writes.alone, &theme.text)
+        let UnsafeWritesFrame { alone: unreplicated_count, lost: lost_count, .. } = *writes;
+        let (message_id, count, color) = if unreplicated_count > 0 {
+            ("told-alone", unreplicated_count, &theme.text)
         } else {
-            ("told-lost", writes.lost, &theme.fault)
+            ("told-lost", lost_count, &theme.fault)
         };
         canvas.set_font(&format!("600 12px {}", theme.font));
         canvas.set_fill_style_str(color);
@@ -133,8 +135,9 @@ fn draw_entry(canvas: &Canvas, theme: &Theme, slot: Slot, label: &str, color: &C
 
 /// Returns which of the last `visible_count` entries are acknowledged but exist only on this node.
 fn unreplicated_cells(writes: &UnsafeWritesFrame, visible_count: usize) -> Option<Range<usize>> {
-    let end = visible_count.saturating_sub(writes.after as usize);
-    let start = end.saturating_sub(writes.alone as usize);
+    let UnsafeWritesFrame { alone: unreplicated_count, after: later_entry_count, .. } = *writes;
+    let end = visible_count.saturating_sub(later_entry_count as usize);
+    let start = end.saturating_sub(unreplicated_count as usize);
     (start < end).then_some(start..end)
 }
 

@@ -3,6 +3,9 @@
 //! A message travels along a *route* between two nodes, and its *progress* on that route runs from 0 to 1. A
 //! message is *blocked* if the network drops it, or if its connection holds it back and retransmits it. It
 //! then stops at an obstacle, such as a partition line. Lengths are in CSS pixels.
+//!
+//! A [`MessageFrame`] has three times: `sent` is its first transmission, `left` is its latest one, and `due`
+//! is when it arrives or is lost.
 
 use netsplit_lab::catalog::ids::{Role, Shape};
 use netsplit_lab::present::frame::NodeStatus;
@@ -33,6 +36,8 @@ const TRAFFIC_LEVELS: u32 = 6;
 const MIDWAY: f64 = 0.45;
 /// The progress at which a message stops if its receiver cannot accept it.
 const AT_RECEIVER: f64 = 0.93;
+/// The progress at which a message is drawn if the user prefers reduced motion.
+const REDUCED_MOTION_PROGRESS: f64 = 0.5;
 /// How far in front of a partition line a blocked message stops.
 const PARTITION_GAP: f64 = 24.0;
 /// How long a blocked message takes to reach its obstacle, in nanoseconds of simulated time.
@@ -68,7 +73,7 @@ impl Renderer {
     /// Returns the progress at which a message is drawn.
     fn progress(&self, message: &MessageFrame, route: &Route, frame: &Frame, overlay: &Overlay) -> f64 {
         if overlay.reduced_motion {
-            return 0.5;
+            return REDUCED_MOTION_PROGRESS;
         }
         if !is_blocked(message) {
             return unblocked_progress(message, frame.time);
@@ -119,6 +124,7 @@ impl Renderer {
             }
             if message.lost {
                 let (x, y) = (x + direction_x * 15.0, y + direction_y * 15.0);
+                // A lost message is half transparent, but its cross starts out opaque.
                 loss_markers.push(LossMarker { x, y, opacity: opacity * 2.0 });
             }
         }
@@ -167,6 +173,7 @@ impl Renderer {
     ) {
         let radius = if frame.messages.len() > SMALL_DOT_THRESHOLD { SMALL_DOT_RADIUS } else { DOT_RADIUS };
         let device_radius = radius * pixel_ratio;
+        // A stamp is a reusable shape, given by a radius and a line width. A width of 0 makes it filled.
         let dot_stamp = self.raster.stamp(device_radius as f32, 0.0);
         let ring_stamp = self.raster.stamp((device_radius * 1.7) as f32, (1.5 * pixel_ratio) as f32);
         // There is one style per message kind, followed by the style for lost messages.
@@ -180,7 +187,7 @@ impl Renderer {
         dots.extend(frame.messages.iter().map(|message| {
             // The first two cases are the common ones, and avoid computing a route.
             let progress = if !message.lost && overlay.reduced_motion {
-                0.5
+                REDUCED_MOTION_PROGRESS
             } else if !message.lost && !is_blocked(message) {
                 unblocked_progress(message, frame.time)
             } else {
@@ -190,6 +197,7 @@ impl Renderer {
             let style = if message.lost { lost_style } else { message.kind.into() };
             MovingDot { from: message.from, to: message.to, share: progress, look: style }
         }));
+        // `shade` hides dots behind the nodes of a large cluster, and `looks` is indexed by `look` above.
         let scene = Scene {
             discs: &self.discs,
             shade: (frame.nodes.len() > CROWD_THRESHOLD).then_some(&self.node_mask),
@@ -287,8 +295,8 @@ fn is_blocked(message: &MessageFrame) -> bool {
         // The network drops a message at the time it is sent. Any later loss happens at the receiver.
         return message.due == message.sent;
     }
-    // `left` is the time of the latest transmission.
-    message.held || message.left > message.sent
+    let was_retransmitted = message.left > message.sent;
+    message.held || was_retransmitted
 }
 
 /// Returns the progress of a message that is not blocked. One that was lost on arrival stays at the receiver.
@@ -313,7 +321,8 @@ fn blocked_progress(message: &MessageFrame, now: u64, obstacle: f64) -> f64 {
     obstacle + (1.0 - obstacle) * (now.saturating_sub(message.left) as f64 / latency).min(1.0)
 }
 
-/// Returns the fraction of the distance to its obstacle that a blocked message has covered.
+/// Returns the fraction of the distance to its obstacle that a blocked message has covered. It starts above
+/// 0, so that a message that was just sent is already clear of its sender.
 fn approach_fraction(message: &MessageFrame, now: u64) -> f64 {
     (now.saturating_sub(message.sent) as f64 / APPROACH_NS).clamp(0.15, 1.0)
 }

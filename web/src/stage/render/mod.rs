@@ -3,6 +3,9 @@
 //! The lower canvas holds nodes, links and partitions; in a large cluster it is redrawn only when they
 //! change. The upper canvas holds messages and is redrawn on every frame. Each submodule draws one kind of
 //! object. Lengths are in CSS pixels unless stated otherwise.
+//!
+//! Drawing code that the welcome screen does not need is wrapped in `out_of_line`. That prevents inlining, so
+//! the browser does not have to compile it at startup.
 
 pub mod groups;
 mod hash_ring;
@@ -41,6 +44,8 @@ const MAX_DOTS: usize = 20_000;
 const MIN_SHAPE_RADIUS: f64 = 7.0;
 /// How far a node's label, log and queue can extend beyond its outline.
 const MAX_DECORATION_EXTENT: f64 = 120.0;
+/// A value that [`Renderer::fingerprint`] never returns, so storing it forces a redraw of the lower layer.
+const STALE_FINGERPRINT: u64 = 0;
 
 /// A line segment between two `(x, y)` points.
 pub type Line = ((f64, f64), (f64, f64));
@@ -61,7 +66,7 @@ pub struct Overlay {
     pub dragged_line: Option<Line>,
     /// Whether messages are drawn at the middle of an arrow instead of moving.
     pub reduced_motion: bool,
-    /// Whether hues identify shards instead of terms.
+    /// Whether hues, the color numbers of nodes and log entries, identify shards instead of terms.
     pub hues_are_shards: bool,
     /// The partition lines that the user drew, by fault index, in coordinates before panning and zooming.
     pub drawn_lines: Map<usize, Line>,
@@ -109,8 +114,9 @@ pub struct Renderer {
     discs: Vec<Disc>,
     /// A buffer that is reused for every frame.
     message_dots: Vec<MovingDot>,
-    /// The fingerprint of the lower layer's content. Setting it to 0 forces a redraw.
+    /// The fingerprint of the lower layer's content, or [`STALE_FINGERPRINT`].
     lower_fingerprint: u64,
+    /// Whether the upper layer has been drawn on, and so has to be cleared before the next frame.
     upper_has_content: bool,
 }
 
@@ -156,7 +162,7 @@ impl Renderer {
     /// Sets the colors and forces a redraw.
     pub fn set_theme(&mut self, theme: Theme) {
         self.theme = theme;
-        self.lower_fingerprint = 0;
+        self.lower_fingerprint = STALE_FINGERPRINT;
     }
 
     /// Forgets the links and lost messages that are still fading out. Call this when the run changes.
@@ -193,7 +199,7 @@ impl Renderer {
             });
             self.node_mask.rebuild(width, height, covered);
             self.discs = self.layout.discs();
-            self.lower_fingerprint = 0;
+            self.lower_fingerprint = STALE_FINGERPRINT;
         }
         changed
     }
@@ -257,11 +263,13 @@ impl Renderer {
         let hash_text = |text: &str| text.bytes().fold(7u64, |sum, byte| sum * 31 + u64::from(byte));
         let shows_labels = self.shows_labels(frame);
         for node in &frame.nodes {
+            // `status` says whether the process is running, and `mark` whether it is a leader or candidate.
             let texts = hash_text(&node.status)
                 ^ hash_text(&node.mark).rotate_left(20)
                 ^ hash_text(&node.caption).rotate_left(40);
             add(texts ^ (u64::from(node.hue) << 32) ^ ((node.badges.len() as u64) << 60));
             if shows_labels {
+                // `state` is the label, such as "Follower", `gauge` is a timer, and `cells` is the log.
                 let (busy, waiting, _) = node.queue.unwrap_or_default();
                 add(hash_text(&node.state) ^ (u64::from(busy) << 32) ^ (u64::from(waiting) << 40));
                 let gauge_step = node.gauge.map_or(0, |gauge| 1 + (gauge * 200.0) as u64);
@@ -277,7 +285,8 @@ impl Renderer {
         add(overlay.dragged_line.map_or(0, |((x0, y0), (x1, y1))| {
             (x0 * 7.0 + y0 + x1 * 4096.0) as u64 ^ (((y1 * 16.0) as u64) << 32)
         }));
-        add(frame.line.as_deref().filter(|_| sole_balancer(frame).is_some()).map_or(0, hash_text));
+        let balancer_decision = frame.line.as_deref().filter(|_| sole_balancer(frame).is_some());
+        add(balancer_decision.map_or(0, hash_text));
         frame.groups.iter().for_each(|group| add(u64::from(group.awaited)));
         hash | 1
     }

@@ -1,6 +1,7 @@
 //! Draws the small nodes and the queues of a crowd as dots in the raster image.
 //!
-//! The image is redrawn on every frame, so changes to these dots do not invalidate the lower layer.
+//! A *crowd* is a cluster with more than `CROWD_THRESHOLD` nodes. The image is redrawn on every frame, so
+//! changes to these dots do not invalidate the lower canvas, which holds the larger nodes.
 
 use netsplit_lab::catalog::ids::Dot;
 use netsplit_lab::present::frame::NodeStatus;
@@ -28,6 +29,7 @@ impl Renderer {
     pub(super) fn rasterize_nodes(&mut self, frame: &Frame, overlay: &Overlay, pixel_ratio: f64) {
         let draws_queues = !self.shows_labels(frame);
         let to_device = |length: f64| (length * pixel_ratio) as f32;
+        // A stamp is a reusable shape, given by a radius and a line width. A width of 0 makes it filled.
         let queue_stamp = self.raster.stamp(to_device(QUEUE_DOT_RADIUS), 0.0);
         for (node, position) in frame.nodes.iter().zip(&self.layout.positions) {
             if !position.is_placed() {
@@ -50,7 +52,8 @@ impl Renderer {
         }
     }
 
-    /// Returns a ring for a crashed or paused node. A running node chooses its own style.
+    /// Returns a ring for a crashed or paused node. A running node chooses its own style: faint if it has
+    /// not been involved yet, fresh if it just changed, a ring if it has finished, and otherwise full.
     fn dot_style(&self, node: &NodeFrame, overlay: &Overlay) -> DotStyle {
         let theme = &self.theme;
         let filled = |radius, color| DotStyle { radius, line_width: 0.0, color };
@@ -62,6 +65,7 @@ impl Renderer {
             (_, Dot::Faint) => filled(0.45, theme.line_strong_rgb),
             (_, Dot::Fresh) => filled(1.12, theme.text_rgb),
             (_, Dot::Ring) => ring(0.32, hue_color()),
+            // Hue 0 means that the node has no color of its own.
             (_, Dot::Full) if node.hue == 0 => filled(0.75, theme.text_faint_rgb),
             (_, Dot::Full) => filled(1.12, hue_color()),
         }

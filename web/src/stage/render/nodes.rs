@@ -2,6 +2,10 @@
 //!
 //! Clients and backends are boxes, and all other nodes are circles. Smaller nodes get fewer decorations. All
 //! lengths are in CSS pixels.
+//!
+//! Several parts of a [`NodeFrame`] have similar names. `status` says whether the process is running, `state`
+//! is the protocol's label, such as "Follower", and `mark` selects a decoration, such as the leader's crown.
+//! `body` is the shape, `hue` the color number (0 is neutral), `gauge` a timer and `cells` the log.
 
 use std::f64::consts::{FRAC_PI_2, TAU};
 
@@ -56,7 +60,7 @@ pub struct NodeStyle<'a> {
     pub ack_note_fits: bool,
     /// Whether the layout is tiered. Only that layout has space for queues.
     pub tiered: bool,
-    /// Whether the active tool does not apply to nodes.
+    /// Whether the user is aiming a fault tool that does not apply to nodes.
     pub dimmed: bool,
     /// Whether the active tool applies to nodes.
     pub targetable: bool,
@@ -185,7 +189,7 @@ impl NodePainter<'_> {
         set_dash(canvas, &[]);
     }
 
-    /// Draws a round node with its role (leader, candidate or joining) and its timer.
+    /// Draws a round node with its mark (leader, candidate or joining) and its timer.
     fn draw_circle(&self) {
         let Self { canvas, theme, node, color, .. } = *self;
         let NodePosition { x, y, radius, .. } = self.position;
@@ -400,6 +404,7 @@ impl NodePainter<'_> {
         }
         let hidden = (busy - busy_dots) + (waiting - waiting_dots);
         if hidden > 0 && position.radius > 12.0 && position.free_right > spacing + 16.0 {
+            // A limit of 0 means that the queue is unbounded.
             let is_full = limit > 0 && waiting >= limit;
             canvas.set_font(&format!("600 11px {}", theme.font));
             canvas.set_text_align("left");
@@ -418,6 +423,7 @@ impl NodePainter<'_> {
         if style.tiered && node.role == "backend" {
             return;
         }
+        // Stay clear of the halo or the timer's arc.
         let distance = match node.gauge {
             _ if style.has_halo() => 27.0,
             Some(_) => 22.0,

@@ -69,7 +69,8 @@ impl Renderer {
                 .map(|(id, position)| (position, first_side.contains(&id)))
                 .collect()
         };
-        if let Some(&(start, end)) = overlay.drawn_lines.get(&partition.fault) {
+        let fault_index = partition.fault;
+        if let Some(&(start, end)) = overlay.drawn_lines.get(&fault_index) {
             let line = (self.camera.to_screen(start), self.camera.to_screen(end));
             if separates(line, &members(Scope::AllNodes)) {
                 return Some((line, Scope::AllNodes));
@@ -249,7 +250,8 @@ fn side_letter(frame: &Frame, partition: &PartitionFrame, side: &[u32]) -> char 
 /// Returns the sizes of the groups of servers on one side that can reach each other, largest first. There are
 /// several groups if another partition splits the side further.
 fn connected_group_sizes(frame: &Frame, side: &[u32]) -> Vec<usize> {
-    // Two servers can reach each other if they are on the same side of every partition.
+    // Two servers can reach each other if they are on the same side of every partition. So a group is
+    // `(its side in each partition, its size)`.
     let mut groups: Vec<(Vec<Option<usize>>, usize)> = Vec::new();
     for id in side.iter().filter(|id| is_server(frame, **id)) {
         let side_in = |partition: &PartitionFrame| partition.sides.iter().position(|side| side.contains(id));
@@ -260,6 +262,7 @@ fn connected_group_sizes(frame: &Frame, side: &[u32]) -> Vec<usize> {
         }
     }
     let mut sizes: Vec<usize> = groups.into_iter().map(|(_, size)| size).collect();
+    // Subtracting from the maximum reverses the order.
     small::sort_by_key(&mut sizes, |size| u64::MAX - *size as u64);
     sizes
 }

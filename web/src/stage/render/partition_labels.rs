@@ -56,8 +56,9 @@ fn text_width(text: &str) -> f64 {
 
 impl<'a> LabelPlacer<'a> {
     pub fn new(frame: &'a Frame, layout: &'a Layout, (a, b): Line) -> Self {
-        let is_steep = (b.1 - a.1).abs() > (b.0 - a.0).abs();
-        let in_order = if is_steep { a.1 <= b.1 } else { a.0 < b.0 };
+        let ((a_x, a_y), (b_x, b_y)) = (a, b);
+        let is_steep = (b_y - a_y).abs() > (b_x - a_x).abs();
+        let in_order = if is_steep { a_y <= b_y } else { a_x < b_x };
         let (start, end) = if in_order { (a, b) } else { (b, a) };
         Self { frame, layout, is_steep, start, end, allow_corners: false, previous: None }
     }
@@ -85,11 +86,13 @@ impl<'a> LabelPlacer<'a> {
     }
 
     fn is_left(&self, (x, _): (f64, f64)) -> bool {
-        x < hit::midpoint(self.start, self.end).0
+        let (middle_x, _) = hit::midpoint(self.start, self.end);
+        x < middle_x
     }
 
     fn is_above(&self, (_, y): (f64, f64)) -> bool {
-        y < hit::midpoint(self.start, self.end).1
+        let (_, middle_y) = hit::midpoint(self.start, self.end);
+        y < middle_y
     }
 
     /// Returns the lowest baseline at which text is visible.
@@ -102,7 +105,9 @@ impl<'a> LabelPlacer<'a> {
             CANDIDATE_FRACTIONS.map(|fraction| self.beside_line(fraction, width, side_center)).to_vec();
         if self.is_steep {
             // The second choice is just above the upper end.
-            positions.insert(1, (positions[0].0, self.start.1 - 16.0));
+            let (first_x, _) = positions[0];
+            let (_, upper_end_y) = self.start;
+            positions.insert(1, (first_x, upper_end_y - 16.0));
         }
         if self.allow_corners {
             let (left, top) = (10.0, 16.0);
@@ -110,7 +115,8 @@ impl<'a> LabelPlacer<'a> {
             let bottom = self.max_baseline() - 6.0;
             let corners = [(left, bottom), (right, bottom), (left, top), (right, top)];
             // A label on the far side of the line would seem to describe the other side.
-            let is_on_own_side = |x: f64| !self.is_steep || (x < right) == self.is_left(side_center);
+            let is_left_corner = |x: f64| x < right;
+            let is_on_own_side = |x: f64| !self.is_steep || is_left_corner(x) == self.is_left(side_center);
             positions.extend(corners.into_iter().filter(|(x, _)| is_on_own_side(*x)));
             positions.retain(|position| Some(*position) != self.previous);
         }

@@ -20,6 +20,7 @@ const ICON_SIZE: f64 = 14.0;
 const ICON_GRID: f64 = 24.0;
 
 // Badge kinds that systems define. They show a consequence of the protocol, not a fault.
+/// Other nodes exclude this one, as when a load balancer ejects a backend.
 const LEFT_OUT: &str = "left_out";
 const WAITING_FOR_LOCK: &str = "waits_for_a_lock";
 
