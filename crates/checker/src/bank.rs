@@ -32,6 +32,7 @@ pub enum Violation {
 #[derive(Clone, Debug, Default)]
 pub struct Bank {
     rules: Rules,
+    /// The accounts of the first read, sorted.
     accounts: Option<Vec<u32>>,
     total: Option<i128>,
 }
@@ -72,8 +73,9 @@ impl Bank {
         if *self.total.get_or_insert(sum) != sum {
             return Some(Violation::Total(sum));
         }
+        let allows_negative = self.rules.negative;
         let negative = accounts_where(&|(_, balance)| {
-            !self.rules.negative && balance.is_some_and(|balance| balance < 0)
+            !allows_negative && balance.is_some_and(|balance| balance < 0)
         });
         (!negative.is_empty()).then_some(Violation::Negative(negative))
     }

@@ -200,13 +200,14 @@ impl History {
     /// The list attached to the record at this index, or an empty slice.
     #[must_use]
     pub fn list(&self, record: usize) -> &[u64] {
-        self.lists.binary_search_by_key(&record, |list| list.0).map_or(&[], |index| &self.lists[index].1)
+        let found = self.lists.binary_search_by_key(&record, |(record, _)| *record);
+        found.map_or(&[], |index| &self.lists[index].1)
     }
 
     /// Keeps only the first `len` records.
     pub fn truncate(&mut self, len: usize) {
         self.records.truncate(len);
-        self.lists.truncate(self.lists.partition_point(|list| list.0 < len));
+        self.lists.truncate(self.lists.partition_point(|(record, _)| *record < len));
     }
 
     /// Returns whether a record belongs to the regular workload. See [`ObjectCall::aside`].

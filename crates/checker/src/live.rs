@@ -18,6 +18,9 @@ use crate::table::IntTable;
 
 pub use crate::compat::live::*;
 
+/// Setting up a search is charged one step for this many records of the key.
+const RECORDS_PER_SETUP_STEP: u64 = 4;
+
 /// An operation whose completion makes the history non-linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Violation {
@@ -65,6 +68,7 @@ struct KeyState {
 /// A search that is suspended between calls to [`LiveChecker::feed`].
 #[derive(Clone, Debug)]
 struct SearchJob {
+    /// An index into `LiveChecker::keys`.
     key: usize,
     ops: Ops,
     search: Search,
@@ -111,7 +115,8 @@ impl LiveChecker {
                 let key = key as usize;
                 self.keys[key].dirty = false;
                 self.start_search(key, records);
-                steps_left = steps_left.saturating_sub(self.keys[key].records.len() as u64 / 4 + 1);
+                let setup_steps = self.keys[key].records.len() as u64 / RECORDS_PER_SETUP_STEP + 1;
+                steps_left = steps_left.saturating_sub(setup_steps);
             } else {
                 break;
             }
@@ -180,6 +185,7 @@ impl LiveChecker {
                 self.keys[key].records.push(record_index);
                 let zones = &mut self.keys[key].zones;
                 let zones_apply = match call {
+                    // A deletion writes the initial value again, so the values are no longer distinct.
                     Call::Write { value: Call::NOTHING, .. } => false,
                     Call::Write { value, .. } => zones.write_begins(*value, position),
                     Call::Cas { .. } => false,

@@ -83,6 +83,7 @@ impl Interner {
 
     /// Returns the digest under which `text` is or would be stored, and its ID if it has one.
     fn lookup(&self, text: &str) -> (u64, Option<u32>) {
+        // Seven bytes fit into a `u64` behind a leading 1, which keeps chunks of different lengths apart.
         let pack = |chunk: &[u8]| chunk.iter().fold(1, |packed, byte| packed << 8 | u64::from(*byte));
         let mut digest = text.as_bytes().chunks(7).fold(0, |digest, chunk| mix(digest ^ pack(chunk)));
         loop {
@@ -127,6 +128,7 @@ pub(crate) fn observed_values(ops: impl Iterator<Item = (Action, bool)>) -> IntT
         worklist.extend(optional_cas_by_new.values_mut().flat_map(core::mem::take));
     }
     while let Some(value) = worklist.pop() {
+        // The table serves as a set, so the stored 0 has no meaning.
         observed.get_or_insert(u64::from(value), 0);
         worklist.extend(core::mem::take(optional_cas_by_new.get_or_insert(u64::from(value), Vec::new())));
     }

@@ -92,6 +92,7 @@ impl Operations {
         for (invoke, record) in records.iter().enumerate() {
             let Event::Invoke(call) = &record.what else { continue };
             let completion = completions[invoke];
+            // The outer `Option` is `None` if the operation is pending.
             let value = match completion {
                 Some((_, Outcome::Ok(value))) => Some(value),
                 Some((_, Outcome::Fail(_))) => continue,
@@ -100,6 +101,7 @@ impl Operations {
             let (key, effect) = match (call, value) {
                 (Call::Read { key }, Some(value)) => (*key, Effect::Read(value)),
                 (Call::Write { key, value }, _) => (*key, Effect::Write(*value)),
+                // A CAS returns 0 if its comparison failed.
                 (Call::Cas { key, old, .. }, Some(Some(0))) => (*key, Effect::Differs(*old)),
                 (Call::Cas { key, old, new }, _) => (*key, Effect::Cas(*old, *new)),
                 (Call::Read { .. }, None) | (Call::Work | Call::Other(_), _) => continue,

@@ -1,10 +1,13 @@
 //! A stable sort with little generic code. Each instantiation of the standard sort adds several kilobytes to
 //! the WebAssembly module.
 
+/// The longest input that is sorted by insertion.
+const MAX_INSERTION_SORT_LEN: usize = 20;
+
 /// Sorts stably by key. Short inputs use insertion sort; longer ones sort `(key, index)` pairs, so that all
 /// item types share one instantiation of the standard sort.
 pub(crate) fn by_key<T>(items: &mut Vec<T>, key: impl Fn(&T) -> u64) {
-    if items.len() <= 20 {
+    if items.len() <= MAX_INSERTION_SORT_LEN {
         for end in 1..items.len() {
             let mut index = end;
             while index > 0 && key(&items[index - 1]) > key(&items[index]) {

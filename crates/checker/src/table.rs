@@ -23,7 +23,8 @@ impl IntTable {
         if self.slots.is_empty() {
             return None;
         }
-        self.slots[self.probe(key)].1.checked_sub(1)
+        let (_, value_plus_one) = self.slots[self.probe(key)];
+        value_plus_one.checked_sub(1)
     }
 
     pub fn len(&self) -> u32 {
@@ -32,23 +33,26 @@ impl IntTable {
 
     /// Returns the value of `key`, first inserting `value` if the key is absent.
     pub fn get_or_insert(&mut self, key: u64, value: u32) -> u32 {
+        // Grow when half full. The capacity stays a power of two, so that a mask can wrap indexes.
         if self.len * 2 >= self.slots.len() {
             let capacity = (self.slots.len() * 2).max(8);
             let old = core::mem::replace(&mut self.slots, vec![(0, 0); capacity]);
             for slot in old {
-                if slot.1 != 0 {
-                    let index = self.probe(slot.0);
+                let (old_key, value_plus_one) = slot;
+                if value_plus_one != 0 {
+                    let index = self.probe(old_key);
                     self.slots[index] = slot;
                 }
             }
         }
         let index = self.probe(key);
-        let slot = &mut self.slots[index];
-        if slot.1 == 0 {
-            *slot = (key, value + 1);
+        let (slot_key, value_plus_one) = &mut self.slots[index];
+        if *value_plus_one == 0 {
+            *slot_key = key;
+            *value_plus_one = value + 1;
             self.len += 1;
         }
-        slot.1 - 1
+        *value_plus_one - 1
     }
 
     /// Returns the slot that holds `key`, or the empty slot where it belongs.
@@ -105,6 +109,7 @@ pub(crate) struct FingerprintSet {
 impl FingerprintSet {
     /// Inserts a fingerprint and returns whether it was new.
     pub fn insert(&mut self, fingerprint: (u64, u64)) -> bool {
+        // Grow when half full. The capacity stays a power of two, so that a mask can wrap indexes.
         if self.len * 2 >= self.slots.len() {
             let capacity = (self.slots.len() * 2).max(16);
             let old = core::mem::replace(&mut self.slots, vec![(0, 0); capacity]);

@@ -43,7 +43,7 @@ impl Order {
     pub fn rank(&self, key: u64, value: Option<u64>) -> Option<u32> {
         match value {
             None => Some(0),
-            Some(value) => self.keys.get(key)?.1.get(value),
+            Some(value) => self.keys.get(key).and_then(|(_, ranks)| ranks.get(value)),
         }
     }
 }

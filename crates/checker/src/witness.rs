@@ -82,7 +82,8 @@ pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<
             let mut index = 0;
             while index < sources.len() {
                 let op = kept.list()[index];
-                if op.action.observes() == read_only && is_removable(&kept, index, model) {
+                let is_read_only = op.action.observes();
+                if is_read_only == read_only && is_removable(&kept, index, model) {
                     let mut candidate = sources.clone();
                     candidate.remove(index);
                     let smaller = select(&prefix, &candidate);
@@ -148,6 +149,7 @@ pub fn is_removable(ops: &Ops, op: usize, model: Model) -> bool {
 /// written.
 fn is_irrelevant(ops: &[Op], index: usize, value: u32) -> bool {
     let write = ops[index];
+    // A pending CAS that writes the value that it expects changes nothing.
     if (write.action, write.end) == (Action::Cas(value, value), End::Unknown) {
         return true;
     }
@@ -167,7 +169,9 @@ fn is_irrelevant(ops: &[Op], index: usize, value: u32) -> bool {
         derived.push(next);
     }
     let later = others().filter(|op| write.end.position().is_some_and(|end| op.begin > end));
+    // The position by which a later write has definitely replaced the value, or `u32::MAX` if none has.
     let overwritten_by = later.filter_map(written).map(|(_, end)| end).min().unwrap_or(u32::MAX);
+    // The invocations of the other successful writes of the same value.
     let repeats =
         || others().filter(|op| written(op).is_some_and(|(other, _)| other == value)).map(|op| op.begin);
     let repeated_at = repeats().filter(|begin| *begin > write.begin).min().unwrap_or(u32::MAX);
@@ -179,12 +183,15 @@ fn is_irrelevant(ops: &[Op], index: usize, value: u32) -> bool {
             Action::Differs(expected) => derived.iter().any(|value| *value != expected),
             Action::Write(_) | Action::Append(_) => false,
         };
+        // An operation that completed before the write needs it only if no earlier write has the value. Any
+        // other needs it if the value was not yet overwritten, or not yet written again.
         let depends_on_write =
             if end < write.begin { is_first } else { op.begin < overwritten_by || end < repeated_at };
         matches && depends_on_write
     })
 }
 
+/// Returns the operations at the sorted indexes `sources`.
 fn select(ops: &Ops, sources: &[usize]) -> Ops {
     ops.filter_map(|op, original| sources.binary_search(&op).is_ok().then_some(*original))
 }
@@ -195,6 +202,7 @@ fn drop_unobserved_pending(sources: &mut Vec<usize>, ops: &Ops, model: Model) {
     let list = ops.list();
     let unknown = |op: &usize| list[*op].end == End::Unknown;
     let has_failed_cas = sources.iter().any(|op| matches!(list[*op].action, Action::Differs(_)));
+    // A string can be observed as part of a longer one, and any value can explain a failed comparison.
     if matches!(model, Model::Kv(_)) || has_failed_cas {
         return;
     }

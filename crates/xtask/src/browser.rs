@@ -18,6 +18,8 @@ use crate::{Result, page, setup};
 pub const TESTS_FOLDER: &str = "tests/browser";
 /// The number of lanes. With two, one can use the CPU while the other waits for its page.
 const LANE_COUNT: usize = 2;
+/// Gives a retry 25 minutes, in milliseconds.
+const RETRY_TIMEOUT_FLAG: &str = "--test-timeout=1500000";
 
 /// Environment variables, as pairs of name and value.
 pub type EnvVars = Vec<(&'static str, OsString)>;
@@ -78,8 +80,7 @@ fn run_with_retries(run_name: &str, folder: &Path, env_vars: &[(&str, OsString)]
     let mut flaky_tests = Vec::new();
     for (index, failure) in failures.iter().enumerate() {
         log(&format!("retrying alone: {failure}"));
-        if run(node_command().args(["--test", "--test-timeout=1500000"]).args(failure.retry_args())).is_err()
-        {
+        if run(node_command().args(["--test", RETRY_TIMEOUT_FLAG]).args(failure.retry_args())).is_err() {
             let note = match failures.len() - index - 1 {
                 0 => String::new(),
                 remaining => format!(" ({remaining} more failed and were not retried)"),

@@ -34,6 +34,7 @@ pub fn build(
         fs::read(out_dir.join(format!("{PAGE_PACKAGE}_bg.wasm"))).map_err(|error| error.to_string())?;
     let thumbnails = fs::read(out_dir.join(cards::FILE_NAME)).unwrap_or_default();
     let worker = read_web_file("worker.js")?;
+    // `onefile.js` saves a run, together with the page, as a single file.
     let onefile = read_script_with_file_list("onefile.js")?;
     fs::write(out_dir.join("onefile.js"), &onefile).map_err(|error| error.to_string())?;
     // All files that `boot.js` refers to share this version.

@@ -21,7 +21,8 @@ pub fn load() -> Result<Vec<Scenario>> {
 }
 
 /// Returns the id of the scenario that plays on a first visit. It is on the first line of `web/starts.txt`,
-/// whose lines have the form `PATTERN SCENARIO_ID`.
+/// whose lines have the form `PATTERN SCENARIO_ID`. A pattern is a family of systems, as in
+/// `replication one-primary`.
 pub fn default_scenario_id() -> Result<String> {
     let starts = read_web_file("starts.txt")?;
     let first_entry = starts.lines().next().and_then(|line| line.split_once(' '));

@@ -123,6 +123,8 @@ fn build_dictionary(english: &Language, language: &Language, scenario_id: &str) 
 
 /// Returns a language's messages by id. Settings are left out, because the label of a setting can be the same
 /// English word as another message but have a different meaning, such as "Share".
+///
+/// Each line of `language.messages` is an id, a NUL character and the text.
 fn messages_without_settings(language: &Language) -> BTreeMap<&str, &str> {
     const SETTING_SEGMENTS: [&str; 5] = ["fault", "network", "workload", "param", "group"];
     let is_setting = |id: &str| id.split('-').any(|segment| SETTING_SEGMENTS.contains(&segment));
@@ -188,7 +190,7 @@ fn read_glossary(name: &str) -> Result<Vec<Value>> {
 ///
 /// - `also` (synonyms): the English name, unless the translated name already contains it.
 /// - `find` (search keywords): the English synonyms and keywords.
-/// - `scenes` and `source`, which are the same in every language.
+/// - `scenes` (the ids of related scenarios) and `source`, which are the same in every language.
 fn merge_glossary(english_terms: &[Value], mut terms: Vec<Value>) -> Vec<Value> {
     let lowercase_name = |term: &Value| term["term"].as_str().unwrap_or_default().to_lowercase();
     for term in &mut terms {

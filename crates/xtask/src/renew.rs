@@ -1,4 +1,6 @@
 //! Implements the commands that modify the repository: `cargo xtask fmt` and `cargo xtask renew`.
+//!
+//! `renew` regenerates the committed files that tests compare with the code, such as the golden trace hashes.
 
 use crate::Result;
 use crate::shell::{cargo, command, log, run};

@@ -56,6 +56,7 @@ pub fn build(mode: BuildMode, package: &str) -> Result<PathBuf> {
 
     // Skip the remaining stages if nothing that affects their output has changed.
     let xtask = std::env::current_exe().map_err(|error| error.to_string())?;
+    // The stamp records the size and modification time of each input.
     let mut stamp = String::new();
     for file in [&input, &root().join("web").join(PART_LOADER), &xtask] {
         stamp += &file_stamp(file).map_err(|error| format!("{}: {error}", file.display()))?;
@@ -200,7 +201,8 @@ fn split_page(out_dir: &Path) -> Result {
 ///
 /// `part_urls` is a JavaScript object literal that maps part names to URLs, in the order of the part indices.
 fn add_part_loader(mut bindings: String, part_urls: &str) -> Result<String> {
-    // The loader defines `pieces`. It adds an import to the main module, and needs the module's exports.
+    // The loader defines the object `pieces`, which manages the parts. It adds an import to the main module,
+    // and needs the module's exports.
     for (original, patched, expected_count) in [
         ("= __wbg_get_imports();", "= pieces.imports(__wbg_get_imports());", 2),
         ("wasm = instance.exports;", "wasm = instance.exports;\n    pieces.begin(instance);", 1),

@@ -72,6 +72,7 @@ struct RegisterBuilder {
 }
 
 impl RegisterBuilder {
+    /// Returns the ID of a value. An absent value has ID 0.
     fn value_id(&mut self, value: Option<u64>) -> u32 {
         value.map_or(0, |value| {
             let next_id = self.values.len();
@@ -85,6 +86,7 @@ impl RegisterBuilder {
                 Action::Write(self.value_id(Some(*value).filter(|value| *value != Call::NOTHING)))
             }
             Call::Cas { old, new, .. } => Action::Cas(self.value_id(*old), self.value_id(Some(*new))),
+            // The 0 is a placeholder until the read returns.
             Call::Read { .. } | Call::Work | Call::Other(_) => Action::Read(0),
         };
         let op = self.ops.begin(process, position, action);
@@ -105,6 +107,7 @@ impl RegisterBuilder {
                     let seen = self.value_id(*result);
                     self.ops.done(op, position, Action::Read(seen));
                 }
+                // The comparison failed. The paired `Differs` operation has the next index.
                 Action::Cas(old, _) if *result == Some(0) => {
                     self.ops.failed(op, position);
                     self.ops.done(op + 1, position, Action::Differs(old));

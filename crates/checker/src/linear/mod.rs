@@ -78,6 +78,7 @@ fn check_with_zones(ops: &Ops) -> Option<Verdict> {
         // Zones reserve position 0 for the initial value.
         let begin = begin + 1;
         let consistent = match (action, endpoint.is_completion(), end) {
+            // Value 0 is the initial value, so writing it repeats a value.
             (Action::Write(0), ..) => return None,
             (Action::Write(value), false, _) => {
                 if !zones.write_begins(u64::from(value), begin) {

@@ -45,7 +45,8 @@ impl Op {
     /// Returns whether the operation can affect the verdict: it succeeded, or it is not read-only.
     #[must_use]
     pub fn is_relevant(&self) -> bool {
-        matches!(self.end, End::Done(_)) || !self.action.observes()
+        let is_read_only = self.action.observes();
+        matches!(self.end, End::Done(_)) || !is_read_only
     }
 }
 

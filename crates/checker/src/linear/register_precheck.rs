@@ -72,6 +72,7 @@ impl Writers {
 /// the read itself, or the last failure among the operations that were in flight when it completed.
 pub(crate) fn find_impossible_read(ops: &Ops) -> Option<usize> {
     let mut writers = Writers::default();
+    // The initial value, 0, counts as written at position 0.
     writers.add(0, 0);
     let mut recent = RecentValues::default();
     let mut recent_at_invocation = Vec::with_capacity(ops.list().len());
@@ -95,6 +96,7 @@ pub(crate) fn find_impossible_read(ops: &Ops) -> Option<usize> {
             }
             recent_at_invocation.push(recent);
         } else if let End::Done(end) = operation.end {
+            // The read is impossible if its value has no writer, or was replaced before the read began.
             if let Action::Read(value) | Action::Cas(value, _) = operation.action
                 && writers.last_write_end.get(u64::from(value)).is_none_or(|end_position| {
                     *end_position < recent_at_invocation[op].latest_other_than(value)

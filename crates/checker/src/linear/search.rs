@@ -1,5 +1,13 @@
 //! The backtracking search of Wing and Gong, with Lowe's memoization.
 //!
+//! The search looks for a *linearization*: an order of the operations on one key that is legal and respects
+//! real time. Two terms recur:
+//!
+//! - An operation is *pending* if its outcome is unknown ([`End::Unknown`]). It may be left out of the order.
+//! - A value is *unobserved* if no operation in the whole history reads it or compares against it.
+//!
+//! # Algorithm
+//!
 //! All invocations and completions form a doubly linked list in real-time order. A cursor walks the list from
 //! the front. At an invocation, the search tries to linearize that operation next: it applies the operation,
 //! unlinks it, and returns to the front. At a completion, an operation would end without having been
@@ -7,16 +15,18 @@
 //! is explored twice. If the search fails, the furthest completion that it reached ends the shortest
 //! non-linearizable prefix.
 //!
+//! # Reductions
+//!
 //! These reductions shrink the search without changing the verdict for any prefix. A *forced* move is one
 //! that never rules out a linearization, so the search tries no alternative to it.
 //!
 //! - A read-only operation is a forced move as soon as its result matches the state.
-//! - Values that no operation observes share one state. A write of such a value is a forced move while the
-//!   state is unobserved anyway, or when it can be placed just before a concurrent write.
+//! - All unobserved values share one state, [`UNOBSERVED`]. A write of such a value is a forced move if the
+//!   key is in that state already, or if the write can be placed just before a concurrent write.
 //! - A pending write of an unobserved value is dropped.
 //! - Pending operations with the same action (*twins*) are linearized in invocation order.
-//! - The effect of a pending operation must be observed before it is overwritten. Otherwise the operation
-//!   could just as well have stayed pending.
+//! - The effect of a pending operation must be *used*, by a read, a CAS or an append, before it is
+//!   overwritten. Otherwise the operation could just as well have been left out.
 //!
 //! A failed operation counts as pending until its completion. It may be linearized, but the cursor then
 //! cannot pass that completion.
@@ -26,19 +36,26 @@ use super::ops::{End, Endpoint, Ops};
 use crate::model::{Action, Model, Transitions, UNOBSERVED};
 use crate::table::{FingerprintSet, mix};
 
+/// The list node that comes before the first endpoint and after the last. It also stands for "no node".
+const SENTINEL: u32 = 0;
+/// Marks an operation without an earlier twin.
+const NO_TWIN: u32 = u32::MAX;
+/// Set in [`Move::op`] for a failed operation that was unlinked without being linearized.
+const SKIPPED: u32 = 1 << 31;
+
 /// How the search treats an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
     /// Does not change the state.
     ReadOnly,
-    /// A successful write of a value that no operation observes.
+    /// A successful write of an unobserved value.
     UnobservedWrite,
     /// Any other successful update.
     Done,
     /// An update that failed.
     Failed,
     /// A pending update.
-    Unknown,
+    Pending,
 }
 
 /// One step on the current search path.
@@ -57,32 +74,34 @@ struct Move {
 pub(crate) struct Search {
     transitions: Transitions,
     kinds: Vec<Kind>,
-    /// The list node of each operation's invocation, or 0 if it has none.
+    /// The list node of each operation's invocation, or [`SENTINEL`] if it has none.
     invocation_nodes: Vec<u32>,
-    /// The list node of each operation's completion, or 0 if it has none.
+    /// The list node of each operation's completion, or [`SENTINEL`] if it has none.
     completion_nodes: Vec<u32>,
-    /// For each pending operation, the previous one with the same action, or [`NONE`].
+    /// For each pending operation, the previous one with the same action, or [`NO_TWIN`].
     previous_twin: Vec<u32>,
     /// Whether each operation is on the current path, or was dropped from the start.
     linearized: Vec<bool>,
-    /// The nodes of the circular list, linked by `next` and `prev`. Node 0 is a sentinel.
+    /// The nodes of the circular list, linked by `next` and `prev`. Each is an invocation or a completion.
     endpoints: Vec<Endpoint>,
     next: Vec<u32>,
     prev: Vec<u32>,
     /// The number of completions still in the list. The search succeeds when it reaches 0.
     completions_left: u32,
+    /// The key's value after the moves in `path`, as a state of `transitions`.
     state: u32,
     /// A 128-bit XOR hash of the set of linearized operations.
-    hash: (u64, u64),
+    linearized_hash: (u64, u64),
     path: Vec<Move>,
+    /// The fingerprints of the configurations that have been reached.
     visited: FingerprintSet,
+    /// The list node that the search looks at next.
     cursor: u32,
     /// The latest completion node at which the search had to backtrack.
     furthest: u32,
+    /// The number of steps taken. A step is one attempt to linearize an operation.
     spent: u64,
 }
-
-const NONE: u32 = u32::MAX;
 
 impl Search {
     pub fn new(ops: &Ops, model: Model) -> Self {
@@ -90,48 +109,56 @@ impl Search {
         let actions = ops.list().iter().map(|op| if op.is_relevant() { op.action } else { Action::Read(0) });
         let optional = |op: usize| !matches!(ops.list()[op].end, End::Done(_));
         let transitions = Transitions::new(actions.collect(), model, optional);
+        // A failed comparison (`Differs`) matches every value but one, so even a write of an unobserved value
+        // may be needed to explain it. Such writes can then be neither forced nor dropped.
         let has_failed_cas =
             ops.list().iter().any(|op| op.is_relevant() && matches!(op.action, Action::Differs(_)));
         let count = ops.list().len();
         let mut search = Self {
             kinds: Vec::with_capacity(count),
-            invocation_nodes: vec![0; count],
-            completion_nodes: vec![0; count],
-            previous_twin: vec![NONE; count],
+            invocation_nodes: vec![SENTINEL; count],
+            completion_nodes: vec![SENTINEL; count],
+            previous_twin: vec![NO_TWIN; count],
             linearized: vec![false; count],
             endpoints: vec![Endpoint::SENTINEL],
             next: Vec::new(),
             prev: Vec::new(),
             completions_left: 0,
             state: 0,
-            hash: (0, 0),
+            linearized_hash: (0, 0),
             path: Vec::new(),
             visited: FingerprintSet::default(),
-            cursor: 0,
-            furthest: 0,
+            cursor: SENTINEL,
+            furthest: SENTINEL,
             spent: 0,
             transitions,
         };
         for (op, action) in ops.list().iter().zip(&search.transitions.actions) {
-            let unobserved =
+            let is_read_only = action.observes();
+            let writes_unobserved =
                 !has_failed_cas && matches!(action, Action::Write(UNOBSERVED) | Action::Cas(_, UNOBSERVED));
             search.kinds.push(match op.end {
-                _ if action.observes() => Kind::ReadOnly,
-                End::Done(_) if unobserved && matches!(action, Action::Write(_)) => Kind::UnobservedWrite,
+                _ if is_read_only => Kind::ReadOnly,
+                End::Done(_) if writes_unobserved && matches!(action, Action::Write(_)) => {
+                    Kind::UnobservedWrite
+                }
                 End::Done(_) => Kind::Done,
                 End::Failed(_) => Kind::Failed,
-                End::Unknown => Kind::Unknown,
+                End::Unknown => Kind::Pending,
             });
-            let dropped = op.action.observes() && !op.is_relevant()
-                || unobserved && matches!(op.end, End::Unknown | End::Failed(_));
+            // Operations that cannot affect the verdict are dropped by marking them as linearized.
+            let is_read_without_result = op.action.observes() && !op.is_relevant();
+            let is_useless_write = writes_unobserved && matches!(op.end, End::Unknown | End::Failed(_));
+            let dropped = is_read_without_result || is_useless_write;
             search.linearized[search.kinds.len() - 1] = dropped;
         }
         search.build_list(ops);
         search.find_twins();
-        search.make_forced_moves(0);
+        search.make_forced_moves(SENTINEL);
         search
     }
 
+    /// Links the invocations and completions of the operations that were not dropped.
     fn build_list(&mut self, ops: &Ops) {
         for endpoint in ops.endpoints() {
             let op = endpoint.op();
@@ -148,15 +175,16 @@ impl Search {
             }
         }
         let count = self.endpoints.len() as u32;
-        self.next = (1..=count).map(|node| if node == count { 0 } else { node }).collect();
+        self.next = (1..=count).map(|node| if node == count { SENTINEL } else { node }).collect();
         self.prev = (0..count).map(|node| node.checked_sub(1).unwrap_or(count - 1)).collect();
     }
 
+    /// Fills in `previous_twin`.
     fn find_twins(&mut self) {
         // A linear scan is fast enough, because few distinct pending actions survive the reductions.
         let mut latest_by_action: Vec<u32> = Vec::new();
         for op in 0..self.kinds.len() {
-            if self.kinds[op] == Kind::Unknown && !self.linearized[op] {
+            if self.kinds[op] == Kind::Pending && !self.linearized[op] {
                 let action = self.transitions.actions[op];
                 match latest_by_action
                     .iter_mut()
@@ -221,23 +249,23 @@ impl Search {
     fn try_linearize(&mut self, op: u32) {
         self.spent += 1;
         let twin = self.previous_twin[op as usize];
-        let wasted = matches!(self.transitions.actions[op as usize], Action::Write(_))
-            && self.pending_write_unobserved();
-        let allowed = !wasted && (twin == NONE || self.linearized[twin as usize]);
+        let overwrites_unused_effect = matches!(self.transitions.actions[op as usize], Action::Write(_))
+            && self.has_unused_pending_effect();
+        let allowed = !overwrites_unused_effect && (twin == NO_TWIN || self.linearized[twin as usize]);
         match self.transitions.apply(op, self.state) {
             // A pending operation that would change nothing can stay pending.
-            Some(state) if allowed && !(state == self.state && self.kinds[op as usize] == Kind::Unknown) => {
+            Some(state) if allowed && !(state == self.state && self.kinds[op as usize] == Kind::Pending) => {
                 let boundary = match self.transitions.actions[op as usize] {
                     Action::Write(_) => self.first_completion(),
-                    _ => 0,
+                    _ => SENTINEL,
                 };
                 self.linearize(Move { op, state: self.state, forced: false }, state);
                 self.make_forced_moves(boundary);
-                // The legal next moves depend on whether the state has been observed, so that is part of the
-                // key.
-                let state = u64::from(self.state) + (u64::from(self.pending_write_unobserved()) << 32);
-                let key = (self.hash.0 ^ mix(state + 1), self.hash.1 ^ state);
-                if !self.visited.insert(key) {
+                // An unused pending effect restricts the next moves, so it is part of the fingerprint.
+                let state = u64::from(self.state) + (u64::from(self.has_unused_pending_effect()) << 32);
+                let (first_half, second_half) = self.linearized_hash;
+                let fingerprint = (first_half ^ mix(state + 1), second_half ^ state);
+                if !self.visited.insert(fingerprint) {
                     self.backtrack();
                 }
             }
@@ -245,18 +273,19 @@ impl Search {
         }
     }
 
-    /// Returns whether the current state comes from a pending operation and has not been observed since.
-    fn pending_write_unobserved(&self) -> bool {
+    /// Returns whether the current state comes from a pending operation and has not been used since.
+    fn has_unused_pending_effect(&self) -> bool {
+        // These moves neither use the state nor change it.
         let is_transparent = |step: &&Move| {
             step.op & SKIPPED != 0 || step.forced && self.kinds[step.op as usize] == Kind::UnobservedWrite
         };
         let last = self.path.iter().rev().find(|step| !is_transparent(step));
-        last.is_some_and(|step| !step.forced && self.kinds[step.op as usize] == Kind::Unknown)
+        last.is_some_and(|step| !step.forced && self.kinds[step.op as usize] == Kind::Pending)
     }
 
     /// The node of the first completion in the list.
     fn first_completion(&self) -> u32 {
-        let mut node = self.next[0];
+        let mut node = self.next[SENTINEL as usize];
         while !self.endpoints[node as usize].is_completion() {
             node = self.next[node as usize];
         }
@@ -266,10 +295,10 @@ impl Search {
     /// Makes all forced moves and resets the cursor to the front of the list.
     ///
     /// If the last move was a write, unobserved writes invoked before the node `boundary` can be placed just
-    /// before it. Otherwise `boundary` is 0.
+    /// before it. Otherwise `boundary` is [`SENTINEL`], which no node precedes.
     fn make_forced_moves(&mut self, boundary: u32) {
-        let mut node = self.next[0];
-        while node != 0 {
+        let mut node = self.next[SENTINEL as usize];
+        while node != SENTINEL {
             let endpoint = self.endpoints[node as usize];
             let op = endpoint.op() as u32;
             if endpoint.is_completion() {
@@ -290,20 +319,21 @@ impl Search {
             }
             node = next;
         }
-        self.cursor = self.next[0];
+        self.cursor = self.next[SENTINEL as usize];
     }
 
     /// Handles a completion at the cursor. If it belongs to a failed operation that was not linearized,
     /// unlinks that operation and returns true. Otherwise the path is a dead end.
     fn try_skip_failed(&mut self, endpoint: Endpoint) -> bool {
         let op = endpoint.op() as u32;
-        if self.cursor != 0 && self.kinds[op as usize] == Kind::Failed && !self.linearized[op as usize] {
+        let at_sentinel = self.cursor == SENTINEL;
+        if !at_sentinel && self.kinds[op as usize] == Kind::Failed && !self.linearized[op as usize] {
             let begin = self.invocation_nodes[op as usize];
             self.unlink(begin);
             self.unlink(self.cursor);
             self.completions_left -= 1;
             self.path.push(Move { op: op | SKIPPED, state: self.state, forced: true });
-            self.make_forced_moves(0);
+            self.make_forced_moves(SENTINEL);
             return true;
         }
         self.furthest = self.furthest.max(self.cursor);
@@ -317,7 +347,8 @@ impl Search {
             let skipped = op & SKIPPED != 0;
             let op = op & !SKIPPED;
             let (begin, end) = (self.invocation_nodes[op as usize], self.completion_nodes[op as usize]);
-            if end != 0 && (skipped || self.kinds[op as usize] != Kind::Failed) {
+            // Restore the completion only if the move unlinked it.
+            if end != SENTINEL && (skipped || self.kinds[op as usize] != Kind::Failed) {
                 self.relink(end);
                 self.completions_left += 1;
             }
@@ -341,7 +372,8 @@ impl Search {
         self.path.push(step);
         let (begin, end) = (self.invocation_nodes[op as usize], self.completion_nodes[op as usize]);
         self.unlink(begin);
-        if end != 0 && self.kinds[op as usize] != Kind::Failed {
+        // A failed operation's completion stays in the list, where it blocks the cursor.
+        if end != SENTINEL && self.kinds[op as usize] != Kind::Failed {
             self.unlink(end);
             self.completions_left -= 1;
         }
@@ -352,8 +384,10 @@ impl Search {
 
     /// Adds `op` to the hash of the linearized set, or removes it.
     fn toggle_in_hash(&mut self, op: u32) {
-        self.hash.0 ^= mix(u64::from(op) * 2 + 1);
-        self.hash.1 ^= mix((u64::from(op) + 1) << 32);
+        let (first_half, second_half) = &mut self.linearized_hash;
+        // The halves mix different numbers, and neither is 0, which `mix` would leave unchanged.
+        *first_half ^= mix(u64::from(op) * 2 + 1);
+        *second_half ^= mix((u64::from(op) + 1) << 32);
     }
 
     fn unlink(&mut self, node: u32) {
@@ -362,12 +396,11 @@ impl Search {
         self.prev[next as usize] = prev;
     }
 
+    /// Undoes [`Self::unlink`]. The node still remembers its neighbors, so nodes must be restored in reverse
+    /// order.
     fn relink(&mut self, node: u32) {
         let (prev, next) = (self.prev[node as usize], self.next[node as usize]);
         self.next[prev as usize] = node;
         self.prev[next as usize] = node;
     }
 }
-
-/// Set in [`Move::op`] for a failed operation that was unlinked without being linearized.
-const SKIPPED: u32 = 1 << 31;

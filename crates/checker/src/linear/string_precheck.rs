@@ -9,6 +9,7 @@ const MAX_COMPARISONS: usize = 20_000_000;
 /// Returns the first read whose result cannot be split into a value that was put, followed by values that
 /// were appended.
 pub(super) fn find_impossible_read(ops: &Ops, interner: &Interner) -> Option<usize> {
+    // The initial value, the empty string with ID 0, counts as put.
     let mut put: Vec<u32> = vec![0];
     let mut appended: Vec<u32> = Vec::new();
     let mut comparisons = 0;

@@ -55,6 +55,7 @@ impl Zones {
             Cluster { value, write_begin: position, first_end: NEVER, last_begin: 0, max_begin: NEVER };
         match self.clusters.get_mut(index) {
             None => self.clusters.push(new_cluster),
+            // The earlier write of this value failed, so the value is still unused.
             Some(cluster) if cluster.write_begin == NEVER => *cluster = new_cluster,
             Some(_) => return false,
         }
@@ -96,6 +97,8 @@ impl Zones {
     /// Drops the clusters that no operation invoked at or after `oldest_open` can legally read, because a
     /// newer cluster definitely replaced them by then. A dropped value is treated as never written.
     pub fn prune(&mut self, oldest_open: u32) {
+        // Walking backward, `newest` is the latest invocation among the clusters that had a completion before
+        // `oldest_open`. A cluster that completed before that invocation has been replaced.
         let mut newest = 0;
         let mut expired = vec![false; self.clusters.len()];
         for index in self.active.iter().rev() {

@@ -8,12 +8,15 @@
 //! - If W precedes V, then R precedes V.
 //!
 //! The resulting partial order is stored as one vector clock per step.
+//!
+//! A *step* is an operation of the [`Problem`], and *program order* is the order of one process's steps.
 
 use super::{Precondition, Problem};
 
 /// The limit on steps times processes. Larger histories are searched without clocks.
 const MAX_CLOCK_ENTRIES: usize = 1 << 24;
 
+/// The number of clock propagations that are charged as one step of the budget.
 const PROPAGATIONS_PER_BUDGET_STEP: u32 = 8;
 
 /// The inferred orderings contain a cycle, so no legal sequence exists.
@@ -91,6 +94,7 @@ impl VectorClocks {
                         && Some(other) != writer
                         && other != step_id
                     {
+                        // Without a writer, the read saw the initial value, which no write precedes.
                         changed |= clocks.add_edge(problem, other, writer.ok_or(Cycle)?, budget)?;
                     }
                     if *budget == 0 {
@@ -155,6 +159,7 @@ impl VectorClocks {
                 break;
             }
             let step = problem.steps[step_id as usize];
+            // A step that must precede itself lies on a cycle.
             if self.before[step_id as usize * self.processes + step.process as usize] > step.program_index {
                 return Err(Cycle);
             }

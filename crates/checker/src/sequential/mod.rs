@@ -155,6 +155,7 @@ impl ValueIds {
                 .get_or_insert(u64::from(key), IntTable::default())
                 .get_or_insert(value, self.count),
         };
+        // Advance the counter only if the value was new.
         self.count += u32::from(id == self.count);
     }
 
@@ -179,7 +180,8 @@ impl Problem {
             let key = keys.get_or_insert(op.key, keys.len());
             let effect = op.effect;
             let compared = if let Effect::Differs(value) = effect { Some(value) } else { None };
-            let mentioned = [effect.value_read(), effect.value_written().map(Some), compared, Some(None)];
+            let initial = Some(None);
+            let mentioned = [effect.value_read(), effect.value_written().map(Some), compared, initial];
             for value in mentioned.into_iter().flatten() {
                 values.add(key, value);
             }
@@ -233,6 +235,7 @@ impl Problem {
             let program_index = problem.processes[process as usize].len() as u32;
             problem.processes[process as usize].push(step);
             problem.required[process as usize] += u32::from(op.completion.is_some());
+            // The search tries pending steps last.
             let completion = op.completion.unwrap_or(usize::MAX);
             problem.steps.push(Step { process, program_index, key, precondition, writes, completion });
             if let (Some(by_value), Some(value)) = (&mut writers, writes)

@@ -1,4 +1,5 @@
-//! A depth-first search for a legal sequence.
+//! A depth-first search for a legal sequence: an order of all operations (*steps*) that explains every result
+//! and keeps each process's steps in order. A step is *enabled* if it can come next.
 //!
 //! A configuration consists of each process's progress and each key's current value. The search takes every
 //! enabled read at once and branches only on which write comes next. It remembers the fingerprints of visited
@@ -68,6 +69,7 @@ impl<'a> Search<'a> {
             current: problem.initial.clone(),
             reader_counts: problem.reader_counts.clone(),
             unfinished: problem.required.iter().filter(|required| **required > 0).count(),
+            // Not 0, which `FingerprintSet` reserves for empty slots.
             fingerprint: 1,
             visited: FingerprintSet::default(),
             trail: Vec::new(),

@@ -1,4 +1,6 @@
 //! Finds contradictions in an [`OrderGraph`]: cycles that contain two different versions.
+//!
+//! An edge means "is no newer than", so two versions on one cycle would each have to be the older one.
 
 use std::collections::BTreeSet;
 

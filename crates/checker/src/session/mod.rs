@@ -26,6 +26,9 @@
 //! no newer than version B" to an `order_graph`. The set is violated if `cycle` finds two versions on a
 //! common cycle. The first pass assumes all four guarantees. Only the keys that fail it are then checked
 //! against every subset, smallest first, to find the minimal violated sets.
+//!
+//! Some public names are fixed for compatibility: [`Verdict::Kept`] means satisfied, [`Verdict::Broken`]
+//! means violated, and [`Report::breaches`] lists the violations.
 
 mod cycle;
 mod order_graph;
@@ -161,7 +164,7 @@ pub fn check(records: &[Record], versions: Versions, mut budget: u64) -> Report 
     for violation in &report.breaches {
         for guarantee in &violation.guarantees {
             let verdict = &mut report.verdicts[*guarantee as usize];
-            if let [_] = violation.guarantees[..] {
+            if violation.guarantees.len() == 1 {
                 *verdict = Verdict::Broken;
             } else if *verdict == Verdict::Kept {
                 *verdict = Verdict::Undecided;
@@ -184,11 +187,13 @@ fn find_violations(
     for key in cycle::keys_with_cycles(&propagation.constraints(ALL_GUARANTEES, None, budget)?) {
         let mut violated_sets: Vec<GuaranteeSet> = Vec::new();
         for set in &sets {
+            // Only minimal sets are reported, so skip the supersets of a violated set.
             if violated_sets.iter().any(|smaller| smaller & set == *smaller) {
                 continue;
             }
             let graph = propagation.constraints(*set, Some(key), budget)?.for_key(key);
             let Some(cycle) = cycle::earliest(&graph) else { continue };
+            // The cycle exists without assuming any guarantee, so the version order itself is at fault.
             if *set == 0 {
                 return Err(Undecidable::NoOrder);
             }

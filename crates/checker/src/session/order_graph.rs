@@ -1,4 +1,7 @@
 //! A graph of constraints on the version order.
+//!
+//! The version order of a key is the order in which its writes took effect. A *bound* is a node that is at
+//! least as new as several versions, so that one edge from it constrains them all.
 
 /// A version of a key, or an auxiliary node that is an upper bound for a set of its versions.
 #[derive(Clone, Copy)]
@@ -27,6 +30,7 @@ pub(super) struct OrderGraph {
 
 /// The indexes of each node's outgoing edges, in compressed sparse row form.
 pub(super) struct Adjacency {
+    /// The edges of node `n` are `edges[starts[n]..starts[n + 1]]`.
     starts: Vec<u32>,
     edges: Vec<u32>,
 }

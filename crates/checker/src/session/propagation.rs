@@ -109,6 +109,7 @@ impl<'a> Propagation<'a> {
                 for (&(key, value), &node) in &self.versions {
                     ranked.extend(order.rank(key, value).map(|rank| RankedVersion { key, rank, node }));
                 }
+                // The sort is stable, so these two passes order by key and then by rank.
                 sort::by_key(&mut ranked, |version| u64::from(version.rank));
                 sort::by_key(&mut ranked, |version| version.key);
                 for pair in ranked.windows(2) {
@@ -216,6 +217,7 @@ impl Replay<'_> {
     /// Computes the frontiers of an open write. For a CAS, first resolves the chain of open writes that it
     /// read from.
     fn resolve_write(&mut self, op_index: usize) -> Result<(), Undecidable> {
+        // `is_some_and(Option::is_none)` selects a write that is in flight and not yet resolved.
         let mut chain = vec![op_index];
         while let Some(last) = chain.last()
             && let Some(Some(old)) = self.history.operations.list[*last].effect.value_read()
@@ -341,6 +343,7 @@ impl Replay<'_> {
         self.spend(written)
     }
 
+    /// Charges the budget for processing `frontier`.
     fn spend(&mut self, frontier: &Frontier) -> Result<(), Undecidable> {
         let left = self.budget.checked_sub(frontier.len() as u64 + 1);
         *self.budget = left.ok_or(Undecidable::Budget)?;

@@ -12,6 +12,7 @@ fn check_ops(ops: &[TestOp], versions: Versions) -> Report {
 
 /// Returns the guarantees of each violation, with the indexes of its operations.
 fn violations(report: &Report) -> Vec<(Vec<Guarantee>, Vec<usize>)> {
+    // Each operation has two records, so its index is half that of its invocation record.
     let op_indexes = |violation: &Violation| violation.operations.iter().map(|op| op / 2).collect();
     report.breaches.iter().map(|violation| (violation.guarantees.clone(), op_indexes(violation))).collect()
 }

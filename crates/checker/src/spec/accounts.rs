@@ -34,16 +34,20 @@ pub enum Action {
 
 impl Accounts {
     fn balance(self, state: &[(u64, i64)], account: u64) -> i64 {
-        state.binary_search_by_key(&account, |entry| entry.0).map_or(self.each, |index| state[index].1)
+        let initial_balance = self.each;
+        let found = state.binary_search_by_key(&account, |(account, _)| *account);
+        found.map_or(initial_balance, |index| state[index].1)
     }
 
     /// Adds `amount`, which may be negative, to an account.
     fn deposit(self, state: &mut Vec<(u64, i64)>, account: u64, amount: i64) {
         let balance = self.balance(state, account).saturating_add(amount);
-        match state.binary_search_by_key(&account, |entry| entry.0) {
-            Ok(index) if balance == self.each => drop(state.remove(index)),
+        // The state omits accounts that have their initial balance.
+        let initial_balance = self.each;
+        match state.binary_search_by_key(&account, |(account, _)| *account) {
+            Ok(index) if balance == initial_balance => drop(state.remove(index)),
             Ok(index) => state[index].1 = balance,
-            Err(index) if balance != self.each => state.insert(index, (account, balance)),
+            Err(index) if balance != initial_balance => state.insert(index, (account, balance)),
             Err(_) => {}
         }
     }
@@ -80,6 +84,7 @@ impl Specification for Accounts {
         }
     }
 
+    /// Returns the form that `action` has while its outcome is unknown, if it can still matter.
     fn unanswered(&self, action: &Action) -> Option<Action> {
         match action {
             Action::Transfer { from, to, amount, .. } => {
@@ -89,6 +94,7 @@ impl Specification for Accounts {
         }
     }
 
+    /// Returns whether the action is read-only.
     fn observes(&self, action: &Action) -> bool {
         matches!(action, Action::Read(_) | Action::Transfer { done: Some(false), .. })
     }

@@ -47,6 +47,7 @@ fn extend<S: Specification>(
             continue;
         }
         let mut others = remaining.to_vec();
+        // A pending operation that can take effect repeatedly, such as a drain, stays available.
         if *end != OPEN || !spec.repeats(action) {
             others.remove(index);
         }

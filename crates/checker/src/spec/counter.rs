@@ -4,6 +4,9 @@
 //! completion forces it to, and then picks the open add that completes first. Otherwise each read is compared
 //! with the lowest and highest sums that it could have seen, and a history that passes this test goes to the
 //! search.
+//!
+//! An *open* add is one that has been invoked and has not completed. [`OPEN`] is the completion position of a
+//! *pending* call, whose outcome is unknown.
 
 use core::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -43,10 +46,12 @@ impl Specification for Counter {
         }
     }
 
+    /// Returns the form that `action` has while its outcome is unknown, if it can still matter.
     fn unanswered(&self, action: &Action) -> Option<Action> {
         matches!(action, Action::Add(_)).then_some(*action)
     }
 
+    /// Returns whether the action is read-only.
     fn observes(&self, action: &Action) -> bool {
         matches!(action, Action::Read(_) | Action::Add(0))
     }
@@ -77,6 +82,7 @@ impl Specification for Counter {
         let isolate = |call: &usize| match calls[*call] {
             ref other if other.call == start.call => {
                 let Action::Read(value) = other.action else { return other.clone() };
+                // Position 0 comes before every real call.
                 PrefixCall { begin: 0, end: 0, action: Action::Add(value), ..*other }
             }
             // The starting read may or may not have included this add, so it becomes pending.
@@ -234,6 +240,7 @@ fn relevant_adds(
     too_low: bool,
 ) -> Vec<usize> {
     let (start_begin, start_end) = start.map_or((0, 0), |start| (calls[start].begin, calls[start].end));
+    // The total by which the bound may loosen while the read stays outside it.
     let mut slack = excess - 1;
     let mut adds = Vec::new();
     // An add that counts against the read can be omitted as long as the read stays out of bounds.

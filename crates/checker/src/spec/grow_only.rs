@@ -46,9 +46,9 @@ impl<'a, A> GrowthOrder<'a, A> {
     }
 
     fn adds_of(&self, item: u64) -> &'a [(u64, usize)] {
-        let from = self.adds.partition_point(|add| add.0 < item);
+        let from = self.adds.partition_point(|(other, _)| *other < item);
         let rest = &self.adds[from..];
-        &rest[..rest.partition_point(|add| add.0 == item)]
+        &rest[..rest.partition_point(|(other, _)| *other == item)]
     }
 
     /// Appends a stage, or returns the conflict if it contradicts real time.
@@ -60,8 +60,8 @@ impl<'a, A> GrowthOrder<'a, A> {
                     let adds = self.adds_of(*item);
                     // Any add of the item may have been the effective one. The earliest constrains later
                     // stages least.
-                    let Some(first) = adds.iter().map(|add| add.1).min_by_key(|add| self.calls[*add].begin)
-                    else {
+                    let add_calls = adds.iter().map(|(_, call)| *call);
+                    let Some(first) = add_calls.min_by_key(|add| self.calls[*add].begin) else {
                         return Err(DirectVerdict::proven_by(vec![*read], vec![element(*item)]));
                     };
                     for (_, add) in adds {
@@ -76,7 +76,7 @@ impl<'a, A> GrowthOrder<'a, A> {
             Stage::Read { reads, new_item } => {
                 for read in *reads {
                     if self.calls[*read].end < self.latest.begin {
-                        let item = self.latest.added.map(|added| added.0).or(*new_item);
+                        let item = self.latest.added.map(|(item, _)| item).or(*new_item);
                         let calls = vec![*read, self.latest.call];
                         return Err(DirectVerdict::proven_by(calls, item.into_iter().map(element).collect()));
                     }

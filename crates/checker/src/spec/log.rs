@@ -41,10 +41,12 @@ impl Specification for Log {
         }
     }
 
+    /// Returns the form that `action` has while its outcome is unknown, if it can still matter.
     fn unanswered(&self, action: &Action) -> Option<Action> {
         matches!(action, Action::Append(_)).then(|| action.clone())
     }
 
+    /// Returns whether the action is read-only.
     fn observes(&self, action: &Action) -> bool {
         matches!(action, Action::Poll(_))
     }
@@ -115,13 +117,14 @@ fn check_grow_only(calls: &[PrefixCall<Action>], repeated: &mut bool) -> Result<
     }
     // Among equal entries, match the completed appends first, because they must be in the log.
     appends.sort_by_key(|(_, index)| calls[*index].end == OPEN);
-    let items = number_occurrences(appends.iter().map(|append| append.0));
+    let items = number_occurrences(appends.iter().map(|(entry, _)| *entry));
     *repeated = items.iter().any(|item| item >> 32 > 0);
-    let mut adds: Adds = items.into_iter().zip(appends.iter().map(|append| append.1)).collect();
+    let mut adds: Adds = items.into_iter().zip(appends.iter().map(|(_, call)| *call)).collect();
     adds.sort_unstable();
     let longest = number_occurrences(polls.last().iter().flat_map(|(_, contents)| contents.iter().copied()));
     let was_never_appended = |item: &&u64| adds.binary_search_by_key(*item, |add| add.0).is_err();
     if let Some(item) = longest.iter().find(was_never_appended) {
+        // The poll has more copies of the entry than were appended, which no matching can explain.
         *repeated = false;
         let first = polls
             .partition_point(|(_, contents)| !number_occurrences(contents.iter().copied()).contains(item));
@@ -136,7 +139,7 @@ fn check_grow_only(calls: &[PrefixCall<Action>], repeated: &mut bool) -> Result<
             order.push(&Stage::Added { items: &[*item], first_read: first })?;
         }
         visible_len = contents.len();
-        let poll_calls: Vec<usize> = group.iter().map(|poll| poll.0).collect();
+        let poll_calls: Vec<usize> = group.iter().map(|(call, _)| *call).collect();
         order.push(&Stage::Read { reads: &poll_calls, new_item: new.first().copied() })?;
     }
     let mut visible = longest;

@@ -7,6 +7,9 @@
 //!
 //! A check first asks the specification for a [`DirectVerdict`], which many objects can give in polynomial
 //! time. If there is none, it runs the generic `search`. [`brute`] is the slow reference implementation.
+//!
+//! Compatibility fixes the method names of [`Specification`]: `unanswered` gives an action's pending form,
+//! `observes` means "is read-only", `parts` gives the removal groups, and `alone` isolates a conflict.
 
 pub mod accounts;
 pub mod brute;
@@ -205,6 +208,7 @@ fn linearizable<S: Specification>(
 #[must_use]
 pub fn check<S: Specification>(spec: &S, calls: &[Call<S::Action>], budget: u64) -> Verdict {
     let check_prefix = |position| linearizable(spec, &prefix(spec, calls, position), budget);
+    // `OPEN - 1` is the last possible position, so this prefix is the whole history.
     let from = match check_prefix(OPEN - 1) {
         Some(Ok(())) => return Verdict::Linearizable,
         None => return Verdict::Undecided,

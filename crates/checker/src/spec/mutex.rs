@@ -34,10 +34,12 @@ impl Specification for Mutex {
         }
     }
 
+    /// Returns the form that `action` has while its outcome is unknown, if it can still matter.
     fn unanswered(&self, action: &Action) -> Option<Action> {
         Some(*action)
     }
 
+    /// Returns whether the action is read-only.
     fn observes(&self, _: &Action) -> bool {
         false
     }

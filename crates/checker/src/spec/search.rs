@@ -13,6 +13,9 @@
 //! - The first pass keeps only a few configurations, preferring those that linearize the fewest operations,
 //!   especially pending ones. If it fails, the pass is repeated with a greater *width*. A failure proves a
 //!   violation only if no configuration was dropped.
+//!
+//! A *pending* operation has an unknown outcome, and its completion position is [`OPEN`]. In contrast, the
+//! operations in `Search::open` are in flight and will complete.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -187,7 +190,8 @@ impl<S: Specification> Search<'_, S> {
             return;
         }
         self.open.push(call);
-        if self.spec.observes(action) {
+        let is_read_only = self.spec.observes(action);
+        if is_read_only {
             self.open_reads.push(call);
             for config in configs {
                 self.linearize_reads(config);
@@ -258,6 +262,7 @@ impl<S: Specification> Search<'_, S> {
                 let action = &self.calls[candidate as usize].action;
                 let usage =
                     class.map(|class| config.pending_used.binary_search_by_key(&class, |usage| usage.class));
+                // Only a pending candidate has a class. It is allowed while its class has unused operations.
                 let allowed = match (class, usage) {
                     (Some(_), _) if self.spec.repeats(action) => true,
                     (Some(class), Some(Ok(index))) => {

@@ -47,10 +47,12 @@ impl Specification for Set {
         }
     }
 
+    /// Returns the form that `action` has while its outcome is unknown, if it can still matter.
     fn unanswered(&self, action: &Action) -> Option<Action> {
         (!matches!(action, Action::Read(_))).then(|| action.clone())
     }
 
+    /// Returns whether the action is read-only.
     fn observes(&self, action: &Action) -> bool {
         matches!(action, Action::Read(_))
     }
@@ -89,8 +91,8 @@ fn check_with_removes(calls: &[PrefixCall<Action>]) -> Result<(), DirectVerdict>
     adds.sort_unstable();
     removes.sort_unstable();
     let calls_for = |all: &[(u32, usize)], element: u32| -> Vec<usize> {
-        let from = all.partition_point(|entry| entry.0 < element);
-        all[from..].iter().take_while(|entry| entry.0 == element).map(|entry| entry.1).collect()
+        let from = all.partition_point(|(other, _)| *other < element);
+        all[from..].iter().take_while(|(other, _)| *other == element).map(|(_, call)| *call).collect()
     };
     for (read, call) in calls.iter().enumerate() {
         let Action::Read(contents) = &call.action else { continue };
@@ -127,6 +129,7 @@ fn check_with_removes(calls: &[PrefixCall<Action>]) -> Result<(), DirectVerdict>
     Ok(())
 }
 
+/// Decides a history without removes. Its reads, sorted by size, must each contain the previous one.
 fn check_grow_only(calls: &[PrefixCall<Action>]) -> Result<(), DirectVerdict> {
     let (mut adds, mut reads) = (Adds::new(), Vec::new());
     for (index, call) in calls.iter().enumerate() {
@@ -166,7 +169,7 @@ fn check_grow_only(calls: &[PrefixCall<Action>]) -> Result<(), DirectVerdict> {
                 (previous, newest) = (contents, new.first().copied());
             }
         }
-        let read_calls: Vec<usize> = group.iter().map(|read| read.0).collect();
+        let read_calls: Vec<usize> = group.iter().map(|(call, _)| *call).collect();
         order.push(&Stage::Read { reads: &read_calls, new_item: newest })?;
     }
     let mut unseen = adds.iter().filter(|(element, _)| previous.binary_search(&(*element as u32)).is_err());

@@ -3,6 +3,9 @@
 //! If the specification's direct check names a sufficient [`Conflict`], that is the starting point. Otherwise
 //! the calls are split into [`RemovalGroup`]s, and repeated binary searches find a minimal set of groups that
 //! is still not linearizable.
+//!
+//! Two methods of the specification have terse names: `alone` turns a conflict into a self-contained history,
+//! and `parts` returns the removal group of each call.
 
 use super::{
     Call, Conflict, DirectVerdict, OPEN, PrefixCall, RemovalGroup, Specification, brute, linearizable, prefix,
@@ -48,7 +51,8 @@ pub fn witness<S: Specification>(
         DirectVerdict::Wrong(conflict) => conflict,
         DirectVerdict::Fine | DirectVerdict::Unclear => Conflict::default(),
     };
-    if !conflict.enough {
+    let proves_violation = conflict.enough;
+    if !proves_violation {
         conflict.calls = shrink(spec, &prefix, &conflict.calls, budget)?;
     }
     conflict.calls.sort_unstable();
@@ -139,6 +143,7 @@ fn shrink<S: Specification>(
         };
         (0..calls.len()).filter(kept).collect()
     };
+    // The total number of calls checked so far.
     let work = core::cell::Cell::new(0);
     let violates = |kept: &[usize]| {
         work.set(work.get() + kept.len());
@@ -167,6 +172,7 @@ fn shrink<S: Specification>(
         required.push(high - 1);
         rank_limit = high - 1;
     }
+    // Helpers (`RemovalGroup::Helps`) are shown only if a required group would look unnecessary without them.
     let is_redundant_without_helpers = |index: usize| {
         let rest: Vec<usize> = required.iter().copied().filter(|group| *group != required[index]).collect();
         violates(&keep(0, &rest, false))

@@ -3,6 +3,8 @@
 //! Staleness and lost updates are defined by the version order of each key ([`Order`]), which responses alone
 //! do not reveal. For a history without a known order, [`lower_bound`] measures the staleness that real time
 //! proves.
+//!
+//! A version's *rank* is its position in that order. The initial value has rank 0.
 
 use std::collections::BTreeMap;
 
@@ -234,6 +236,7 @@ pub fn lost_updates(
     for (op, base) in updates_with_base(&ops, scope) {
         let (Some(base), Some(own_rank)) = (order.rank(op.key, base), rank_of(op)) else { continue };
         // The update overwrote every version between its base and its own.
+        // `values` omits the initial value, so the version of rank `r` is at index `r - 1`.
         let between = order.values(op.key).get(base as usize..own_rank.saturating_sub(1) as usize);
         for value in between.unwrap_or_default() {
             if let Some(write) = writers.get(op.key, *value).map(|index| &ops[index])
@@ -304,10 +307,11 @@ fn buried<'a>(ops: &'a [Operation], order: &Order) -> Vec<(&'a Operation, usize)
     for Event { op, is_completion, .. } in events {
         let Some(rank) = order.rank(op.key, op.effect.value_written()) else { continue };
         let newest = newest.get_or_insert(op.key, (0, 0));
+        let (newest_rank, newest_invoke) = *newest;
         if is_completion {
             *newest = (*newest).max((rank, op.invoke));
-        } else if newest.0 > rank {
-            result.push((op, newest.1));
+        } else if newest_rank > rank {
+            result.push((op, newest_invoke));
         }
     }
     result
@@ -327,6 +331,7 @@ pub struct Divergence {
 #[must_use]
 pub fn divergences(replicas: &[Replica]) -> Vec<Divergence> {
     let mut entries: Vec<(u64, u64)> = replicas.iter().flatten().map(|(key, value)| (*key, *value)).collect();
+    // The sort is stable, so these two passes order by key and then by value.
     sort::by_key(&mut entries, |(_, value)| *value);
     sort::by_key(&mut entries, |(key, _)| *key);
     let mut result = Vec::new();

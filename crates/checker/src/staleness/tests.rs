@@ -12,6 +12,7 @@ fn replica(value: Option<u64>) -> Replica {
     value.into_iter().map(|value| (0, value)).collect()
 }
 
+/// Returns the index of each lost operation, which is half that of its invocation record, and its loss.
 fn lost(ops: &[TestOp], order: &Order, scope: UpdateScope, replicas: &[Replica]) -> Vec<(usize, Loss)> {
     let result = lost_updates(sequential_history(ops).records(), order, scope, replicas)
         .expect("values are different");

@@ -29,6 +29,7 @@ impl Stream {
         else {
             return Hints::default();
         };
+        // No recording mistake is suspected for a read of the initial value, which has ID 0.
         if value_read == 0 {
             return Hints::default();
         }

@@ -11,6 +11,9 @@
 //!
 //! A register that has no quiescent point for a long time switches to the zone-based `online` checker,
 //! provided that all written values are distinct. Any other key eventually becomes undecided.
+//!
+//! Some public names are fixed for compatibility. In [`Violation`], `told` is a location, `names` is the
+//! interner and `clues` holds the hints. In [`Limits`], `patience` and `kept` are numbers of operations.
 
 mod hints;
 mod online;
@@ -25,6 +28,8 @@ pub use hints::Hints;
 
 /// The maximum number of pending operations that are tested one by one for whether they are required.
 const MAX_PENDING_TESTED: usize = 64;
+/// The handle of an operation that is ignored, because the key already has a verdict.
+const IGNORED_HANDLE: u32 = u32::MAX;
 
 /// The kind of object stored under a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -138,6 +143,7 @@ impl Default for Limits {
 pub struct Stream {
     kind: Kind,
     limits: Limits,
+    /// Assigns the value IDs in `ops`.
     names: Interner,
     ops: Ops,
     /// The location of each operation in `ops`.
@@ -204,7 +210,7 @@ impl Stream {
     /// Records an invocation and returns a handle to pass to [`Stream::complete`].
     pub fn invoke(&mut self, process: u64, request: Request, line: u64) -> u32 {
         if self.has_verdict() {
-            return u32::MAX;
+            return IGNORED_HANDLE;
         }
         if let Some(online) = &mut self.online {
             let handle = match request {
@@ -214,7 +220,7 @@ impl Stream {
             };
             return handle.unwrap_or_else(|| {
                 self.give_up(UndecidedReason::NeverQuiet);
-                u32::MAX
+                IGNORED_HANDLE
             });
         }
         let action = match request {
@@ -233,7 +239,8 @@ impl Stream {
             self.last_idle_invocation = self.position;
         }
         self.open_count += 1;
-        if !action.observes() {
+        let is_read_only = action.observes();
+        if !is_read_only {
             self.open_writers += 1;
             self.last_write_position = self.position;
         }
@@ -248,7 +255,7 @@ impl Stream {
     /// Records a completion. Occasionally this call is slow, because it checks and discards the operations so
     /// far.
     pub fn complete(&mut self, op: u32, response: Response, line: u64) {
-        if self.has_verdict() || op == u32::MAX {
+        if self.has_verdict() || op == IGNORED_HANDLE {
             return;
         }
         if let Some(online) = &mut self.online {
@@ -270,7 +277,8 @@ impl Stream {
         let mut op = op as usize;
         let Op { begin, action, .. } = self.ops.list()[op];
         self.open_count -= 1;
-        if !action.observes() {
+        let is_read_only = action.observes();
+        if !is_read_only {
             self.open_writers -= 1;
             self.last_write_position = self.position;
         }
@@ -283,6 +291,7 @@ impl Stream {
             Response::Differed => {
                 self.ops.failed(op, self.position);
                 if let Action::Cas(old, _) = action {
+                    // The paired `Differs` operation has the next index.
                     op += 1;
                     self.ops.done(op, self.position, Action::Differs(old));
                 }
@@ -301,7 +310,8 @@ impl Stream {
             self.next_online_attempt *= 2;
             self.try_online_mode();
         }
-        if self.ops.list().len() >= self.limits.kept && !self.has_verdict() {
+        let max_retained = self.limits.kept;
+        if self.ops.list().len() >= max_retained && !self.has_verdict() {
             self.give_up(UndecidedReason::NeverQuiet);
         }
     }
@@ -328,11 +338,11 @@ impl Stream {
         let value = read_result.flatten().map_or(0, |text| names.value(text));
         let action = if read_result.is_some() { Action::Read(value) } else { Action::Write(value) };
         let last = Op { process: open.process, begin: open.begin, end: End::Done(open.begin + 1), action };
-        let told = Location { begin: open.line, end: line, ..Location::default() };
+        let location = Location { begin: open.line, end: line, ..Location::default() };
         self.online = None;
         self.online_violation = Some(Box::new(Violation {
             last,
-            told,
+            told: location,
             witness: None,
             sources: Vec::new(),
             names,
@@ -367,9 +377,11 @@ impl Stream {
             Verdict::Violated { op } => return self.violated = Some(op),
             Verdict::Undecided => return self.give_up(UndecidedReason::Budget),
         }
+        // If this attempt returns early, wait until the history has doubled before trying again.
         self.next_compaction = self.ops.list().len() * 2;
         let Some(required) = self.required_pending_ops() else { return };
         let list = self.ops.list();
+        // Required pending operations can be discarded only if nothing at all overlapped the read.
         if !required.is_empty() && (self.last_idle_invocation != list[read].begin || read + 1 != list.len()) {
             return;
         }
@@ -430,6 +442,7 @@ impl Stream {
                 op.is_relevant() && matches!(op.action, Action::Read(id) | Action::Cas(id, _) if id == value)
             })
         };
+        // Any write may be what made a comparison fail, even if its value was never read.
         let has_failed_cas =
             list.iter().any(|op| op.is_relevant() && matches!(op.action, Action::Differs(_)));
         let useful = |op: &usize| match list[*op].action {

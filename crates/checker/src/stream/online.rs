@@ -1,4 +1,5 @@
-//! Checks a register that has no quiescent points and whose writes all have distinct values.
+//! Checks a register that has no quiescent points and whose writes all have distinct values. (A quiescent
+//! point is a pause between operations at which [`super::Stream`] can discard the earlier ones.)
 //!
 //! Each record is checked on arrival with [`crate::linear::zones`], and values that can no longer be read are
 //! pruned. The operations are not kept, so there is no witness.
@@ -25,6 +26,7 @@ pub(super) struct OpenOp {
 #[derive(Clone, Debug)]
 pub(super) struct OnlineChecker {
     zones: Zones,
+    /// The operations in flight, by handle.
     open: BTreeMap<u32, OpenOp>,
     last_handle: u32,
     position: u32,
@@ -69,6 +71,7 @@ impl OnlineChecker {
             let op = endpoint.op();
             let is_completion = endpoint.is_completion();
             let operation = ops.list()[op];
+            // Zones reserve position 0 for the initial value.
             let begin = operation.begin + 1;
             let position = if is_completion { operation.end.position().unwrap_or(0) + 1 } else { begin };
             checker.position = checker.position.max(position);

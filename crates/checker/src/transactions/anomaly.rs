@@ -1,4 +1,7 @@
 //! The anomalies of transactional histories, and the isolation levels that each one rules out.
+//!
+//! Names such as G0 and G1a are Adya's, as used by the Elle checker. The [parent module](super) defines the
+//! dependencies that form the cycles.
 
 use super::level::Level;
 

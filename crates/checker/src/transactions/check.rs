@@ -181,15 +181,16 @@ pub fn check(history: &Transactions, assumption: KeyAssumption, mut budget: u64)
                             &mut budget,
                         ),
                     };
-                    let beside = through.is_none() && !paths.is_empty();
+                    let only_in_data_cycles = through.is_none() && !paths.is_empty();
                     paths.into_iter().for_each(|path| report.add(anomaly, || versions.cycle_witness(path)));
-                    if beside && let Some(cases) = report.anomalies.get_mut(&anomaly) {
+                    if only_in_data_cycles && let Some(cases) = report.anomalies.get_mut(&anomaly) {
                         cases.beside = true;
                     }
                 }
             }
         }
     }
+    // `spent` means that the budget ran out.
     report.spent = budget == 0;
     report
 }
@@ -242,6 +243,7 @@ fn with_session_order(graph: &Graph, history: &Transactions) -> Graph {
                 builder.add(*transaction, after, SESSION);
             }
             let helper = builder.add_helper();
+            // A transaction whose invocation was not recorded is not known to follow the earlier ones.
             if txn.begin > 0 {
                 builder.add(helper, *transaction, VIA_HELPER);
             }

@@ -3,6 +3,10 @@
 //! The search runs on the [product](Graph::product) of the dependency graph and the shape's automaton, whose
 //! nodes are called *states*. It uses breadth-first search from every candidate state, with a length limit
 //! that doubles until a cycle is found.
+//!
+//! Each node of the dependency graph has one state per *layer* (automaton state), so `state / layers` is the
+//! node and `state % layers` is the layer. Nodes from `transaction_count` on are *helpers*, which only bundle
+//! edges.
 
 use super::graph::{AntiDependencies, CycleShape, Edge, Graph, RW, VIA_HELPER};
 
@@ -89,6 +93,7 @@ impl<'a> Search<'a> {
             self.hit_limit = false;
             for start in starts {
                 if let Some(path) = self.search_from(*start, rules, limit, budget) {
+                    // From now on, only a shorter path is of interest.
                     limit = path.hops.len() - 1;
                     best = Some(path);
                 }

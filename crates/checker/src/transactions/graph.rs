@@ -22,6 +22,9 @@ pub(super) const VIA_HELPER: u8 = 16;
 /// The kinds that follow from reads and writes alone.
 pub(super) const DATA: u8 = WW | WR | RW;
 
+/// With at most this many sources or targets, [`GraphBuilder::add_all`] needs no helpers.
+const MAX_DIRECT_FAN: usize = 4;
+
 /// A target node in the high bits and an edge kind in the low byte.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Edge(u64);
@@ -69,7 +72,7 @@ impl GraphBuilder {
         targets.sort_unstable();
         targets.dedup();
         let target_count = targets.len() as u32;
-        if sources.len().min(targets.len()) <= 4 {
+        if sources.len().min(targets.len()) <= MAX_DIRECT_FAN {
             for source in sources {
                 targets.iter().for_each(|target| self.add(*source, *target, kind));
             }
@@ -136,7 +139,8 @@ impl GraphBuilder {
             for index in from..to {
                 let edge = edges[index];
                 let is_redundant_after = |last: Edge| {
-                    last == edge || last.to() == edge.to() && (last.kind() | edge.kind()) & !DATA == 0
+                    let both_are_data = (last.kind() | edge.kind()) & !DATA == 0;
+                    last == edge || last.to() == edge.to() && both_are_data
                 };
                 if kept == starts[node] as usize || !is_redundant_after(edges[kept - 1]) {
                     edges[kept] = edge;
@@ -152,6 +156,7 @@ impl GraphBuilder {
 
 /// A directed graph in compressed sparse row form.
 pub(super) struct Graph {
+    /// The edges of node `n` are `edges[starts[n]..starts[n + 1]]`.
     starts: Vec<u32>,
     edges: Vec<Edge>,
 }

@@ -1,4 +1,7 @@
 //! Storage for a history of transactions.
+//!
+//! A *position* numbers the invocations and completions in real-time order, starting at 1. List reads are
+//! stored as prefixes of shared lists, called *branches*, so that a long list is not copied for every read.
 
 use crate::table::IntTable;
 

@@ -88,11 +88,13 @@ impl Level {
     /// The name that Elle uses, such as `snapshot-isolation`.
     #[must_use]
     pub fn id(self) -> &'static str {
-        ALL[self as usize].1
+        let (_, id, _) = ALL[self as usize];
+        id
     }
 
     fn implies(self) -> &'static [Self] {
-        ALL[self as usize].2
+        let (_, _, weaker_levels) = ALL[self as usize];
+        weaker_levels
     }
 }
 
@@ -104,6 +106,7 @@ impl RuledOut {
     /// Rules out `level` and every level that implies it.
     pub(super) fn rule_out(&mut self, level: Level) {
         self.0 |= 1 << level as u32;
+        // One pass is enough, because each level comes after the levels that it implies.
         for (stronger, _, implies) in ALL {
             if implies.iter().any(|weaker| !self.allows(*weaker)) {
                 self.0 |= 1 << stronger as u32;

@@ -1,5 +1,9 @@
 //! Infers dependencies for lists. A read of a list reveals the order of all appends before it, so the longest
 //! read of each key gives that key's version order.
+//!
+//! The dependencies are write-write ([`WW`], reported as [`Dependency::Over`]), write-read ([`WR`],
+//! [`Dependency::Read`]) and read-write ([`RW`], [`Dependency::Missed`]). A [`Branch`] is a list that was
+//! read, shared by the reads of its prefixes.
 
 use super::graph::{GraphBuilder, RW, WR, WW};
 use super::history::{Branch, Key, MicroOp, NONE, Outcome, StoredOp, Transactions};
@@ -160,6 +164,7 @@ impl<'a> Lists<'a> {
                     after,
                 })
             }),
+            // The remaining kind is `RW`.
             _ => self.versions_read(from).find_map(|(op, version_read)| {
                 let MicroOp::Read(_, saw) = self.history.micro_op(op) else { return None };
                 let previous_writer = self

@@ -224,6 +224,7 @@ impl LiveChecker {
         if *self.list_mut(key).branch.get_or_insert(branch) != branch {
             return None;
         }
+        // Register the elements that this read is the first to return.
         for index in self.list_mut(key).writers.len()..length {
             let value = self.history.branches[branch as usize].list[index];
             let write = self.history.write_of(key, value)?;
@@ -249,6 +250,7 @@ impl LiveChecker {
             }
         }
         let list = self.list_mut(key);
+        // The reader comes after the writer of its last element, and before the appends that it did not see.
         let writer = length.checked_sub(1).map_or(NONE, |last| list.writers[last]);
         let next = list.writers.get(length).copied();
         let successors: Vec<u32> = match next {
@@ -259,6 +261,7 @@ impl LiveChecker {
             }
         };
         if writer != NONE && writer != reader {
+            // The writer appended again afterward, so this is an intermediate read.
             if successors.contains(&writer) {
                 return None;
             }

@@ -1,4 +1,7 @@
 //! Finds the anomalies that need no dependency graph, such as aborted reads and lost updates.
+//!
+//! G1a is an aborted read and G1b an intermediate read; see [`Kind`]. A [`Branch`] is a list that was read,
+//! shared by the reads of its prefixes.
 
 use std::collections::BTreeMap;
 use std::mem::discriminant;

@@ -3,6 +3,9 @@
 //!
 //! One real-time edge per cycle is enough. Given two such edges A → B and C → D, either A → D or C → B also
 //! holds, which gives a shorter cycle. The graph therefore never needs to store real-time edges.
+//!
+//! The search runs on the [product](Graph::product) of the graph and a cycle shape. Its nodes are *states*,
+//! and `state / layers` is the transaction. A *component* is a strongly connected component.
 
 use super::cycles::{Path, PathRules, Search};
 use super::graph::{CycleShape, Graph};

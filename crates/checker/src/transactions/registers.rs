@@ -3,6 +3,11 @@
 //! A register read reveals nothing about earlier values, so the version order is only partly known. The
 //! initial state comes first, a transaction that reads one version and writes another orders the two, and a
 //! [`KeyAssumption`] can add more.
+//!
+//! The dependencies are write-write ([`WW`], reported as [`Dependency::Over`]), write-read ([`WR`],
+//! [`Dependency::Read`]) and read-write ([`RW`], [`Dependency::Missed`]). Until its cycles are removed, the
+//! graph of versions reuses two of the edge kinds: [`WW`] for an order that a transaction shows, and
+//! [`SESSION`] for one that is assumed.
 
 use super::graph::{Graph, GraphBuilder, RW, SESSION, WR, WW};
 use super::history::{NONE, Outcome, SEVERAL, StoredOp, Transactions, Txn};
@@ -120,6 +125,7 @@ impl<'a> Registers<'a> {
         let mut last: Vec<u32> = Vec::new();
         for transaction in 0..self.history.txns.len() as u32 {
             let Txn { process, begin, end, .. } = self.history.txns[transaction as usize];
+            // Without its process and its invocation, a transaction has no place in a process order.
             if process == NONE || begin == 0 {
                 continue;
             }
@@ -182,6 +188,7 @@ impl<'a> Registers<'a> {
                 let component = components[version as usize];
                 if component != components[edge.to() as usize] {
                     builder.add(version, edge.to(), WW);
+                    // Only the initial state or a version with a known writer counts as a predecessor.
                     has_predecessor[edge.to() as usize] |=
                         version as usize >= writes || self.writers[version as usize] != NONE;
                 } else if edge.kind() == SESSION {

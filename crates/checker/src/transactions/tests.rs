@@ -49,6 +49,7 @@ fn serial(texts: &[(u64, &str)]) -> Transactions {
 }
 
 fn names(report: &Report) -> Vec<String> {
+    // `beside` marks an anomaly whose transactions are also in a cycle of data dependencies.
     let beside = |cases: &Cases| if cases.beside { " beside" } else { "" };
     report.anomalies.iter().map(|(anomaly, cases)| anomaly.id() + beside(cases)).collect()
 }

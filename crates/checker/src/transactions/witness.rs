@@ -1,4 +1,7 @@
 //! The evidence for an anomaly. Transactions, keys and values have the numbers that they have in the history.
+//!
+//! The variant names are fixed for compatibility. In the usual terms, [`Dependency::Read`] is a write-read
+//! dependency, [`Dependency::Over`] a write-write dependency, and [`Dependency::Missed`] an anti-dependency.
 
 /// The reason why one transaction must precede another.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -161,7 +164,7 @@ impl Witness {
             | Self::Future { reader, .. }
             | Self::Internal { reader, .. } => vec![*reader],
             Self::Orders { reads, .. } => reads.iter().map(|(reader, _)| *reader).collect(),
-            Self::Dirty { failed, stayed, .. } => vec![failed.0, stayed.0],
+            Self::Dirty { failed: (aborted, _), stayed: (committed, _), .. } => vec![*aborted, *committed],
             Self::Lost { writers, .. } => writers.clone(),
             Self::Versions { .. } => Vec::new(),
         }

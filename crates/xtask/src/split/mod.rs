@@ -21,8 +21,9 @@
 //! # Code that stays in the main module
 //!
 //! - The default system, which plays on a first visit (see [`crate::gallery::default_system`]).
-//! - The functions in `netsplit_protocols::registry::PROMISE_FUNCTIONS`, because the page lists the promises
-//!   of every system, loaded or not.
+//! - Each algorithm's function that lists its promises, because the page shows the promises of every system,
+//!   loaded or not. The array `netsplit_protocols::registry::PROMISE_FUNCTIONS` points to these functions,
+//!   and the page's `asked` export returns its address.
 //!
 //! # Stages
 //!

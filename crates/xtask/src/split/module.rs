@@ -1,4 +1,13 @@
-//! Parses the input module and builds its call graph.
+//! Parses the page's WebAssembly module and builds its call graph, which decides the functions that can move
+//! into a system's separately downloaded part.
+//!
+//! Direct calls are read from the function bodies. Function pointers are *slots*, that is, indices into the
+//! function table, and are found in two kinds of static data:
+//!
+//! - The vtables of `dyn` types.
+//! - `netsplit_protocols::registry::PROMISE_FUNCTIONS`, a null-terminated array with each algorithm's
+//!   function that lists its promises. The page calls these before it has downloaded their systems, so they
+//!   must stay in the main module.
 //!
 //! Only the kind of module that wasm-bindgen and wasm-opt produce is supported. It imports nothing but
 //! functions, and has one memory, active data segments, a single element segment for table 0, and no start
@@ -16,7 +25,8 @@ use wasmparser::{
 use super::memory::InitialMemory;
 use crate::Result;
 
-/// The name of the exported function that returns the address of `PROMISE_FUNCTIONS`.
+/// The name of the exported function that returns the address of `PROMISE_FUNCTIONS`. It must match the
+/// function in `web/src/loading/systems.rs`.
 const PROMISE_ARRAY_EXPORT: &str = "asked";
 
 /// A parsed module. A function is identified by its index, and imported functions come before defined ones.
@@ -36,7 +46,7 @@ pub struct Module<'a> {
     pub exports: Vec<Export<'a>>,
     /// The body of each defined function.
     pub bodies: Vec<FunctionBody<'a>>,
-    /// The references in each body.
+    /// The references in each body, in the same order as `bodies`.
     references: Vec<References>,
     /// The functions in `PROMISE_FUNCTIONS`. Empty if that array was not found.
     pub promise_functions: Vec<u32>,
@@ -153,6 +163,7 @@ impl<'a> Module<'a> {
         }
     }
 
+    /// Stores one section of the module, or one function body.
     fn add_payload(&mut self, payload: Payload<'a>) -> Result {
         match payload {
             Payload::TypeSection(section) => {
@@ -215,6 +226,8 @@ impl<'a> Module<'a> {
         Ok(())
     }
 
+    /// Reads the initial content of the function table. An *active* segment is one that is applied when the
+    /// module is instantiated.
     fn add_element_segment(&mut self, segment: Element<'a>) -> Result {
         let ElementKind::Active { table_index: None | Some(0), offset_expr } = segment.kind else {
             return Err("element segments must be active and initialize table 0".into());
@@ -288,6 +301,7 @@ pub fn read_function_names(section: &CustomSectionReader) -> wasmparser::Result<
             if let Name::Function(name_map) = subsection? {
                 for naming in name_map {
                     let naming = naming?;
+                    // `{:#}` leaves out the hashes in a demangled name.
                     names.push((naming.index, format!("{:#}", demangle(naming.name))));
                 }
             }
@@ -296,6 +310,7 @@ pub fn read_function_names(section: &CustomSectionReader) -> wasmparser::Result<
     Ok(names)
 }
 
+/// Evaluates the address or table slot at which a segment starts.
 fn constant_offset(expression: &ConstExpr) -> Result<u32> {
     match expression.get_operators_reader().read() {
         Ok(Operator::I32Const { value }) => Ok(value as u32),

@@ -2,13 +2,16 @@
 //!
 //! The search starts from these roots:
 //!
-//! - Exports, imports and promise functions are needed by the page.
+//! - Exports and imports are needed by the page. So are the functions that list each algorithm's promises.
 //! - A function in the function table can be called indirectly, so its callers are unknown. If its name
 //!   mentions exactly one system's crate, in its path or its generic arguments, it is assumed to be needed by
 //!   that system. Otherwise it is needed by the page.
 //!
 //! A function that the page can reach stays in the main module. Of the rest, a function that only one system
 //! can reach goes into that system's part, and one that several can reach goes into the shared part.
+//!
+//! A *part* is a WebAssembly module that is downloaded on demand, and a *stub* is the small function that
+//! stands in for one of its functions until then.
 
 use wasmparser::ExternalKind;
 

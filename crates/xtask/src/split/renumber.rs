@@ -2,6 +2,8 @@
 //!
 //! An output module has only some of the functions and types, so those are renumbered. Tables, globals and
 //! the memory have the same indices in every module.
+//!
+//! The main module also gains the import `need`, a JavaScript function that downloads a system's code.
 
 use std::collections::BTreeMap;
 

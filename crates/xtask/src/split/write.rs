@@ -1,4 +1,6 @@
-//! Encodes the main module and the parts.
+//! Encodes the main module and the *parts*, the modules with the systems' code that are downloaded on demand.
+//! A *stub* stands in for a function in a part: it calls the import `need` to load the part, and then
+//! forwards the call.
 //!
 //! The function index spaces of the output modules are laid out as follows:
 //!

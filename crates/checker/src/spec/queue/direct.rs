@@ -10,6 +10,9 @@
 //!
 //! Pending dequeues may have removed elements that no completed dequeue returned. Each element that must be
 //! gone by some position needs its own pending dequeue that was invoked before then, so these are counted.
+//!
+//! A *pending* call has an unknown outcome, and its completion position is [`OPEN`]. A *drain* is one request
+//! that dequeues until the queue is empty. Its steps are separate calls with the same invocation position.
 
 use super::super::{DirectVerdict, OPEN, PrefixCall};
 use super::{Action, duplicates};
@@ -128,6 +131,7 @@ fn match_elements(
             if enqueue_end == OPEN && dequeue.is_none() {
                 continue;
             }
+            // An element enters the queue before it leaves, which narrows both intervals.
             let enqueue_end = enqueue_end.min(dequeue_end);
             let dequeue_begin = dequeue_begin.max(enqueue_begin);
             elements.push(Element {
@@ -155,6 +159,7 @@ fn order_drains(calls: &[PrefixCall<Action>], elements: &mut [Element]) -> Vec<E
         }
     }
     let mut empty_results = Vec::new();
+    // The current request's invocation, the earliest position for its next step, and its previous element.
     let mut drain_begin = 0;
     let mut from = 0;
     let mut last = None;
@@ -260,6 +265,7 @@ fn find_overtaken(calls: &[PrefixCall<Action>], elements: &[Element], moments: &
     let overtaker_of = |element: &Element| {
         first_out.get(dequeued.partition_point(|other| other.enqueue_begin < element.enqueue_end)).copied()
     };
+    // A leftover must be gone by the time that an element enqueued after it has been dequeued.
     let mut deadlines: Vec<(usize, &Element)> = leftovers
         .iter()
         .enumerate()
@@ -273,6 +279,7 @@ fn find_overtaken(calls: &[PrefixCall<Action>], elements: &[Element], moments: &
     let mut moment = 0;
     for (index, overtaker) in deadlines {
         let deadline = overtaker.dequeue_end;
+        // The leftovers that were enqueued before an earlier empty moment must be gone too.
         while moments.get(moment).is_some_and(|moment| *moment < deadline) {
             while next_leftover < leftovers.len() && leftovers[next_leftover].enqueue_end <= moments[moment] {
                 removed_count += usize::from(!core::mem::replace(&mut removed[next_leftover], true));

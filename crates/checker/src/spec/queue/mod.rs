@@ -2,6 +2,9 @@
 //!
 //! If all elements are distinct, `direct` decides linearizability without a search. If an element repeats,
 //! `duplicates` guesses which enqueue belongs to which dequeue. If that guess fails, the search decides.
+//!
+//! The variant names of [`Action`] are fixed for compatibility. `Took` and `Drained` are completed dequeues,
+//! whereas `Take` and `Drain` are *pending*: their outcome is unknown.
 
 mod direct;
 mod duplicates;
@@ -85,6 +88,7 @@ impl Specification for Queue {
         }
     }
 
+    /// Returns the form that `action` has while its outcome is unknown, if it can still matter.
     fn unanswered(&self, action: &Action) -> Option<Action> {
         match action {
             Action::Enqueue(_) => Some(*action),
@@ -94,6 +98,7 @@ impl Specification for Queue {
         }
     }
 
+    /// Returns whether the action is read-only.
     fn observes(&self, action: &Action) -> bool {
         matches!(action, Action::Empty | Action::Exhausted)
     }
@@ -120,6 +125,7 @@ impl Specification for Queue {
         direct::check(self.ordered, calls)
     }
 
+    /// Groups the calls by element, so that shrinking a witness removes an enqueue with its dequeue.
     fn parts(&self, calls: &[PrefixCall<Action>]) -> Vec<RemovalGroup> {
         let group_of = |call: &PrefixCall<Action>| match call.action.element() {
             Some(element) => RemovalGroup::Of(u64::from(element)),
