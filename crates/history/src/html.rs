@@ -5,6 +5,13 @@ use std::fmt::Write as _;
 use crate::hints::Hint;
 
 /// The style sheet. It is inlined so that the page needs no other file.
+///
+/// The classes whose names do not explain them:
+///
+/// - `last`: the operation or balance that causes a violation. `reads`: a read.
+/// - `open`: a bar whose start or end is unknown. `under`: the opaque background of a bar.
+/// - `edge`, `head` and `mark`: an arrow's curve, its head and its numbered circle.
+/// - `missed`: an arrow from a read that missed a write. `order`: one from process or real-time order.
 const STYLE: &str = "\
 :root{color-scheme:light dark;--ink:#1d2433;--dim:#5b6474;--line:#c9d0db;--paper:#fff;--write:#2f6fde;--read:#0f8a6c;--bad:#c8322b}\
 @media(prefers-color-scheme:dark){:root{--ink:#e7ebf2;--dim:#9aa5b8;--line:#3a4456;--paper:#141923;--write:#7aa9ff;--read:#4fd0ae;--bad:#ff7b72}}\

@@ -16,10 +16,15 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
+/// The client operations of an algorithm that declares none.
+pub const OPERATIONS: [&str; 6] = ["read", "write", "cas", "get", "put", "append"];
+/// The name prefix of nodes with the `client` role.
+pub const CLIENT_PREFIX: &str = "c";
+
 /// The declarations that scenarios are validated against.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Catalogue {
-    /// The engine's semantics number; see [`crate::Semantics`].
+    /// The version of the engine's behavior; see [`crate::Semantics`].
     pub engine: u32,
     /// The patterns, in display order.
     pub patterns: Vec<PatternDecl>,
@@ -51,6 +56,7 @@ impl PatternDecl {
 
     /// Returns the algorithms that menus offer, which excludes superseded ones.
     pub fn offered(&self) -> impl Iterator<Item = &AlgorithmDecl> + Clone {
+        // `instead` names the replacement of a superseded algorithm.
         self.algorithms.iter().map(|decl| &**decl).filter(|decl| decl.instead.is_none())
     }
 
@@ -74,7 +80,7 @@ pub struct AlgorithmDecl {
     /// is hidden from menus, but existing documents still run it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub instead: Option<String>,
-    /// The algorithm's semantics number; see [`crate::Semantics`].
+    /// The version of the algorithm's behavior; see [`crate::Semantics`].
     pub semantics: u32,
     /// The range and default of `system.nodes`.
     pub nodes: NodeCount,
@@ -125,11 +131,6 @@ pub struct PresetValueDecl {
     /// The product's name for the setting, and the documentation page that states its default.
     pub source: String,
 }
-
-/// The client operations of an algorithm that declares none.
-pub const OPERATIONS: [&str; 6] = ["read", "write", "cas", "get", "put", "append"];
-/// The name prefix of nodes with the `client` role.
-pub const CLIENT_PREFIX: &str = "c";
 
 /// The allowed number of nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

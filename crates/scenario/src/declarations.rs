@@ -14,6 +14,7 @@ pub(crate) const MAX_LATENCY: Duration = Duration::from_secs(600);
 const LOG_SLIDER: Control = Control::Slider { log: true };
 const LINEAR_SLIDER: Control = Control::Slider { log: false };
 
+/// Declares a parameter. `default` is not modified; it is `&mut` only because [`Field::write`] requires it.
 fn param(id: &str, unit: &str, kind: ParamKind, control: Control, default: &mut dyn Field) -> ParamDecl {
     ParamDecl {
         id: id.to_owned(),
@@ -68,7 +69,7 @@ pub fn workload() -> Vec<ParamDecl> {
         param("keys", "", integer(1, 1_000_000), LOG_SLIDER, &mut defaults.keys),
         param("skew", "", real(0.0, 5.0), LINEAR_SLIDER, &mut defaults.skew),
         param("value_bytes", "bytes", integer(0, 1 << 30), Control::Number, &mut defaults.value_bytes),
-        param("timeout", "", duration_from(Duration(1)), LOG_SLIDER, &mut defaults.timeout),
+        param("timeout", "", duration_from(Duration::from_nanos(1)), LOG_SLIDER, &mut defaults.timeout),
         param("retries", "", integer(0, 1_000), LINEAR_SLIDER, &mut defaults.retries),
         param("backoff", "", duration_from(Duration::ZERO), LOG_SLIDER, &mut defaults.backoff),
         param("retry_budget", "", real(0.0, 1.0), LINEAR_SLIDER, &mut defaults.retry_budget),

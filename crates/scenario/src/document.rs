@@ -2,6 +2,9 @@
 //!
 //! [`mod@crate::validate`] builds a scenario from JSON, and [`crate::record`] serializes it. Serialization
 //! omits default values, which are frozen per version in [`crate::migrate::v1`].
+//!
+//! Each type lists its JSON fields in a [`Record`] implementation, which both reading and writing use. That
+//! is why defaults are passed as `&mut`. The braces in `&mut { CONSTANT }` make a temporary copy.
 
 use crate::breakpoint::BreakpointSpec;
 use crate::migrate::v1;
@@ -26,7 +29,7 @@ pub type Params = BTreeMap<String, Value>;
 pub struct Scenario {
     /// The version of the document format; see [`crate::VERSION`].
     pub version: u32,
-    /// The semantics numbers that the run was recorded with, if it was saved from a run.
+    /// The versions of the simulation's behavior, if the scenario was saved from a run.
     pub semantics: Option<Semantics>,
     /// A one-line title.
     pub title: String,
@@ -163,7 +166,7 @@ impl Record for Semantics {
 /// The system to simulate, and its configuration.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct System {
-    /// The pattern's id.
+    /// The id of the pattern: the problem area that the algorithm belongs to, such as `leader_election`.
     pub pattern: String,
     /// The algorithm's id.
     pub algorithm: String,

@@ -91,7 +91,9 @@ impl FromStr for Duration {
         if rest == "0" {
             return Ok(Self::ZERO);
         }
-        let (mut total, mut previous_size) = (0u64, u64::MAX);
+        let mut total = 0u64;
+        // Each unit must be smaller than the previous one. The first can be any unit.
+        let mut previous_size = u64::MAX;
         loop {
             let Term { number, unit, rest: after } = first_term(rest);
             let size = unit_size(unit).filter(|size| *size < previous_size).ok_or(NotADuration)?;
@@ -128,6 +130,7 @@ fn first_term(text: &str) -> Term<'_> {
 /// Returns the length of a unit in nanoseconds.
 fn unit_size(unit: &str) -> Option<u64> {
     let (unit, factor) = match unit {
+        // The micro sign and the Greek letter mu look alike.
         "µs" | "μs" => ("us", 1),
         "min" => ("m", 1),
         "d" => ("h", 24),

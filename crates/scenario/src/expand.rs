@@ -1,7 +1,7 @@
 //! Expands `chaos` entries into concrete faults.
 //!
-//! [`netsplit_chaos`] generates the schedule. Each entry has its own sequence of random draws, so its
-//! incidents do not depend on the scenario's other faults.
+//! [`netsplit_chaos`] generates a schedule of *incidents*, each of which becomes one fault. Each entry has
+//! its own sequence of random draws, so its incidents do not depend on the scenario's other faults.
 
 use netsplit_chaos::{Incident, Kind, Plan, Victim};
 
@@ -40,25 +40,28 @@ pub fn expand(
     expanded
 }
 
+/// Converts a chaos entry to the input of the generator, whose times are in nanoseconds.
 fn plan<'a>(fault: &Fault, chaos: &Chaos, catalogue: &'a Catalogue, until: Duration) -> Plan<'a> {
     let kind = |id: &String| {
         let decl = catalogue.fault(id)?;
-        let aim = match decl.target {
+        let target_kind = match decl.target {
             TargetKind::Node => netsplit_chaos::TargetKind::Node,
             TargetKind::Link => netsplit_chaos::TargetKind::Link,
             TargetKind::Groups => netsplit_chaos::TargetKind::Groups,
             TargetKind::Any | TargetKind::None => netsplit_chaos::TargetKind::System,
             TargetKind::Message => return None,
         };
-        Some(Kind { id: &decl.kind, aim, lasts: decl.has_duration })
+        Some(Kind { id: &decl.kind, aim: target_kind, lasts: decl.has_duration })
     };
+    let start = fault.at.nanos();
+    let run_end = until.nanos();
     Plan {
         kinds: chaos.kinds.iter().filter_map(kind).collect(),
         rate: chaos.rate.clamp(0.0, limits::CHAOS_RATE),
         max_at_once: chaos.max_at_once,
-        mean_duration: chaos.each.0,
-        from: fault.at.0,
-        until: fault.lasts.map_or(until.0, |lasts| fault.at.0.saturating_add(lasts.0)).min(until.0),
+        mean_duration: chaos.each.nanos(),
+        from: start,
+        until: fault.lasts.map_or(run_end, |duration| start.saturating_add(duration.nanos())).min(run_end),
         max_incidents: limits::FAULTS,
     }
 }
@@ -70,6 +73,7 @@ fn to_fault(incident: Incident<'_, String>, chaos: &Chaos, catalogue: &Catalogue
         Victim::Node(node) => Target::Node(node),
         Victim::Link(from, to) => Target::Link(LinkName { from, to, both: true }),
         Victim::Side(side) => Target::Groups(vec![side]),
+        // `Nobody` stands for the system as a whole.
         Victim::Nobody if catalogue.fault(id).is_some_and(|decl| decl.target == TargetKind::Any) => {
             Target::All
         }
@@ -77,6 +81,7 @@ fn to_fault(incident: Incident<'_, String>, chaos: &Chaos, catalogue: &Catalogue
     };
     let mut fault =
         Fault { lasts: incident.duration.map(Duration), target, ..Fault::new(Duration(incident.at), id) };
+    // `host` makes a crash cut the host's power, instead of only killing the process.
     if chaos.host && id == "crash" {
         fault.params.insert("host".to_owned(), true.into());
     }

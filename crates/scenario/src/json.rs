@@ -58,7 +58,9 @@ pub fn to_strict(text: &str) -> String {
 fn comment_length(rest: &[u8]) -> Option<usize> {
     match rest {
         [b'/', b'/', ..] => Some(rest.iter().position(|byte| b"\r\n".contains(byte)).unwrap_or(rest.len())),
-        [b'/', b'*', body @ ..] => body.windows(2).position(|pair| pair == b"*/").map(|end| end + 4),
+        [b'/', b'*', body @ ..] => {
+            body.windows(2).position(|pair| pair == b"*/").map(|body_length| body_length + "/**/".len())
+        }
         _ => None,
     }
 }

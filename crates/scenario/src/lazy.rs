@@ -92,6 +92,7 @@ impl DerefMut for LazyAlgorithm {
 
 impl Clone for LazyAlgorithm {
     fn clone(&self) -> Self {
+        // The boxed builders cannot be cloned, so build everything and clone the results.
         Self { names: self.names().clone().into(), ..AlgorithmDecl::clone(self).into() }
     }
 }

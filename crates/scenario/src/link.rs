@@ -23,6 +23,12 @@ pub use crate::compat::link::*;
 /// The version of the wire format.
 pub const WIRE_VERSION: u32 = 1;
 
+/// The highest compression level of `miniz_oxide`.
+const BEST_COMPRESSION: u8 = 10;
+
+/// The length of a link's check in hexadecimal digits.
+const CHECK_DIGITS: usize = 8;
+
 /// The CRC-32 variant used by gzip and PNG. Links are too short to benefit from a lookup table, and the table
 /// would compress poorly in the page's download.
 const CRC32: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
@@ -88,7 +94,7 @@ pub fn encode(scenario: &Scenario) -> String {
 
 /// Encodes any JSON text as `1.<payload>.<check>`, without validating it.
 pub fn encode_json(json: &str) -> String {
-    let compressed = deflate::compress_to_vec(json.as_bytes(), 10);
+    let compressed = deflate::compress_to_vec(json.as_bytes(), BEST_COMPRESSION);
     let payload = Base64UrlUnpadded::encode_string(&compressed);
     format!("{WIRE_VERSION}.{payload}.{:08x}", CRC32.checksum(&compressed))
 }
@@ -136,12 +142,13 @@ pub fn extract_json(link: &str) -> Result<Option<String>, BrokenLink> {
     let payload = parts.next();
     // Ignore anything after the check digits, such as a closing bracket or the rest of a sentence.
     let tail = parts.next().unwrap_or("");
-    let check = &tail[..tail.bytes().take(8).take_while(u8::is_ascii_hexdigit).count()];
+    let check = &tail[..tail.bytes().take(CHECK_DIGITS).take_while(u8::is_ascii_hexdigit).count()];
     let is_base64url = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
     if let Some(invalid) = version.chars().chain(payload.unwrap_or("").chars()).find(|c| !is_base64url(*c)) {
         return Err(garbled(format!("it has the character {invalid:?}, which no link has")));
     }
     match version.parse::<u32>() {
+        // Compare the text too, because `01` also parses as 1.
         Ok(WIRE_VERSION) if version == "1" => {}
         Ok(newer) if newer > WIRE_VERSION && payload.is_some() => {
             let message =
@@ -152,7 +159,7 @@ pub fn extract_json(link: &str) -> Result<Option<String>, BrokenLink> {
         _ => return Err(garbled("it does not start with \"1.\"".to_owned())),
     }
     let payload = payload.unwrap_or("");
-    if check.len() < 8 {
+    if check.len() < CHECK_DIGITS {
         let payload_is_complete = !check.is_empty();
         // Base64 decodes in groups of four characters, so drop an incomplete last group.
         let usable_length = if payload_is_complete { payload.len() } else { payload.len() / 4 * 4 };
@@ -197,6 +204,7 @@ enum InflateStatus {
 fn inflate(compressed: &[u8]) -> (Vec<u8>, InflateStatus) {
     let mut state = Box::<DecompressorOxide>::default();
     let (mut output, mut read, mut written) = (Vec::new(), 0, 0);
+    // Start with a guess, and double it until the output fits.
     let mut capacity = 4 * compressed.len() + 1024;
     loop {
         // One extra byte is enough to detect that the limit is exceeded.

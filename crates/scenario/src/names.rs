@@ -13,6 +13,9 @@ pub const LINK_ACCEPTED: &str = "a link such as \"n1>n2\" (one direction) or \"n
 pub const MESSAGE_ACCEPTED: &str = "a message such as \"n1>n2@12.480123456\" (sender, receiver, seconds), with \"/1\" for the second one of that \
      instant and \"+1\" for a copy";
 
+/// The number of added nodes that an error message lists.
+const MAX_LISTED_ADDED_NODES: usize = 8;
+
 /// Splits a node name into its prefix and its 1-based index: `n12` becomes `("n", 12)`. Returns `None` if the
 /// name is malformed.
 pub fn split_node(name: &str) -> Option<(&str, u32)> {
@@ -63,7 +66,7 @@ impl NodeNames {
                 count => parts.push(format!("{prefix}1 to {prefix}{count}")),
             }
         }
-        parts.extend(self.added.iter().take(8).cloned());
+        parts.extend(self.added.iter().take(MAX_LISTED_ADDED_NODES).cloned());
         if parts.is_empty() { "no node".to_owned() } else { parts.join(", ") }
     }
 }

@@ -137,6 +137,7 @@ impl<'v> FieldVisitor<'v> {
     /// Visits a field that takes `default` when absent, and is omitted when it equals `default`.
     pub fn with_default(&mut self, name: &'static str, field: &mut dyn Field, default: &mut dyn Field) {
         match &self.mode {
+            // `dyn Field` cannot be cloned, so copy the default by way of JSON.
             Mode::Read(map) if !map.contains_key(name) => drop(field.read(&default.write())),
             Mode::Write(_) if field.write() == default.write() => {}
             _ => self.always(name, field),

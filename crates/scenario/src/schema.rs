@@ -1,4 +1,7 @@
 //! Generates the JSON Schema (draft 2020-12) of a scenario from the catalog.
+//!
+//! A *pattern* in the catalog is a problem area, such as leader election. It is unrelated to JSON Schema's
+//! keyword `pattern`, which holds a regular expression.
 
 use crate::breakpoint::{EVENTS, GRADES};
 use crate::catalogue::{
@@ -58,6 +61,7 @@ pub fn param_schema(decl: &ParamDecl) -> Value {
         }
         ParamKind::Choice { options } => {
             let ids = options.iter().map(|(id, _)| json!(id));
+            // An option such as "1" may also be written as a JSON number.
             let numbers = options.iter().filter_map(|(id, _)| id.parse::<i64>().ok()).map(Value::from);
             json!({"enum": ids.chain(numbers).collect::<Vec<_>>()})
         }
@@ -117,6 +121,7 @@ fn settings(algorithm: &AlgorithmDecl, names: &ProductNames) -> Value {
     }
     let mut schema = object(Value::Object(properties), &[]);
     if !names.aliases.is_empty() {
+        // A product's name may also be written as a command-line flag, with a leading `--`.
         let flags: Vec<String> = names.aliases.iter().map(|alias| alias.name.replace('.', "\\.")).collect();
         schema["patternProperties"] = json!({format!("^--({})$", flags.join("|")): true});
     }

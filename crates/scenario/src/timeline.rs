@@ -99,6 +99,7 @@ impl Target {
             Self::Link(link) => {
                 Self::Link(LinkName { from: resolve(&link.from), to: resolve(&link.to), both: link.both })
             }
+            // The only other target that can contain the placeholder is a single node.
             _ => Self::Node(leader.to_owned()),
         })
     }
@@ -106,14 +107,17 @@ impl Target {
     /// Reads or writes the target as a field of the enclosing fault. If several are present, the first one
     /// wins.
     fn visit(&mut self, visitor: &mut FieldVisitor<'_>) {
+        // This loop does the reading, and the `match` after it does the writing.
         for name in TARGET_FIELDS {
             let Some(value) = visitor.input(name).filter(|value| !value.is_null()) else { continue };
+            // Skip the field if an earlier one set the target. `"all": false` selects nothing.
             if *self != Self::None || (name == "all" && value == &Value::Bool(false)) {
                 continue;
             }
             *self = Self::empty_for_field(name);
             let result = match self.content() {
                 (_, Some(content)) => content.read(value),
+                // `all` carries no value, so only its type is checked.
                 _ => value.as_bool().map(|_| ()).ok_or(ReadError::TYPE),
             };
             if let Err(error) = result {

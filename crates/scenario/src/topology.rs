@@ -152,6 +152,8 @@ impl Scenario {
     pub fn retain_message_latencies(&mut self, kinds: &[&str]) {
         let links = self.topology.links.iter_mut().map(|link| &mut link.messages);
         for latencies in links.chain([&mut self.network.messages]) {
+            // Rebuilding the map, instead of calling `retain`, keeps `BTreeMap`'s removal code out of the
+            // page's download.
             for (kind, latency) in std::mem::take(latencies) {
                 if kinds.contains(&kind.as_str()) {
                     latencies.insert(kind, latency);

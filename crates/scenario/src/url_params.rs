@@ -79,6 +79,7 @@ fn clean(url: &str) -> String {
     let is_invisible = |c: char| {
         c.is_whitespace()
             || c.is_control()
+            // The soft hyphen, zero-width characters, direction marks and the byte order mark.
             || matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
     };
     let mut text: String = url.chars().filter(|c| !is_invisible(*c)).collect();

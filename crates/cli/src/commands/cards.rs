@@ -21,6 +21,7 @@ fn draw_symbol(id: &str) -> Result<String, Failure> {
         Experiment::open(&scenario).map_err(|problems| Failure::invalid_scenario(id, &problems))?;
     experiment.disable_snapshots();
     let frame = experiment.seek_to_thumbnail();
-    let thumbnail = card(&frame, &experiment.instance().legend(), hues_are_shards(&scenario));
+    let color_nodes_by_shard = hues_are_shards(&scenario);
+    let thumbnail = card(&frame, &experiment.instance().legend(), color_nodes_by_shard);
     Ok(format!("<symbol id=\"{id}\" viewBox=\"0 0 {WIDTH} {HEIGHT}\">{thumbnail}</symbol>\n"))
 }

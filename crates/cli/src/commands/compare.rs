@@ -32,7 +32,7 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
         scenario.compare = Some(Compare { algorithm: Some(algorithm.clone()), ..Compare::default() });
     }
     let mut pair = Pair::open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
-    while !pair.advance(scenario.duration.0, EVENTS_PER_BATCH).done {}
+    while !pair.advance(scenario.duration.nanos(), EVENTS_PER_BATCH).done {}
 
     let (title_a, title_b) = &pair.titles;
     let metrics = pair.comparison().rows();
@@ -54,7 +54,9 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
     for metric in &metrics {
         let label = format!("{} {}", metric.label, metric.unit);
         let [a, b] = [metric.a, metric.b].map(format_value);
-        let _ = writeln!(out, "  {label:<28} {a:>14} {b:>14}  {}", metric.words);
+        // A phrase such as "16.2× lower" or "same".
+        let difference = &metric.words;
+        let _ = writeln!(out, "  {label:<28} {a:>14} {b:>14}  {difference}");
     }
     for verdict in &verdicts {
         let [a, b] = [&verdict.a, &verdict.b].map(|grade| grade.as_deref().unwrap_or("-").replace('_', " "));

@@ -12,6 +12,9 @@ use crate::{Failure, output};
 /// The number of events in a space-time diagram. Image viewers struggle with larger SVG files.
 const MAX_DIAGRAM_EVENTS: usize = 20_000;
 
+/// As the last event of a trace, this exports everything that has been simulated.
+const NO_LAST_EVENT: u64 = u64::MAX;
+
 #[derive(Args)]
 pub(crate) struct ExportArgs {
     #[command(flatten)]
@@ -53,8 +56,8 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
         return output::print(&export::svg::stage(&frame, &experiment.instance().legend(), title));
     }
 
-    let from = args.from.map_or(0, |from| from.0);
-    let until = args.until.map_or(experiment.duration(), |until| until.0);
+    let from = args.from.map_or(0, Duration::nanos);
+    let until = args.until.map_or(experiment.duration(), Duration::nanos);
     // Traces are selected by event number, so pause just before `from` to learn the number of the first event.
     let mut first_event = 1;
     if from > 0 {
@@ -71,11 +74,11 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
         }
     };
     match args.format {
-        Format::Jsonl => export::trace::json_lines(&experiment, first_event, u64::MAX, &mut write),
+        Format::Jsonl => export::trace::json_lines(&experiment, first_event, NO_LAST_EVENT, &mut write),
         Format::Shiviz => {
             // Unless the user chose an end, limit the trace to a size that ShiViz can handle.
             let last_event =
-                if args.until.is_some() { u64::MAX } else { first_event + export::trace::SHIVIZ_EVENTS };
+                if args.until.is_some() { NO_LAST_EVENT } else { first_event + export::trace::SHIVIZ_EVENTS };
             eprintln!("ShiViz reads it with its default expression, {}", export::trace::SHIVIZ_PARSER);
             export::trace::shiviz(&experiment, first_event, last_event, &mut write);
         }
@@ -83,6 +86,7 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
         Format::Prometheus => write(&export::metrics::prometheus(&experiment)),
         Format::Svg => {
             let diagram = spacetime::space_time(&experiment, from, until, MAX_DIAGRAM_EVENTS);
+            // The empty list selects no events to highlight.
             write(&export::svg::space_time(&diagram, &experiment.instance().legend(), title, &[]));
         }
         Format::Stage => {

@@ -63,6 +63,7 @@ pub(crate) fn run(args: &HashArgs) -> Result<(), Failure> {
             }
             Function::MongodbHashed => mongodb_hashed(to_bson(key, &bytes)),
             Function::Modulo | Function::Ring | Function::Rendezvous => {
+                // Ask for one replica, which is the key's owner.
                 let owner = placement
                     .as_ref()
                     .and_then(|placement| placement.servers(ring_position(key), 1).first().copied());

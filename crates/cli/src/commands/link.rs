@@ -32,7 +32,8 @@ fn encode(source: &ScenarioArg) -> Result<String, Failure> {
     branches.current_mut().seek_to_opening();
     let mut scenario = branches.scenario();
     if original.view.cursor.is_none() {
-        // Without a cursor, the web app opens the link at the same moment and starts playing.
+        // Without a saved playback position (`cursor`) and simulated range (`reached`), the web app opens the
+        // link at the same moment and starts playing.
         scenario.view.cursor = None;
         scenario.view.reached = None;
     }

@@ -1,4 +1,6 @@
 //! `netsplit merge`: combines the parts of a sweep, and reports on them as if they had been a single sweep.
+//!
+//! A *part* is a file that `netsplit sweep --out` wrote. It holds one result for each seed of a range.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -87,8 +89,8 @@ fn sort_and_deduplicate(mut results: Vec<SeedResult>) -> Result<Vec<SeedResult>,
     Ok(unique)
 }
 
-/// Copies the write outage metric to the result that lacks it. Parts from earlier builds do not have this metric,
-/// and that should not count as a disagreement.
+/// Copies the write outage metric (the longest time without a successful write) to the result that lacks it.
+/// Parts from earlier builds do not have this metric, and that should not count as a disagreement.
 fn share_write_outage(a: &mut SeedResult, b: &mut SeedResult) {
     let Some(outage) = a.values.get(WRITE_OUTAGE).or(b.values.get(WRITE_OUTAGE)).copied() else { return };
     for result in [a, b] {

@@ -1,4 +1,6 @@
 //! `netsplit patterns`: lists everything that can be run.
+//!
+//! A *pattern* is a problem area, such as leader election, that groups algorithms and gallery scenarios.
 
 use std::fmt::Write as _;
 
@@ -24,7 +26,7 @@ pub(crate) fn run(args: &PatternsArgs) -> Result<(), Failure> {
     let mut out = String::new();
     for pattern in &catalog.patterns {
         let _ = writeln!(out, "{} ({})", pattern.label, pattern.id);
-        // Superseded algorithms still run, but are not listed.
+        // Superseded algorithms still run, but are not listed. `instead` names their replacement.
         for algorithm in pattern.algorithms.iter().filter(|algorithm| algorithm.instead.is_none()) {
             write_algorithm(algorithm, &mut out);
         }

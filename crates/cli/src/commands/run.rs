@@ -58,6 +58,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
     // This run never rewinds, so snapshots would only waste memory.
     experiment.disable_snapshots();
     if args.history.is_some() {
+        // Also record requests that carry no data, such as those to a load balancer.
         experiment.record_calls();
     }
     if let Some(event_count) = args.events {
@@ -66,7 +67,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
             eprintln!("{event}");
         }
     } else {
-        let until = args.until.map_or(experiment.duration(), |until| until.0);
+        let until = args.until.map_or(experiment.duration(), Duration::nanos);
         while !experiment.advance(until, EVENTS_PER_BATCH).done {}
     }
 
@@ -140,8 +141,10 @@ fn format_report(report: &Report) -> String {
     for verdict in &report.verdicts {
         let grade = verdict.verdict.replace('_', " ");
         let _ = writeln!(out, "  {} ({grade}): {}", verdict.promise, verdict.sentence);
+        let violation_count = verdict.number;
+        // Omit the details of a property that was neither promised nor violated.
         if let Some(details) = &verdict.found
-            && (verdict.number > 0 || verdict.promised)
+            && (violation_count > 0 || verdict.promised)
         {
             let _ = writeln!(out, "    {details}");
         }

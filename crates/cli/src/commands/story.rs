@@ -15,6 +15,7 @@ use super::EVENTS_PER_BATCH;
 use crate::args::InspectArgs;
 use crate::{Failure, output};
 
+/// Simulates the whole run with a [`Lookahead`], which finds the time of each moment, and prints the result.
 pub(crate) fn run(args: &InspectArgs) -> Result<(), Failure> {
     let scenario = args.scenario.load()?.scenario;
     let mut lookahead = Lookahead::new(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
@@ -69,6 +70,7 @@ fn to_text(scenario: &Scenario, lookahead: &Lookahead) -> String {
         let time = match timing {
             MomentTime::At(time) => format_time(*time),
             MomentTime::Ahead | MomentTime::Never => "never".to_owned(),
+            // The moment's condition refers to a name that the run does not have.
             MomentTime::Meaningless => "never: the run has nothing of this name".to_owned(),
         };
         let _ = writeln!(out, "  {number:>2}  {time:>10}  {}", moment.label);
@@ -91,12 +93,13 @@ fn to_text(scenario: &Scenario, lookahead: &Lookahead) -> String {
     }
 
     if let Some(impact) = lookahead.client_impact() {
+        let request_count = impact.asked;
         let _ = writeln!(out, "{}", impact.sentence);
         let _ = writeln!(
             out,
             "{} of {} requests were answered; the longest wait was {}.",
             format_count(impact.answered),
-            format_count(impact.asked),
+            format_count(request_count),
             format_wait(impact.longest)
         );
     }
@@ -105,5 +108,6 @@ fn to_text(scenario: &Scenario, lookahead: &Lookahead) -> String {
 
 /// Formats a playback speed relative to real time, such as `20×` or `1/50`.
 fn format_speed(speed: f64) -> String {
+    // A speed just below 1 would print as `1/1`, so it is shown as `1×`.
     if speed < 0.95 { format!("1/{:.0}", 1.0 / speed) } else { format!("{speed:.0}×") }
 }

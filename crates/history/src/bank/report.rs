@@ -134,6 +134,7 @@ impl BankReport {
         );
         for &(account, balance) in &read.snapshot.balances {
             let previous_balance = last_valid.and_then(|snapshot| balance_of(snapshot, account));
+            // The style sheet shows `last` in the color for errors.
             let class = if previous_balance == balance { "" } else { " class=\"last\"" };
             let _ = writeln!(
                 out,

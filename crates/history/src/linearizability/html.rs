@@ -106,6 +106,8 @@ fn write_timeline(operations: &[WitnessOperation], names: &ProcessNames, out: &m
     out.push_str("</svg><figcaption>Numbers below are lines of the history: the order of real time.</figcaption></figure>\n");
 }
 
+/// Returns a bar's CSS classes. `last` marks the operation that causes the violation, and `open` one that
+/// never completed.
 fn bar_classes(operation: &WitnessOperation) -> String {
     let mut classes = String::from("bar");
     if operation.description.is_read {

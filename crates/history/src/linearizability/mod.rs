@@ -3,6 +3,8 @@
 //! A history is *linearizable* if each operation can be given a point in time between its invocation and its
 //! completion so that the resulting order is a valid sequential execution. Keys are independent, so each one is
 //! checked separately. Keys are stored as canonical text, or as `None` if the history has a single unnamed object.
+//!
+//! A *witness* is a minimal set of operations that has no such order.
 
 mod html;
 

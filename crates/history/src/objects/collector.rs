@@ -1,5 +1,7 @@
 //! Pairs the invocations and completions of operations on objects, and groups the resulting calls by key.
 //!
+//! A *call* is one action on an object. An operation is one call, except that a queue's `drain` has several.
+//!
 //! # Inline keys
 //!
 //! A record can give its key in the `key` field, or *inline* as `"value": [key, value]`. The inline form is
@@ -8,7 +10,8 @@
 //!
 //! - If its value is not a pair, the history does not use inline keys, and the earlier pairs are reinterpreted as
 //!   elements.
-//! - If its value is a pair and it is not a blind write, such as `read [1, null]`, the history does use them.
+//! - If its value is a pair and it is not a blind write (one that reveals nothing about the state), the
+//!   history does use them. An example is `read [1, null]`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -185,7 +188,8 @@ impl<M: ObjectModel> ObjectCollector<M> {
             M::parse_invocation(function, process, result, &mut self.symbols)?
         };
 
-        // The first action replaces the placeholder. Any others become new calls with the same start and end.
+        // The first action replaces the invocation's, which had no result. Any others become new calls with
+        // the same start and end.
         let mut actions = M::parse_completion(&invoked, result, &mut self.symbols)?.into_iter();
         let Some(first_action) = actions.next() else { return Ok(()) };
         call.action = first_action;

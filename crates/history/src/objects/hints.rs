@@ -1,5 +1,8 @@
 //! Hints that say what went wrong with a queue, log or set: elements were reordered, were lost, vanished between
 //! two reads, or appeared without having been inserted.
+//!
+//! The checker works on *calls*, identified by their index in the [`Violation`]. An operation is one call,
+//! except that a queue's `drain` has several. Elements are `u32` ids from [`Symbols`].
 
 use netsplit_checker::linear::{End, Verdict};
 use netsplit_checker::spec::{self, Specification};
@@ -183,7 +186,8 @@ fn successful_reads<M: ObjectModel>(violation: &Violation<M>) -> Vec<usize> {
     let specification = violation.model.spec();
     let is_successful_read = |&index: &usize| {
         let call = &violation.calls[index];
-        matches!(call.end, End::Done(_)) && specification.observes(&call.action)
+        let is_read_only = specification.observes(&call.action);
+        matches!(call.end, End::Done(_)) && is_read_only
     };
     (0..violation.calls.len()).filter(is_successful_read).collect()
 }

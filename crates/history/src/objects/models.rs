@@ -1,4 +1,7 @@
 //! The [`ObjectModel`] of each kind of object. The function names are those of Jepsen's tests.
+//!
+//! A read's result is unknown when it is invoked, so `parse_invocation` gives it a placeholder: an empty list
+//! or zero. Elements are `u32` ids from [`Symbols`].
 
 use std::sync::Arc;
 
@@ -38,6 +41,7 @@ impl ObjectModel for Queue {
     ) -> Result<queue::Action, String> {
         Ok(match function {
             "enqueue" => queue::Action::Enqueue(symbols.intern(value)),
+            // `Take` is a dequeue whose result is not known yet. It becomes `Took` or `Empty` on completion.
             "dequeue" => queue::Action::Take,
             _ => queue::Action::Drain,
         })

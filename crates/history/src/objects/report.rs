@@ -1,9 +1,13 @@
 //! Checks each object's calls and converts the results into a [`LinearizabilityReport`].
+//!
+//! A *call* is one action on an object. An operation is one call, except that a queue's `drain` has several.
+//! A *position* is a record's place in real-time order, and a *witness* is a small set of calls that
+//! contradict each other.
 
 use std::ops::Range;
 
 use netsplit_checker::linear::{End, Verdict};
-use netsplit_checker::spec::{self, Call, OPEN, Specification};
+use netsplit_checker::spec::{self, Call, Specification};
 
 use super::collector::{MAX_CALLS, SourceLines};
 use super::hints::find_hints;
@@ -13,6 +17,9 @@ use crate::linearizability::{
     Description, LinearizabilityReport, MAX_WITNESSES, UndecidedKey, ViolatedKey, Witness, WitnessOperation,
 };
 use crate::record::{ProcessNames, Symbols};
+
+/// A position after every record.
+const END_OF_HISTORY: u32 = spec::OPEN;
 
 /// A witness shows a drain in full if it has at most this many calls. Of a longer drain, it shows only the
 /// elements that take part in the contradiction.
@@ -55,7 +62,7 @@ pub(super) fn check_objects<M: ObjectModel>(
             key: object.key,
             line: violation.line(),
             process: calls[violating_call].process,
-            operation: violation.describe_operation(violating_call, OPEN, &symbols).text,
+            operation: violation.describe_operation(violating_call, END_OF_HISTORY, &symbols).text,
             witness,
         });
     }
@@ -126,7 +133,7 @@ impl<M: ObjectModel> Violation<'_, M> {
     /// Asks the checker for a witness, and merges the calls in it back into operations.
     fn find_witness(&self, max_steps: u64, names: &ProcessNames, symbols: &Symbols) -> Option<Witness> {
         let witness = spec::witness::witness(&self.model.spec(), self.calls, self.violating_call, max_steps)?;
-        let violation_position = self.calls[self.violating_call].end.position().unwrap_or(OPEN);
+        let violation_position = self.calls[self.violating_call].end.position().unwrap_or(END_OF_HISTORY);
 
         // Each operation is represented by its first call.
         let mut first_calls: Vec<usize> =
@@ -137,6 +144,7 @@ impl<M: ObjectModel> Violation<'_, M> {
             let first_call = self.operation_calls(witness.calls[witness_index]).start;
             first_calls.iter().position(|&call| call == first_call).unwrap_or(0)
         };
+        // `start` is a read that summarizes the earlier history, and `last` is the call that completed last.
         let start_index = witness.start.map(operation_index);
         let last_index = operation_index(witness.last);
 
@@ -162,6 +170,8 @@ impl<M: ObjectModel> Violation<'_, M> {
             });
         }
 
+        // `explained` is a linearization with the last call pending. `certain` means that brute force
+        // confirmed the violation.
         let mut valid_order = Vec::new();
         for index in witness.explained.iter().copied().map(operation_index) {
             if !valid_order.contains(&index) {

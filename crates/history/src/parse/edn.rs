@@ -1,4 +1,4 @@
-//! The parts of [`Parser`] that only EDN needs: tags, sets, characters and ratios.
+//! The parts of [`Parser`] that only EDN, Clojure's data notation, needs: tags, sets, characters and ratios.
 //!
 //! Jepsen writes histories with Clojure's printer, which also emits forms that are not strictly EDN, such as
 //! regular expressions and Java objects. They are accepted too, mostly as strings.

@@ -41,6 +41,7 @@ impl Format {
 /// Tells a JSON object from an EDN map, given the text after the opening brace. In JSON, the first key is a string
 /// followed by a colon.
 fn is_json_object(body: &str) -> bool {
+    // An empty object, or a preview that ends too early to tell, counts as JSON.
     let Some(key_and_rest) = body.strip_prefix('"') else { return body.starts_with('}') || body.is_empty() };
     let Some(key_end) = find_closing_quote(key_and_rest) else { return true };
     let Some(after_colon) = key_and_rest[key_end + 1..].trim_start().strip_prefix(':') else { return false };

@@ -52,6 +52,7 @@ pub(super) fn parse_line(line: &str) -> Result<Option<Value>, String> {
 /// Splits a line around its type, which is the only field that has a fixed set of values.
 fn split_fields(line: &str) -> Option<Fields<'_>> {
     let line = strip_log_prefix(line);
+    // The value may contain a type's name too, so take the one that comes first.
     let (type_start, record_type) = RECORD_TYPES
         .into_iter()
         .filter_map(|record_type| Some((find_word(line, record_type)?, record_type)))

@@ -1,4 +1,4 @@
-//! A recursive-descent parser for JSON and EDN.
+//! A recursive-descent parser for JSON and EDN, Clojure's data notation, in which Jepsen writes histories.
 //!
 //! The two notations are similar enough to share one parser. The forms that only EDN has are in [`super::edn`].
 //! Errors are messages for the user, and most of them give a column. The caller adds the line.
@@ -156,6 +156,7 @@ impl Parser<'_> {
             Some(b'(') if self.is_edn() => self.parse_list(depth, b')').map(Value::List),
             Some(b'"') => self.parse_string().map(Value::String),
             Some(b'#') if self.is_edn() => self.parse_dispatch(depth),
+            // Metadata comes before the value that it describes, and is dropped.
             Some(b'^') if self.is_edn() => {
                 self.position += 1;
                 let _metadata = self.parse_nested(depth)?;
@@ -405,7 +406,11 @@ fn find_duplicate_key(entries: &[(Value, Value)]) -> Option<&Value> {
     }
     let mut keys_by_text: Vec<(String, &Value)> = keys.map(|key| (key.to_text(), key)).collect();
     keys_by_text.sort_by(|(left, _), (right, _)| left.cmp(right));
-    keys_by_text.windows(2).find(|pair| pair[0].0 == pair[1].0).map(|pair| pair[1].1)
+    keys_by_text.windows(2).find_map(|pair| {
+        let (previous_text, _) = &pair[0];
+        let (text, key) = &pair[1];
+        (text == previous_text).then_some(*key)
+    })
 }
 
 /// Removes an integer's plus sign and leading zeros. All other digits are kept, however many there are.

@@ -103,6 +103,7 @@ impl<'a> Splitter<'a> {
     /// `None` at the end of the input.
     fn skip_gap(&mut self, syntax: Syntax) -> Result<Option<u64>, Error> {
         let mut in_comment = false;
+        // Each iteration skips one byte.
         for _ in 0..=MAX_RECORD_BYTES {
             let available = self.input.fill_buf().map_err(|error| read_error(self.line, &error))?;
             let Some(&byte) = available.first() else { return Ok(None) };

@@ -29,6 +29,7 @@ pub(crate) enum Value {
 impl Value {
     /// Creates a number from its canonical notation, as a [`Value::SmallInt`] if possible.
     pub(crate) fn number(canonical: String) -> Self {
+        // Up to nine digits are below `SMALL_INT_LIMIT`.
         let is_small = canonical.len() < 10 && canonical.bytes().all(|byte| byte.is_ascii_digit());
         match canonical.parse() {
             Ok(number) if is_small => Self::SmallInt(number),

@@ -9,7 +9,7 @@ use super::report::{Findings, KeyFinding};
 use crate::linearizability::{MAX_WITNESSES, OperationCounts};
 use crate::parse::Value;
 use crate::record::{self, Clients, Collector, RecordType};
-use crate::{Options, Report};
+use crate::{InitialValue, Options, Report};
 
 /// The [`Collector`] for the `register` and `kv` models.
 pub(crate) struct RegisterCollector {
@@ -31,6 +31,7 @@ pub(crate) struct RegisterCollector {
 
 struct KeyChecker {
     key: Option<String>,
+    /// The checker, which consumes this key's operations as they arrive.
     stream: Stream,
 }
 
@@ -46,7 +47,8 @@ struct PendingOperation {
 
 impl RegisterCollector {
     pub(crate) fn new(kind: Kind, options: &Options) -> Self {
-        let initial = if kind == Kind::Register { &options.initial.0 } else { &Value::Null };
+        let InitialValue(configured_initial) = &options.initial;
+        let initial = if kind == Kind::Register { configured_initial } else { &Value::Null };
         Self {
             kind,
             initial: initial.to_text(),
@@ -173,6 +175,7 @@ impl RegisterCollector {
 
 /// Whether a write's completion fits its invocation: it must either repeat the value or omit it.
 fn acknowledges(completion_value: &Value, invocation_value: &Value) -> bool {
+    // Comparing the values is the fast path. Their canonical text also ignores the order of map keys.
     completion_value.is_null()
         || completion_value == invocation_value
         || completion_value.to_text() == invocation_value.to_text()

@@ -1,9 +1,12 @@
 //! Hints about recording mistakes that commonly make a register look non-linearizable.
+//!
+//! In the checker's [`Violation`], `last` is the operation whose completion made the history
+//! non-linearizable, `names` maps value ids to text, and `clues` holds the suspected mistakes.
 
 use netsplit_checker::model::Action;
 use netsplit_checker::stream::{Finding, Kind, Violation};
 
-use super::report::{Findings, INITIAL_VALUE_ID};
+use super::report::{Findings, INITIAL_VALUE_ID, violation_line};
 use crate::hints::{Hint, extend_unique, lookalikes, shell_quote};
 use crate::parse::{Value, parse_json};
 
@@ -19,7 +22,7 @@ pub(super) fn find_hints(findings: &Findings) -> Vec<Hint> {
             violations.push(violation);
         }
     }
-    violations.sort_by_key(|violation| violation.told.end);
+    violations.sort_by_key(|violation| violation_line(violation));
     for violation in violations {
         let candidates = [
             type_mismatch(findings, violation),
@@ -47,13 +50,13 @@ fn type_mismatch(findings: &Findings, violation: &Violation) -> Option<Hint> {
         violation.names.find(&text).is_some() || text == findings.initial
     };
     let lookalike = lookalikes(&observed).into_iter().find(occurs_in_history)?;
-    Some(Hint::type_mismatch(violation.told.end, &observed, &lookalike))
+    Some(Hint::type_mismatch(violation_line(violation), &observed, &lookalike))
 }
 
 /// Detects a violation that would disappear if the register had a different initial value.
 fn wrong_initial_value(findings: &Findings, violation: &Violation) -> Option<Hint> {
     let value = violation.names.text(violation.clues.initial?);
-    let line = violation.told.end;
+    let line = violation_line(violation);
     let message = format!(
         "line {line} finds {value}, which nobody had written, and the register began with {}: if it began with {value}, say --initial {}",
         findings.initial,
@@ -65,7 +68,8 @@ fn wrong_initial_value(findings: &Findings, violation: &Violation) -> Option<Hin
 /// Detects a violation that would disappear if a failed write had an unknown outcome instead.
 fn failed_write_observed(violation: &Violation) -> Option<Hint> {
     let failed_write = violation.clues.failed?;
-    Some(Hint::failed_write_observed(violation.told.end, failed_write.end))
+    let failure_line = failed_write.end;
+    Some(Hint::failed_write_observed(violation_line(violation), failure_line))
 }
 
 /// Detects a violation caused by reading null. Knossos, Jepsen's checker, treats such a read as having an unknown
@@ -75,7 +79,7 @@ fn null_read(findings: &Findings, violation: &Violation) -> Option<Hint> {
     if findings.kind != Kind::Register || findings.value_text(observed_id, &violation.names) != "null" {
         return None;
     }
-    let line = violation.told.end;
+    let line = violation_line(violation);
     let message = format!(
         "line {line} reads null, which is an answer here: nothing was there. Knossos takes it for an answer that is not known; to say that, leave the read without one, or let it be info"
     );

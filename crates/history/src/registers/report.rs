@@ -1,4 +1,7 @@
 //! Converts the checker's findings about registers into a [`LinearizabilityReport`].
+//!
+//! In the checker's [`Violation`], `last` is the operation whose completion made the history
+//! non-linearizable, `names` maps value ids to text, and `sources` has the lines of the witness's operations.
 
 use netsplit_checker::linear::End;
 use netsplit_checker::model::{Action, Interner};
@@ -16,6 +19,12 @@ use crate::report::json_or_string;
 
 /// The id that the checker uses for a register's initial value.
 pub(super) const INITIAL_VALUE_ID: u32 = 0;
+
+/// Returns the line of the completion that made a key's history non-linearizable.
+pub(super) fn violation_line(violation: &Violation) -> u64 {
+    let location = &violation.told;
+    location.end
+}
 
 /// The checker's results for all keys, with the context that is needed to explain them.
 pub(super) struct Findings {
@@ -65,9 +74,9 @@ impl Findings {
         match reason {
             UndecidedReason::Budget => UndecidedKey::out_of_steps(key, self.limits.steps),
             UndecidedReason::NeverQuiet => {
+                let max_retained = self.limits.kept;
                 let message = format!(
-                    "{} operations, and never a read that nothing overlapped, after which what came before could be forgotten",
-                    self.limits.kept
+                    "{max_retained} operations, and never a read that nothing overlapped, after which what came before could be forgotten"
                 );
                 UndecidedKey { key, reason: "never_quiet", message }
             }
@@ -77,7 +86,7 @@ impl Findings {
     fn violated_key(&self, key: Option<String>, violation: &Violation) -> ViolatedKey {
         ViolatedKey {
             key,
-            line: violation.told.end,
+            line: violation_line(violation),
             process: violation.last.process,
             operation: self.describe(violation.last.action, &violation.names).text,
             witness: self.witness(violation),
@@ -99,6 +108,7 @@ impl Findings {
                 description.text =
                     format!("held {}, as process {reader} saw", self.value_text(value, values));
             }
+            // The completion line is 0 if the operation is pending.
             let has_completion = matches!(operation.end, End::Done(_)) && source.end > 0;
             operations.push(WitnessOperation {
                 process: operation.process,
@@ -109,6 +119,8 @@ impl Findings {
                 is_last: index == witness.last,
             });
         }
+        // `explained` is a linearization of the other operations, and `certain` means that brute force
+        // confirmed the violation.
         Some(Witness {
             operations,
             valid_order: witness.explained.iter().map(|step| step.op).collect(),
@@ -137,6 +149,7 @@ impl Findings {
                 json!([json(old), json(new)]),
                 format!("cas {} -> {}", text(old), text(new)),
             ),
+            // A compare-and-set that did not find the expected value.
             Action::Differs(old) => Description {
                 function: "cas",
                 value: json!([json(old), null]),

@@ -1,7 +1,8 @@
 //! Pairs the invocations and completions of transactions, and builds the checker's history.
 //!
-//! Elle's format is lenient. A record may have no process, which makes the transaction *anonymous*, and a history
-//! may have no invocations. The checker then knows less about the order of transactions.
+//! The format is that of Elle, Jepsen's checker for transactions, and it is lenient. A record may have no
+//! process, which makes the transaction *anonymous*, and a history may have no invocations. The checker then
+//! knows less about the order of transactions.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -11,7 +12,7 @@ use super::report::TransactionReport;
 use super::steps::StepParser;
 use crate::parse::Value;
 use crate::record::{self, Clients, Collector, Process, RecordType, Symbols};
-use crate::{Options, Report};
+use crate::{InitialValue, Options, Report};
 
 /// The transactions of a history, with everything that is needed to describe them.
 pub(super) struct History {
@@ -58,7 +59,7 @@ struct PendingTransaction {
 
 impl TransactionCollector {
     pub(crate) fn new(object: Object, options: &Options) -> Self {
-        let initial = options.initial.0.clone();
+        let InitialValue(initial) = options.initial.clone();
         let mut symbols = Symbols::default();
         let mut transactions = Transactions::new(object);
         if object == Object::Register {
@@ -123,6 +124,7 @@ impl TransactionCollector {
     /// Adds an anonymous transaction without a start time. If two of them have the same steps, there is no way to
     /// tell which completion belongs to which invocation, so a start time could create false dependencies.
     fn invoke_anonymous(&mut self, record: &Value, line: u64) -> Result<(), String> {
+        // `add_completed` records no start. The completion replaces the unknown outcome later.
         let result = self.history.transactions.add_completed(None, Outcome::Unknown, &self.steps, line);
         let id = result.map_err(|duplicate| self.duplicate_append_message(duplicate))?;
         self.pending_anonymous.push_back((PendingTransaction { id, line }, record::value(record).clone()));

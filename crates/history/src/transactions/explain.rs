@@ -1,4 +1,7 @@
 //! Explains anomalies and their witnesses in sentences. The text, JSON and HTML reports all use them.
+//!
+//! A *witness* is a set of transactions that exhibits an anomaly, usually as a cycle of dependencies. The
+//! checker calls one dependency a [`Link`]. Transactions, keys and values are all `u32` ids.
 
 use std::collections::BTreeMap;
 
@@ -80,6 +83,7 @@ impl<'a> Explainer<'a> {
             MicroOp::Wrote(key, value) => format!("{write_verb} {} {}", self.value(key), self.value(value)),
             MicroOp::Read(key, result) => format!("read {} {}", self.value(key), self.read_result(result)),
         };
+        // Take one step too many, to find out whether the list has to be cut.
         let mut steps: Vec<String> =
             self.history.transactions.steps(transaction).take(MAX_LISTED_ITEMS + 1).map(describe).collect();
         if steps.len() > MAX_LISTED_ITEMS {
@@ -212,6 +216,7 @@ impl<'a> Explainer<'a> {
         let from = self.label(dependency.from);
         let to = self.label(dependency.to);
         match &dependency.why {
+            // Write-read: `to` read a value that `from` wrote.
             Dependency::Read { key, value } => {
                 let key = self.key(*key);
                 let value = self.value(*value);
@@ -220,6 +225,7 @@ impl<'a> Explainer<'a> {
                     Object::Register => format!("{to} read {key} = {value}, which {from} wrote"),
                 }
             }
+            // Write-write: `to` overwrote a value that `from` wrote, or appended after it.
             Dependency::Over { key, before, after } => {
                 let key = self.key(*key);
                 let before = self.value(*before);
@@ -233,6 +239,7 @@ impl<'a> Explainer<'a> {
                     }
                 }
             }
+            // Read-write (an anti-dependency): `from` read a state that does not include the write of `to`.
             Dependency::Missed { key, saw: observed, after } => {
                 let key = self.key(*key);
                 let observed = self.read_result(observed);

@@ -16,6 +16,7 @@ pub(super) fn find_hints(history: &History, findings: &Findings) -> Vec<Hint> {
     candidates.into_iter().flatten().collect()
 }
 
+/// Detects a history in which no committed transaction read anything, so that it passes trivially.
 fn no_committed_reads(history: &History) -> Option<Hint> {
     let transactions = &history.transactions;
     let has_committed_read = (0..transactions.len() as u32).any(|id| {
@@ -42,7 +43,8 @@ fn unwritten_values(history: &History, findings: &Findings) -> Option<Hint> {
         history.symbols.display(key),
         shell_quote(&value)
     );
-    Some(Hint { id: "initial", line: history.transactions.info(reader).end, message })
+    let completion_line = history.transactions.info(reader).end;
+    Some(Hint { id: "initial", line: completion_line, message })
 }
 
 /// Detects reads of register values that have more than one possible writer, so that they imply no dependency.
@@ -54,5 +56,6 @@ fn ambiguous_values(history: &History, findings: &Findings) -> Option<Hint> {
         history.symbols.text(value),
         history.symbols.display(key)
     );
-    Some(Hint { id: "written_twice", line: history.transactions.info(reader).end, message })
+    let completion_line = history.transactions.info(reader).end;
+    Some(Hint { id: "written_twice", line: completion_line, message })
 }

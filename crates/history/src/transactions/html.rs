@@ -1,5 +1,7 @@
 //! Renders a report about transactions as HTML, with a diagram for each witness.
 //!
+//! A *witness* is a set of transactions that exhibits an anomaly.
+//!
 //! The diagram has one row per process. It draws each transaction as a bar from its invocation to its completion,
 //! and each dependency as a numbered arrow. The horizontal axis shows the order of *events* (invocations and
 //! completions). It is not to scale: events are spread out until each bar is wide enough for its text.
@@ -266,8 +268,8 @@ impl Bar {
 
     fn write(&self, out: &mut String) {
         let Self { left, right, top, bottom, label, .. } = self;
-        // The first rectangle is opaque and hides the row's guide line. The second one is translucent.
         let is_open_ended = self.start_event.is_none() || self.end_event.is_none();
+        // The first rectangle is opaque and hides the row's guide line. The second one is translucent.
         for class in ["under", if is_open_ended { "bar open" } else { "bar" }] {
             let _ = write!(
                 out,
@@ -353,6 +355,7 @@ impl Arrow {
     /// Writes the arrow, and labels its midpoint with the `number` of the sentence that explains it.
     fn write(&self, number: usize, reason: &Dependency, out: &mut String) {
         let Self { start, start_control, tip_control, tip, head_base } = *self;
+        // Reads that missed a write are dashed, and edges from process or real-time order are dimmed.
         let class = match reason {
             Dependency::Missed { .. } => " missed",
             Dependency::Session | Dependency::RealTime => " order",
@@ -363,7 +366,8 @@ impl Arrow {
             "<path class=\"edge{class}\" d=\"M{start}C{start_control} {tip_control} {head_base}\"/>"
         );
 
-        // The head is horizontal or vertical, so swapping x and y gives a perpendicular direction.
+        // The head is horizontal or vertical, so swapping x and y gives a perpendicular direction. Each
+        // corner is 5/8 of the head's length from the middle of its base.
         let corner_dx = (head_base.y - tip.y) * 5 / 8;
         let corner_dy = (head_base.x - tip.x) * 5 / 8;
         let _ = write!(

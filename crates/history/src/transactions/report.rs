@@ -1,4 +1,7 @@
 //! Runs the checker on a history of transactions, and renders the result as text and JSON.
+//!
+//! The checker's *findings* list anomalies, each with *witnesses*: sets of transactions that exhibit it. An
+//! anomaly rules out some consistency models, which the checker calls *levels*.
 
 use std::fmt::Write as _;
 
@@ -14,7 +17,7 @@ use super::hints::find_hints;
 use super::html;
 use crate::hints::{Hint, write_hints};
 use crate::report::{ModelReport, Verdict};
-use crate::{KeyOrder, Model, Options};
+use crate::{Consistency, KeyOrder, Model, Options};
 
 /// The number of witnesses per anomaly in the text report. JSON and HTML have all that the checker kept.
 const MAX_TEXT_WITNESSES: usize = 3;
@@ -36,13 +39,14 @@ impl TransactionReport {
             Some(KeyOrder::Sequential) => KeyAssumption::Sequential,
             Some(KeyOrder::Linearizable) => KeyAssumption::Linearizable,
         };
+        let Consistency(required_level) = options.consistency;
         let findings = transactions::check(&history.transactions, key_order, options.max_steps);
         let hints = find_hints(&history, &findings);
         Self {
             history,
             findings,
             hints,
-            required_level: options.consistency.0,
+            required_level,
             max_steps: options.max_steps,
             line_count,
         }
@@ -65,11 +69,17 @@ impl TransactionReport {
         }
     }
 
+    /// Whether the search for cycles used up its step budget.
+    fn ran_out_of_steps(&self) -> bool {
+        self.findings.spent
+    }
+
     fn write_anomaly(&self, anomaly: Anomaly, cases: &Cases, out: &mut String) {
         let frequency = match cases.count {
             1 => "once".to_owned(),
             count => format!("{count} times"),
         };
+        // `beside` means that these transactions are also in cycles of data dependencies, which say more.
         let note = if cases.beside { "; what is above says more of these transactions" } else { "" };
         let _ = writeln!(out, "\n{}, {frequency}: {}{note}", anomaly.id(), define_anomaly(anomaly));
         let shown_count = cases.witnesses.len().min(MAX_TEXT_WITNESSES);
@@ -168,13 +178,13 @@ impl TransactionReport {
 
 impl ModelReport for TransactionReport {
     fn verdict(&self) -> Verdict {
-        let levels = self.findings.ruled;
-        if !levels.allows(self.required_level) {
+        let ruled_out = self.findings.ruled;
+        if !ruled_out.allows(self.required_level) {
             return Verdict::Violated;
         }
         // Consistent view forbids cycles with exactly one read-write dependency (G-single). If the search found a
         // cycle with several but ran out of steps, it may have overlooked a cycle with just one.
-        let may_have_missed_g_single = self.findings.spent && !levels.allows(Level::SnapshotIsolation);
+        let may_have_missed_g_single = self.ran_out_of_steps() && !ruled_out.allows(Level::SnapshotIsolation);
         if self.required_level == Level::ConsistentView && may_have_missed_g_single {
             Verdict::Undecided
         } else {
@@ -185,6 +195,7 @@ impl ModelReport for TransactionReport {
     fn to_text(&self) -> String {
         let mut out = self.title() + "\n";
         if !self.findings.anomalies.is_empty() {
+            // `ruled` is the set of levels that the anomalies rule out.
             let weakest_violated = level_ids(self.findings.ruled.weakest()).join(", ");
             let strongest_allowed = level_ids(self.findings.ruled.strongest()).join(", ");
             let strongest_allowed = if strongest_allowed.is_empty() { "nothing" } else { &strongest_allowed };
@@ -199,7 +210,7 @@ impl ModelReport for TransactionReport {
             );
         }
         self.history.clients.write_skipped_note(&mut out);
-        if self.findings.spent {
+        if self.ran_out_of_steps() {
             out.push_str(
                 "  the search for the shortest cycles was given up: there may be shorter ones than these\n",
             );
@@ -215,10 +226,10 @@ impl ModelReport for TransactionReport {
         let History { object, transactions, clients, counts, .. } = &self.history;
         let TransactionCounts { ok, failed, unknown, process_reuses, .. } = counts;
         let model = if *object == Object::List { Model::ListAppend } else { Model::RwRegister };
-        let levels = self.findings.ruled;
-        let weakest_violated = levels.weakest();
+        let ruled_out = self.findings.ruled;
+        let weakest_violated = ruled_out.weakest();
         let also_violated =
-            Level::all().filter(|level| !levels.allows(*level) && !weakest_violated.contains(level));
+            Level::all().filter(|level| !ruled_out.allows(*level) && !weakest_violated.contains(level));
         let anomalies: Value = self
             .findings
             .anomalies
@@ -234,12 +245,12 @@ impl ModelReport for TransactionReport {
             "processes_reused": process_reuses,
             "records_skipped": clients.skipped_records,
             "keys": transactions.key_count(),
-            "holds": level_ids(levels.strongest()),
-            "ruled_out": level_ids(levels.weakest()),
+            "holds": level_ids(ruled_out.strongest()),
+            "ruled_out": level_ids(ruled_out.weakest()),
             "ruled_out_with_them": level_ids(also_violated),
             "anomalies": anomalies,
             "steps": self.max_steps,
-            "steps_spent": self.findings.spent,
+            "steps_spent": self.ran_out_of_steps(),
             "hints": self.hints.iter().map(Hint::to_json).collect::<Value>(),
         })
     }

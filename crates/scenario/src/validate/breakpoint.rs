@@ -1,4 +1,7 @@
 //! Validates breakpoint conditions, which appear in `view`, in story moments and in lesson goals.
+//!
+//! These methods follow the conventions of [`Validator`]: `report` takes an error code, a path, a message
+//! id (`problem-…`) and a description of the accepted values, and `require` reports a missing field.
 
 use super::ProblemMessage;
 use super::format::{field_path, format_list};
@@ -9,7 +12,8 @@ use crate::{Duration, limits};
 use serde_json::{Map, Value};
 
 impl Validator<'_> {
-    /// Checks that a breakpoint has exactly one trigger, and that all its fields are valid.
+    /// Checks that a breakpoint has exactly one *trigger* (the field that selects its type, such as `at` or
+    /// `metric`), and that all its fields are valid.
     pub(super) fn check_breakpoint(&mut self, path: &str, value: &Value) {
         let Some(map) = self.check_object(path, value, &field_names::<BreakpointSpec>()) else { return };
         let mut triggers = breakpoint::TRIGGERS.into_iter().filter(|trigger| map.contains_key(*trigger));
@@ -18,9 +22,10 @@ impl Validator<'_> {
             return self.report("conflict", path, "problem-places", &accepted);
         };
         self.check_companion_fields(path, map, trigger);
+        // Returns the value and the path of a field, if it is present.
         let lookup = |name: &str| Some((map.get(name)?, field_path(path, name)));
         if let Some((value, path)) = lookup("at") {
-            self.check_duration(&path, value, Duration(1), limits::DURATION);
+            self.check_duration(&path, value, Duration::from_nanos(1), limits::DURATION);
         }
         if let Some((value, path)) = lookup("event") {
             self.check_one_of(&path, value, "problem-an-event", &breakpoint::EVENTS);
@@ -47,7 +52,7 @@ impl Validator<'_> {
             self.check_number(&path, value, 0.0, 1.0);
         }
         if let Some((value, path)) = lookup("within") {
-            self.check_duration(&path, value, Duration(1), limits::DURATION);
+            self.check_duration(&path, value, Duration::from_nanos(1), limits::DURATION);
         }
         if let Some((value, path)) = lookup("off") {
             self.check_bool(&path, value);
@@ -73,6 +78,7 @@ impl Validator<'_> {
                 _ => {}
             }
         }
+        // A metric needs exactly one threshold.
         if trigger == "metric" && map.contains_key("above") == map.contains_key("below") {
             self.report("conflict", path, "problem-one-way", "above or below");
         }

@@ -54,6 +54,7 @@ fn check_algorithm(validator: &mut Validator<'_>, path: &str, algorithm: &LazyAl
 
 fn check_roles(validator: &mut Validator<'_>, path: &str, algorithm: &AlgorithmDecl) {
     let roles = &algorithm.roles;
+    // Every algorithm has an implicit client role, so its id and prefix are taken.
     check_unique(validator, path, roles.iter().map(|role| role.id.as_str()).chain(["client"]));
     check_unique(validator, path, roles.iter().map(|role| role.prefix.as_str()).chain([CLIENT_PREFIX]));
     for role in roles {

@@ -1,4 +1,7 @@
 //! Validates probability distributions.
+//!
+//! These methods follow the conventions of [`Validator`]: `report` takes an error code, a path, a message
+//! id (`problem-…`) and a description of the accepted values, and `require` reports a missing field.
 
 use super::format::{field_path, format_list};
 use super::validator::Validator;

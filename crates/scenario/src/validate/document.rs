@@ -1,4 +1,7 @@
 //! Validates the top level of a document, and its `system`, `workload` and `compare` sections.
+//!
+//! These methods follow the conventions of [`Validator`]: `report` takes an error code, a path, a message
+//! id (`problem-…`) and a description of the accepted values, and `require` reports a missing field.
 
 use super::format::{as_strs, field_path, format_list};
 use super::params::effective_decls;
@@ -13,10 +16,11 @@ use crate::{Duration, LazyAlgorithm, VERSION, declarations, json, limits, seed};
 use serde_json::{Map, Value};
 
 impl<'a> Validator<'a> {
-    /// Checks a whole document whose shorthands are already expanded.
+    /// Checks a whole document whose [shorthands](super::shorthand) are already expanded.
     pub(super) fn check_document(&mut self, document: &Value) {
         let Some(map) = document.as_object() else { return };
         let (pattern, algorithm) = self.look_up_system(map);
+        // Dereferencing a `LazyAlgorithm` builds its declaration.
         self.scope.algorithm = algorithm.map(|algorithm| &**algorithm);
         // This comes first, because it changes how unknown names are reported.
         if let Some(semantics) = map.get("semantics") {
@@ -35,9 +39,10 @@ impl<'a> Validator<'a> {
         if let Some(value) = map.get("seed") {
             self.check_seed(value);
         }
+        let min_duration = Duration::from_nanos(1);
         let run_end = map
             .get("duration")
-            .and_then(|value| self.check_duration("duration", value, Duration(1), limits::DURATION))
+            .and_then(|value| self.check_duration("duration", value, min_duration, limits::DURATION))
             .unwrap_or(v1::DURATION);
 
         self.collect_names(map);
@@ -95,7 +100,8 @@ impl<'a> Validator<'a> {
         }
     }
 
-    /// Looks up the document's pattern and algorithm in the catalog, without reporting problems.
+    /// Looks up the document's pattern (a problem area, such as leader election) and algorithm in the
+    /// catalog, without reporting problems.
     fn look_up_system(
         &self,
         document: &Map<String, Value>,
@@ -106,7 +112,8 @@ impl<'a> Validator<'a> {
         (pattern, algorithm)
     }
 
-    /// Checks the semantics numbers, and remembers any that are newer than this release's.
+    /// Checks the semantics numbers, which are the versions of the engine's and the algorithm's behavior that
+    /// the document was saved with. Remembers any that are newer than this release's.
     fn check_semantics(&mut self, value: &Value) {
         let Some(map) = self.check_object("semantics", value, &field_names::<Semantics>()) else { return };
         let mut newer = Vec::new();

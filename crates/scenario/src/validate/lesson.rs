@@ -1,7 +1,11 @@
-//! Validates the `lesson` section.
+//! Validates the `lesson` section, whose types are in [`crate::lesson`].
 //!
-//! A step can switch to a different run, with different nodes. The validator's scope follows along,
-//! so that each step is checked against the run that is active in it.
+//! A lesson is a list of steps. A step's `run` field can override parts of the scenario, such as `system`,
+//! for that step and the following ones. The result is the *active run*. It may have different nodes, so the
+//! validator's *scope* (the algorithm, nodes and zones that names may refer to) changes with it.
+//!
+//! These methods follow the conventions of [`Validator`]: `report` takes an error code, a path, a message
+//! id (`problem-…`) and a description of the accepted values, and `require` reports a missing field.
 
 use super::format::field_path;
 use super::problem::Problem;
@@ -9,25 +13,40 @@ use super::validator::Validator;
 use crate::lesson::{
     Answer, BUILTIN_TOOLS, Goal, Lesson, Question, RUN_FIELDS, Solution, Step, is_interactive, step_document,
 };
+use crate::migrate::v1::DURATION as DEFAULT_DURATION;
 use crate::record::field_names;
 use crate::{Duration, limits};
 use serde_json::{Map, Value};
 
+/// The field of `lesson` that describes the scenario's *first screen*: a simplified introduction with one
+/// metric to watch and one button to press. `netsplit-lab` reads it; it is not part of [`Lesson`].
+const FIRST_SCREEN_FIELD: &str = "first";
+/// The highest position in the course, for `number` (this lesson) and `after` (the lesson that it builds on).
+const MAX_LESSON_NUMBER: i64 = 1_000;
+/// The longest estimated time to complete a lesson.
+const MAX_MINUTES: i64 = 600;
+/// The number of nodes that a step's `look_at` may highlight. It shares the limit of a goal's conditions.
+const MAX_HIGHLIGHTED_NODES: usize = limits::CONDITIONS;
+/// The fewest answers that a multiple-choice question may offer.
+const MIN_ANSWERS: usize = 2;
+
 impl Validator<'_> {
-    /// Checks the `lesson` field of `document`. If it is not an interactive lesson, only string lengths are
-    /// checked.
+    /// Checks the `lesson` field of `document`. Older documents may have any object there instead of an
+    /// interactive lesson, and then only the lengths of its strings are checked.
+    // Not inlined: browsers compile a whole WebAssembly function on its first call, and many documents
+    // have no lesson.
     #[inline(never)]
     pub(super) fn check_lesson(&mut self, value: &Value, document: &Map<String, Value>) {
         self.check_string_lengths("lesson", value);
         if !is_interactive(value) {
             return;
         }
-        // `first` is not part of the lesson. It describes a pattern's opening screen, and shares the same
-        // field.
-        let mut known = field_names::<Lesson>();
-        known.push("first");
-        let Some(map) = self.check_object("lesson", value, &known) else { return };
-        for (name, max) in [("number", 1_000), ("after", 1_000), ("minutes", 600)] {
+        let mut allowed_fields = field_names::<Lesson>();
+        allowed_fields.push(FIRST_SCREEN_FIELD);
+        let Some(map) = self.check_object("lesson", value, &allowed_fields) else { return };
+        let maximums =
+            [("number", MAX_LESSON_NUMBER), ("after", MAX_LESSON_NUMBER), ("minutes", MAX_MINUTES)];
+        for (name, max) in maximums {
             if let Some(value) = map.get(name) {
                 self.check_integer(&field_path("lesson", name), value, 1, max);
             }
@@ -35,6 +54,7 @@ impl Validator<'_> {
         if let Some(value) = map.get("topic") {
             self.check_string("lesson.topic", value, limits::LABEL_CHARS);
         }
+        // Steps may change the scope. Restore it afterward for the rest of the document.
         let document_scope = self.scope.clone();
         let mut active_run = document.clone();
         let steps = map.get("steps").unwrap_or(&Value::Null);
@@ -44,17 +64,19 @@ impl Validator<'_> {
             let path = format!("lesson.steps[{index}]");
             let Some(map) = self.check_object(&path, step, &field_names::<Step>()) else { continue };
             if let Some(value) = map.get("run") {
-                active_run =
-                    self.check_step_run(&field_path(&path, "run"), value, document).unwrap_or(active_run);
+                // The overrides apply to the original document, not to the previous step's run.
+                let run_path = field_path(&path, "run");
+                active_run = self.check_overridden_run(&run_path, value, document).unwrap_or(active_run);
             }
             self.check_step(&path, map, &active_run);
         }
         self.scope = document_scope;
     }
 
-    /// Checks the run that results from applying the overrides in `value` to `document`, and makes it the
-    /// current scope. Returns the run's document.
-    fn check_step_run(
+    /// Applies the overrides in `value` to `document`, and checks the result as a document of its own.
+    /// Switches to that document's scope and returns the document, or returns `None` if `value` is not an
+    /// object.
+    fn check_overridden_run(
         &mut self,
         path: &str,
         value: &Value,
@@ -63,10 +85,13 @@ impl Validator<'_> {
         let overrides = self.check_object(path, value, &RUN_FIELDS)?;
         let run = step_document(document, overrides);
         let mut nested = Validator::new(self.catalogue);
+        // If the document comes from a newer release, unknown names in the run are blamed on that too.
         nested.newer_semantics.clone_from(&self.newer_semantics);
         nested.check_document(&Value::Object(run.clone()));
         self.scope = nested.scope;
-        self.problems.more += nested.problems.more;
+        // Problems beyond `limits::PROBLEMS` are not listed, only counted.
+        let unlisted_count = nested.problems.more;
+        self.problems.more += unlisted_count;
         for problem in nested.problems.list {
             // Skip problems in inherited fields, which were reported for the document itself.
             let is_same = |other: &Problem| other.path == problem.path && other.message == problem.message;
@@ -77,7 +102,9 @@ impl Validator<'_> {
         Some(run)
     }
 
+    /// Checks every field of a step except `run`.
     fn check_step(&mut self, path: &str, map: &Map<String, Value>, active_run: &Map<String, Value>) {
+        // Returns the value and the path of a field, if it is present.
         let lookup = |name: &str| Some((map.get(name)?, field_path(path, name)));
         for (value, path) in ["title", "takeaway"].into_iter().filter_map(lookup) {
             self.check_string(&path, value, limits::LINE_CHARS);
@@ -87,24 +114,25 @@ impl Validator<'_> {
             self.check_string(&path, value, limits::TEXT_CHARS);
         }
         if let Some((value, path)) = lookup("at") {
-            let end = active_run.get("duration").and_then(Value::as_str).and_then(|end| end.parse().ok());
-            let end: Duration = end.unwrap_or(crate::migrate::v1::DURATION);
-            if self.check_time(&path, value).is_some_and(|time| time >= end) {
-                self.report("conflict", &path, "problem-over-by-then", &format!("less than {end}"));
+            let duration_text = active_run.get("duration").and_then(Value::as_str);
+            let run_end = duration_text.and_then(|text| text.parse().ok()).unwrap_or(DEFAULT_DURATION);
+            if self.check_time(&path, value).is_some_and(|time| time >= run_end) {
+                self.report("conflict", &path, "problem-over-by-then", &format!("less than {run_end}"));
             }
         }
         if let Some((value, path)) = lookup("look_at") {
-            for (index, node) in self.check_list(&path, value, 0, limits::CONDITIONS).iter().enumerate() {
+            for (index, node) in self.check_list(&path, value, 0, MAX_HIGHLIGHTED_NODES).iter().enumerate() {
                 self.check_node(&format!("{path}[{index}]"), node);
             }
         }
         if let Some((value, path)) = lookup("tools") {
+            // A step can unlock any fault kind, any of the algorithm's actions, or a built-in tool.
             let faults = self.catalogue.faults.iter().map(|fault| fault.kind.as_str());
             let actions = self.scope.algorithm.into_iter().flat_map(|decl| &decl.actions);
-            let known: Vec<&str> =
+            let tools: Vec<&str> =
                 faults.chain(actions.map(|action| action.kind.as_str())).chain(BUILTIN_TOOLS).collect();
-            for (index, tool) in self.check_list(&path, value, 0, known.len()).iter().enumerate() {
-                self.check_one_of(&format!("{path}[{index}]"), tool, "problem-a-tool", &known);
+            for (index, tool) in self.check_list(&path, value, 0, tools.len()).iter().enumerate() {
+                self.check_one_of(&format!("{path}[{index}]"), tool, "problem-a-tool", &tools);
             }
         }
         if let Some((value, path)) = lookup("question") {
@@ -128,7 +156,8 @@ impl Validator<'_> {
         let Some(answers) = self.require(path, map, "answers", "a list of answers") else { return };
         let path = field_path(path, "answers");
         let mut has_correct_answer = false;
-        for (index, answer) in self.check_list(&path, answers, 2, limits::ANSWERS).iter().enumerate() {
+        let answers = self.check_list(&path, answers, MIN_ANSWERS, limits::ANSWERS);
+        for (index, answer) in answers.iter().enumerate() {
             let path = format!("{path}[{index}]");
             let Some(map) = self.check_object(&path, answer, &field_names::<Answer>()) else { continue };
             let is_correct =
@@ -164,14 +193,16 @@ impl Validator<'_> {
                 self.check_breakpoint(&format!("{path}[{index}]"), condition);
             }
         }
-        if let Some(faults) = map.get("faults") {
-            self.check_integer(&field_path(path, "faults"), faults, 0, limits::FAULTS as i64);
+        // In a goal, `faults` is not a list but the number of faults that the student may inject.
+        if let Some(max_faults) = map.get("faults") {
+            self.check_integer(&field_path(path, "faults"), max_faults, 0, limits::FAULTS as i64);
         }
         if let Some(solution) = map.get("solution") {
             self.check_solution(&field_path(path, "solution"), solution, active_run);
         }
     }
 
+    /// Checks a reference solution. Its times count from the start of the step, so the earliest is zero.
     fn check_solution(&mut self, path: &str, value: &Value, active_run: &Map<String, Value>) {
         let Some(map) = self.check_object(path, value, &field_names::<Solution>()) else { return };
         if let Some(faults) = map.get("faults") {
@@ -180,13 +211,14 @@ impl Validator<'_> {
         if let Some(actions) = map.get("actions") {
             self.check_actions(&field_path(path, "actions"), actions, Duration::ZERO);
         }
-        if let Some(heal) = map.get("heal") {
-            self.check_time(&field_path(path, "heal"), heal);
+        if let Some(heal_time) = map.get("heal") {
+            self.check_time(&field_path(path, "heal"), heal_time);
         }
         if let Some(system) = map.get("system") {
+            // Check this like a step's override. It does not become the active run, so restore the scope.
             let step_scope = self.scope.clone();
-            let system = [("system".to_owned(), system.clone())].into_iter().collect();
-            self.check_step_run(path, &Value::Object(system), active_run);
+            let overrides = [("system".to_owned(), system.clone())].into_iter().collect();
+            self.check_overridden_run(path, &Value::Object(overrides), active_run);
             self.scope = step_scope;
         }
     }

@@ -31,7 +31,7 @@ impl Validator<'_> {
         self.check_params_with_aliases(path, decls, &[], value);
     }
 
-    /// Like [`Self::check_params`], but also suggests `aliases` for an unknown name.
+    /// Like [`Self::check_params`], but also suggests `aliases` (product names) for an unknown name.
     pub(super) fn check_params_with_aliases(
         &mut self,
         path: &str,
@@ -45,8 +45,8 @@ impl Validator<'_> {
             let path = field_path(path, name);
             match decls.iter().find(|decl| decl.id == *name) {
                 Some(decl) => self.check_param(&path, decl, value),
-                // Skip building the list of suggestions for a problem that is only counted.
-                None if self.problems.is_full() => self.problems.more += 1,
+                // A full list only counts further problems, so skip collecting the suggestions.
+                None if self.problems.is_full() => self.problems.count_unlisted(),
                 None => {
                     let known = distinct(ids.clone().chain(aliases.iter().copied()).collect());
                     self.report_unknown("unknown_field", &path, "problem-a-parameter", name, &known);

@@ -72,14 +72,21 @@ impl Problems {
         self.list.iter().any(|problem| problem.newer)
     }
 
+    /// Adds a problem, or only counts it if the list is full.
     pub(crate) fn push(&mut self, problem: Problem) {
         if self.is_full() {
-            self.more += 1;
+            self.count_unlisted();
         } else {
             self.list.push(problem);
         }
     }
 
+    /// Counts a problem without listing it.
+    pub(crate) fn count_unlisted(&mut self) {
+        self.more += 1;
+    }
+
+    /// Returns the number of problems, listed or not.
     pub(crate) fn count(&self) -> usize {
         self.list.len() + self.more
     }

@@ -1,4 +1,9 @@
 //! Translates a product's settings into parameters: `"min.insync.replicas": "2"` becomes `"min_insync": 2`.
+//! An *alias* is such a product name for a parameter. It may have a *value table*, which maps the product's
+//! values to the parameter's.
+//!
+//! These methods follow the conventions of [`Validator`]: `report` takes an error code, a path, a message
+//! id (`problem-…`) and a description of the accepted values, and `require` reports a missing field.
 
 use super::ProblemMessage;
 use super::format::{distinct, field_path};
@@ -76,6 +81,7 @@ impl Validator<'_> {
                 Some(alias) if is_choice(decl) || decl.read(value).is_none() => {
                     parse_config_value(decl, &text, &alias.unit)
                 }
+                // The ids of options are strings, even if they look like numbers.
                 None if value.is_number() && is_choice(decl) => Some(text.into()),
                 _ => None,
             };
@@ -100,6 +106,7 @@ impl Validator<'_> {
         let decl = find_param(&alias.param)?;
         let value = parse_config_value(decl, &text, &alias.unit).unwrap_or_else(|| value.clone());
         let problems_before = self.problems.count();
+        // In the product, zero means something different, so it is refused.
         if alias.nonzero && (value == 0 || value == "0s") {
             let message = ProblemMessage::new("problem-zero", &[("name", &decl.id)]);
             self.report("out_of_range", path, message, "a value above 0");

@@ -3,6 +3,9 @@
 //! The shorthands are a system given only by name, presets, product names for systems and settings, and
 //! durations such as `"1m30s"`. A canonical document passes through unchanged. Links and saved files are
 //! written from the result, so they never contain shorthands.
+//!
+//! A *pattern* is a problem area, such as leader election, that groups algorithms. A *preset* is a named set
+//! of parameter values that reproduces a real product's defaults.
 
 use super::ProblemMessage;
 use super::format::{distinct, field_path};
@@ -130,6 +133,7 @@ impl<'a> Validator<'a> {
         for (node, params) in map.get_mut("overrides").and_then(Value::as_object_mut).into_iter().flatten() {
             self.rename_settings(&field_path(&field_path(path, "overrides"), node), params, algorithm);
         }
+        // An explicit preset takes precedence over the one that a product's name implies.
         let preset = match &preset {
             Some(name) => {
                 let known = distinct(preset_names(algorithm).collect());

@@ -12,6 +12,7 @@ pub fn nearest(name: &str, known: &[&str]) -> Option<String> {
         return None;
     }
     let length = name.chars().count();
+    // Allow one typo per three characters, but at least one and at most three.
     let max_distance = (length / 3).clamp(1, 3);
     // Full Unicode lowercasing would add 10 KB of tables to the page.
     let name = name.to_ascii_lowercase();
@@ -19,6 +20,7 @@ pub fn nearest(name: &str, known: &[&str]) -> Option<String> {
         .iter()
         .map(|candidate| (edit_distance(&name, &candidate.to_ascii_lowercase()), candidate))
         .min_by_key(|(distance, _)| *distance)?;
+    // With as many edits as characters, nothing of the name would be left.
     if distance <= max_distance && distance < length {
         return Some((*closest).to_owned());
     }

@@ -2,6 +2,9 @@
 //!
 //! The `earliest` argument is the first time that an entry may have: zero on the main timeline, and the fork
 //! time on a branch.
+//!
+//! These methods follow the conventions of [`Validator`]: `report` takes an error code, a path, a message
+//! id (`problem-…`) and a description of the accepted values, and `require` reports a missing field.
 
 use super::ProblemMessage;
 use super::format::{as_strs, excerpt, field_path, format_list};
@@ -167,6 +170,7 @@ impl Validator<'_> {
         }
     }
 
+    /// Checks a `chaos` entry, which generates random faults of the given `kinds`.
     fn check_chaos(&mut self, path: &str, map: &Map<String, Value>) {
         let target_fields = ["node", "nodes", "zone", "role", "all"];
         let mut known = vec!["at", "for", "kind"];
@@ -197,7 +201,7 @@ impl Validator<'_> {
             self.check_bool(&field_path(path, "host"), value);
         }
         if let Some(value) = map.get("each") {
-            self.check_duration(&field_path(path, "each"), value, Duration(1), limits::DURATION);
+            self.check_duration(&field_path(path, "each"), value, Duration::from_nanos(1), limits::DURATION);
         }
     }
 
@@ -361,6 +365,7 @@ impl Validator<'_> {
             let path = format!("branches[{index}]");
             let Some(map) = self.check_object(&path, branch, &field_names::<Branch>()) else { continue };
             if let Some(parent) = map.get("of") {
+                // `names` holds only the branches so far, so a parent must be listed before its children.
                 self.check_one_of(&field_path(&path, "of"), parent, "problem-a-branch", &as_strs(&names));
             }
             let name_path = field_path(&path, "name");
@@ -373,20 +378,21 @@ impl Validator<'_> {
                 Some(name) => names.push(name.to_owned()),
                 None => {}
             }
-            let from = self.require(&path, map, "from", crate::duration::ACCEPTED);
-            let from =
-                from.and_then(|from| self.check_time(&field_path(&path, "from"), from)).unwrap_or_default();
-            if let Some(keep) = map.get("keep") {
-                self.check_bool(&field_path(&path, "keep"), keep);
+            let fork_time = self
+                .require(&path, map, "from", crate::duration::ACCEPTED)
+                .and_then(|from| self.check_time(&field_path(&path, "from"), from))
+                .unwrap_or_default();
+            if let Some(inherits_entries) = map.get("keep") {
+                self.check_bool(&field_path(&path, "keep"), inherits_entries);
             }
             if let Some(value) = map.get("faults") {
-                self.check_faults(&field_path(&path, "faults"), value, from);
+                self.check_faults(&field_path(&path, "faults"), value, fork_time);
             }
             if let Some(value) = map.get("actions") {
-                self.check_actions(&field_path(&path, "actions"), value, from);
+                self.check_actions(&field_path(&path, "actions"), value, fork_time);
             }
             if let Some(value) = map.get("operations") {
-                self.check_operations(&field_path(&path, "operations"), value, from);
+                self.check_operations(&field_path(&path, "operations"), value, fork_time);
             }
         }
         names

@@ -1,4 +1,7 @@
 //! Validates the `network` and `topology` sections.
+//!
+//! These methods follow the conventions of [`Validator`]: `report` takes an error code, a path, a message
+//! id (`problem-…`) and a description of the accepted values, and `require` reports a missing field.
 
 use super::format::{as_strs, field_path};
 use super::params::effective_decls;
@@ -28,6 +31,7 @@ impl Validator<'_> {
         let Some(map) = self.check_map(path, value) else { return };
         for (kind, latency) in map {
             let path = field_path(path, kind);
+            // `former` holds the old names of message kinds, which are still accepted.
             if let Some(algorithm) = self.scope.algorithm
                 && !algorithm.messages.contains(kind)
                 && !algorithm.former.contains(kind)

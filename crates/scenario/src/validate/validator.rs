@@ -3,6 +3,10 @@
 //! All `check_*` methods follow the same conventions. `path` locates the value in the document. A failed
 //! check records a problem and validation continues, so that one pass finds every problem. A check that
 //! returns an `Option` gives the parsed value, or `None` if the value is unusable.
+//!
+//! [`Validator::report`] takes an error code, a path, a message id (`problem-…`, from `problems.ftl`) and a
+//! description of the accepted values. The *semantics numbers* in a document are the versions of the engine's
+//! and the algorithm's behavior that it was saved with.
 
 use super::format::{as_strs, excerpt, field_path, format_list};
 use super::suggest::nearest;
@@ -57,8 +61,9 @@ impl<'a> Validator<'a> {
         name: &str,
         known: &[&str],
     ) {
+        // A full list only counts further problems, so skip the search for a suggestion.
         if self.problems.is_full() {
-            self.problems.more += 1;
+            self.problems.count_unlisted();
             return;
         }
         let accepted = format_list(known);
@@ -166,6 +171,7 @@ impl<'a> Validator<'a> {
             self.report_wrong_type(path, value, "a text");
             return None;
         };
+        // The length in bytes is a cheap upper bound on the number of characters.
         if text.len() > max && text.chars().count() > max {
             let accepted = format!("at most {max} characters");
             self.report("out_of_range", path, "problem-long", &accepted);

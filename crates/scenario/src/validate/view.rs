@@ -1,4 +1,7 @@
 //! Validates the sections that control presentation: `view` and `moments`.
+//!
+//! These methods follow the conventions of [`Validator`]: `report` takes an error code, a path, a message
+//! id (`problem-…`) and a description of the accepted values, and `require` reports a missing field.
 
 use super::format::{as_strs, field_path};
 use super::validator::Validator;
@@ -7,6 +10,9 @@ use crate::moment::Moment;
 use crate::record::field_names;
 use crate::{Duration, limits};
 use serde_json::Value;
+
+/// JavaScript cannot represent all larger integers exactly.
+const MAX_EXACT_INTEGER: i64 = 1 << 53;
 
 impl Validator<'_> {
     pub(super) fn check_view(&mut self, value: &Value, branch_names: &[String]) {
@@ -19,7 +25,7 @@ impl Validator<'_> {
                 self.check_time("view.cursor.time", time);
             }
             if let Some(events) = cursor.get("events") {
-                self.check_integer("view.cursor.events", events, 0, 1 << 53);
+                self.check_integer("view.cursor.events", events, 0, MAX_EXACT_INTEGER);
             }
         }
         for (name, path) in [("reached", "view.reached"), ("window", "view.window")] {
@@ -55,6 +61,8 @@ impl Validator<'_> {
         }
     }
 
+    // Not inlined: browsers compile a whole WebAssembly function on its first call, and many documents
+    // have no breakpoints.
     #[inline(never)]
     fn check_breakpoints(&mut self, value: &Value) {
         let breakpoints = self.check_list("view.breakpoints", value, 0, limits::BREAKPOINTS);
@@ -64,6 +72,7 @@ impl Validator<'_> {
     }
 
     /// Checks that each moment has either a time or a condition, and that the times are in order.
+    // Not inlined, for the same reason as `check_breakpoints`.
     #[inline(never)]
     pub(super) fn check_moments(&mut self, value: &Value) {
         let mut previous_time = Duration::ZERO;

@@ -36,8 +36,10 @@ pub(crate) fn run(args: &LessonArgs) -> Result<(), Failure> {
         let goal = step.goal.as_ref().map_or("no goal", |goal| goal.text.as_str());
         let reached =
             result.reached.map_or_else(String::new, |time| format!(", reached at {}", format_time(time)));
-        let _ = writeln!(out, "  {number:>2}  {:>10}  {goal}{reached}", format_time(result.opens));
-        for problem in &result.troubles {
+        let start_time = format_time(result.opens);
+        let _ = writeln!(out, "  {number:>2}  {start_time:>10}  {goal}{reached}");
+        let problems = &result.troubles;
+        for problem in problems {
             let _ = writeln!(out, "                  ! {problem}");
         }
     }

@@ -19,12 +19,12 @@ pub(super) fn archive(files: &[(&str, &[u8])]) -> Vec<u8> {
         let local_header_offset = out.len() as u32;
         let common_fields = common_header_fields(name, contents);
 
-        out.extend(b"PK\x03\x04");
+        out.extend(b"PK\x03\x04"); // signature of a local header
         out.extend(&common_fields);
         out.extend(name.as_bytes());
         out.extend(contents);
 
-        directory.extend(b"PK\x01\x02");
+        directory.extend(b"PK\x01\x02"); // signature of a directory entry
         directory.extend(ZIP_VERSION.to_le_bytes()); // version made by
         directory.extend(&common_fields);
         directory.extend([0; 2]); // comment length
@@ -37,7 +37,7 @@ pub(super) fn archive(files: &[(&str, &[u8])]) -> Vec<u8> {
     out.extend(&directory);
 
     let file_count = files.len() as u16;
-    out.extend(b"PK\x05\x06");
+    out.extend(b"PK\x05\x06"); // signature of the end record
     out.extend([0; 4]); // numbers of this disk and of the directory's disk
     out.extend(file_count.to_le_bytes()); // on this disk
     out.extend(file_count.to_le_bytes()); // in total

@@ -85,6 +85,7 @@ pub(super) fn print_summary(summary: &Sweep, as_json: bool) -> Result<(), Failur
 /// Fails if any seed violated one of the promises in the scenario's `expect` field.
 pub(super) fn check_expectations(expected_promises: &[String], summary: &Sweep) -> Result<(), Failure> {
     for promise in expected_promises {
+        // `against` lists the properties that a seed violated.
         let violating: Vec<&SeedResult> =
             summary.seeds.iter().filter(|result| result.against.contains(promise)).collect();
         if let Some(first) = violating.first() {
@@ -107,7 +108,8 @@ fn format_table(summary: &Sweep) -> String {
         "{:<32} {:>6} {:>12} {:>12} {:>26} {:>12} {:>12} {:>12} {:>12}",
         "", "seeds", "mean", "median", "95 % interval of median", "p90", "p99", "p99.9", "max"
     );
-    for (metric, stats) in &summary.spreads {
+    let distributions = &summary.spreads;
+    for (metric, stats) in distributions {
         let (low, high) = stats.median_ci95;
         let interval = format!("{low:.3} – {high:.3}");
         let _ = writeln!(

@@ -32,7 +32,7 @@ pub(crate) struct Header {
     from: u64,
     /// One past the last seed.
     to: u64,
-    /// The scenario, with its semantics numbers but without a seed.
+    /// The scenario, with the versions of the simulation's behavior (`semantics`) but without a seed.
     pub scenario: Value,
 }
 
@@ -117,6 +117,7 @@ pub(crate) fn read(path: &Path) -> Result<(Header, Vec<SeedResult>), String> {
     let header = parse_header(&next_line()?.unwrap_or_default())?;
     let Header { from, to, .. } = header;
     let mut results = Vec::new();
+    // The header is line 1.
     for (line_number, seed) in (2..).zip(from..to) {
         let line =
             next_line()?.ok_or_else(|| format!("cut short: it ends before seed {seed} of {from}..{to}"))?;
@@ -164,6 +165,7 @@ fn parse_result(line: &str) -> Result<SeedResult, String> {
         #[serde(borrow)]
         values: BTreeMap<String, &'a RawValue>,
         verdicts: BTreeMap<String, String>,
+        /// The ids of the properties that the run violated.
         against: Vec<String>,
     }
 
