@@ -1,4 +1,7 @@
 //! Executes the host page's commands and notifies it of changes in the run.
+//!
+//! The host page is the page that embeds the app in an iframe. The `moment` message tells it the cursor's
+//! time and whether the run is playing, and has nothing to do with a story's moments.
 
 use netsplit_lab::scenario::Problems;
 use netsplit_lab::scenario::json::parse;
@@ -48,6 +51,7 @@ impl App {
             HostChannel::connect(&ready, move |text| dispatch.emit(BrowserMsg::HostMessage(text).into()));
         self.host = channel.map(|channel| HostConnection {
             channel,
+            // No run reaches this time, so the first update is always sent.
             cursor: u64::MAX,
             playing: false,
             moment_sent_ms: 0.0,
@@ -78,6 +82,7 @@ impl App {
         }
         let session = self.run.session.as_mut().ok_or("there is no run")?;
         match command {
+            // Handled above, because it needs no open run.
             HostCommand::Open(_) => {}
             HostCommand::SetPlaying(playing) => {
                 if session.playback.playing != playing {
@@ -175,6 +180,7 @@ impl App {
     /// Points the "Open in netsplit" link at the run's current state. The link requests this just before it
     /// is followed.
     pub fn refresh_external_link(&self) {
+        // `.away` is the link's class in `embed_header`.
         let link = browser::document().query_selector(".away").ok().flatten();
         if let (Some(link), Some(_)) = (link, self.run.session.as_ref()) {
             let _ = link.set_attribute("href", &(browser::base_url() + &self.share_link(LinkTarget::Cursor)));

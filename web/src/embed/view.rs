@@ -24,6 +24,7 @@ pub fn embed_header(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let panel = ui.options.panel.map(|_| toggle(Drawer::Analysis, "i-chart", raw_message("label-analysis")));
     let faults =
         ui.options.editable.then(|| toggle(Drawer::Faults, "i-partition", raw_message("label-faults")));
+    // The run keeps changing, so the link's `href` is filled in just before it can be followed or copied.
     let refresh_on_press = || {
         let dispatch = dispatch.clone();
         Callback::from(move |_: PointerEvent| dispatch.emit(ShellMsg::RefreshExternalLink.into()))

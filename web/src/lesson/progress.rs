@@ -2,6 +2,8 @@
 //!
 //! The stored text has one line per lesson: `KEY STEPS_COMPLETED`, followed by `FAULTS TIME` for a solved
 //! challenge.
+//!
+//! A *challenge* is a lesson whose solutions are scored.
 
 use std::fmt::Write as _;
 

@@ -1,4 +1,7 @@
 //! Connects a lesson to the app: opens each step's run, checks its goal and restricts the tools.
+//!
+//! A *tool* is a kind of fault or action that the learner may use, or "heal" or "settings". The *host page*
+//! is the page that embeds the app, if there is one.
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
@@ -100,6 +103,7 @@ impl App {
         let scenario = if is_next { scenario } else { scenario.or_else(|| Some(active.entry_scenario())) };
         match scenario {
             Some(scenario) => drop(self.open_paused(scenario)),
+            // The step continues the open run.
             None => {
                 // Deselect the previous step's tool, as opening a run would.
                 self.stage.tool = None;
@@ -108,6 +112,7 @@ impl App {
             }
         }
         self.reset_pace();
+        // Move the focus to the step's heading in the lesson panel.
         self.focus.pending_selector = Some(".taught .rail h2");
     }
 
@@ -172,6 +177,7 @@ impl App {
             faults: active.fault_count,
             time: reached_at.saturating_sub(start_time),
         });
+        // Only a challenge names a lesson that it comes `after`.
         let is_challenge = active.lesson.after.is_some();
         let mut progress = Progress::parse(&browser::storage_get(PROGRESS_STORAGE_KEY).unwrap_or_default());
         progress.record(&active.document.title, active.step_index + 1, score.filter(|_| is_challenge));

@@ -45,8 +45,10 @@ pub fn lesson_panel(
     });
     let args = [("step", (active.step_index + 1).to_string()), ("of", step_count.to_string())];
     let topic = if active.lesson.topic.is_empty() { &active.document.title } else { &active.lesson.topic };
+    // Only a challenge names a lesson that it comes `after`.
+    let is_challenge = active.lesson.after.is_some();
     let header = el("header")
-        .child(icon(if active.lesson.after.is_some() { "i-flag" } else { "i-book" }, ""))
+        .child(icon(if is_challenge { "i-flag" } else { "i-book" }, ""))
         .child(el("span").class("grow").child(topic))
         .child(
             (step_count > 1)
@@ -154,6 +156,7 @@ fn footer(run: &Run, ui: &Ui, active: &ActiveLesson, dispatch: &Callback<Msg>) -
     let (secondary, primary) = if stuck_notice(run, active).is_some() {
         (None, restart("btn solid"))
     } else if active.awaits_answer() {
+        // An empty solution means that the learner reaches the goal just by watching.
         let watch_only = active.goal().is_some_and(|goal| goal.solution == Solution::default());
         let label_id = if watch_only && !active.goal_satisfied() { "lesson-keep-run" } else { "lesson-keep" };
         let submit = button("btn solid", label_id, LessonMsg::SubmitAnswer.into());
@@ -174,6 +177,7 @@ fn footer(run: &Run, ui: &Ui, active: &ActiveLesson, dispatch: &Callback<Msg>) -
         (Some(button("btn line", "lesson-hand", LessonMsg::CopyLink.into())), course_link)
     };
     let back = (active.step_index > 0).then(|| {
+        // Steps are numbered from 1, so the current index is the previous step's number.
         let label = translate("lesson-back", &[("step", active.step_index.to_string())]);
         let button =
             el("button").class("btn").emit_on_click(dispatch, LessonMsg::GoToStep(active.step_index - 1));

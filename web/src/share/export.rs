@@ -1,5 +1,7 @@
 //! Saves the run, the stage or the diagram as a file.
 
+use std::ops::Range;
+
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::export;
 use web_sys::HtmlCanvasElement;
@@ -7,6 +9,10 @@ use web_sys::HtmlCanvasElement;
 use crate::app::App;
 use crate::browser;
 use crate::shell::model::Toast;
+
+/// The event numbers of a whole run, however long it is.
+const ALL_EVENTS: Range<u64> = 1..u64::MAX;
+const TOAST_DURATION_MS: f64 = 6000.0;
 
 /// A kind of file that the user can download.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,7 +66,7 @@ impl App {
         // Traces cover the events in the diagram if it is open, and the whole run otherwise.
         let event_range = match (diagram_events.first(), diagram_events.last()) {
             (Some(first), Some(last)) if self.ui.shows_diagram() => first.event..last.event + 1,
-            _ => 1..u64::MAX,
+            _ => ALL_EVENTS,
         };
         let (file_name, media_type) = match format {
             ExportFormat::DiagramPng => {
@@ -114,7 +120,7 @@ impl App {
             _ => "save-done",
         };
         let args = [("name", file_name.to_owned()), ("parser", export::trace::SHIVIZ_PARSER.to_owned())];
-        self.show_toast(Toast::notice(translate(text_id, &args), 6000.0));
+        self.show_toast(Toast::notice(translate(text_id, &args), TOAST_DURATION_MS));
     }
 
     /// Downloads the canvases, stacked from bottom to top, as one PNG image.

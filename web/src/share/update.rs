@@ -55,6 +55,7 @@ impl App {
         session.playback.set_playing(false);
         let (cursor_link, start_link) =
             (self.share_link(LinkTarget::Cursor), self.share_link(LinkTarget::Start));
+        // Borrow the session again, because building the links needed all of `self`.
         let Some(session) = self.run.session.as_ref() else { return };
         let fault_count = session.current_branch_document().faults.len() as u64;
         let algorithm = params::algorithm_of(&self.run.catalog, &self.run.scenario)

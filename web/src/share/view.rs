@@ -1,4 +1,7 @@
 //! The share dialog, with tabs for a link, an embed snippet, an image and other files.
+//!
+//! The dialog is an *island*: a part of the page that keeps its own state. `on_edit` changes that state, and
+//! `props.dispatch` sends messages to the app.
 
 use netsplit_lab::i18n::text::{raw_message, translate_count};
 use yew::prelude::*;
@@ -370,6 +373,7 @@ fn embed_preview(options: &EmbedOptions, run_url: &str, snippet: &str) -> El {
     let EmbedOptions { width, height, .. } = *options;
     let scale = f64::from(width.min(MAX_PREVIEW_WIDTH)) / f64::from(width);
     let scaled_height = f64::from(height) * scale;
+    // `--seen` is the height after scaling. The page applies `data-css` in place of a `style` attribute.
     let css = format!("--w:{width}px;--h:{height}px;--scale:{scale:.4};--seen:{scaled_height:.0}px");
     let iframe = el("iframe")
         .attr("src", options.url(run_url))

@@ -78,6 +78,7 @@ fn next_story_button(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
     let entries = gallery();
     let current = entries.iter().position(|entry| entry.title == run.scenario.title)?;
     let mut following = entries.iter().skip(current + 1).chain(&entries[..current]);
+    // Only stories have moments. Searching the text avoids parsing every scenario.
     let next = following.find(|entry| entry.json.contains("\"moments\""))?;
     let label = translate("ending-next", &[("title", next.title.to_owned())]);
     Some(

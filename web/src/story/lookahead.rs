@@ -4,13 +4,14 @@
 //! interesting parts. Two kinds of time appear here: simulated time (ns), and *viewing time*, the number of
 //! seconds that it takes to watch a part of the run at the planned speed.
 
-use crate::playback::model::Direction;
 use std::rc::Rc;
 
 use netsplit_lab::check::client_impact::ClientImpact;
 use netsplit_lab::scenario::document::View;
 use netsplit_lab::scenario::{BreakpointSpec, Scenario};
 use netsplit_lab::teach::story::{self, MomentTime, PlaybackPlan};
+
+use crate::playback::model::Direction;
 
 /// The number of events to simulate between checks of the time budget.
 const EVENTS_PER_SLICE: u64 = 1_024;
@@ -113,6 +114,7 @@ impl Lookahead {
         while !done && clock() - start < budget_ms {
             done = self.simulation.advance(EVENTS_PER_SLICE);
         }
+        // A finished simulation has no position, and counts as having covered all of time.
         let (simulated_until, events) = self.simulation.reached().unwrap_or((u64::MAX, 0));
         if events > MAX_EVENTS {
             self.simulation.stop();
@@ -129,7 +131,9 @@ impl Lookahead {
             self.moment_times =
                 merged.map(|(new, old)| if *new == MomentTime::Ahead { *old } else { *new }).collect();
         }
-        if done == self.complete && !has_new_times && simulated_until / REPLAN_FACTOR <= self.planned_until {
+        let just_finished = done != self.complete;
+        let has_outgrown_plan = simulated_until / REPLAN_FACTOR > self.planned_until;
+        if !just_finished && !has_new_times && !has_outgrown_plan {
             return false;
         }
         self.planned_until = simulated_until;
@@ -145,6 +149,7 @@ impl Lookahead {
             && clock() - start < budget_ms
             && !self.simulation.advance(EVENTS_PER_SLICE)
         {}
+        // With no budget, this only updates the moment times and the plan.
         self.advance(0.0, clock);
         self.simulation.opening_time()
     }
@@ -234,7 +239,8 @@ impl Lookahead {
     /// Returns the fraction of the story's viewing time that has elapsed at `now`.
     pub fn progress_at(&self, now: u64) -> f64 {
         let (start, plan) = (self.start_time(), &self.plan);
-        let total_secs = plan.viewing_seconds(start, u64::MAX);
+        let end_of_plan = u64::MAX;
+        let total_secs = plan.viewing_seconds(start, end_of_plan);
         if total_secs > 0.0 {
             (plan.viewing_seconds(start, now.max(start)) / total_secs).min(1.0)
         } else {
@@ -254,11 +260,13 @@ mod tests {
 
     /// The duration of a frame at 60 Hz (ms).
     const FRAME_MS: f64 = 1000.0 / 60.0;
+    /// A time budget that never runs out (ms).
+    const UNLIMITED_MS: f64 = f64::MAX;
 
     fn open_story(id: &str) -> Session {
         let OpenRequest::Scenario(scenario) = from_gallery(id) else { panic!("{id} is not in the gallery") };
         let mut session = Session::open(*scenario).expect("valid");
-        session.seek_to_story_start(f64::MAX, || 0.0);
+        session.seek_to_story_start(UNLIMITED_MS, || 0.0);
         while session.needs_lookahead() {
             session.advance_lookahead(1.0, fake_clock());
         }
@@ -274,7 +282,7 @@ mod tests {
     /// Ticks until a pending seek has finished.
     fn finish_seek(session: &mut Session) {
         while session.seek_target.is_some() {
-            session.tick(FRAME_MS, f64::MAX, || 0.0);
+            session.tick(FRAME_MS, UNLIMITED_MS, || 0.0);
         }
     }
 
@@ -285,7 +293,7 @@ mod tests {
             if !session.playback.playing {
                 session.playback.set_playing(true);
             }
-            session.tick(FRAME_MS, f64::MAX, || 0.0);
+            session.tick(FRAME_MS, UNLIMITED_MS, || 0.0);
             frames += 1;
         }
         f64::from(frames) * FRAME_MS / 1e3
@@ -327,7 +335,7 @@ mod tests {
         session.playback.set_speed(0.5);
         let before = session.now();
         session.playback.set_playing(true);
-        session.tick(20.0, f64::MAX, || 0.0);
+        session.tick(20.0, UNLIMITED_MS, || 0.0);
         assert_eq!(session.now() - before, 10_000_000);
         session.sync_auto_speed();
         assert!((session.playback.speed - 0.5).abs() < 1e-9);
@@ -389,7 +397,7 @@ mod tests {
         let mut stills = vec![session.now()];
         while !session.finished() {
             session.playback.set_playing(true);
-            session.tick(100.0, f64::MAX, || 0.0);
+            session.tick(100.0, UNLIMITED_MS, || 0.0);
             if stills.last() != Some(&session.now()) {
                 stills.push(session.now());
             }
@@ -419,7 +427,7 @@ mod tests {
         let (mut other_frames, mut election_frames) = (0, 0);
         while !has_leader(&session) || election_frames == 0 {
             session.playback.set_playing(true);
-            session.tick(FRAME_MS, f64::MAX, || 0.0);
+            session.tick(FRAME_MS, UNLIMITED_MS, || 0.0);
             if has_candidate(&session) {
                 election_frames += 1;
             } else {

@@ -2,6 +2,10 @@
 //!
 //! The story timeline's x-axis is viewing time instead of simulated time, so slow segments are wider. They are
 //! also drawn thicker.
+//!
+//! A *segment* is a part of the run that plays at one speed, and *viewing time* is how long it takes to
+//! watch. In the SVG, the class `spart` is a segment, `smark` a moment marker and `ax` a label. `on` marks
+//! what playback has reached.
 
 use std::rc::Rc;
 
@@ -60,7 +64,9 @@ pub fn story_timeline(run: &Run, ui: &Ui, refs: &Refs, dispatch: &Callback<Msg>)
     let Some((session, lookahead)) = session_and_lookahead(run) else {
         return el("div").class("line-area sline").node_ref(&refs.timeline);
     };
-    let width = if ui.timeline_size.0 > 10.0 { ui.timeline_size.0 } else { 1200.0 };
+    // Assume a wide window until the timeline has been measured.
+    let measured_width = ui.timeline_size.0;
+    let width = if measured_width > 10.0 { measured_width } else { 1200.0 };
     let is_narrow = width < 600.0;
     let x = |time: u64| PADDING + (width - 2.0 * PADDING) * lookahead.progress_at(time);
     let now = session.now();
@@ -122,7 +128,8 @@ pub fn story_timeline(run: &Run, ui: &Ui, refs: &Refs, dispatch: &Callback<Msg>)
 
     // Scrubbing maps a fraction of the width to a time, and snaps to the lead-in of a nearby moment.
     let plan = lookahead.plan.clone();
-    let total_secs = plan.viewing_seconds(start_time, u64::MAX);
+    let end_of_plan = u64::MAX;
+    let total_secs = plan.viewing_seconds(start_time, end_of_plan);
     let snap_points: Vec<(f64, u64)> = lookahead
         .moments()
         .map(|(_, time)| lookahead.progress_at(time))

@@ -1,4 +1,7 @@
 //! Switches between story mode and the workbench, and gives the lookahead its share of each frame.
+//!
+//! The *workbench* is the full interface with all panels. The *lookahead* is a hidden copy of the run that
+//! finds the story's moments and plans the playback speed.
 
 use super::lookahead::Lookahead;
 use crate::app::App;
@@ -57,6 +60,7 @@ impl App {
         }
         self.ui.mode = to;
         browser::storage_set(WORKBENCH_STORAGE_KEY, if story_mode { "0" } else { "1" });
+        // Move the focus to the play button, which exists in both modes.
         self.focus.pending_selector = Some(".play");
         self.ui.compact = self.is_compact();
     }

@@ -1,4 +1,7 @@
 //! The story's narration and its playback controls.
+//!
+//! A *moment* is a narrated point in the story. The *lookahead* is a hidden copy of the run that finds the
+//! time of each moment and plans the playback speed.
 
 use netsplit_lab::check::client_impact::format_wait;
 use netsplit_lab::i18n::text::translate;
@@ -63,7 +66,8 @@ pub fn narration(run: &Run) -> El {
 pub fn pace_label(run: &Run) -> El {
     let Some((session, lookahead)) = session_and_lookahead(run) else { return fragment() };
     let speed = if session.finished() {
-        let seconds = lookahead.plan.viewing_seconds(lookahead.start_time(), u64::MAX).round();
+        let end_of_plan = u64::MAX;
+        let seconds = lookahead.plan.viewing_seconds(lookahead.start_time(), end_of_plan).round();
         translate("pace-watched", &[("count", format!("{seconds:.0}"))])
     } else {
         format::relative_speed(session.playback.speed)

@@ -1,4 +1,6 @@
 //! The scenario that each pattern's welcome screen plays.
+//!
+//! A *pattern* is a family of systems that solve the same problem, such as leader election.
 
 /// One line per pattern: `PATTERN_ID SCENARIO_ID`. Each scenario defines its own metric and suggested action
 /// (see `netsplit_lab::teach::first_screen`).

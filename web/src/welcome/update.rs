@@ -1,4 +1,8 @@
 //! Enters and leaves the welcome screen, and runs its suggested action.
+//!
+//! The *workbench* is the full interface with all panels. A *pattern* is a family of systems, such as leader
+//! election. In selectors, `.todo` is the box with the suggested action, `.time` the playback bar and `.play`
+//! the play button.
 
 use netsplit_lab::teach::first_screen::FirstScreen;
 use web_sys::Element;
@@ -66,7 +70,8 @@ impl App {
         browser::save_cursor();
         self.history_id = browser::new_history_id();
         self.ui.mode = Mode::Welcome;
-        self.open_welcome_scenario(scenarios::first_visit().0);
+        let (pattern, _) = scenarios::first_visit();
+        self.open_welcome_scenario(pattern);
     }
 
     /// Opens and plays the welcome scenario of a pattern.

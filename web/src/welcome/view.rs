@@ -1,4 +1,6 @@
 //! The overlays of the welcome screen: its title, metric, suggested action, common questions and legend.
+//!
+//! `lab` calls this screen the [`FirstScreen`], and its message ids start with `first-`.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::event_log::LogKind;
@@ -62,6 +64,7 @@ fn suggested_action(run: &Run, screen: &FirstScreen, dispatch: &Callback<Msg>) -
     };
     let label = if is_done { translate("first-back", &[]) } else { screen.button.clone() };
     let hint = el("p").child(el("b").child(translate("first-look", &[]))).child(" ").child(&screen.look);
+    // The style sheet draws this element as a line from the button to the node that it affects.
     let pointer = (!is_done && screen.node().is_some()).then(|| el("i").attr("aria-hidden", true));
     el("div")
         .class("todo")
@@ -81,6 +84,7 @@ fn first_edit_time(run: &Run) -> Option<u64> {
 /// Lists the latest notable events after `since` (ns), oldest first. Similar consecutive events share a line.
 fn recent_events(run: &Run, since: u64) -> El {
     let log = &run.panels.log;
+    // The last `later` rows are beyond the cursor.
     let past = &log.rows[..log.rows.len() - log.later];
     let mut lines: Vec<(&LogEntry, u64)> = Vec::new();
     for entry in past.iter().filter(|entry| entry.kind() == LogKind::Notable && entry.time >= since) {

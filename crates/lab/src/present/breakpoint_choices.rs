@@ -1,4 +1,6 @@
 //! The metrics, promises and facts that a user can set a breakpoint on, with their labels.
+//!
+//! A *fact* is a labeled value in a node's state, such as its current term.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::view::{Detail, Item};

@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use crate::catalog::ids::EventKind;
 use crate::catalog::ids::StringId;
-use crate::present::trace_window::TraceWindow;
+use crate::present::trace_window::{NO_NODE, TraceWindow};
 use crate::run::experiment::Experiment;
 
 /// The number of causes that [`causal_past`] follows for its chain.
@@ -82,7 +82,7 @@ pub fn causal_past(experiment: &Experiment, event: u64, from: u64) -> Option<Cau
     let window = TraceWindow::replay(experiment, from.clamp(1, event.max(1)), event);
     let record = *window.event(event)?;
     // Walk backward. An event is in the past if it caused an event that is, or precedes one at the same node.
-    let mut nodes: Set<u32> = Set::new();
+    let mut nodes_in_past: Set<u32> = Set::new();
     let mut causes: Set<u64> = Set::new();
     causes.add(event);
     let mut events = Vec::new();
@@ -90,9 +90,9 @@ pub fn causal_past(experiment: &Experiment, event: u64, from: u64) -> Option<Cau
     for record in window.records.iter().rev().filter(|record| record.event >= from && is_event(record)) {
         window_len += 1;
         let caused = causes.remove(&record.event).is_some();
-        if caused || (nodes.contains(&record.node) && record.node != u32::MAX) {
+        if caused || (nodes_in_past.contains(&record.node) && record.node != NO_NODE) {
             events.push(record.event);
-            nodes.add(record.node);
+            nodes_in_past.add(record.node);
             if record.cause() > 0 {
                 causes.add(record.cause());
             }
@@ -134,8 +134,9 @@ fn to_step(experiment: &Experiment, window: &TraceWindow, record: &Record) -> Ca
         event: record.event,
         time: record.time,
         node: record.node,
-        name: if record.node == u32::MAX { String::new() } else { experiment.node_name(record.node) },
+        name: if record.node == NO_NODE { String::new() } else { experiment.node_name(record.node) },
         kind: record.kind.id(),
+        // `sent` is 0 for an event without a message, but also for a message that was sent at time 0.
         message: (record.sent > 0 || record.kind == Kind::Arrive).then_some(record.label),
         sentence: window.sentence(experiment, record),
         cause: record.cause(),

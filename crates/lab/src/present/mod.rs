@@ -1,7 +1,11 @@
 //! Turns a run into data that frontends display, and into files for other programs.
 //!
-//! [`frame`] is the cluster at one moment. [`charts`], [`event_log`] and [`spacetime`] show it over time, [`causality`] and
-//! [`node_diff`] explain single events, and [`report`] and [`export`] produce output for other programs.
+//! [`frame`] is the cluster at one moment. [`charts`], [`event_log`] and [`spacetime`] show it over time,
+//! [`causality`] and [`node_diff`] explain single events, and [`report`] and [`export`] produce output for
+//! other programs.
+//!
+//! The *cursor* is the point of the run that the user is looking at. The *frontier* is the furthest point
+//! that has been simulated, which is later than the cursor after a rewind.
 
 pub mod breakpoint_choices;
 pub mod causality;

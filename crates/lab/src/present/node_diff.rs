@@ -59,6 +59,7 @@ pub fn last_node_diff(experiment: &mut Experiment, node: u32) -> Option<NodeDiff
     while replay.simulation.events() < event {
         step_start = replay.simulation.events();
         replay.run_to_event(experiment, step_start + 1, end);
+        // Give up if the replay makes no progress.
         if replay.simulation.events() == step_start {
             return None;
         }
@@ -95,6 +96,7 @@ fn last_event(experiment: &Experiment, node: u32) -> Option<NodeDiff> {
             let sentence = window.sentence(experiment, record);
             return Some(NodeDiff { event: record.event, time: record.time, sentence, fields: Vec::new() });
         }
+        // Continue with the events before this window.
         to = window.first_event().min(to) - 1;
     }
     None
@@ -103,7 +105,8 @@ fn last_event(experiment: &Experiment, node: u32) -> Option<NodeDiff> {
 /// Flattens a node's state into `(label, value)` pairs in the inspector's order, omitting empty values.
 fn labeled_values(frame: &NodeFrame) -> Vec<(String, String)> {
     // A node that has never started is reported as crashed, which would be misleading here.
-    let has_started = frame.inside.as_ref().is_none_or(|inside| !inside.lives.is_empty());
+    let incarnations = frame.inside.as_ref().map(|internals| &internals.lives);
+    let has_started = incarnations.is_none_or(|incarnations| !incarnations.is_empty());
     let state = match frame.status.as_str() {
         "up" => frame.state.clone(),
         "crashed" if !has_started => String::new(),
@@ -116,8 +119,9 @@ fn labeled_values(frame: &NodeFrame) -> Vec<(String, String)> {
             .cells
             .iter()
             .map(|(label, _, committed)| if *committed { label.clone() } else { format!("({label})") });
+        let cells_title = &frame.cells_are;
         let cells_label =
-            if frame.cells_are.is_empty() { translate("field-log", &[]) } else { frame.cells_are.clone() };
+            if cells_title.is_empty() { translate("field-log", &[]) } else { cells_title.clone() };
         values.push((cells_label, cells.collect::<Vec<_>>().join(" ")));
     }
     if let Some((busy, waiting, _)) = frame.queue {
@@ -134,8 +138,8 @@ fn labeled_values(frame: &NodeFrame) -> Vec<(String, String)> {
             values.push((format!("{title}: {}", path.join("/")), value.clone()));
         }
     }
-    if let Some(inside) = &frame.inside {
-        let (written, unsynced) = inside.writes;
+    if let Some(internals) = &frame.inside {
+        let (written, unsynced) = internals.writes;
         values.push((translate("field-writes", &[]), written.to_string()));
         values.push((translate("field-unsynced", &[]), unsynced.to_string()));
     }

@@ -1,4 +1,7 @@
 //! The summary of a run, which `netsplit run --json` prints.
+//!
+//! The field names are JSON keys, so compatibility fixes them. The *cursor* is the current position in the
+//! run.
 
 use std::collections::BTreeMap;
 
@@ -17,12 +20,15 @@ use crate::run::monitors::lost_writes::series_values;
 use crate::run::recording::metrics::{Latency, Operations};
 use crate::run::recording::write_outage::WriteOutage;
 
+/// The maximum length of [`Verdict::witness`].
+const MAX_WITNESS_OPERATIONS: usize = 40;
+
 /// The metrics and verdicts of a run, up to the cursor.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Report {
     /// The scenario's title.
     pub title: String,
-    /// The pattern's id.
+    /// The id of the pattern: the family of algorithms, such as "leader_election".
     pub pattern: String,
     /// The algorithm's id.
     pub algorithm: String,
@@ -71,7 +77,7 @@ pub struct Engine {
     pub name: String,
     /// The crate version.
     pub version: String,
-    /// The engine's semantics number.
+    /// The engine's semantics number: the version of its simulated behavior.
     pub semantics: u32,
     /// The algorithm's semantics number.
     pub algorithm_semantics: u32,
@@ -151,9 +157,6 @@ impl Verdict {
         self.number > 0 && ["broken", "never_promised"].contains(&self.verdict.as_str())
     }
 }
-
-/// The maximum length of [`Verdict::witness`].
-const MAX_WITNESS_OPERATIONS: usize = 40;
 
 pub(crate) fn build_report(experiment: &Experiment) -> Report {
     let metrics = experiment.metrics();

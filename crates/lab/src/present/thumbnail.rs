@@ -12,6 +12,8 @@ const SEARCH_DURATION: u64 = 1_000_000_000;
 const CANDIDATES: u64 = 40;
 /// Messages in flight beyond this number do not make a frame better.
 const ENOUGH_MESSAGES: usize = 12;
+/// The number of events to simulate in one call.
+const EVENT_BUDGET: u64 = 1 << 20;
 
 impl Experiment {
     /// Returns the frame with the most messages in flight shortly after the first fault or action. Leaves the
@@ -22,7 +24,7 @@ impl Experiment {
         let from = from.min(self.duration().saturating_sub(SEARCH_DURATION));
         let mut best = Frame::default();
         for candidate in 0..CANDIDATES {
-            while !self.advance(from + SEARCH_DURATION * candidate / CANDIDATES, 1 << 20).done {}
+            while !self.advance(from + SEARCH_DURATION * candidate / CANDIDATES, EVENT_BUDGET).done {}
             let frame = self.frame();
             if candidate == 0
                 || frame.messages.len().min(ENOUGH_MESSAGES) > best.messages.len().min(ENOUGH_MESSAGES)

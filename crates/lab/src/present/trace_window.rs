@@ -10,7 +10,11 @@ use crate::present::event_log::sentences::observation_sentence;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
 
-/// The trace records and observations of consecutive events, starting at a snapshot.
+/// The `node` of a trace record for a fault or action, and the `peer` of a record that has no other node.
+pub(crate) const NO_NODE: u32 = u32::MAX;
+
+/// The trace records and observations of consecutive events, starting at a snapshot. An *observation* is
+/// something that was reported during an event, such as a node's note or the result of a client operation.
 #[derive(Default)]
 pub(crate) struct TraceWindow {
     pub records: Vec<Record>,
@@ -61,7 +65,7 @@ impl TraceWindow {
             return sentences.join("; ");
         }
         let id = match record.kind {
-            Kind::Served if record.peer == u32::MAX => "step-work",
+            Kind::Served if record.peer == NO_NODE => "step-work",
             Kind::Start => "step-start",
             Kind::Arrive => "step-arrive",
             Kind::Served => "step-served",

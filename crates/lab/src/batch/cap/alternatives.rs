@@ -4,6 +4,8 @@
 //! Candidates that are closer to the original take priority. The order is: the scenario's own `compare`, the
 //! same system with one parameter changed, another system of the same pattern, and a system of another
 //! pattern.
+//!
+//! A *pattern* is a family of systems that solve the same problem, such as leader election.
 
 use netsplit_protocols::registry::{self, Algorithm, PATTERNS, Pattern};
 use netsplit_scenario::{Params, Scenario};
@@ -69,6 +71,7 @@ pub(super) fn scenarios_to_compare(experiment: &Experiment) -> Option<Vec<Candid
     let algorithm = experiment.instance().algorithm();
     let mut base = experiment.expanded_scenario();
     base.view.clear_cursor();
+    // The recorded semantics numbers belong to the original system, not to its alternatives.
     base.semantics = None;
     let baseline = Guarantees::new(algorithm, &base.system.params)?;
 
@@ -130,7 +133,8 @@ fn parameter_variants(algorithm: &'static Algorithm, base: &Scenario) -> Vec<Can
         match param.kind {
             Kind::Choice(options) => {
                 for option in options {
-                    add_variant(&labels::param_option(algorithm, param, *option), option.0.into());
+                    let option_id = option.0;
+                    add_variant(&labels::param_option(algorithm, param, *option), option_id.into());
                 }
             }
             Kind::Bool(_) => {
@@ -180,6 +184,7 @@ fn other_systems(base_algorithm: &Algorithm, base: &Scenario) -> Vec<Candidate> 
 fn is_compatible(a: &Algorithm, b: &Algorithm) -> bool {
     let prefixes = |algorithm: &Algorithm| algorithm.roles.iter().map(|role| role.prefix).collect::<Vec<_>>();
     let models = |algorithm: &Algorithm| {
+        // An object marked `aside` is used by the system's own nodes, not by the clients.
         let workload_objects = algorithm.operations.iter().filter(|object| !object.aside);
         workload_objects.map(|object| object.model).collect::<Vec<_>>()
     };

@@ -2,6 +2,9 @@
 //!
 //! The run pauses during each partition to probe the servers, and after each partition to see whether the
 //! replicas have converged. At the end, it counts requests and violations in the history.
+//!
+//! To *probe* a server is to send it a write and a read in a fork of the run. A server that fails a probe is
+//! listed as `silent`.
 
 use netsplit_checker::staleness::{self, Replica};
 use netsplit_checker::{Call, Event, Outcome, Record};
@@ -27,6 +30,8 @@ const CONVERGENCE_POLL_INTERVAL: u64 = 20_000_000;
 const SETTLING_TIME: u64 = 2_000_000_000;
 /// The times at which to probe, in tenths of the partition's length.
 const PROBE_TENTHS: [u64; 3] = [1, 5, 9];
+/// The client of a request whose sender is unknown. It is on no side of any partition.
+const UNKNOWN_CLIENT: u32 = u32::MAX;
 
 pub(super) struct MeasuredRun {
     experiment: Experiment,
@@ -112,6 +117,7 @@ impl MeasuredRun {
         let next_probe = self.next_probe_time();
         let next_poll = self.next_poll_time();
         let next_stop = [next_probe, next_poll].into_iter().flatten().fold(self.until, u64::min);
+        // Simulate up to the next stop. After the end, spend the budget on checking the history instead.
         if self.experiment.now() < next_stop {
             if !self.experiment.advance(next_stop, event_budget).done {
                 return;
@@ -140,6 +146,7 @@ impl MeasuredRun {
     /// The first poll is when the partition heals. The others follow at fixed intervals.
     fn next_poll_time(&self) -> Option<u64> {
         let healed_at = self.partitions.get(self.next_to_converge)?.to;
+        // Round up to the first poll that is strictly after the current time.
         let intervals =
             (self.experiment.now() + 1).saturating_sub(healed_at).div_ceil(CONVERGENCE_POLL_INTERVAL);
         Some(healed_at + intervals * CONVERGENCE_POLL_INTERVAL)
@@ -173,6 +180,7 @@ impl MeasuredRun {
         let next_has_started =
             self.partitions.get(self.next_to_converge + 1).is_some_and(|next| now >= next.from);
         let partition = &mut self.partitions[self.next_to_converge];
+        // Only the first poll, at the time of healing, records how many keys differ.
         if now <= partition.to {
             partition.differing = divergent_keys;
         }
@@ -281,7 +289,7 @@ fn workload_requests(experiment: &Experiment) -> Vec<Request> {
                     .process_owners
                     .get(record.process as usize)
                     .copied()
-                    .unwrap_or(u32::MAX),
+                    .unwrap_or(UNKNOWN_CLIENT),
                 is_read: matches!(call, Call::Read { .. }),
                 sent_at: record.time,
                 succeeded_at: completion.filter(is_success).map(|completion| completion.time),

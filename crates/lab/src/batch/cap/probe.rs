@@ -50,6 +50,7 @@ pub(super) fn probe(experiment: &Experiment) -> ProbeResult {
     let mut side_members =
         frame.partitions.first().map_or_else(Vec::new, |partition| partition.sides.clone());
     side_members.retain(|members| nodes(&frame, members).any(|node| node.is_present()));
+    // Subtracting from the maximum sorts the largest side first.
     small::sort_by_key(&mut side_members, |members| u64::MAX - server_names(members).len() as u64);
 
     let targets = choose_targets(&frame, &side_members);

@@ -10,7 +10,7 @@ use serde::Serialize;
 use crate::batch::compare::Comparison;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
-use crate::present::trace_window::TraceWindow;
+use crate::present::trace_window::{NO_NODE, TraceWindow};
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
 
@@ -38,11 +38,12 @@ impl Comparison<'_> {
     #[must_use]
     pub fn divergence(&self) -> Option<Divergence> {
         let Self { a, b, .. } = *self;
-        let (event, contents) = if a.scenario.system == b.scenario.system {
+        let (event, only_contents_differ) = if a.scenario.system == b.scenario.system {
             (first_different_hash(a, b)?, false)
         } else if let Some(event) = first_different_event(a, b) {
             (event, false)
         } else if a.scenario.system.algorithm == b.scenario.system.algorithm {
+            // The events match, but different parameters may still change what the messages contain.
             (first_different_hash(a, b)?, true)
         } else {
             return None;
@@ -50,7 +51,7 @@ impl Comparison<'_> {
         let (a_time, a_description) = describe_event(a, event);
         let (b_time, b_description) = describe_event(b, event);
         let time = a_time.into_iter().chain(b_time).min().unwrap_or(a.now().min(b.now()));
-        Some(Divergence { event, time, a: a_description, b: b_description, contents })
+        Some(Divergence { event, time, a: a_description, b: b_description, contents: only_contents_differ })
     }
 }
 
@@ -58,7 +59,7 @@ impl Comparison<'_> {
 fn describe_event(experiment: &Experiment, event: u64) -> (Option<u64>, String) {
     let window = TraceWindow::replay(experiment, event, event);
     let Some(record) = window.event(event) else { return (None, String::new()) };
-    let has_node = record.node != u32::MAX;
+    let has_node = record.node != NO_NODE;
     let subject = if has_node { experiment.node_name(record.node) } else { String::new() };
     let sentence = window.sentence(experiment, record);
     (Some(record.time), format!("{subject} {sentence}").trim_start().to_owned())

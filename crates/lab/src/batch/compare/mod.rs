@@ -100,6 +100,7 @@ impl Pair {
         if self.b.now() >= self.a.now() {
             self.a.advance(until_ns, event_budget);
         }
+        // `b` follows `a`, but not past `until_ns` unless it is already there.
         let b_target = self.a.now().min(until_ns.max(self.b.now()));
         self.b.advance(b_target, event_budget);
         let is_done = |run: &Experiment| run.now() >= until_ns.min(run.duration()) || run.finished();
@@ -233,6 +234,7 @@ fn compare_metrics(a_report: &Report, b_report: &Report) -> Vec<MetricComparison
     add_row("longest_queue", "", &|report| {
         report.metrics.queues.values().map(|queue| f64::from(queue.most)).reduce(f64::max)
     });
+    // Add the system-specific metrics that both runs have.
     for (id, &a) in &a_report.metrics.own {
         let Some(&b) = b_report.metrics.own.get(id) else { continue };
         let label = labels::metric(id);

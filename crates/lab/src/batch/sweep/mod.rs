@@ -135,9 +135,10 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
         record(name, *value);
     }
     let violated = report.verdicts.iter().filter(|verdict| verdict.is_violated());
-    let against = violated.map(|verdict| verdict.promise.clone()).collect();
+    let violated_ids = violated.map(|verdict| verdict.promise.clone()).collect();
     let verdicts = report.verdicts.into_iter().map(|verdict| (verdict.promise, verdict.verdict)).collect();
-    SeedResult { seed, trace_hash: report.trace_hash, events: report.events, values, verdicts, against }
+    let (trace_hash, events) = (report.trace_hash, report.events);
+    SeedResult { seed, trace_hash, events, values, verdicts, against: violated_ids }
 }
 
 /// Runs a sweep incrementally, so that a web page or worker stays responsive.
@@ -177,6 +178,7 @@ impl SweepRunner {
                 // Opening should not fail, because `new` has validated the scenario with another seed.
                 let next_seed = self.pending_seeds.next();
                 self.current = next_seed.and_then(|seed| Some((seed, open_seed(&self.scenario, seed).ok()?)));
+                // Charge one event for a finished seed, so that very short runs also use up the budget.
                 remaining -= 1;
             } else {
                 remaining = remaining.saturating_sub(experiment.events() - events_before);

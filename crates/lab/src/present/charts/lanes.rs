@@ -60,6 +60,7 @@ pub(crate) fn amounts(experiment: &Experiment) -> Vec<AmountLane> {
         // Round up, so that a small value remains visible.
         let peak = |samples: &[Sample]| samples.iter().filter_map(value).fold(0.0, f64::max).ceil() as u64;
         let values = samples_by_bucket().map(peak).collect();
+        // The lane has no label of its own, so this falls back to the name of the series.
         let label = labels::lane(algorithm, (*id, ""));
         Some(AmountLane { lane: (*id).to_owned(), label, bucket, values, gauge: true })
     };
@@ -68,6 +69,7 @@ pub(crate) fn amounts(experiment: &Experiment) -> Vec<AmountLane> {
         AmountLane { lane: id.to_owned(), label, bucket, values, gauge: false }
     };
 
+    // A node's load includes the jobs in service, so only the excess over its workers is queued.
     let queued = |sample: &Sample| -> u64 {
         let nodes = experiment.simulation.core().meta.iter().zip(&sample.load);
         let servers = nodes.filter(|(meta, _)| meta.workers > 0);

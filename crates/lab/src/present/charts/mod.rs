@@ -1,6 +1,9 @@
 //! Time series of a run: charts, plots against theory, and the lanes below the timeline.
 //!
 //! Time is divided into equal *buckets*, and a series has one value per bucket.
+//!
+//! The *cursor* is the current position in the run, and the *frontier* is the furthest time that has been
+//! simulated. They differ after a rewind.
 
 mod lanes;
 mod series;

@@ -1,4 +1,7 @@
 //! Builds charts and plots from the recorder's buckets and samples.
+//!
+//! The recorder divides the run into equal time *buckets*, and *samples* the system's state several times in
+//! each. A *series* is a value that the system declares for sampling: either a counter or a gauge.
 
 use netsplit_protocols::registry;
 use netsplit_sim::declare::Layout;
@@ -12,6 +15,8 @@ use crate::run::recording::records::Sample;
 
 /// With more servers than this, the queue chart shows the mean and maximum instead of one line per server.
 const MAX_QUEUE_LINES: usize = 12;
+/// The number of line segments in a theoretical curve.
+const THEORY_SEGMENTS: u32 = 48;
 
 pub(crate) fn charts(experiment: &Experiment) -> Vec<Chart> {
     let metrics = experiment.recorder.metrics();
@@ -31,7 +36,8 @@ pub(crate) fn charts(experiment: &Experiment) -> Vec<Chart> {
     let p50 = series(&|bucket| bucket.and_then(|bucket| bucket.quantile(0.5)));
     let p99: Vec<Option<f64>> = (0..bucket_count).map(|index| experiment.recorder.p99(index)).collect();
     let intended_p99 = series(&|bucket| bucket.and_then(|bucket| bucket.quantile_from_intended(0.99)));
-    // Add a line for latency from the intended start only if it exceeds the histograms' 1% resolution somewhere.
+    // A client that falls behind sends requests later than intended, which hides part of their latency. Add a
+    // line for latency from the intended start if it exceeds p99 by more than the histograms' 1% resolution.
     let pairs = || p99.iter().zip(&intended_p99);
     let differs = pairs().any(|pair| matches!(pair, (Some(p99), Some(intended)) if *intended > p99 * 1.01));
     let intended_line = differs.then(|| {
@@ -193,9 +199,6 @@ fn queue_chart(experiment: &Experiment, bucket: u64, bucket_count: usize) -> Opt
     Some(Chart { id: "queues".to_owned(), label, unit: String::new(), bucket, lines, log: false })
 }
 
-/// The number of line segments in a theoretical curve.
-const THEORY_SEGMENTS: u32 = 48;
-
 /// Builds the algorithm's plots against theory, up to the cursor.
 pub(crate) fn plots(experiment: &Experiment) -> Vec<Plot> {
     let samples = &experiment.recorder.samples;
@@ -204,8 +207,9 @@ pub(crate) fn plots(experiment: &Experiment) -> Vec<Plot> {
     let plot = |plot: &registry::Plot| {
         let series =
             |id: &str| experiment.instance().algorithm().series.iter().position(|series| series.id == id);
+        let x_id = plot.along;
         let (y_id, transform_y) = plot.up;
-        let (x_series, y_series) = (series(plot.along)?, series(y_id)?);
+        let (x_series, y_series) = (series(x_id)?, series(y_id)?);
         let value = |sample: &Sample, index: usize| sample.values.get(index).copied().flatten();
         let point = |sample| Some((value(sample, x_series)?, transform_y(value(sample, y_series)?)));
         let mut run: Vec<(f64, f64)> = samples.iter().filter_map(point).collect();
@@ -215,8 +219,8 @@ pub(crate) fn plots(experiment: &Experiment) -> Vec<Plot> {
         let x_values =
             (0..=THEORY_SEGMENTS).map(|index| right * f64::from(index) / f64::from(THEORY_SEGMENTS));
         let expected = x_values.map(|x| (x, (plot.theory)(x))).collect();
-        let [label, along, theory] = labels::plot(experiment.instance().algorithm(), plot.id);
-        Some(Plot { id: plot.id.to_owned(), label, along, theory, run, expected })
+        let [label, x_label, theory] = labels::plot(experiment.instance().algorithm(), plot.id);
+        Some(Plot { id: plot.id.to_owned(), label, along: x_label, theory, run, expected })
     };
     experiment.instance().algorithm().plots.iter().filter_map(plot).collect()
 }

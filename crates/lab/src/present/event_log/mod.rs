@@ -1,4 +1,7 @@
 //! The event log: a readable account of node decisions, faults, lost messages and failed operations.
+//!
+//! A *landmark* is a time that is worth jumping to, such as the start of a fault. The *cursor* is the current
+//! position in the run. After a rewind, the log also has entries beyond it.
 
 mod filter;
 pub(crate) mod sentences;
@@ -14,6 +17,9 @@ use sentences::to_entry;
 
 pub use filter::{FilteredLog, LogFilter};
 pub use subject::SentenceParts;
+
+/// A failed operation is a landmark only if the previous failure was longer ago than this (ns).
+const FAILURE_BURST_GAP: u64 = 1_000_000_000;
 
 /// An entry of the event log.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -101,6 +107,7 @@ string_id_enum! {
 }
 
 fn log_kind(event: &LogEvent) -> LogKind {
+    // The flag of a note means "notable", and that of a failure means "issued by the user".
     match event {
         LogEvent::Note(_, false) => LogKind::Note,
         LogEvent::Note(_, true) | LogEvent::InvariantViolation(_) => LogKind::Notable,
@@ -137,9 +144,6 @@ pub(crate) fn page_at_cursor(
     );
     LogPage { later: rows.len() - rows_before_cursor, rows, counts }
 }
-
-/// A failed operation is a landmark only if the previous failure was longer ago than this (ns).
-const FAILURE_BURST_GAP: u64 = 1_000_000_000;
 
 pub(crate) fn landmarks(experiment: &Experiment) -> Vec<u64> {
     let mut times: Vec<u64> = Vec::new();
@@ -197,7 +201,7 @@ impl EventLog<'_> {
         page_at_cursor(self.experiment, kind, before, after)
     }
 
-    /// Returns the sorted times (ns) worth jumping to, up to the frontier: notable decisions, violations, the
+    /// Returns the sorted times (ns) worth jumping to in the run so far: notable decisions, violations, the
     /// start and end of each fault, and the first failure of each burst of failed operations.
     #[must_use]
     pub fn landmarks(&self) -> Vec<u64> {

@@ -90,6 +90,7 @@ fn failure_sentence(
     let (id, cause) = match outcome {
         Outcome::Fail(cause) => ("entry-operation-failed", cause),
         Outcome::Unknown(cause) => ("entry-operation-unknown", cause),
+        // Not expected here, because the record is for a failure.
         Outcome::Ok(_) => ("entry-operation-unknown", Cause::Timeout),
     };
     let args = [
@@ -106,6 +107,7 @@ fn object_answer_sentence(experiment: &Experiment, log_record: &LogRecord) -> Op
     let mut event_records = records[records.partition_point(|record| record.event < log_record.event)..]
         .iter()
         .take_while(|record| record.event == log_record.event);
+    // Find the operation that this event completed for the log record's client.
     event_records.find_map(|record| match (&record.what, experiment.instance().history().call(record)) {
         (Event::Complete { invoke, .. }, Some(Call::Other(_)))
             if experiment.recorder.process_owners.get(record.process as usize) == Some(&log_record.node) =>
@@ -128,6 +130,7 @@ fn answer_sentence(
     };
     let id = match operation.function {
         Function::Read => "entry-answered-read",
+        // A compare-and-set returns 0 if the key did not hold the expected value.
         Function::Cas if value == Some(0) => "entry-answered-differs",
         Function::Delete => "entry-answered-delete",
         _ => "entry-answered-write",

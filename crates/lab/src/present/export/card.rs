@@ -6,6 +6,7 @@
 //! - `w` link, `z` partition line, `a` arc of the hash ring
 //! - `m` message, `c` log cell, `q` queued request
 //! - modifiers: `o` hollow, `d` dashed, `i` impaired link, `b` backdrop, `off` crashed, `ill` degraded
+//! - colors: `t0` to `t5` for terms, `s0` to `s6` for shards, and `g-` followed by a message's role
 
 use std::f64::consts::{PI, TAU};
 use std::fmt::Write as _;
@@ -206,8 +207,10 @@ fn tiered_layout(nodes: &[&NodeFrame]) -> Vec<Placement> {
     let mut tiers: Vec<u8> = nodes.iter().map(|node| node.tier).collect();
     tiers.sort_unstable();
     tiers.dedup();
+    // The x coordinates of the first and last columns.
     let (first, last) = if tiers.len() > 2 { (46.0, 190.0) } else { (78.0, 160.0) };
     let step = (last - first) / (tiers.len().max(2) - 1) as f64;
+    // Indexed by tier, which is a `u8`.
     let mut placed_per_tier = [0usize; 256];
     let placement = |node: &&NodeFrame| {
         let column = tiers.iter().position(|tier| *tier == node.tier).unwrap_or(0);
@@ -303,6 +306,7 @@ fn draw_ring_arcs(writer: &mut PathWriter, frame: &Frame, hue: &dyn Fn(u32) -> S
     let (x, y, radius) = (WIDTH / 2.0, HEIGHT / 2.0, 50.0);
     let mut segments: Vec<RingSegment> = Vec::new();
     for arc in &frame.ring {
+        // An arc that wraps around ends in the next turn.
         let to = if arc.to <= arc.from { arc.to + 1.0 } else { arc.to };
         let moving = arc.moving_from.is_some();
         match segments.last_mut().filter(|last| last.owner == arc.owner && last.moving == moving) {
@@ -339,7 +343,8 @@ fn draw_links(writer: &mut PathWriter, frame: &Frame, nodes: &[&NodeFrame], plac
         sides.enumerate().find(|(_, side)| side.contains(&id)).map(|(index, _)| index)
     };
     let is_tiered = frame.layout() == Layout::Tiers;
-    if !is_tiered && nodes.len() > MAX_DETAILED_NODES + 1 || nodes.len() > 2 * MAX_BEFORE_GRID {
+    let max_nodes = if is_tiered { 2 * MAX_BEFORE_GRID } else { MAX_DETAILED_NODES + 1 };
+    if nodes.len() > max_nodes {
         return;
     }
     for (index, (node, placement)) in nodes.iter().zip(placements).enumerate() {
@@ -368,6 +373,7 @@ fn draw_links(writer: &mut PathWriter, frame: &Frame, nodes: &[&NodeFrame], plac
 fn draw_node(writer: &mut PathWriter, node: &NodeFrame, placement: Placement, hue: &str) {
     let Placement { center: (x, y), radius, .. } = placement;
     let crashed = node.status() == NodeStatus::Crashed;
+    // Any other badge, such as a slow processor or a full disk, marks the node as degraded.
     let neutral_badges = ["crash", "pause", "left_out", "waits_for_a_lock"];
     let degraded = node.badges.iter().any(|(kind, _)| !neutral_badges.contains(&kind.as_str()));
     let boxed = matches!(node.body.as_str(), "client" | "backend");
@@ -433,6 +439,7 @@ fn draw_log_cells(
 
 /// Draws a dot for each request in service or waiting, to the right of the node.
 fn draw_queue(writer: &mut PathWriter, node: &NodeFrame, placement: Placement, longest: u32) {
+    // The smallest nodes, such as those in a grid, leave no room for a queue.
     let Some((serving, waiting, _)) = node.queue.filter(|_| placement.radius > 3.8) else { return };
     let total = serving + waiting;
     let class = if total == longest && total >= LONG_QUEUE { "q ill" } else { "q" };
@@ -500,6 +507,7 @@ fn draw_partition(writer: &mut PathWriter, frame: &Frame, placements: &[Placemen
     let tangent = (-normal.1, normal.0);
     let origin = (normal.0 * offset, normal.1 * offset);
     let midpoint = (WIDTH / 2.0 - origin.0) * tangent.0 + (HEIGHT / 2.0 - origin.1) * tangent.1;
+    // A steep line spans the height of the thumbnail. A flat one has a fixed length.
     let half_length = if tangent.1.abs() > 0.6 { 54.0 / tangent.1.abs() } else { 96.0 };
     let teeth = (half_length / 4.0) as i32;
     let point = |index: i32| {

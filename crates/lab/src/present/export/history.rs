@@ -1,4 +1,8 @@
 //! Exports client operations as lines of JSON, in the format of Jepsen and Maelstrom.
+//!
+//! Each operation has one line for its invocation and one for its completion. `type` is "invoke", "ok",
+//! "fail", or "info" if the outcome is unknown, and `f` names the operation. An *object* is the kind of data
+//! that an operation acts on, such as a register, a queue or a lock.
 
 use netsplit_checker::{Call, Event, ObjectCall, Outcome, Record};
 use netsplit_protocols::operations;
@@ -42,13 +46,16 @@ struct ObjectOperation {
 fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall) -> ObjectOperation {
     let function = function_of(call);
     let history = experiment.instance().history();
+    // Find the record's index. One event can write several records.
     let index = history.records().partition_point(|other| other.event < record.event);
     let index = index + history.records()[index..].iter().position(|other| other == record).unwrap_or(0);
+    // `answer` is `None` unless the operation succeeded. It then holds the returned value, if any.
     let (invoke, answer) = match &record.what {
         Event::Invoke(_) => (index, None),
         Event::Complete { invoke, outcome: Outcome::Ok(answer) } => (*invoke, Some(*answer)),
         Event::Complete { invoke, .. } => (*invoke, None),
     };
+    // A result with several values is stored as a list that is attached to the record.
     let list = if answer.is_some() { history.list(index) } else { &[] };
     let model = operations::object_for(experiment.instance().algorithm().operations, function)
         .map(|object| object.model);
@@ -61,12 +68,14 @@ fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall)
         Function::Add if is_counter => json!(call.value as i64),
         Function::Transfer => json!({ "from": call.key, "to": call.other, "amount": call.value }),
         Function::Balances => {
+            // The list alternates between an account and its balance.
             let balances = list.chunks_exact(2).map(|pair| (pair[0].to_string(), json!(pair[1] as i64)));
             answer.map_or(Value::Null, |_| balances.collect::<serde_json::Map<_, _>>().into())
         }
         Function::Transact => {
             let mut reads = Step::decode_reads(list).into_iter();
             let step = |step: Step| match step.append {
+                // A step that appends nothing is a read.
                 0 => json!(["r", step.key, reads.next()]),
                 element => json!(["append", step.key, element]),
             };
@@ -82,6 +91,7 @@ fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall)
         }
         other => other.id(),
     };
+    // These operations return 0 if the server declined them.
     let may_fail = matches!(function, Function::Transfer | Function::Remove | Function::Erase);
     ObjectOperation { name, value, rejected: may_fail && answer == Some(Some(0)) }
 }
@@ -133,6 +143,7 @@ pub fn history_line(experiment: &Experiment, record: &Record) -> String {
     }
     line["value"] = value;
     line["time"] = json!(record.time);
+    // A compare-and-set returns 0 if the comparison failed.
     if let (Call::Cas { .. }, Some(result)) = (call, outcome) {
         line["result"] = json!(result != Some(0));
     }

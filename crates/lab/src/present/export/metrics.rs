@@ -11,7 +11,9 @@ use crate::run::experiment::Experiment;
 /// Formats a number compactly, without a decimal point if it is an integer. Returns an empty string if it is
 /// not finite.
 fn format_number(value: f64) -> String {
-    if value.abs() < 1e15 && (value - value.trunc()).abs() <= 0.0 {
+    let is_integer = (value - value.trunc()).abs() <= 0.0;
+    // Below 1e15, an `f64` represents every integer exactly.
+    if is_integer && value.abs() < 1e15 {
         return (value as i64).to_string();
     }
     serde_json::Number::from_f64(value)
@@ -27,8 +29,8 @@ fn csv_field(text: &str) -> String {
     }
 }
 
-/// Exports all charts up to the frontier, with a header row, a row per bucket and a column per line. Missing
-/// values are empty.
+/// Exports all charts as far as the run has been simulated, with a header row, a row per time bucket and a
+/// column per line. Missing values are empty.
 #[must_use]
 pub fn csv(experiment: &Experiment) -> String {
     let charts = experiment.time_series().charts();
@@ -40,7 +42,7 @@ pub fn csv(experiment: &Experiment) -> String {
         }
     }
     let rows = columns.iter().map(|(_, values)| values.len()).max().unwrap_or(0);
-    let bucket = charts.first().map_or(0, |chart| chart.bucket);
+    let bucket_ns = charts.first().map_or(0, |chart| chart.bucket);
     let mut out = String::from("from_s");
     for (label, _) in &columns {
         out.push(',');
@@ -48,7 +50,7 @@ pub fn csv(experiment: &Experiment) -> String {
     }
     out.push_str("\r\n");
     for row in 0..rows {
-        out.push_str(&format_number(bucket as f64 * row as f64 / 1e9));
+        out.push_str(&format_number(bucket_ns as f64 * row as f64 / 1e9));
         for (_, values) in &columns {
             out.push(',');
             if let Some(value) = values.get(row).copied().flatten() {
@@ -138,6 +140,7 @@ pub fn prometheus(experiment: &Experiment) -> String {
         let max = |queue: &Queue| f64::from(queue.most);
         metrics.queues.iter().for_each(|(node, queue)| out.sample(name, &[("node", node)], max(queue)));
     }
+    // The system's own metrics follow the common ones.
     for (id, value) in &metrics.own {
         let is_counter =
             experiment.instance().algorithm().series.iter().any(|series| series.id == id && series.counts);

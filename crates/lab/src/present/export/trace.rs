@@ -1,10 +1,12 @@
 //! Exports the trace as text. The run is replayed in batches, so the whole trace is never held in memory.
+//!
+//! There are two formats: lines of JSON, and a log for ShiViz, a tool that visualizes vector clocks.
 
 use netsplit_sim::trace::{Kind, Record};
 
 use crate::catalog::ids::StringId;
 use crate::present::spacetime::clocks::LogicalClocks;
-use crate::present::trace_window::TraceWindow;
+use crate::present::trace_window::{NO_NODE, TraceWindow};
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
 
@@ -18,7 +20,7 @@ pub const SHIVIZ_PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 /// The host name used for faults and actions.
 const ENVIRONMENT: &str = "environment";
 
-/// Calls `visit` with each record of the events `from..=to`, stopping at the frontier.
+/// Calls `visit` with each record of the events `from..=to`, as far as the run has been simulated.
 fn for_each_record(
     experiment: &Experiment,
     from: u64,
@@ -63,7 +65,7 @@ fn json_string(text: &str) -> String {
 }
 
 fn host_name(experiment: &Experiment, node: u32) -> String {
-    if node == u32::MAX { ENVIRONMENT.to_owned() } else { experiment.node_name(node) }
+    if node == NO_NODE { ENVIRONMENT.to_owned() } else { experiment.node_name(node) }
 }
 
 /// Calls `write` with one line of JSON for each event in `from..=to`.
@@ -84,11 +86,12 @@ pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn F
             line.push_str(",\"cause\":");
             line.push_str(&record.cause().to_string());
         }
-        if record.peer != u32::MAX {
+        if record.peer != NO_NODE {
             line.push_str(",\"peer\":");
             line.push_str(&json_string(&experiment.node_name(record.peer)));
         }
-        if record.peer != u32::MAX && record.kind != Kind::Broken {
+        // A connection reset (`Broken`) has a peer but no message.
+        if record.peer != NO_NODE && record.kind != Kind::Broken {
             line.push_str(",\"message\":");
             line.push_str(&json_string(&TraceWindow::message_label(experiment, record)));
             line.push_str(",\"sent\":");

@@ -10,7 +10,7 @@ use netsplit_sim::view::{Detail, Group, RingArc};
 
 use crate::catalog::ids::{FaultType, StringId};
 use crate::i18n::{labels, text};
-use crate::present::frame::node::{add_held_badges, fault_badges, inspect_node, node_frame};
+use crate::present::frame::node::{add_peer_badges, fault_badges, inspect_node, node_frame};
 use crate::present::frame::node_cache::try_reuse;
 use crate::present::frame::sharding::{key_frame, ring_fraction, sharding_frame};
 use crate::present::frame::{
@@ -20,6 +20,8 @@ use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
 use crate::run::timeline::entry::Origin;
 
+/// The fault index of a partition that comes from neither the scenario nor chaos.
+const UNKNOWN_FAULT: usize = usize::MAX;
 /// How long a lost message remains in frames.
 const LOST_MESSAGE_VISIBLE_NS: u64 = 300_000_000;
 const MAX_LOST_MESSAGES: usize = 400;
@@ -60,7 +62,7 @@ fn update_frame(experiment: &Experiment, frame: &mut Frame, update: FrameUpdate)
     let overview = experiment.simulation.overview();
     let detail = if core.nodes.len() > MAX_NODES_WITH_CARDS { Detail::Dot } else { Detail::Card };
     let mut badges = fault_badges(experiment);
-    add_held_badges(&mut badges, &overview);
+    add_peer_badges(&mut badges, &overview);
     let no_badges = Vec::new();
     frame.layout.clear();
     frame.layout.push_str(experiment.instance().algorithm().layout.id());
@@ -68,6 +70,7 @@ fn update_frame(experiment: &Experiment, frame: &mut Frame, update: FrameUpdate)
     let mut role_names = Vec::new();
     for id in 0..core.nodes.len() as u32 {
         let badges = badges.get(&id).unwrap_or(&no_badges);
+        // Only dots are worth reusing, because only large clusters are expensive to rebuild.
         let previous = frame.nodes.get_mut(id as usize).filter(|_| detail == Detail::Dot);
         if previous.is_some_and(|previous| try_reuse(experiment, id, previous, badges, &mut role_names)) {
             continue;
@@ -177,6 +180,7 @@ fn faulty_links(core: &Core) -> Vec<LinkFrame> {
         };
         let directed = fault.directed || fault.kind == FaultKind::OneWay;
         let from = core.selected(&fault.from);
+        // A fault without receivers affects the links to all nodes.
         let to = if fault.to.is_empty() {
             (0..core.nodes.len() as u32).map(NodeId).collect()
         } else {
@@ -204,6 +208,7 @@ fn partitions(experiment: &Experiment) -> Vec<PartitionFrame> {
         let FaultKind::Partition(groups) = &fault.kind else { continue };
         let mut sides: Vec<Vec<u32>> =
             groups.iter().map(|group| core.selected(group).iter().map(|node| node.0).collect()).collect();
+        // The nodes that the fault does not list form one more side.
         let is_unlisted = |id: &u32| !sides.iter().any(|side: &Vec<u32>| side.contains(id));
         let rest: Vec<u32> = (0..core.nodes.len() as u32).filter(is_unlisted).collect();
         sides.push(rest);
@@ -214,7 +219,7 @@ fn partitions(experiment: &Experiment) -> Vec<PartitionFrame> {
         let fault = match experiment.timeline.origin(index) {
             Some(Origin::Fault(position)) => position,
             Some(Origin::Chaos(position)) => experiment.scenario.faults.len() + position,
-            _ => usize::MAX,
+            _ => UNKNOWN_FAULT,
         };
         partitions.push(PartitionFrame { fault, sides });
     }
@@ -243,7 +248,7 @@ impl Experiment {
     }
 
     /// Looks up where the key named `key` is stored. Returns `None` if the name is blank or the system does
-    /// not partition its keys.
+    /// not shard its keys.
     #[must_use]
     pub fn locate_key(&self, key: &str) -> Option<KeyFrame> {
         key_frame(self, key)

@@ -63,7 +63,8 @@ impl NodeFrame {
 }
 
 impl LinkFrame {
-    /// The fault that affects the link. Each direction of a link has its own frame, so a one-way cut is a [`FaultType::Cut`].
+    /// The fault that affects the link. Each direction of a link has its own frame, so a one-way cut is a
+    /// [`FaultType::Cut`].
     #[must_use]
     pub fn fault_type(&self) -> Option<FaultType> {
         FaultType::from_id(&self.state)

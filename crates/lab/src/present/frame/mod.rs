@@ -4,6 +4,19 @@
 //! a screenshot or a test. Nodes are referred to by number, times are in nanoseconds, and a *hue* is an index
 //! into the frontend's color palette, where 0 is neutral. Fields that hold one of a fixed set of strings have
 //! typed accessors, such as [`NodeFrame::status()`].
+//!
+//! The field names are also JSON keys, so compatibility fixes them. These are the ones that do not explain
+//! themselves:
+//!
+//! | Field | Meaning |
+//! | --- | --- |
+//! | [`Frame::split`] | The sharding of keys. Network partitions are in `partitions`. |
+//! | [`Frame::sought`] | The ring position of the key being looked up |
+//! | [`KeyFrame::heir`], [`KeyFrame::way`] | A key's next owner, and the route of a request for it |
+//! | [`NodeFrame::cells_are`] | The title of `cells` |
+//! | [`NodeFrame::told`] | Acknowledged writes that are unreplicated or lost |
+//! | [`NodeFrame::inside`], [`NodeInternals::lives`] | A node's internals, and its incarnations |
+//! | [`MessageFrame::left`] | The departure time of the latest transmission |
 
 mod build;
 pub(crate) mod kinds;
@@ -35,7 +48,7 @@ pub struct Frame {
     pub partitions: Vec<PartitionFrame>,
     /// The actual hash ring, as opposed to any node's view of it. Empty if the system has none.
     pub ring: Vec<ArcFrame>,
-    /// How keys are partitioned across servers, if they are.
+    /// How keys are sharded across servers, if they are.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub split: Option<Box<ShardingFrame>>,
     /// Groups of related nodes.
@@ -61,15 +74,16 @@ pub struct GroupFrame {
     pub awaited: bool,
 }
 
-/// How keys are partitioned across servers.
+/// How keys are sharded across servers.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ShardingFrame {
     /// Each server's share of the keys and the load.
     pub shares: Vec<ShareFrame>,
-    /// The ranges or slots in key order, as `(label, relative width, hue, is stable)`. Empty if the system
-    /// uses a hash ring.
+    /// The ranges or slots in key order, as `(label, relative width, hue, is stable)`. A range is not
+    /// stable while it is in transition, such as being moved. Empty if the system uses a hash ring.
     pub map: Vec<(String, u32, u32, bool)>,
-    /// The fraction of keys that has moved so far, as `(actual, expected in theory, with hash modulo N)`.
+    /// The fraction of keys that has moved so far, as `(actual, theory, modulo)`. For comparison, `theory` is
+    /// the expected fraction, and `modulo` is the fraction that placing keys by `hash % N` would move.
     pub moved: Option<(f64, f64, f64)>,
     /// The number of requests so far that reached the wrong server.
     pub misrouted: Option<u64>,
@@ -93,7 +107,7 @@ pub struct ShareFrame {
 /// Where a key is stored, and how requests reach it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct KeyFrame {
-    /// The steps that map the key to its partition, each as `(label, value)`.
+    /// The steps that map the key to its shard, each as `(label, value)`.
     pub hash: Vec<(String, String)>,
     /// The key's position on the hash ring, from 0 to 1.
     pub at: Option<f64>,
@@ -108,6 +122,16 @@ pub struct KeyFrame {
 }
 
 /// The displayed state of one node.
+///
+/// Four fields have similar names. A Raft leader shows the difference:
+///
+/// - `role` ("server") is the node's job in the system, which never changes.
+/// - `state` ("Leader") is its current protocol state, as text for the user.
+/// - `mark` ("leader") selects the symbol that is drawn for that state.
+/// - `status` ("up") is the condition of its process, whatever the protocol.
+///
+/// The fields from `id` to `badges` identify the node and set its appearance. Those from `queue` to `trees`
+/// are its contents, which appear on the stage or in the *inspector*, the panel for the selected node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct NodeFrame {
     /// The node's number.
@@ -120,17 +144,17 @@ pub struct NodeFrame {
     pub tier: u8,
     /// Whether the node is a client, which issues operations.
     pub client: bool,
-    /// The node's shape: "ring", "client", "balancer" or "backend".
+    /// The node's shape: "ring" (a round server), "client", "balancer" or "backend".
     pub body: String,
     /// The node's current protocol state, such as "Leader" or "Follower".
     pub state: String,
-    /// The status marker: "none", "leader", "leader_in_doubt", "candidate" or "joining".
+    /// The symbol for `state`: "none", "leader", "leader_in_doubt", "candidate" or "joining".
     pub mark: String,
     /// The progress of a joining node, from 0 to 1. It is 1 for a leader, and otherwise 0.
     pub progress: f32,
     /// The node's color.
     pub hue: u32,
-    /// The style to use if the node is drawn as a dot: "" (filled), "faint", "fresh" or "ring".
+    /// The node's style in a large cluster, where nodes are dots: "" (filled), "faint", "fresh" or "ring".
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub dot: String,
     /// A second line of text inside the node, such as "term 3".
@@ -154,7 +178,7 @@ pub struct NodeFrame {
     /// Acknowledged writes that are unreplicated or lost, if there are any worth reporting.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub told: Option<Box<UnsafeWritesFrame>>,
-    /// Facts for the node's card and the inspector, as `(label, value)`. A line of text has an empty label.
+    /// Labeled values from the node's state, as `(label, value)`. A plain line of text has an empty label.
     pub facts: Vec<(String, String)>,
     /// Tables for the inspector, as `(title, rows)`. A row is `(label, value, hue)`.
     pub tables: Vec<(String, Vec<(String, String, u32)>)>,
@@ -178,7 +202,7 @@ pub struct NodeFrame {
 pub struct UnsafeWritesFrame {
     /// The number of acknowledged writes that exist only on this node.
     pub alone: u64,
-    /// The number of log entries that follow those writes.
+    /// The number of log entries that follow the writes counted in `alone`.
     pub after: u64,
     /// The number of acknowledged writes that this node has discarded.
     pub lost: u64,
@@ -227,14 +251,14 @@ pub struct MessageFrame {
     pub kind: u8,
     /// Whether the message was lost.
     pub lost: bool,
-    /// Whether the message is blocked by a cut link or a dead machine. Its stream will retransmit it.
+    /// Whether the message is blocked by a cut link or a dead machine. Its TCP stream will retransmit it.
     #[serde(default)]
     pub held: bool,
     /// When the message was last transmitted. This is later than `sent` after a retransmission.
     #[serde(default)]
     pub left: u64,
-    /// The name by which a fault can target this message, such as "n1>n2@12.480123456". Empty for lost
-    /// messages, and unless [`FrameUpdate::message_ids`] is set.
+    /// The name by which a fault can target this message, such as "n1>n2@12.480123456". It is filled in
+    /// only if [`FrameUpdate::message_ids`] is set, and never for a lost message.
     pub id: String,
 }
 
@@ -243,8 +267,9 @@ impl MessageFrame {
     #[must_use]
     pub fn is_same_message(&self, other: &Self) -> bool {
         let identity = |message: &Self| (message.from, message.to, message.sent, message.kind);
-        // A loss or a retransmission changes the due time.
-        let rescheduled = |message: &Self| message.lost || message.held || message.left > message.sent;
+        // The due time tells apart messages that were sent together, but a loss or retransmission changes it.
+        let retransmitted = |message: &Self| message.left > message.sent;
+        let rescheduled = |message: &Self| message.lost || message.held || retransmitted(message);
         identity(self) == identity(other)
             && (self.due == other.due || rescheduled(self) || rescheduled(other))
     }

@@ -1,4 +1,7 @@
 //! Builds the frame of a single node.
+//!
+//! A system describes a node as a *view*: a list of items such as timers, log entries and tables. This module
+//! translates the view and adds what the engine knows, such as crashes and active faults.
 
 use netsplit_protocols::parts::names;
 use netsplit_sim::NodeId;
@@ -25,7 +28,7 @@ pub(super) fn inspect_node(experiment: &Experiment, id: u32) -> NodeFrame {
         return NodeFrame::default();
     }
     let mut badges = fault_badges(experiment);
-    add_held_badges(&mut badges, &experiment.simulation.overview());
+    add_peer_badges(&mut badges, &experiment.simulation.overview());
     let mut frame = node_frame(experiment, id, Detail::Full, badges.remove(&id).unwrap_or_default());
     let node = NodeId(id);
     let internals = frame.inside.get_or_insert_default();
@@ -45,6 +48,7 @@ fn incarnations(experiment: &Experiment, id: u32) -> Vec<Incarnation> {
         .iter()
         .filter(|change| change.node == id && change.event <= experiment.events());
     for change in changes {
+        // `crash_lost_writes` is `None` for a start and `Some` for a crash.
         match (change.crash_lost_writes, incarnations.last_mut()) {
             (None, _) => incarnations.push(Incarnation { from: change.time, to: None, lost: 0 }),
             (Some(lost), Some(incarnation)) => (incarnation.to, incarnation.lost) = (Some(change.time), lost),
@@ -85,7 +89,7 @@ pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<(String, Str
 }
 
 /// Adds the badges that show how other nodes regard a node, such as a backend that a balancer has excluded.
-pub(super) fn add_held_badges(badges: &mut Map<u32, Vec<(String, String)>>, overview: &ClusterView) {
+pub(super) fn add_peer_badges(badges: &mut Map<u32, Vec<(String, String)>>, overview: &ClusterView) {
     for (node, badge) in &overview.held {
         badges.get_or_insert_with(*node, Vec::new).push(((*badge).to_owned(), String::new()));
     }
@@ -157,18 +161,21 @@ fn add_item(experiment: &Experiment, frame: &mut NodeFrame, item: Item, detail: 
             }
         }
         Item::Queue(busy, waiting, limit) => frame.queue = Some((busy, waiting, limit)),
+        // Only the space-time diagram shows these intervals.
         Item::Lasting(_) => {}
         Item::Interval(label, from, to) | Item::Clock(label, from, to) => {
             let span = format!("{} – {}", format_time(from), format_time(to));
             frame.facts.push((text::translate_label(label), span));
         }
         Item::Cells(title, cells) => {
+            // Cells are assumed to be a log, so only other kinds of cells need a title.
             if detail == Detail::Full && !title.ends_with("log") {
                 frame.cells_are = text::translate_label(title);
             }
             frame.cells = cells.into_iter().map(|cell| (cell.label, cell.hue, cell.solid)).collect();
         }
         Item::Told(UnsafeWrites { alone, after, lost, gone }) => {
+            // `alone` counts the writes that only this node has, and `gone` lists recently lost ones.
             let alone = if alone > NORMAL_REPLICATION_LAG { alone } else { 0 };
             let gone: Vec<_> = gone.into_iter().map(|cell| (cell.label, cell.hue)).collect();
             let is_noteworthy = alone > 0 || !gone.is_empty();
@@ -189,12 +196,11 @@ fn add_item(experiment: &Experiment, frame: &mut NodeFrame, item: Item, detail: 
         Item::Ring(arcs) => {
             // The ring appears twice: unrolled into a strip, which shows each owner's share, and as a table.
             let segment = |arc: &RingArc| {
-                (
-                    experiment.node_name(arc.owner),
-                    arc.to.wrapping_sub(arc.from),
-                    arc.owner + 1,
-                    arc.moving_from.is_none(),
-                )
+                let width = arc.to.wrapping_sub(arc.from);
+                // Hue 0 is neutral, so the owners' hues start at 1.
+                let hue = arc.owner + 1;
+                let is_stable = arc.moving_from.is_none();
+                (experiment.node_name(arc.owner), width, hue, is_stable)
             };
             frame.strips.push((text::translate("ring-title", &[]), arcs.iter().map(segment).collect()));
             let rows = arcs.iter().map(|arc| {
@@ -236,16 +242,18 @@ fn accessible_name(frame: &NodeFrame) -> String {
     } else {
         parts.push(text::translate(&format!("status-{}", frame.status), &[]));
         if frame.status() == NodeStatus::Crashed && !frame.caption.is_empty() {
+            // A crashed node's caption describes what is on its disk.
             parts.push(text::translate("status-kept", &[("what", frame.caption.clone())]));
         }
     }
+    // Skip the badges that would repeat the status.
     let badges = frame.badges.iter().filter(|(kind, _)| *kind != frame.status && kind != "crash");
     for (kind, amount) in badges {
         parts.push(format!("{} {amount}", labels::fault(kind)).trim_end().to_owned());
     }
-    if let Some(writes) = &frame.told {
-        let (id, count) =
-            if writes.alone > 0 { ("told-alone", writes.alone) } else { ("told-lost", writes.lost) };
+    if let Some(unsafe_writes) = &frame.told {
+        let (unreplicated, lost) = (unsafe_writes.alone, unsafe_writes.lost);
+        let (id, count) = if unreplicated > 0 { ("told-alone", unreplicated) } else { ("told-lost", lost) };
         parts.push(text::translate_count(id, count));
     }
     parts.retain(|part| !part.is_empty());

@@ -1,4 +1,4 @@
-//! Builds the frames that show how keys are partitioned across servers, and where a single key is stored.
+//! Builds the frames that show how keys are sharded across servers, and where a single key is stored.
 
 use netsplit_sim::view::{KeyLocation, Partitioning, ServerShare};
 
@@ -9,16 +9,16 @@ use crate::run::experiment::Experiment;
 /// The period over which a server's load is measured.
 const LOAD_WINDOW_NS: u64 = 3_000_000_000;
 
-/// Builds the partitioning summary. Returns `None` if the system does not partition its keys.
+/// Builds the sharding summary. Returns `None` if the system does not shard its keys.
 pub(super) fn sharding_frame(
     experiment: &Experiment,
-    split: &Partitioning,
+    sharding: &Partitioning,
     nodes: &[NodeFrame],
 ) -> Option<Box<ShardingFrame>> {
-    if split.shares.is_empty() && split.map.is_empty() {
+    if sharding.shares.is_empty() && sharding.map.is_empty() {
         return None;
     }
-    let recent = recent_requests(experiment, &split.shares);
+    let recent = recent_requests(experiment, &sharding.shares);
     let total = recent.iter().sum::<u64>().max(1) as f64;
     let share = |(share, served): (&ServerShare, &u64)| ShareFrame {
         id: share.node,
@@ -27,15 +27,15 @@ pub(super) fn sharding_frame(
         keys: share.keys,
         load: *served as f64 / total,
     };
-    let map = split
+    let map = sharding
         .map
         .iter()
         .map(|range| (text::render_localized(range.label.clone()), range.width, range.hue, range.solid));
     Some(Box::new(ShardingFrame {
-        shares: split.shares.iter().zip(&recent).map(share).collect(),
+        shares: sharding.shares.iter().zip(&recent).map(share).collect(),
         map: map.collect(),
-        moved: split.moved.map(|moved| (moved.share, moved.theory, moved.modulo)),
-        misrouted: split.misrouted,
+        moved: sharding.moved.map(|moved| (moved.share, moved.theory, moved.modulo)),
+        misrouted: sharding.misrouted,
     }))
 }
 
@@ -57,14 +57,14 @@ fn recent_requests(experiment: &Experiment, shares: &[ServerShare]) -> Vec<u64> 
 pub(super) fn key_frame(experiment: &Experiment, key: &str) -> Option<KeyFrame> {
     let key = key.trim();
     let location = (!key.is_empty()).then(|| experiment.simulation.find(key)).flatten()?;
-    let KeyLocation { hash, at, owner, replicas, heir, way } = location;
+    let KeyLocation { hash, at: ring_position, owner, replicas, heir: next_owner, way: route } = location;
     Some(KeyFrame {
         hash: hash.into_iter().map(|(label, value)| (text::translate_label(label), value)).collect(),
-        at: at.map(ring_fraction),
+        at: ring_position.map(ring_fraction),
         owner: owner.map(|node| experiment.node_name(node)),
         replicas: replicas.into_iter().map(|node| experiment.node_name(node)).collect(),
-        heir: heir.map(|node| experiment.node_name(node)),
-        way: way.iter().map(|step| text::render_text(step, |node| experiment.node_name(node))).collect(),
+        heir: next_owner.map(|node| experiment.node_name(node)),
+        way: route.iter().map(|step| text::render_text(step, |node| experiment.node_name(node))).collect(),
     })
 }
 

@@ -9,6 +9,7 @@ use netsplit_sim::trace::{Kind, Record};
 use crate::catalog::ids::StringId;
 use crate::present::spacetime::intervals::IntervalTracker;
 use crate::present::spacetime::{EventDot, Lane, MessageArrow, SpaceTime};
+use crate::present::trace_window::NO_NODE;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
 
@@ -19,7 +20,8 @@ const CLOCK_INTERVALS: u64 = 8;
 #[must_use]
 pub fn space_time(experiment: &Experiment, from: u64, to: u64, max_events: usize) -> SpaceTime {
     let mut builder = SpaceTimeBuilder::new(experiment, from, to, max_events);
-    builder.advance(experiment, u64::MAX);
+    let unlimited_budget = u64::MAX;
+    builder.advance(experiment, unlimited_budget);
     builder.finish(experiment)
 }
 
@@ -68,6 +70,7 @@ impl SpaceTimeBuilder {
         let budget_end = replay.simulation.events().saturating_add(budget);
         let event_before_window = match self.event_before_window {
             Some(event_before_window) => event_before_window,
+            // First replay up to the start of the window, without tracing.
             None if self.from > 0 && !replay.run(experiment, self.from - 1, budget) => return false,
             None => {
                 self.intervals.observe_initial(&*replay.simulation);
@@ -109,7 +112,7 @@ impl SpaceTimeBuilder {
             );
             for record in &records[first_new..] {
                 match record.node {
-                    u32::MAX => self.intervals.observe_all(&*replay.simulation),
+                    NO_NODE => self.intervals.observe_all(&*replay.simulation),
                     node => self.intervals.observe(&*replay.simulation, node as usize),
                 }
             }
@@ -128,8 +131,8 @@ impl SpaceTimeBuilder {
         let from = self.from;
         let simulation = self.replay.simulation;
         let event_before_window = self.event_before_window.unwrap_or_default();
-        let cut = simulation.events() >= event_before_window.saturating_add(self.max_events as u64);
-        let to = if cut { simulation.now() } else { self.to };
+        let is_truncated = simulation.events() >= event_before_window.saturating_add(self.max_events as u64);
+        let to = if is_truncated { simulation.now() } else { self.to };
         let dot = |record: &Record| EventDot {
             event: record.event,
             time: record.time,
@@ -145,7 +148,7 @@ impl SpaceTimeBuilder {
         let messages = in_window.filter(|record| {
             matches!(record.kind, Kind::Arrive | Kind::Lost)
                 && record.peer != record.node
-                && record.peer != u32::MAX
+                && record.peer != NO_NODE
         });
         let mut arrows: Vec<MessageArrow> = messages
             .map(|record| MessageArrow {
@@ -172,7 +175,7 @@ impl SpaceTimeBuilder {
             Lane { clock, spans, readings, ..lane(experiment, node, (from, to)) }
         });
         let lanes = lanes.filter(|lane| lane.born.is_some()).collect();
-        SpaceTime { from, to, lanes, events, arrows, cut }
+        SpaceTime { from, to, lanes, events, arrows, cut: is_truncated }
     }
 }
 
@@ -187,6 +190,7 @@ fn in_flight_arrows(core: &Core, window_end: u64) -> Vec<MessageArrow> {
     };
     let to_arrow = |message: &InFlight| {
         let head = blocker(message).unwrap_or(message);
+        // The message reaches the cut halfway along the link.
         let held_since = message.sent.saturating_add(core.median_latency(message.from, message.to) / 2);
         // The release time is unknown while the link is still blocked.
         let still_held = head.held && (head.left <= core.now || is_blocked(core, message.from, message.to));
@@ -203,7 +207,7 @@ fn in_flight_arrows(core: &Core, window_end: u64) -> Vec<MessageArrow> {
     in_flight.iter().map(to_arrow).collect()
 }
 
-/// A fault that cuts links from `start` to `end` (ns).
+/// A fault that cuts links from `start` to `end` (ns). `end` is `u64::MAX` if it never heals.
 struct LinkCut {
     start: u64,
     end: u64,
@@ -225,7 +229,8 @@ fn is_blocked(core: &Core, from: NodeId, to: NodeId) -> bool {
     core.is_cut(from, to) || !core.nodes[to.index()].up
 }
 
-/// Infers [`MessageArrow::held`] for a message that has arrived or been lost, since the trace does not record it.
+/// Infers [`MessageArrow::held`] for a message that has arrived or been lost, since the trace does not
+/// record it.
 ///
 /// A cut delays a stream's message by at least one retransmission timeout. A message that a stream lost after
 /// that long was held until the connection was reset.
@@ -239,6 +244,7 @@ fn held_period(core: &Core, cuts: &[LinkCut], arrow: &MessageArrow) -> Option<(u
         return None;
     }
     let latency = core.median_latency(from, to);
+    // The message reaches the cut halfway along the link.
     let since = arrow.sent.saturating_add(latency / 2);
     if arrow.lost {
         return Some((since, None));
@@ -261,9 +267,10 @@ fn lane(experiment: &Experiment, node: u32, window: (u64, u64)) -> Lane {
     // A node is down from each crash until its next start.
     let mut down = Vec::new();
     let mut down_since = None;
-    let mut born = None;
+    let mut first_start = None;
     for transition in experiment.recorder.lifecycle.iter().filter(|transition| transition.node == node) {
-        born = born.or(Some(transition.time));
+        first_start = first_start.or(Some(transition.time));
+        // `crash_lost_writes` is `Some` for a crash and `None` for a start.
         match (transition.crash_lost_writes, down_since) {
             (Some(_), _) => down_since = Some(transition.time),
             (None, Some(from)) => {
@@ -275,7 +282,7 @@ fn lane(experiment: &Experiment, node: u32, window: (u64, u64)) -> Lane {
     }
     down.extend(down_since.map(|from| (from, u64::MAX)));
     let (down, paused) = (clip(down), clip(paused_periods(experiment, node)));
-    Lane { node, name: experiment.node_name(node), born, down, paused, ..Lane::default() }
+    Lane { node, name: experiment.node_name(node), born: first_start, down, paused, ..Lane::default() }
 }
 
 /// Returns the periods in which faults paused `node`. A restart ends a pause early.
@@ -292,7 +299,7 @@ fn paused_periods(experiment: &Experiment, node: u32) -> Vec<(u64, u64)> {
                 ));
             }
             FaultKind::Restart if targets_node() => {
-                spans.iter_mut().for_each(|span| span.1 = span.1.min(fault.at.max(span.0)));
+                spans.iter_mut().for_each(|(start, end)| *end = (*end).min(fault.at.max(*start)));
             }
             _ => {}
         }

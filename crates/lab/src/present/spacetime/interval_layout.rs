@@ -3,6 +3,10 @@
 //!
 //! Labels are placed greedily in order of importance, and a label that does not fit is dropped. The canvas
 //! and the SVG export share this layout. Positions and lengths are in pixels.
+//!
+//! Compatibility fixes the names of the public fields: `wide` is a width, `tall` a height, `form` a style,
+//! `over` an expiry and `date` a timestamp. `doubts` are uncertainty bars, `words` are labels, and a *span*
+//! is an [`Interval`].
 
 use netsplit_sim::small;
 
@@ -17,7 +21,7 @@ use crate::present::spacetime::intervals::{ClockReading, Interval};
 const LINE_HEIGHT: f64 = 13.0;
 /// The distance from the middle of a line of text down to its baseline.
 const BASELINE_OFFSET: f64 = 4.0;
-/// Lanes lower than this show no intervals.
+/// Lanes thinner than this show no intervals.
 const MIN_LANE_HEIGHT: f64 = 9.0;
 /// Narrower bars get no label, because it would hide their surroundings.
 const MIN_LABELED_WIDTH: f64 = 9.0;
@@ -25,6 +29,8 @@ const MIN_LABELED_WIDTH: f64 = 9.0;
 const MIN_UNCERTAINTY_WIDTH: f64 = 10.0;
 /// The maximum number of bars to label. It applies once to waits, and once to locks and leases together.
 const MAX_LABELED_BARS: usize = 60;
+/// The interval styles, in the order in which they get space for labels.
+const STYLES_BY_PRIORITY: [&str; 3] = ["wait", "lock", "lease"];
 
 /// The geometry of the diagram being drawn.
 pub struct Viewport<'a> {
@@ -45,7 +51,7 @@ pub struct Viewport<'a> {
 /// The bar for a lease, lock or wait.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct IntervalBar {
-    /// The id of a [`IntervalStyle`]: "lease", "lock" or "wait".
+    /// The id of an [`IntervalStyle`]: "lease", "lock" or "wait".
     pub form: &'static str,
     /// The hue class, which selects the bar's color.
     pub hue: u32,
@@ -128,9 +134,6 @@ struct PendingBar<'a> {
     bar: IntervalBar,
     span: &'a Interval,
 }
-
-/// The interval styles, in the order in which they get space for labels.
-const STYLES_BY_PRIORITY: [&str; 3] = ["wait", "lock", "lease"];
 
 /// The areas that new labels must avoid.
 struct OccupiedAreas<'a> {
@@ -220,7 +223,9 @@ pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
     }
     // Sort by priority (the high bits), then by descending width.
     small::sort_by_key(&mut pending, |PendingBar { priority, bar, .. }| {
-        (priority << 40) + (1 << 39) - (bar.x.1 - bar.x.0) as u64
+        let width = (bar.x.1 - bar.x.0) as u64;
+        // Adding 2^39 keeps the subtraction from borrowing from the priority.
+        (priority << 40) + (1 << 39) - width
     });
     let locks_and_leases = pending.split_off(pending.iter().take_while(|bar| bar.priority == 0).count());
     let waits = pending;
@@ -255,6 +260,7 @@ fn place_bars<'a>(
     let lane_height = viewport.lane;
     let form = spans.first().map_or("", |span| span.form);
     let wait_clearance = if has_waits { wait_half_height(lane_height) + 3.0 } else { 0.0 };
+    // Rows of locks are 5 px apart, so their number depends on the lane's height.
     let max_rows =
         if form == "lock" { ((lane_height / 2.0 - 4.0) / 5.0).clamp(1.0, 5.0) as usize } else { 4 };
     let (rows, count) = assign_rows(spans, max_rows);
@@ -282,7 +288,9 @@ fn place_bars<'a>(
         let (from, to) = ((viewport.x)(span.from), (viewport.x)(span.to));
         let x = (from.max(viewport.left), to.min(viewport.right));
         let (top, tall) = place(row?);
-        let ends = (!span.before && from >= viewport.left, !span.after && to <= viewport.right);
+        let is_start_visible = !span.before && from >= viewport.left;
+        let is_end_visible = !span.after && to <= viewport.right;
+        let ends = (is_start_visible, is_end_visible);
         let over = span.over.map(|at| (viewport.x)(at).max(x.0)).filter(|at| *at < x.1);
         let bar = IntervalBar { form: span.form, hue: span.hue, x, ends, top, tall, over };
         (x.1 - x.0 >= 1.0).then_some((bar, *span))
@@ -309,6 +317,7 @@ fn label_baselines(y: f64, lane_height: f64) -> impl Iterator<Item = f64> + Clon
 /// Places a bar's description and, if it has expired, a label at the expiry. Omits labels that do not fit.
 fn bar_labels(bar: &IntervalBar, span: &Interval, y: f64, occupied: &mut OccupiedAreas<'_>) -> Vec<Label> {
     let (from, to) = bar.x;
+    // A wait's duration is known only if it starts and ends within the window.
     let is_complete_wait = bar.form == "wait" && !span.before && !span.after;
     let text = if is_complete_wait {
         format!("{}, {}", span.label, format_rounded_duration(span.to - span.from))
@@ -349,7 +358,8 @@ fn place_uncertainty(
     if x.1 - x.0 < MIN_UNCERTAINTY_WIDTH || at < viewport.left || at > viewport.right {
         return None;
     }
-    let text = match (reading.ends, reading.is_surely_past()) {
+    let is_end_of_wait = reading.ends;
+    let text = match (is_end_of_wait, reading.is_surely_past()) {
         (false, _) => translate("lasting-date", &[("date", format_time(reading.date))]),
         (true, true) => translate("lasting-past", &[]),
         (true, false) => translate("lasting-not-past", &[]),

@@ -4,6 +4,9 @@
 //! During replay, the tracker reads a node's view after each of its events, and again whenever an interval
 //! expires on the node's own clock. [`interval_layout`](crate::present::spacetime::interval_layout) positions
 //! the results.
+//!
+//! *True time* is the simulation's time, from which a node's clock can differ. Compatibility fixes some field
+//! names: `form` is a style, `over` an expiry time and `date` a timestamp. A *span* is an [`Interval`].
 
 use netsplit_sim::view::{Detail, IntervalStyle, Item, Text, TimelineInterval};
 use netsplit_sim::{NodeId, Simulation};
@@ -135,9 +138,10 @@ impl IntervalTracker {
         let (now, clock) = (core.now, core.clock(id));
         let (mut items, clock_bounds) =
             if core.nodes[node].up { observe_intervals(simulation, id) } else { (Vec::new(), None) };
+        // Only a wait has clock readings: one when it starts, and one when it `ends`.
         let reading = |item: &TimelineInterval, ends: bool| {
-            let (date, (earliest, latest)) =
-                (item.until.filter(|_| item.form == IntervalStyle::Wait)?, clock_bounds?);
+            let date = item.until.filter(|_| item.form == IntervalStyle::Wait)?;
+            let (earliest, latest) = clock_bounds?;
             Some(ClockReading { at: now, earliest, latest, date, ends })
         };
         for mut open in std::mem::take(&mut track.open) {
@@ -148,6 +152,7 @@ impl IntervalTracker {
             };
             open.item = items.remove(index);
             open.expires_at = expiry_time(&open.item, now, clock);
+            // Convert a deadline that has passed on the node's clock to true time, and keep the first result.
             let passed_deadline =
                 open.item.until.filter(|until| open.item.form != IntervalStyle::Wait && *until <= clock);
             let expired_at =
@@ -184,7 +189,7 @@ impl IntervalTracker {
 }
 
 /// Returns the true time at which `item` expires on the node's clock (ns), assuming that the clock does not
-/// drift.
+/// drift. Returns `u64::MAX` for a wait, and for an interval that has expired or has no deadline.
 fn expiry_time(item: &TimelineInterval, now: u64, clock: u64) -> u64 {
     let until = item.until.filter(|until| item.form != IntervalStyle::Wait && *until > clock);
     until.map_or(u64::MAX, |until| now.saturating_add(until - clock))

@@ -22,8 +22,8 @@ pub use clocks::LogicalTime;
 pub struct SpaceTime {
     /// The start of the window (ns).
     pub from: u64,
-    /// The end of the window (ns). It is earlier than requested if the event limit or the frontier was
-    /// reached.
+    /// The end of the window (ns). It is earlier than requested if the event limit was reached, or if the
+    /// run has not been simulated that far.
     pub to: u64,
     /// One lane per node, including clients, sorted by node index. Nodes that have never started are omitted.
     pub lanes: Vec<Lane>,
@@ -98,8 +98,8 @@ pub struct MessageArrow {
     pub event: u64,
     /// Whether the message was lost.
     pub lost: bool,
-    /// The `(start, end)` of the period in which a stream held the message at a cut link (ns). The end is
-    /// `None` if the message was never released.
+    /// The `(start, end)` of the period in which a TCP stream held the message at a cut link (ns). The end
+    /// is `None` if the message was never released.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub held: Option<(u64, Option<u64>)>,
 }

@@ -114,6 +114,7 @@ fn find_suspect<'a>(experiment: &Experiment, condition: &'a BreakpointSpec) -> O
         let is_unknown = from_specs(experiment, std::slice::from_ref(condition)).is_empty();
         return is_unknown.then_some(Suspect { message_id: "warning-message", name, candidates });
     }
+    // What remains is a condition of the form "this fact becomes that value".
     let (fact, value) = (condition.fact.as_ref()?, condition.becomes.as_ref()?);
     let vocabulary = Vocabulary::new(experiment.instance().algorithm());
     if fact == "state" {

@@ -2,6 +2,10 @@
 //!
 //! Everything that the learner does is recorded in the scenario, so comparing the current scenario with the
 //! one from the start of the step is enough.
+//!
+//! A step unlocks *tools*: the kinds of faults and actions that the learner may use, plus "heal" and
+//! "settings". Compatibility fixes the field names of [`LearnerEdits`]: `made` lists what was added, and
+//! `scenery` is the environment that the system runs in.
 
 use netsplit_scenario::lesson::Goal;
 use netsplit_scenario::{Action, Fault, Scenario};

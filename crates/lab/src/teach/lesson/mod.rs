@@ -8,6 +8,8 @@
 //! - [`learner_edits`]: what the learner has changed, and whether the rules allow it.
 //! - [`solve()`] and [`scenario_at_step`]: apply the reference solutions as a learner would.
 //! - [`validate_lesson`]: checks for the author of a lesson.
+//!
+//! A *tool* is a kind of fault or action that the learner may use, or "heal" or "settings".
 
 mod edits;
 mod solve;
@@ -48,6 +50,7 @@ pub fn opening_step(lesson: &Lesson, step_index: usize) -> usize {
 }
 
 fn opens_run(step: &Step) -> bool {
+    // `at` is the time at which the run opens, and `run` overrides fields of the document.
     step.at.is_some() || !step.run.is_empty()
 }
 

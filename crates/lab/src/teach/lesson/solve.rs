@@ -34,6 +34,7 @@ pub fn solve(
             Experiment::open(&Scenario { system: system.clone(), view: View::default(), ..document })?;
         experiment.seek(start);
     }
+    // From here on, the run watches for the goal.
     if experiment.set_goal(&goal.when).is_none() {
         let accepted = "a number, a state, a kind of message of this system";
         return Err(Problems::one(Problem::new("unknown_name", "goal.when", "problem-not-there", accepted)));
@@ -77,7 +78,8 @@ fn end_active_faults(experiment: &mut Experiment) {
 }
 
 fn run_until(experiment: &mut Experiment, time: u64) {
-    while !experiment.advance(time, u64::MAX).done {}
+    let unlimited_budget = u64::MAX;
+    while !experiment.advance(time, unlimited_budget).done {}
 }
 
 /// The scenario at the start of a step. If the step continues an earlier run, this applies the solutions of

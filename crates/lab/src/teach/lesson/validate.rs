@@ -78,6 +78,7 @@ fn play_step(
             report.troubles.push(translate("lesson-check-alone", &[("time", format_time(time))]));
         }
     } else if met_at == Some(report.opens) {
+        // The learner only has to watch, but there is nothing left to wait for.
         report.troubles.push(translate("lesson-check-already", &[]));
     }
     Ok(())

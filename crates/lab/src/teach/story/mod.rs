@@ -55,6 +55,7 @@ impl Lookahead {
     /// Returns all validation problems if the scenario is invalid.
     pub fn new(scenario: &Scenario) -> Result<Self, Problems> {
         let mut experiment = Experiment::open(scenario)?;
+        // The hidden run never rewinds. It records every request, because outages are found in the history.
         experiment.disable_snapshots();
         experiment.record_calls();
         Ok(Self {

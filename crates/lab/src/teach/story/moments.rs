@@ -2,6 +2,9 @@
 //!
 //! A moment has either a fixed time (`at`) or a condition (`when`). A condition only counts after the
 //! previous moment, and before the next moment that has a fixed time.
+//!
+//! A hidden copy of the run, the *lookahead*, finds the times. It waits for a condition by setting it as a
+//! breakpoint.
 
 use std::slice;
 

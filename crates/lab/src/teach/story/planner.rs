@@ -1,5 +1,8 @@
 //! Chooses a playback speed for each part of a run.
 //!
+//! A *highlight* is an event worth watching, such as a fault or an election. A *moment* is a caption of a
+//! story, and a *goal* is the condition that a lesson step waits for. Planning has three steps:
+//!
 //! 1. Each highlight gets a slow segment, in which the viewer can follow individual messages. A highlight
 //!    plays twice as fast each time that it repeats.
 //! 2. Fast-forward segments fill the gaps.
@@ -28,6 +31,8 @@ const MAX_FLIGHT_SECONDS: f64 = 4.0;
 const MAX_SLOW_SEGMENT_DELAYS: u64 = 12;
 /// A highlight that has been shown this many times no longer slows down playback.
 const MAX_SHOWINGS: i32 = 5;
+/// Speeds within this factor of each other count as equal.
+const ROUNDING_TOLERANCE: f64 = 1.001;
 
 /// The target viewing time for the gap before a highlight.
 const FAST_FORWARD_SECONDS: f64 = 3.0;
@@ -169,6 +174,7 @@ impl PlanInput<'_> {
             }
             let counter = showings_by_reason.iter_mut().find(|(reason, _)| *reason == highlight.reason);
             let showings = counter.as_ref().map_or(0, |(_, count)| *count);
+            // Double the speed for each earlier showing.
             let speed =
                 self.speed_for_flight(SLOW_FLIGHT_SECONDS) * f64::from(1 << showings.min(MAX_SHOWINGS));
             // Slow down from 1.5 message delays before the highlight until 2.5 delays after it.
@@ -178,7 +184,7 @@ impl PlanInput<'_> {
             // Extend an overlapping segment if it is slow enough and not too long yet.
             if let Some(previous) = segments.last_mut()
                 && from <= previous.to
-                && previous.speed <= speed * 1.001
+                && previous.speed <= speed * ROUNDING_TOLERANCE
                 && previous.to - previous.from < MAX_SLOW_SEGMENT_DELAYS * self.message_delay
             {
                 previous.to = previous.to.max(to);
@@ -314,13 +320,15 @@ fn fit_to_budget(segments: &mut [Segment], budget: Budget, min_speed: f64) {
     let seconds_at = |factor: f64| {
         let mut scaled = segments.to_vec();
         scale_speeds(&mut scaled, factor, min_speed);
-        PlaybackPlan::new(scaled).viewing_seconds(start, u64::MAX)
+        let end_of_plan = u64::MAX;
+        PlaybackPlan::new(scaled).viewing_seconds(start, end_of_plan)
     };
     let current_seconds = seconds_at(1.0);
     let target_seconds = current_seconds.clamp(budget.min_seconds, budget.max_seconds);
     if (target_seconds - current_seconds).abs() < 0.01 {
         return;
     }
+    // Search factors above 1 to shorten the viewing time, and below 1 to lengthen it.
     let (mut low, mut high) = if target_seconds < current_seconds { (1.0, 1e9) } else { (1e-6, 1.0) };
     for _ in 0..40 {
         let middle = f64::sqrt(low * high);

@@ -17,6 +17,7 @@ const EASE_SECONDS: f64 = 0.25;
 /// The viewing time needed to read a segment's reason.
 const MIN_READING_SECONDS: f64 = 1.2;
 
+/// The number of still frames that replace a slow segment for viewers who prefer reduced motion.
 const STILLS_PER_SLOW_SEGMENT: u64 = 5;
 
 /// A part of a run that plays at one speed, apart from the transitions at its ends.
@@ -72,6 +73,7 @@ impl Ramp {
     /// The integral of 1 / speed over the ramp.
     fn viewing_seconds(self) -> f64 {
         let ratio = self.end.speed / self.start.speed;
+        // At a nearly constant speed, the general formula would divide by zero.
         if (ratio - 1.0).abs() < 1e-6 {
             self.simulated_seconds() / self.start.speed
         } else {

@@ -4,7 +4,7 @@ use crate::present::export::svg::{
     self, INK, LANE_HEIGHT, LEFT_MARGIN, MUTED, RIGHT_MARGIN, SvgWriter, WIDTH,
 };
 use crate::present::spacetime::SpaceTime;
-use crate::present::spacetime::interval_layout::{Label, Viewport, lay_out};
+use crate::present::spacetime::interval_layout::{IntervalLayout, Label, Viewport, lay_out};
 
 /// The color of each hue class on a white background. Class 0 is neutral, and higher classes cycle through
 /// the rest.
@@ -27,38 +27,41 @@ pub(super) fn draw(
     y: &dyn Fn(u32) -> f64,
 ) -> Vec<Label> {
     // Font metrics are not available, so estimate 6 px per character.
-    let wide = |text: &str| 6.0 * text.chars().count() as f64;
+    let measure = |text: &str| 6.0 * text.chars().count() as f64;
     let viewport =
-        Viewport { x, y, lane: LANE_HEIGHT, left: LEFT_MARGIN, right: WIDTH - RIGHT_MARGIN, wide: &wide };
-    let layout = lay_out(&diagram.lanes, &viewport);
-    for bar in &layout.bars {
+        Viewport { x, y, lane: LANE_HEIGHT, left: LEFT_MARGIN, right: WIDTH - RIGHT_MARGIN, wide: &measure };
+    let IntervalLayout { bars, doubts: uncertainty_bars, words: labels } = lay_out(&diagram.lanes, &viewport);
+    for bar in &bars {
         let hue = HUES[if bar.hue == 0 { 0 } else { (bar.hue as usize - 1) % 5 + 1 }];
-        let expiry = bar.over.unwrap_or(bar.x.1);
+        let (left, right) = bar.x;
+        let expiry = bar.over.unwrap_or(right);
         match bar.form {
             "wait" => {
                 let style = format!("fill=\"#ffffff\" stroke=\"{INK}\" stroke-dasharray=\"6 2\"");
                 out.bar(bar.x, bar.top, bar.tall, &style);
             }
             "lock" => out.bar(bar.x, bar.top, bar.tall, &format!("fill=\"{hue}\"")),
+            // A lease is shaded until it expires, and outlined for as long as the node keeps it after that.
             _ => {
                 let style = format!("fill=\"{hue}\" fill-opacity=\"0.25\"");
-                out.bar((bar.x.0, expiry), bar.top, bar.tall, &style);
-                if expiry < bar.x.1 {
+                out.bar((left, expiry), bar.top, bar.tall, &style);
+                if expiry < right {
                     let style = format!("fill=\"none\" stroke=\"{hue}\" stroke-dasharray=\"3 3\"");
-                    out.bar((expiry, bar.x.1), bar.top, bar.tall, &style);
+                    out.bar((expiry, right), bar.top, bar.tall, &style);
                 }
             }
         }
     }
-    for uncertainty in &layout.doubts {
+    for uncertainty in &uncertainty_bars {
         let ((from, to), y) = (uncertainty.x, uncertainty.y);
+        // Draw a line with a tick at each end, and a circle at the true time.
         for ends in [[(from, y), (to, y)], [(from, y - 4.0), (from, y + 4.0)], [(to, y - 4.0), (to, y + 4.0)]]
         {
             out.line(ends[0], ends[1], INK, "");
         }
         out.circle((uncertainty.at, y), 3.0, "#ffffff", INK, "");
     }
-    layout.words
+    labels
 }
 
 /// Draws labels with a white outline, which keeps them legible on top of lines.

@@ -13,6 +13,7 @@ use crate::i18n::text::translate;
 use crate::present::frame::kinds::NodeStatus;
 use crate::present::frame::{Frame, LegendEntry, LinkFrame, MessageFrame, NodeFrame, PartitionFrame};
 use crate::present::spacetime::{Lane, MessageArrow, SpaceTime, lane_index};
+use crate::present::trace_window::NO_NODE;
 use intervals::draw_labels;
 
 const WIDTH: f64 = 1_200.0;
@@ -22,6 +23,8 @@ const LEFT_MARGIN: f64 = 70.0;
 const RIGHT_MARGIN: f64 = 24.0;
 /// The number of intervals on the time axis.
 const TICKS: u64 = 8;
+/// With more servers than this, a partition's cut links are omitted because they would hide the nodes.
+const MAX_SERVERS_FOR_CUTS: usize = 12;
 
 const INK: &str = "#1c2024";
 const MUTED: &str = "#8b9199";
@@ -161,13 +164,13 @@ pub fn space_time(diagram: &SpaceTime, legend: &[LegendEntry], title: &str, past
         let faded = !past.is_empty() && (!in_past(arrow.event) || !in_past(arrow.cause));
         draw_arrow(&mut out, arrow, legend, &x, &y, if faded { FADED } else { "" });
     }
-    for dot in diagram.events.iter().filter(|dot| dot.node != u32::MAX) {
+    for dot in diagram.events.iter().filter(|dot| dot.node != NO_NODE) {
         let faded = !past.is_empty() && !in_past(dot.event);
         let attributes = if faded { FADED } else { "" };
         out.circle((x(dot.time), y(dot.node)), 2.0, INK, "none", attributes);
     }
     // Faults and actions belong to no node, so they cross all lanes.
-    for dot in diagram.events.iter().filter(|dot| dot.node == u32::MAX) {
+    for dot in diagram.events.iter().filter(|dot| dot.node == NO_NODE) {
         out.line(
             (x(dot.time), TOP_MARGIN - 8.0),
             (x(dot.time), height - 8.0),
@@ -182,10 +185,11 @@ pub fn space_time(diagram: &SpaceTime, legend: &[LegendEntry], title: &str, past
 /// Draws a node's name and line at height `y`, marking its downtime and pauses.
 fn draw_lane(out: &mut SvgWriter, lane: &Lane, window_end: u64, x: &dyn Fn(u64) -> f64, y: f64) {
     out.text((LEFT_MARGIN - 12.0, y + 4.0), &lane.name, INK, " text-anchor=\"end\" font-weight=\"600\"");
-    if let Some(born) = lane.born.filter(|born| *born < window_end) {
-        out.line((x(born).max(LEFT_MARGIN), y), (WIDTH - RIGHT_MARGIN, y), MUTED, "");
+    if let Some(first_start) = lane.born.filter(|time| *time < window_end) {
+        out.line((x(first_start).max(LEFT_MARGIN), y), (WIDTH - RIGHT_MARGIN, y), MUTED, "");
     }
     for (from, to) in &lane.down {
+        // Paint over the solid line, then draw a dashed one.
         out.line((x(*from), y), (x(*to), y), "#ffffff", " stroke-width=\"6\"");
         out.line((x(*from), y), (x(*to), y), FAULT, " stroke-dasharray=\"2 4\"");
         out.cross((x(*from), y));
@@ -210,7 +214,7 @@ fn draw_arrow(
     let fraction_at =
         |edge: f64| if to.0 > from.0 { ((edge - from.0) / (to.0 - from.0)).clamp(0.0, 1.0) } else { 1.0 };
     let start = point_at(if from.0 < LEFT_MARGIN { fraction_at(LEFT_MARGIN) } else { 0.0 });
-    let end = fraction_at(WIDTH - RIGHT_MARGIN);
+    let end_fraction = fraction_at(WIDTH - RIGHT_MARGIN);
     if arrow.held.is_some() {
         // A held message has up to three legs: to the cut, waiting at the cut, and on to the receiver.
         let (points, arrives) = arrow.path(x, y);
@@ -229,12 +233,13 @@ fn draw_arrow(
     }
     if arrow.lost {
         // Stop short of the receiver.
-        let end = point_at(end * 0.85);
+        let end = point_at(end_fraction * 0.85);
         out.line(start, end, MUTED, &format!(" stroke-dasharray=\"3 3\"{opacity}"));
         out.cross(end);
     } else {
-        let head = if end >= 1.0 { " marker-end=\"url(#head)\"" } else { "" };
-        out.line(start, point_at(end), message_color(legend, arrow.kind), &format!("{head}{opacity}"));
+        let head = if end_fraction >= 1.0 { " marker-end=\"url(#head)\"" } else { "" };
+        let end = point_at(end_fraction);
+        out.line(start, end, message_color(legend, arrow.kind), &format!("{head}{opacity}"));
     }
 }
 
@@ -307,6 +312,7 @@ fn draw_messages(
     for message in visible_messages(frame, placements) {
         let span = message.due.saturating_sub(message.sent).max(1) as f64;
         let fraction = (frame.time.saturating_sub(message.sent) as f64 / span).min(1.0);
+        // A message that is blocked waits in the middle of its link.
         let fraction = if message.held { 0.5 } else { fraction };
         let (from, to) = (placements[&message.from].center, placements[&message.to].center);
         let position = (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
@@ -325,6 +331,7 @@ fn draw_groups(out: &mut SvgWriter, frame: &Frame, placements: &BTreeMap<u32, Pl
         let mut members = group.nodes.iter().filter_map(|id| placements.get(id));
         let Some(Placement { center: first, spacing }) = members.next() else { continue };
         let last_y = members.next_back().map_or(first.1, |member| member.center.1);
+        // Emphasize a group that a request is still waiting for.
         let attributes = if group.awaited { " stroke-dasharray=\"5 4\" stroke-width=\"2\"" } else { "" };
         let corner = (first.0 - 34.0, first.1 - spacing * 0.45);
         let box_height = last_y - first.1 + spacing * 0.9;
@@ -363,9 +370,6 @@ fn draw_nodes(out: &mut SvgWriter, frame: &Frame, placements: &BTreeMap<u32, Pla
     }
 }
 
-/// With more servers than this, a partition's cut links are omitted because they would hide the nodes.
-const MAX_SERVERS_FOR_CUTS: usize = 12;
-
 /// Returns the nodes that have joined the cluster and not left it.
 fn present_nodes(frame: &Frame) -> impl Iterator<Item = &NodeFrame> {
     frame.nodes.iter().filter(|node| node.is_present())
@@ -386,6 +390,7 @@ fn placements(frame: &Frame, width: f64, height: f64) -> BTreeMap<u32, Placement
         |tier: u8| present_nodes(frame).filter(move |node| node.tier == tier).count().max(1) as f64;
     let last_tier = f64::from(present_nodes(frame).map(|node| node.tier).max().unwrap_or(0).max(1));
     let servers = present_nodes(frame).filter(|node| !node.client).count().max(1) as f64;
+    // Indexed by tier, which is a `u8`.
     let mut rows_used = [0.0; 256];
     let placement = |node: &NodeFrame| {
         let row = &mut rows_used[usize::from(node.tier)];
