@@ -16,6 +16,8 @@ use crate::widgets::svg::{path, px, svg_text};
 
 const ROW_HEIGHT: f64 = 14.0;
 const MAX_ROWS: usize = 5;
+/// The approximate width of a character in a branch's name (px).
+const CHAR_WIDTH: f64 = 6.0;
 
 /// Picks the branches that get a row. The current branch is always one of them.
 fn visible_branches(branches: &[BranchFrame]) -> Vec<&BranchFrame> {
@@ -72,7 +74,7 @@ fn branch_line(axis: &Axis, branch: &BranchFrame, y: f64, parent_y: Option<f64>)
     let tip = tip.attr("cx", px(tip_x.max(fork_x))).attr("cy", px(y)).attr("r", "2");
 
     let label_x = end_x + 8.0;
-    let max_chars = ((axis.space_right_of(label_x) - 24.0) / 6.0).max(0.0) as usize;
+    let max_chars = ((axis.space_right_of(label_x) - 24.0) / CHAR_WIDTH).max(0.0) as usize;
     let label = (max_chars > 6).then(|| {
         let title = branch_title(&branch.name);
         let mut text: String = title.chars().take(max_chars).collect();

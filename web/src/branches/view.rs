@@ -38,9 +38,11 @@ pub fn branch_inspector(run: &Run, dispatch: &Callback<Msg>, id: u32) -> El {
         el("div").class("kv").child(el("span").child(raw_message("label-name"))).child(field)
     };
     let fork_rows = parent.map(|parent| {
+        // `from` is the first nanosecond after the fork.
+        let fork_time = branch.from.saturating_sub(1);
         fragment()
             .child(property_row(raw_message("branch-leaves"), branch_title(&parent.name)))
-            .child(property_row(raw_message("label-at"), format::time(branch.from.saturating_sub(1))))
+            .child(property_row(raw_message("label-at"), format::time(fork_time)))
             .child(el("p").class("differs").child(&branch.differs))
     });
     let buttons = el("div")

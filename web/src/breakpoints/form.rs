@@ -92,6 +92,7 @@ impl Form<'_> {
 
     fn event_fields(&self) -> El {
         let mut events = translated_choices(&EVENT_OPTIONS);
+        // The option for the arrival of a message type has the value "m" followed by the type's index.
         for (index, message_type) in self.session.legend.iter().enumerate() {
             events.push((
                 format!("m{index}"),
@@ -108,7 +109,8 @@ impl Form<'_> {
         fragment().child(self.select(FormField::Event, "label-event", events)).child(node_select)
     }
 
-    /// Renders the fields for a node's fact. The placeholder shows the fact's current value.
+    /// Renders the fields for a fact, which is a labeled value that a node reports, such as its term. The
+    /// placeholder shows the fact's current value.
     fn fact_fields(&self) -> El {
         let node = self.value(FormField::Node).parse().unwrap_or(0);
         let facts = fact_choices(self.session.experiment(), node);

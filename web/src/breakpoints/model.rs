@@ -21,7 +21,7 @@ pub enum BreakpointKind {
     Event,
     /// A metric crosses a threshold.
     Metric,
-    /// One of a node's facts takes a value.
+    /// One of a node's facts (the labeled values that it reports, such as its term) takes a value.
     Fact,
     /// A promise gets a grade.
     Promise,
@@ -47,12 +47,13 @@ impl BreakpointKind {
     }
 
     fn option_value(self) -> &'static str {
-        self.option().0
+        let (value, _label_id) = self.option();
+        value
     }
 }
 
 /// The outcomes of a promise that a breakpoint can wait for, as pairs of an option value and the message id of
-/// its label.
+/// its label. "violated" matches any of the three grades after "kept".
 pub const GRADE_OPTIONS: [(&str, &str); 5] = [
     ("violated", "break-violated"),
     ("kept", "break-kept"),
@@ -72,6 +73,7 @@ pub const EVENT_OPTIONS: [(&str, &str); 10] = [
     ("arrive", "break-on-arrive"),
     ("served", "break-on-served"),
     ("synced", "break-on-synced"),
+    // A connection is reset. This is unrelated to the grade "broken".
     ("broken", "break-on-broken"),
 ];
 
@@ -106,6 +108,7 @@ pub enum FormField {
     Deadline,
 }
 
+/// `Deadline` must remain the last variant.
 const FIELD_COUNT: usize = FormField::Deadline as usize + 1;
 
 /// A user action on the breakpoints. A `usize` is an index into the list.
@@ -141,6 +144,7 @@ pub struct BreakpointHit {
 /// The user's breakpoints and the state of their editor.
 #[derive(Clone, Debug, Default)]
 pub struct Breakpoints {
+    /// The breakpoints. Each has a condition (`at`) and may be enabled (`on`).
     pub list: Vec<Breakpoint>,
     /// Whether the list and the form are visible.
     pub expanded: bool,
@@ -291,7 +295,7 @@ impl Breakpoints {
                     let seconds = parse_number(&text).filter(|seconds| (0.0..1e9).contains(seconds))?;
                     Some((seconds * 1e9) as u64)
                 };
-                let time = text.parse::<Duration>().ok().map(|duration| duration.0).or_else(as_seconds);
+                let time = text.parse::<Duration>().ok().map(|Duration(ns)| ns).or_else(as_seconds);
                 StopCondition::At(time.filter(|time| *time > 0).ok_or("break-wants-time")?)
             }
             BreakpointKind::Event => match self.field(FormField::Event) {
@@ -299,6 +303,7 @@ impl Breakpoints {
                     StopCondition::Event(event.to_owned(), node())
                 }
                 message => {
+                    // Skip the "m" before the index of the message type.
                     let kind = message.get(1..).and_then(|kind| kind.parse().ok());
                     StopCondition::Message(kind.ok_or("break-wants-event")?)
                 }
@@ -325,15 +330,17 @@ impl Breakpoints {
                 let deadline = normalize_input(self.field(FormField::Deadline))
                     .parse::<Duration>()
                     .ok()
-                    .filter(|time| time.0 > 0);
-                let (percentage, deadline) = percentage.zip(deadline).ok_or("break-wants-share")?;
-                StopCondition::Answered(percentage / 100.0, deadline.0)
+                    .filter(|&Duration(ns)| ns > 0);
+                let (percentage, Duration(deadline_ns)) =
+                    percentage.zip(deadline).ok_or("break-wants-share")?;
+                StopCondition::Answered(percentage / 100.0, deadline_ns)
             }
             BreakpointKind::Fact => {
                 let value = self.field(FormField::FactValue).trim();
                 if value.is_empty() {
                     return Err("break-wants-value");
                 }
+                // Conditions store the value in English, whatever the display language.
                 StopCondition::Fact(
                     node().unwrap_or(0),
                     self.field(FormField::FactLabel).to_owned(),

@@ -22,7 +22,7 @@ impl App {
             BreakpointMsg::OpenForm | BreakpointMsg::Edit(_) => {
                 self.focus.pending_selector = Some(".brkform select")
             }
-            // The focused button is about to disappear.
+            // The focused button is about to disappear, so focus the button that collapses the list.
             BreakpointMsg::Remove(_) => self.focus.pending_selector = Some(".breaks .fold"),
             _ => {}
         }

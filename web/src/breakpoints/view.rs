@@ -115,6 +115,7 @@ pub fn breakpoint_markers(run: &Run, axis: &Axis, bottom: f64) -> El {
             .child(svg_text("brkn", px(x), "12".to_owned()).child(number))
     };
     let mut markers = fragment();
+    // The latest stop needs its own flag, unless it was at a time breakpoint, which already has one.
     let mut unmarked_hit = run.breakpoints.hit;
     for (index, breakpoint) in run.breakpoints.list.iter().enumerate() {
         if let StopCondition::At(time) = breakpoint.at {

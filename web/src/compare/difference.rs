@@ -10,7 +10,7 @@ use crate::setup::slider;
 /// The setting that differs between the two compared runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Difference {
-    /// Run B uses another algorithm of the same pattern.
+    /// Run B uses another algorithm of the same pattern (family of systems).
     Algorithm,
     /// Run B has a different number of nodes.
     Nodes,
@@ -59,6 +59,7 @@ impl Difference {
         if let Some((id, _)) = params_in_b.clone().find(|(id, value)| value_in_a(id) != Some(value)) {
             return Self::Param(id.clone());
         }
+        // No parameter differs, so go by what the section mentions.
         match (params_in_b.next(), last_chosen) {
             _ if compare.nodes.is_some() => Self::Nodes,
             (Some(_), Some(Self::Param(id))) if compare.params.contains_key(id) => Self::Param(id.clone()),
@@ -123,7 +124,8 @@ fn other_value(decl: &ParamDecl, current: &Value) -> Value {
         ParamKind::Bool => Value::from(!current.as_bool().unwrap_or_default()),
         ParamKind::Choice { options } => {
             let index = options.iter().position(|(id, _)| current.as_str() == Some(id)).unwrap_or(0);
-            Value::from(options[(index + 1) % options.len()].0.as_str())
+            let (next_id, _label) = &options[(index + 1) % options.len()];
+            Value::from(next_id.as_str())
         }
         _ => {
             let number = params::to_number(decl, current).unwrap_or_default();
@@ -154,6 +156,7 @@ pub fn carry_over_setup(before: &Scenario, after: &mut Scenario) {
     let Some(compare) = after.compare.as_mut().filter(|compare| !compare.params.is_empty()) else { return };
     let mut params = after.system.params.clone();
     for (id, value) in &compare.params {
+        // The compared parameter is the one that differed from run A's before the change.
         if before.system.params.get(id) != Some(value) {
             params.insert(id.clone(), value.clone());
         }

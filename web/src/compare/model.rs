@@ -1,4 +1,7 @@
 //! The state of the comparison and the messages that change it.
+//!
+//! Run A is the open run. Run B, the session's `second_run`, differs from it in one setting. A *spec* is the
+//! scenario's `compare` section, which describes that difference.
 
 use std::rc::Rc;
 
@@ -44,7 +47,7 @@ pub enum CompareMsg {
 /// The display state of a comparison: run B's stage and the results for both runs.
 #[derive(Default)]
 pub struct Comparison {
-    /// Run B's frame at the cursor.
+    /// Run B's frame at the playhead.
     pub frame: Frame,
     /// The layout and renderer of run B's stage.
     pub renderer: Renderer,
@@ -107,6 +110,7 @@ impl Run {
                     description.map(|text| Effects::notice(text, NOTICE_DURATION_MS)).unwrap_or_default();
                 return Effects { select: Some(Selection::None), ..effects };
             }
+            // `App::update_comparison` handles clicks, because they need the stage's layout.
             CompareMsg::ClickStage { .. } => return Effects::default(),
         };
         let Some(spec) = spec else { return Effects::run_changed() };
@@ -144,7 +148,8 @@ mod tests {
 
     fn raft_run() -> Run {
         let mut session = Session::open(default_scenario("leader_election", "raft")).expect("valid");
-        session.seek_eagerly(1_000_000_000, f64::MAX, || 0.0);
+        let unlimited_ms = f64::MAX;
+        session.seek_eagerly(1_000_000_000, unlimited_ms, || 0.0);
         Run::with_session(session)
     }
 

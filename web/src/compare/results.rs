@@ -27,6 +27,8 @@ const RUN_LETTERS: [&str; 2] = ["A", "B"];
 /// The y coordinates of the top and bottom of the latency chart's plot area (px).
 const CURVE_TOP: f64 = 24.0;
 const CURVE_BOTTOM: f64 = 172.0;
+/// The maximum number of labels on the latency axis.
+const MAX_LATENCY_TICKS: usize = 5;
 
 /// The place on the page where the results appear.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -75,8 +77,8 @@ fn format_value(value: Option<f64>, unit: &str) -> String {
 /// Converts milliseconds to nanoseconds, truncated to three significant digits.
 fn to_rounded_ns(ms: f64) -> u64 {
     let ns = (ms * 1e6).max(0.0) as u64;
-    let unit = 10u64.pow(ns.max(1).ilog10().saturating_sub(2));
-    ns / unit * unit
+    let third_digit_place = 10u64.pow(ns.max(1).ilog10().saturating_sub(2));
+    ns / third_digit_place * third_digit_place
 }
 
 /// Renders one row per metric and one per promise, with a column for each run.
@@ -96,11 +98,13 @@ fn results_table(run: &Run, results: &ComparisonResults) -> El {
         .child(run_heading(1, &results.titles.b))
         .child(el("th").attr("scope", "col").child(raw_message("compare-against")));
     let metric_row = |row: &MetricComparison| {
+        // For example, "16.2× lower".
+        let b_relative_to_a = &row.words;
         el("tr")
             .child(el("th").attr("scope", "row").child(&row.label))
             .child(el("td").child(format_value(row.a, row.unit)))
             .child(el("td").child(format_value(row.b, row.unit)))
-            .child(el("td").class("d").child(&row.words))
+            .child(el("td").class("d").child(b_relative_to_a))
     };
     let promise_row = |verdict: &VerdictComparison| {
         let same = if verdict.a == verdict.b { raw_message("compare-same") } else { "" };
@@ -176,6 +180,7 @@ fn latency_chart(results: &ComparisonResults) -> El {
     let p99_marker = |(run_index, p99): (usize, &Option<f64>)| {
         p99.map(|ms| run_marker(run_index, x(ms).round(), y(0.99).round()))
     };
+    // The arrow is left out if the markers are too close together.
     let arrow = match p99s {
         [Some(a), Some(b)] if (x(a) - x(b)).abs() > 40.0 => {
             p99_arrow(results, x(a).min(x(b)), x(a).max(x(b)), y(0.99) + 16.0)
@@ -201,7 +206,7 @@ fn latency_chart(results: &ComparisonResults) -> El {
         (None, None) => raw_message("compare-no-values").to_owned(),
     };
 
-    let tick_step = ticks.len().div_ceil(5);
+    let tick_step = ticks.len().div_ceil(MAX_LATENCY_TICKS);
     let svg = svg
         .attr("aria-label", translate("compare-curves", &[("a", describe_run(0)), ("b", describe_run(1))]))
         .child(title)

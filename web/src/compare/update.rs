@@ -42,6 +42,7 @@ impl App {
         let Some(second_run) = self.run.session.as_ref().and_then(Session::second_run) else { return };
         let ((width, height), pixel_ratio) =
             self.stage_layout_size(self.surfaces.second_stage_size, self.comparison.frame.nodes.len());
+        // The stage is drawn on two stacked canvases.
         let canvases = (&self.refs.second_stage_lower, &self.refs.second_stage_upper);
         let Some((lower, upper)) =
             self.surfaces.second_stage.contexts(canvases, (width, height), pixel_ratio)
@@ -77,7 +78,7 @@ impl App {
         }
     }
 
-    /// Updates run B's frame to the cursor. In a large cluster, only the messages are updated unless
+    /// Updates run B's frame to the playhead. In a large cluster, only the messages are updated unless
     /// `include_nodes` is set.
     pub fn update_second_frame(&mut self, include_nodes: bool) {
         let Some(second_run) = self.run.session.as_ref().and_then(Session::second_run) else { return };

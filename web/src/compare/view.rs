@@ -1,4 +1,6 @@
 //! The headers above the two compared stages, and run B's pane.
+//!
+//! Run A is the open run. Run B, the session's `second_run`, differs from it in one setting.
 
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, ParamDecl, ParamKind};
@@ -199,7 +201,8 @@ fn param_input(decl: &ParamDecl, value: &Value, dispatch: &Callback<Msg>) -> El 
     }
 }
 
-/// Builds the `<select>` with the pattern's algorithms for the run called `letter`.
+/// Builds the `<select>` for the run called `letter`. It lists the algorithms of the scenario's pattern,
+/// which is a family of systems such as leader election.
 fn algorithm_select(run: &Run, letter: &str, current: &str) -> Option<El> {
     let pattern = run.catalog.pattern(&run.scenario.system.pattern)?;
     let current = pattern.offered_id(current);
@@ -271,7 +274,8 @@ pub fn second_run_pane(
     };
     let catching_up_notice =
         || el("p").class("slow").attr("role", "status").child(raw_message("compare-catching"));
-    // With a single load balancer, the caption is only for screen readers.
+    // The caption (`Frame::line`) explains the system's latest decision. A single load balancer has its
+    // decisions drawn below it, so the caption is then only for screen readers (class `sr`).
     let caption_class = if sole_balancer(&comparison.frame).is_some() { "sr" } else { "saying" };
     let stage = el("div")
         .class("stage")

@@ -2,7 +2,8 @@
 //!
 //! The list has one *row* per entry that matches the filters, newest first. It is virtualized, so only the rows
 //! in and near the viewport are built. A *line* is an entry's number in the unfiltered log, which identifies it
-//! when the filters change. The list follows the run's cursor until the user scrolls away.
+//! when the filters change. The *cursor* is the run's current position, which the timeline shows as the
+//! playhead. The list follows it until the user scrolls away.
 
 use netsplit_lab::present::event_log::{FilteredLog, LogFilter, LogKind};
 use netsplit_lab::{Experiment, LogEntry};
@@ -223,6 +224,7 @@ impl EventLog {
         self.future_rows = self.matches.count_after_cursor(experiment);
 
         if self.follows_cursor {
+            // Scroll only if the cursor's row has moved or the list has shrunk.
             if self.future_rows != previous_future_rows || self.total_rows < previous_total_rows {
                 let hidden_rows = self.future_rows.saturating_sub(VISIBLE_FUTURE_ROWS);
                 self.pending_scroll =
@@ -346,7 +348,8 @@ mod tests {
             log.on_scroll(&experiment, Viewport { top, height: 600.0 }, ScrollSource::User);
             let (from, to) = ((top / ROW_HEIGHT) as usize, ((top + 600.0) / ROW_HEIGHT) as usize);
             for row in from..to.min(log.total_rows) {
-                visited_entries.push(log.rows[row - log.first_row].1.clone());
+                let (_, entry) = &log.rows[row - log.first_row];
+                visited_entries.push(entry.clone());
             }
             top += 600.0;
         }
@@ -399,6 +402,7 @@ mod tests {
 
     #[test]
     fn filters_count_their_kind() {
+        // One count per `LogKind`.
         let counts = [7, 5, 3, 2, 1, 4];
         assert_eq!(KindFilter::ALL.map(|(filter, _)| filter.count(&counts)), [22, 8, 3, 2, 1]);
     }

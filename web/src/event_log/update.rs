@@ -12,6 +12,9 @@ use crate::browser;
 use crate::browser::Listener;
 use crate::shell::model::{Selection, Tab};
 
+/// A scroll position within this distance of the expected one counts as unchanged (px).
+const SCROLL_TOLERANCE: f64 = 2.0;
+
 /// Tracks the scrolling of the side panel, which contains the list.
 #[derive(Default)]
 pub struct LogScroller {
@@ -62,7 +65,7 @@ impl App {
             && let Some(session) = self.run.session.as_ref()
         {
             let scroll_top = f64::from(panel.scroll_top());
-            let is_unexpected = (scroll_top - self.log_scroller.expected_scroll_top).abs() > 2.0;
+            let is_unexpected = (scroll_top - self.log_scroller.expected_scroll_top).abs() > SCROLL_TOLERANCE;
             let source = if is_unexpected { ScrollSource::User } else { ScrollSource::App };
             self.log_scroller.expected_scroll_top = scroll_top;
             let was_following = self.event_log.follows_cursor;
@@ -91,7 +94,9 @@ impl App {
             && let Some(offset) = self.event_log.pending_scroll.take()
             && let Some((panel, list_offset)) = self.event_log_offset()
         {
-            panel.set_scroll_top(if offset < 0.0 { 0 } else { (list_offset + offset) as i32 });
+            // A negative offset stands for the top of the panel, so that the filters are visible too.
+            let scrolls_to_panel_top = offset < 0.0;
+            panel.set_scroll_top(if scrolls_to_panel_top { 0 } else { (list_offset + offset) as i32 });
             self.log_scroller.expected_scroll_top = f64::from(panel.scroll_top());
         }
     }

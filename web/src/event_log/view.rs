@@ -1,7 +1,8 @@
 //! Renders the Events tab: the breakpoints, the filters and the list of entries.
 //!
-//! The newest entry is at the top, and entries after the cursor are dimmed. Padding stands in for the rows that
-//! the model has not built.
+//! The newest entry is at the top, and entries after the cursor (the playhead) are dimmed. The model builds
+//! only the rows near the viewport, and padding stands in for the rest. A `line` is an entry's number in the
+//! unfiltered log.
 
 use netsplit_lab::i18n::numbers::format_decimal;
 use netsplit_lab::i18n::text::{raw_message, translate};
@@ -21,6 +22,8 @@ use crate::widgets::icons::icon;
 
 /// The distance that Page Up and Page Down move the selection.
 const ROWS_PER_PAGE: i64 = 12;
+/// The node filter offers at most this many nodes.
+const MAX_NODE_OPTIONS: usize = 400;
 
 /// Renders the tab.
 pub fn event_log_panel(run: &Run, log: &EventLog, refs: &Refs, dispatch: &Callback<Msg>) -> El {
@@ -84,10 +87,8 @@ fn node_filter(run: &Run, log: &EventLog, dispatch: &Callback<Msg>) -> El {
     );
     // Leave out the nodes that are not in the cluster, unless one of them is selected.
     let is_listed = |node: &&NodeFrame| node.is_present() || selected_node == Some(node.id);
-    dropdown(
-        "pick",
-        select.child(any_node).children(run.frame.nodes.iter().filter(is_listed).take(400).map(node_option)),
-    )
+    let nodes = run.frame.nodes.iter().filter(is_listed).take(MAX_NODE_OPTIONS);
+    dropdown("pick", select.child(any_node).children(nodes.map(node_option)))
 }
 
 fn entry_list(run: &Run, log: &EventLog, refs: &Refs, dispatch: &Callback<Msg>) -> El {
@@ -126,6 +127,7 @@ fn key_handler(dispatch: &Callback<Msg>) -> Callback<KeyboardEvent> {
             "ArrowUp" => EventLogMsg::MoveSelection(-1),
             "PageDown" => EventLogMsg::MoveSelection(ROWS_PER_PAGE),
             "PageUp" => EventLogMsg::MoveSelection(-ROWS_PER_PAGE),
+            // The model clamps these huge distances to the first and last row.
             "Home" => EventLogMsg::MoveSelection(i64::MIN / 2),
             "End" => EventLogMsg::MoveSelection(i64::MAX / 2),
             "Enter" | " " => EventLogMsg::GoToSelected,

@@ -1,4 +1,7 @@
 //! The dialog that lists every kind of fault, with a form for its target, parameters and duration.
+//!
+//! It is an island (`shell::island`), a component that keeps its own state, so edits to the form are sent as
+//! [`IslandMsg`] values.
 
 use netsplit_lab::i18n::numbers::normalize_input;
 use netsplit_lab::i18n::text::raw_message;
@@ -16,6 +19,9 @@ use crate::stage::model::StageMsg;
 use crate::widgets::controls::{dropdown, option};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
+
+/// The target picker offers at most this many nodes.
+const MAX_NODE_CHIPS: usize = 400;
 
 /// The nodes and messages that a fault can target.
 #[derive(Clone, PartialEq)]
@@ -93,6 +99,7 @@ pub fn fault_dialog(
     let target = resolve_target(decl, &form.picked_nodes, &form.selected_message);
     let duration = normalize_input(&form.duration_text).parse::<Duration>().ok();
     let has_invalid_duration = !form.duration_text.trim().is_empty() && duration.is_none();
+    // The class `idle` marks a fault that would have no effect in this scenario.
     let kind_item = |fault: &FaultDecl| {
         let button = el("button")
             .class(if no_op_reason(&props.scenario, &fault.kind).is_some() { "idle" } else { "" })
@@ -150,6 +157,7 @@ pub fn fault_dialog(
         .child(raw_message("faults-apply"));
     if let Some(target) = target {
         let fault = Fault {
+            // A placeholder: injecting the fault sets its start time.
             at: Duration::ZERO,
             lasts: duration.filter(|_| decl.has_duration),
             kind: decl.kind.clone(),
@@ -218,5 +226,5 @@ fn target_picker(
     let group = el("div").class("picks").attr("role", "group").attr("aria-label", label);
     el("div")
         .child(el("p").class("muted").child(label))
-        .child(group.children(targets.nodes.iter().take(400).map(chip)))
+        .child(group.children(targets.nodes.iter().take(MAX_NODE_CHIPS).map(chip)))
 }

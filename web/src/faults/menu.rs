@@ -56,6 +56,8 @@ pub fn context_menu(run: &Run, stage_state: &StageState, dispatch: &Callback<Msg
     let left = menu.x.min(viewport_width - MENU_WIDTH - VIEWPORT_MARGIN).max(VIEWPORT_MARGIN);
     let top = menu.y.min(viewport_height - height - VIEWPORT_MARGIN).max(VIEWPORT_MARGIN);
 
+    // The class `held` makes a locked menu ignore clicks, so that lifting the finger that opened it does not
+    // choose an item.
     let list = el("div")
         .class(if stage_state.menu_locked { "menu held" } else { "menu" })
         .attr("role", "menu")

@@ -106,6 +106,7 @@ impl Palette<'_> {
         let warning = no_op_warning(&self.run.scenario, tool.kind);
         el("button")
             .class(match warning {
+                // The fault would have no effect in this scenario.
                 Some(_) => "tool idle",
                 None if is_new => "tool new",
                 None => "tool",
@@ -137,6 +138,7 @@ impl Palette<'_> {
     fn membership_button(&self, action: &ActionDecl) -> El {
         let adds_node = action.node == NodeUse::New;
         let is_active = self.active_kind == Some(action.kind.as_str());
+        // Adding a server activates a node that is absent so far, so there must be one left.
         let lacks_spare_node = adds_node && self.run.frame.nodes.iter().all(NodeFrame::is_present);
         let msg = if adds_node {
             Msg::from(RunMsg::PerformAction(Action { kind: action.kind.clone(), ..Action::default() }))

@@ -1,4 +1,7 @@
 //! Defines the fault tools, and turns clicks on the stage into faults while a tool is active.
+//!
+//! A tool is identified by its `kind`, which is normally the id of the fault that it injects. Its
+//! [`FaultDecl`] declares the fault's label, parameters and kind of target.
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::frame::NodeStatus;
@@ -9,6 +12,9 @@ use serde_json::Value;
 
 /// The kind of the tool that cuts a machine's power. Documents store it as a `crash` with `host` set.
 pub const POWER_CUT: &str = "power_cut";
+
+/// The operator actions that add or remove a server.
+pub const MEMBERSHIP_ACTIONS: [&str; 3] = ["add_node", "remove_node", "decommission"];
 
 /// An entry of the fault palette.
 pub struct PaletteTool {
@@ -126,9 +132,6 @@ pub fn unaffected_nodes_note(kind: &str, frame: &Frame) -> Option<String> {
     };
     Some(translate(message_id, &[("nodes", node_list)]))
 }
-
-/// The operator actions that add or remove a server.
-pub const MEMBERSHIP_ACTIONS: [&str; 3] = ["add_node", "remove_node", "decommission"];
 
 /// Describes an action on a node as a tool, so that the user can pick the node as they would for a fault.
 pub fn action_as_tool(action: &ActionDecl) -> FaultDecl {
@@ -257,6 +260,7 @@ impl ActiveTool {
             (TargetKind::Link, [_]) if is_one_way(&self.decl.kind) => "aim-receiver",
             (TargetKind::Link, [_]) => "aim-other-end",
             (TargetKind::Groups, []) => "aim-line",
+            // Point out that the clients that were not picked end up on the other side.
             (TargetKind::Groups, picked) if clients.any(|client| !picked.contains(client)) => {
                 "aim-side-clients"
             }

@@ -23,6 +23,8 @@ pub fn tool_options(
     dispatch: &Callback<Msg>,
 ) -> El {
     let clients = frame.nodes.iter().filter(|node| node.client).map(|node| &node.name);
+    // A fault on a single node applies on the click, so it needs no button. Links and partitions offer one as
+    // soon as a node is picked.
     let can_apply = active_tool.needs_no_target()
         || (!active_tool.picked_nodes.is_empty() && active_tool.decl.target != TargetKind::Node);
     let hint = el("span")

@@ -71,6 +71,7 @@ pub fn usage(supported: &[String]) -> String {
 /// Returns a translated hint if the command is unknown or its time is invalid.
 pub fn parse(line: &str, node: &str, client: &str, supported: &[String]) -> Result<Operation, String> {
     let mut words: Vec<&str> = line.split_whitespace().collect();
+    // The time stays zero unless the command ends with one.
     let mut at = Duration::ZERO;
     if let [.., "at" | "@", time] = words[..] {
         at = normalize_input(time)

@@ -84,5 +84,6 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, node: &str) -> Option<El> {
             list
         })
         .child(guide::tutorial_link(run, dispatch));
+    // A tutorial's steps appear below the console, so that they stay visible while a node is selected.
     Some(fragment().child(console).child(guide::view(run).filter(|_| has_guided_steps(&run.scenario))))
 }

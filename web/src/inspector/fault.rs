@@ -18,12 +18,13 @@ use crate::widgets::dom::{El, el, fragment};
 
 /// Renders the page for the fault with this index.
 pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
+    // A block is the fault as the timeline shows it, with its actual start and end.
     let Some(block) = run.panels.faults.iter().find(|block| block.index == index) else {
         return el("p").class("empty").child(raw_message("fault-gone"));
     };
     let is_active = (block.from..block.to).contains(&run.panels.now);
     let decl = run.catalog.fault(&block.kind);
-    // Faults that chaos generates are not listed in the document, so they cannot be edited.
+    // Randomly generated (chaos) faults are not listed in the scenario, so they cannot be edited.
     let editable = run.session.as_ref().and_then(|session| session.fault(index)).zip(decl);
 
     let timing = match &editable {
@@ -93,7 +94,8 @@ fn duration_field(dispatch: &Callback<Msg>, index: usize, fault: &Fault) -> El {
         text: fault.lasts.map(|duration| duration.to_string()).unwrap_or_default(),
         placeholder: raw_message("label-until-healed"),
         apply: |fault, text| {
-            fault.lasts = text.parse::<Duration>().ok().filter(|duration| duration.0 > 0);
+            fault.lasts = text.parse::<Duration>().ok().filter(|&Duration(ns)| ns > 0);
+            // An empty field is valid: the fault then lasts until it is healed.
             fault.lasts.is_some() || text.is_empty()
         },
     };

@@ -10,7 +10,7 @@ use crate::navigation::request::has_guided_steps;
 use crate::run::model::Run;
 use crate::widgets::dom::{El, el};
 
-/// Pairs of a pattern and the gallery id of the tutorial that introduces its console.
+/// Pairs of a pattern (a family of systems) and the gallery id of the tutorial that introduces its console.
 const TUTORIALS: [(&str, &str); 2] =
     [("replication", "try-a-copy"), ("eventual_consistency", "try-a-rumour")];
 

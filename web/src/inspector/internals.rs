@@ -1,6 +1,7 @@
 //! The inspector sections for a node's simulated machine: its timers, disk, clock and incarnations.
 //!
-//! An incarnation is one run of the node's process, from a start until the next crash.
+//! An incarnation is one run of the node's process, from a start until the next crash. Field names and
+//! message ids call it a "life".
 
 use std::cmp::Ordering;
 
@@ -105,6 +106,7 @@ fn clock_offset_scale(offset_ns: f64, summary: String) -> El {
     }
     let center_x = WIDTH / 2.0;
     let clock_x = center_x + offset_ns / range_ns * (center_x - 10.0);
+    // Nine evenly spaced ticks, from x = 10 to x = 302.
     let ticks: String = (0..9).map(|tick| format!("M{:.1} 26v8", 10.0 + 36.5 * f64::from(tick))).collect();
     let range = format::duration(range_ns as u64);
     drawing(56, &translate("inside-clock-off", &[("off", summary)]))
@@ -121,6 +123,7 @@ fn clock_offset_scale(offset_ns: f64, summary: String) -> El {
 pub fn incarnations(internals: &NodeInternals, now: u64) -> Option<El> {
     let incarnations = &internals.lives;
     let latest = incarnations.last()?;
+    // `to` is the time of the crash, so it is `None` while the node is running.
     let message_id = if latest.to.is_none() { "inside-since" } else { "inside-down" };
     let args = [
         ("life", incarnation_name(incarnations.len() - 1)),

@@ -1,4 +1,6 @@
 //! The inspector page for an invariant violation: what happened, and the states of the nodes involved.
+//!
+//! Message ids call an invariant violation a "breach".
 
 use netsplit_lab::Grade;
 use netsplit_lab::i18n::text::{condition_name, invariant_name, raw_message, translate};
@@ -15,6 +17,8 @@ use crate::verdict::model::{grade_label_id, grade_style};
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
+const MAX_FACTS_PER_NODE: usize = 3;
+
 /// Renders the page for the invariant violation with this index.
 pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
     let Some(session) = run.session.as_ref() else { return el("p") };
@@ -27,8 +31,8 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
             .class("link")
             .emit_on_click(dispatch, StageMsg::Click(Some(Hit::Node(name.clone()))));
         let facts = session.inspect_node(node.id).facts;
-        let facts: Vec<String> =
-            facts.into_iter().take(3).map(|(label, value)| format!("{label} {value}")).collect();
+        let first_facts = facts.into_iter().take(MAX_FACTS_PER_NODE);
+        let facts: Vec<String> = first_facts.map(|(label, value)| format!("{label} {value}")).collect();
         let details = if facts.is_empty() { node.name_in_words.clone() } else { facts.join(", ") };
         let description = if node.state.is_empty() { details } else { format!("{}. {details}", node.state) };
         Some(property_row(link.child(name), description))

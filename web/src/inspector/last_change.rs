@@ -1,4 +1,7 @@
 //! Shows how a node's most recent event changed its state, with the old values struck out.
+//!
+//! A *fact* is a labeled value that a node reports, such as its term. Its *caption* is the second line of
+//! text inside the node on the stage.
 
 use netsplit_lab::NodeFrame;
 use netsplit_lab::i18n::text::{raw_message, translate};

@@ -1,4 +1,7 @@
 //! The inspector page for a node.
+//!
+//! A node's `state` is its role in the protocol, such as "Leader", and its `status` says whether its process
+//! is running. Its `facts` are the labeled values that it reports, such as its term.
 
 use netsplit_lab::NodeFrame;
 use netsplit_lab::catalog::defaults::hues_are_shards;
@@ -97,6 +100,7 @@ fn summary(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
         )
     };
     let queue_rows = |(in_service, waiting, limit): (u32, u32, u32)| {
+        // A limit of 0 means that the queue is unbounded.
         let queue_length = if limit > 0 {
             translate("label-of", &[("number", waiting.to_string()), ("all", limit.to_string())])
         } else {
@@ -134,10 +138,9 @@ fn log_section(node: &NodeFrame, hues_are_shards: bool) -> El {
     let first_visible = node.cells.len().saturating_sub(MAX_LOG_CELLS);
     let cells = el("div").class("cells").children(node.cells[first_visible..].iter().map(cell));
     // Some systems use the cells for something other than a log. The legend would not apply to those.
-    if !node.cells_are.is_empty() {
-        return el("section")
-            .child(section_title(&format::sentence_case(&node.cells_are), count))
-            .child(cells);
+    let custom_title = &node.cells_are;
+    if !custom_title.is_empty() {
+        return el("section").child(section_title(&format::sentence_case(custom_title), count)).child(cells);
     }
     let legend = if is_crashed(node) {
         fragment().child(raw_message("node-log-disk"))

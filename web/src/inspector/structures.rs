@@ -1,4 +1,6 @@
 //! Draws the data structures that a node can expose: strips of key ranges, and trees.
+//!
+//! A *hue* is a number that selects a color. It identifies a shard if `hues_are_shards`, or else a term.
 
 use super::view::section_title;
 use crate::stage::theme;
@@ -12,6 +14,8 @@ const STRIP_HEIGHT: f64 = 24.0;
 const CHAR_WIDTH: f64 = 7.0;
 /// Tables and trees are cut off after this many rows.
 pub(super) const MAX_ROWS: usize = 200;
+/// Deeper rows of a tree are indented no further.
+const MAX_INDENT_LEVEL: u8 = 5;
 
 /// A range of keys as frames store it: label, relative size, hue, and whether it is drawn solid.
 type KeyRange = (String, u32, u32, bool);
@@ -65,7 +69,7 @@ fn describe_shares(ranges: &[KeyRange], total_size: f64) -> String {
 pub fn tree(name: &str, rows: &[TreeRow], hues_are_shards: bool) -> El {
     let row = |(depth, label, value, hue): &TreeRow| {
         el("li")
-            .class(format!("level{}", (*depth).min(5)))
+            .class(format!("level{}", (*depth).min(MAX_INDENT_LEVEL)))
             .attr("aria-level", (depth + 1).to_string())
             .attr("role", "treeitem")
             .child(el("span").child(label))

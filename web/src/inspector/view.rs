@@ -18,6 +18,10 @@ use crate::util::format;
 use crate::widgets::dom::{Content, El, el, fragment};
 use crate::widgets::icons::icon;
 
+// The overview lists at most this many nodes and faults.
+const MAX_NODE_CHIPS: usize = 400;
+const MAX_FAULT_CHIPS: usize = 100;
+
 /// Renders the inspector page for the current selection.
 pub fn inspector_panel(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let Some(session) = run.session.as_ref() else { return fragment() };
@@ -36,7 +40,7 @@ pub fn inspector_panel(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
 
 /// Renders the page for an empty selection: the scenario's guide, and buttons that select a node or fault.
 fn overview(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
-    let nodes = run.frame.nodes.iter().filter(|node| node.is_present()).take(400);
+    let nodes = run.frame.nodes.iter().filter(|node| node.is_present()).take(MAX_NODE_CHIPS);
     let chip = |node: &NodeFrame| {
         let hit = Hit::Node(node.name.clone());
         el("button").class("chip").emit_on_click(dispatch, StageMsg::Click(Some(hit))).child(&node.name)
@@ -57,7 +61,7 @@ fn fault_list(run: &Run, dispatch: &Callback<Msg>) -> El {
             .emit_on_click(dispatch, ShellMsg::Select(Selection::Fault(fault.index)))
             .child(format!("{}, {}", fault.label, format::time(fault.from)))
     };
-    let chips = run.panels.faults.iter().take(100).map(chip);
+    let chips = run.panels.faults.iter().take(MAX_FAULT_CHIPS).map(chip);
     fragment()
         .child(el("p").class("empty").child(raw_message("inspector-faults")))
         .child(el("div").class("nodepick").children(chips))

@@ -1,5 +1,5 @@
-//! The inspector page for a consistency violation. It explains the witness in sentences and links to the sheet
-//! that draws it.
+//! The inspector page for a consistency violation. It describes the operations that prove the violation (its
+//! *witness*), and links to the sheet that draws them.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use yew::prelude::*;

@@ -1,4 +1,7 @@
 //! The data behind the witness and CAP sheets, and the messages that control them.
+//!
+//! A sheet temporarily replaces the stage. The witness sheet ("Show why") explains a consistency violation,
+//! and the CAP sheet shows what a partition cost.
 
 use std::rc::Rc;
 
@@ -11,6 +14,8 @@ use crate::run::session::panels::EventMark;
 const EVENTS_PER_SLICE: u64 = 400;
 /// The checker's step budget for each consistency model, which amounts to a few milliseconds.
 const CHECKER_STEP_BUDGET: u64 = 40_000;
+/// The CAP sheet gets new results each time that the analysis advances by this much.
+const PERMILLE_PER_UPDATE: u64 = 50;
 
 /// Identifies a sheet and its subject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,7 +59,7 @@ pub struct SheetData {
     pub cap_results: Vec<Measurement>,
     /// The progress of the CAP analysis, from 0 to 1000.
     pub cap_permille: u64,
-    /// The result of checking the history up to the cursor against each consistency model.
+    /// The result of checking the history up to the playhead against each consistency model.
     pub model_verdicts: Vec<CheckResult>,
     /// The id of the selected consistency model. An empty id selects the strongest model.
     pub selected_model: String,
@@ -135,7 +140,7 @@ impl SheetData {
         let start_ms = now_ms();
         while !cap_analysis.advance(EVENTS_PER_SLICE) && now_ms() - start_ms < budget_ms {}
         let permille = cap_analysis.progress();
-        let has_progressed = permille / 50 != self.cap_permille / 50;
+        let has_progressed = permille / PERMILLE_PER_UPDATE != self.cap_permille / PERMILLE_PER_UPDATE;
         self.cap_permille = permille;
         if has_progressed {
             self.cap_results = cap_analysis.measurements();
@@ -153,6 +158,8 @@ mod tests {
     use crate::navigation::request::{self, OpenRequest};
     use crate::run::session::panels::PanelOptions;
 
+    const UNLIMITED_MS: f64 = f64::MAX;
+
     #[test]
     fn cap_analysis_runs_incrementally() {
         let mut scenario = default_scenario("leader_election", "raft");
@@ -162,12 +169,12 @@ mod tests {
         partition.target = Target::Groups(vec![vec!["n1".to_owned(), "n2".to_owned()]]);
         scenario.faults.push(partition);
         let mut session = Session::open(scenario).expect("valid");
-        session.seek_eagerly(session.duration(), f64::MAX, || 0.0);
+        session.seek_eagerly(session.duration(), UNLIMITED_MS, || 0.0);
         let mut sheets = SheetData::default();
         assert!(!sheets.advance_cap_analysis(0.0, || 0.0), "nothing is open");
         assert!(sheets.refresh(Sheet::Cap(0), &session, &[]));
         while sheets.cap_permille < 1000 {
-            sheets.advance_cap_analysis(f64::MAX, || 0.0);
+            sheets.advance_cap_analysis(UNLIMITED_MS, || 0.0);
         }
         let partition_counts: Vec<usize> = sheets.cap_results.iter().map(|run| run.cuts.len()).collect();
         assert_eq!(partition_counts, [1, 1, 1], "{}", sheets.cap_permille);
@@ -181,7 +188,7 @@ mod tests {
             panic!("no such scenario")
         };
         let mut session = Session::open(*scenario).expect("valid");
-        session.seek_eagerly(session.duration(), f64::MAX, || 0.0);
+        session.seek_eagerly(session.duration(), UNLIMITED_MS, || 0.0);
         let violations = session.panels(PanelOptions::default()).violations;
         let mut sheets = SheetData::default();
         assert!(!sheets.refresh(Sheet::Witness(violations.len()), &session, &violations));

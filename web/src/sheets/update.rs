@@ -27,6 +27,7 @@ impl App {
         // Focus moves to the back button when a sheet opens, and to the control that opens it when it closes.
         self.focus.pending_selector = match (previous, sheet) {
             (None, Some(_)) => Some(".back"),
+            // The sweep button, at the bottom of the setup panel.
             (Some(Sheet::Sweep), None) => Some(".railend [title]"),
             (Some(_), None) => Some(".verdict .link"),
             _ => None,

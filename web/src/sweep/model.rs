@@ -13,6 +13,7 @@ use crate::util::format;
 const BATCH_SIZE: u64 = 4;
 /// The sweep sizes that the user can choose from.
 pub const SEED_COUNTS: [u64; 5] = [50, 100, 200, 500, 1000];
+pub(super) const DEFAULT_SEED_COUNT: u64 = 200;
 
 /// A user action in the sweep sheet.
 #[derive(Clone, Debug, PartialEq)]

@@ -121,6 +121,7 @@ impl WorkerPool {
             self.listeners.push(Listener::new(&worker, "error", move |event| {
                 // Do not report this as a crash, because the sweep can continue without the worker.
                 event.prevent_default();
+                // Treat it like the error message that a worker sends, which starts with "trouble".
                 state.borrow_mut().on_message(index, "trouble");
             }));
             shared.slots.push(WorkerSlot { worker, ready: false, batch: None, failed: false });
@@ -198,6 +199,7 @@ fn spawn_worker() -> Option<Worker> {
     let script = browser::absolute_url(&browser::asset_url("script", "netsplit-web.js"));
     let is_complete = set_field("script", &script.into())
         && set_field("module", &wasm_bindgen::module())
+        // The locale's messages.
         && set_field("words", &netsplit_lab::i18n::bundle::contents().into());
     if !is_complete || worker.post_message(&message).is_err() {
         worker.terminate();

@@ -3,14 +3,15 @@
 use netsplit_lab::batch::sweep::with_seed;
 use netsplit_lab::i18n::text::translate;
 
-use super::model::{SweepMsg, SweepSheet};
+use super::model::{DEFAULT_SEED_COUNT, SweepMsg, SweepSheet};
 use crate::app::App;
 use crate::browser;
 use crate::navigation::request;
 use crate::sheets::model::Sheet;
 use crate::shell::model::Toast;
 
-const DEFAULT_SEED_COUNT: u64 = 200;
+/// Selects the button that starts or cancels the sweep.
+const START_BUTTON_SELECTOR: &str = ".sweepgo";
 
 impl App {
     /// Handles a sweep message.
@@ -32,14 +33,15 @@ impl App {
         match msg {
             SweepMsg::Start => {
                 self.workers.start(&sweep_sheet.sweep);
-                self.focus.pending_selector = Some(".sweepgo");
+                self.focus.pending_selector = Some(START_BUTTON_SELECTOR);
             }
             SweepMsg::Cancel => {
                 self.workers.stop();
-                self.focus.pending_selector = Some(".sweepgo");
+                self.focus.pending_selector = Some(START_BUTTON_SELECTOR);
             }
             SweepMsg::OpenSeed(seed) => {
                 let mut scenario = sweep_sheet.with_sweep(|sweep| with_seed(&sweep.scenario, seed));
+                // Keep the playback speed if the user has chosen one.
                 let playback = self.run.session.as_ref().map(|session| &session.playback);
                 scenario.view.speed =
                     playback.filter(|playback| !playback.auto_speed).map(|playback| playback.speed);

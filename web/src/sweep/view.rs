@@ -1,4 +1,6 @@
 //! The sweep sheet: a histogram of one metric across seeds, and each promise's grades. Every bar opens a run.
+//!
+//! `SeedResult::against` lists the properties that a run violated, whether or not the system promises them.
 
 use netsplit_lab::batch::sweep::{
     Histogram, SeedResult, Spread, check_title, metric_names, round_histogram, seeds_by_verdict, spread_of,
@@ -9,7 +11,8 @@ use netsplit_lab::{Grade, StringId};
 use yew::prelude::*;
 
 use super::model::{
-    SEED_COUNTS, SweepMsg, SweepProgress, SweepSheet, SweepStatus, default_metric, metric_label,
+    DEFAULT_SEED_COUNT, SEED_COUNTS, SweepMsg, SweepProgress, SweepSheet, SweepStatus, default_metric,
+    metric_label,
 };
 use crate::app::msg::Msg;
 use crate::run::model::Run;
@@ -31,6 +34,11 @@ const MAX_BAR_WIDTH: usize = 96;
 const TICK_COUNT: usize = 6;
 /// The maximum number of links in a list of seeds.
 const MAX_SEED_LINKS: usize = 12;
+
+// The CSS classes of the markers in the histogram.
+const MEDIAN_MARKER: &str = "m0";
+const MEAN_MARKER: &str = "m1";
+const P90_MARKER: &str = "m2";
 
 /// The label and icon of a grade.
 struct GradeStyle {
@@ -133,7 +141,7 @@ pub fn sweep_main(run: &Run, ui: &Ui, sweep_sheet: Option<&SweepSheet>, dispatch
         .child(sweep_dropdown(
             dispatch,
             "sweep-count",
-            |text| SweepMsg::SetSeedCount(text.parse().unwrap_or(200)),
+            |text| SweepMsg::SetSeedCount(text.parse().unwrap_or(DEFAULT_SEED_COUNT)),
             count_options.into(),
         ))
         .child(start_button);
@@ -208,6 +216,7 @@ fn results_view(
             .all(|value| value.fract() == 0.0),
     };
     // A fraction makes no sense for a system's integer metric, such as a Raft term, so hide the mean.
+    // The views below skip a mean that is NaN.
     if data.is_integer && system_metrics.iter().any(|(id, _)| *id == metric) {
         spread.median = spread.median.floor();
         spread.mean = f64::NAN;
@@ -250,17 +259,19 @@ fn statistics(spread: &Spread) -> El {
         el("div").child(el("dt").child(marker).child(raw_message(label_id))).child(el("dd").child(value))
     };
     let (ci_low, ci_high) = spread.median_ci95;
+    let mean = || statistic(MEAN_MARKER, "sweep-mean", format::number(spread.mean));
     el("dl")
         .class("figures")
-        .child(statistic("m0", "sweep-median", format::number(spread.median)))
-        .child(spread.mean.is_finite().then(|| statistic("m1", "sweep-mean", format::number(spread.mean))))
-        .child(statistic("m2", "90 %", format::number(spread.p90)))
+        .child(statistic(MEDIAN_MARKER, "sweep-median", format::number(spread.median)))
+        .child(spread.mean.is_finite().then(mean))
+        // "90 %" is not a message id, so `raw_message` returns it unchanged.
+        .child(statistic(P90_MARKER, "90 %", format::number(spread.p90)))
         .child(statistic("", "sweep-range", format_range(spread.min, spread.max)))
         .child(statistic("", "sweep-median-range", format_range(ci_low, ci_high)))
         .child(statistic("", "sweep-runs", format::count(spread.count)))
 }
 
-/// Draws the histogram. Each bar opens its first seed and highlights its runs that violate a promise.
+/// Draws the histogram. Each bar opens its first seed and highlights its runs that have a violation.
 fn histogram_chart(
     dispatch: &Callback<Msg>,
     data: &MetricHistogram,
@@ -273,6 +284,7 @@ fn histogram_chart(
         let index = results.partition_point(|result| result.seed < *seed);
         results.get(index).is_some_and(|result| !result.against.is_empty())
     };
+    // Only the first bar that has runs is a tab stop.
     let first_filled = histogram.bars.iter().position(|seeds| !seeds.is_empty()).unwrap_or(0);
     let height_css = |runs: usize| format!("height:{:.1}%", runs as f64 / max_runs as f64 * 100.0);
     let bar = |(index, seeds): (usize, &Vec<u64>)| {
@@ -316,9 +328,9 @@ fn histogram_chart(
     let markers = el("div")
         .class("hmarks")
         .attr("aria-hidden", true)
-        .child(marker("m0", spread.median))
-        .child(spread.mean.is_finite().then(|| marker("m1", spread.mean)))
-        .child(marker("m2", spread.p90));
+        .child(marker(MEDIAN_MARKER, spread.median))
+        .child(spread.mean.is_finite().then(|| marker(MEAN_MARKER, spread.mean)))
+        .child(marker(P90_MARKER, spread.p90));
     let tick = |index: usize| {
         let value = data.bar_start(index);
         el("span").attr("data-css", format!("left:{:.1}%", left_percent(value))).child(format::number(value))
@@ -481,7 +493,7 @@ fn notable_runs(dispatch: &Callback<Msg>, results: &[SeedResult], metric: &str) 
     Some(section.children(targets.into_iter().filter_map(closest_run)))
 }
 
-/// Renders links to the runs that violate a promise, if there are any.
+/// Renders links to the runs that have a violation, if there are any.
 fn violating_runs(dispatch: &Callback<Msg>, results: &[SeedResult]) -> Option<El> {
     let seeds: Vec<u64> =
         results.iter().filter(|result| !result.against.is_empty()).map(|result| result.seed).collect();

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use netsplit_lab::batch::sweep::SeedResult;
 
-/// Encodes a result as six tab-separated fields: seed, trace hash, event count, metrics, verdicts and violated
-/// promises. The last three are comma-separated lists. Metrics are sent as their bits, so no precision is lost.
+/// Encodes a result as six tab-separated fields: seed, trace hash, event count, metrics, verdicts and
+/// violated properties (`against`). The last three are comma-separated lists. Metrics are sent as their bits,
+/// so no precision is lost.
 pub fn encode_result(result: &SeedResult) -> String {
     let values: Vec<String> =
         result.values.iter().map(|(name, value)| format!("{name}={}", value.to_bits())).collect();

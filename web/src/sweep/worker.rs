@@ -30,7 +30,8 @@ pub fn is_worker_thread() -> bool {
 
 /// Installs the worker's message handler and tells the page that it is ready.
 pub fn serve() {
-    // Results include translated names, so the worker needs the page's locale.
+    // Results include translated names, so the worker needs the page's locale. `worker.js` has stored it in
+    // this global variable.
     let locale = js_sys::Reflect::get(&js_sys::global(), &"netsplitWords".into());
     if let Some(locale) = locale.ok().and_then(|locale| locale.as_string()) {
         language::install_locale(locale);
@@ -43,6 +44,7 @@ pub fn serve() {
         }
     });
     scope.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
+    // The handler must live as long as the worker.
     on_message.forget();
     let _ = scope.post_message(&"ready".into());
 }
@@ -51,6 +53,7 @@ fn handle_request(text: &str, scope: DedicatedWorkerGlobalScope) {
     let send = move |line: &str| drop(scope.post_message(&line.into()));
     let mut fields = text.splitn(3, ' ');
     let mut next_seed = || fields.next().and_then(|field| field.parse::<u64>().ok());
+    // The page ignores the word after "trouble", which names the invalid field: "part" is the seed range.
     let (Some(start), Some(end)) = (next_seed(), next_seed()) else { return send("trouble part") };
     let OpenRequest::Scenario(scenario) = request::from_url(fields.next().unwrap_or_default()) else {
         return send("trouble scenario");

@@ -10,7 +10,7 @@ use netsplit_lab::{Consistency, FaultBlock, Frame, Grade, InvariantViolation, Li
 
 use crate::util::format;
 
-/// Counts of client operations up to the cursor.
+/// Counts of client operations up to the playhead.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct OperationCounts {
     /// Operations that succeeded.
@@ -135,6 +135,7 @@ pub fn invariant_cell(violation: &InvariantViolation, text: ViolationText, count
         title,
         short_title: translate_count("cell-breaches", count),
         detail,
+        // Only the grades that excuse the violation get a qualifier.
         grade_label_id: if violation.grade == Grade::Broken { "" } else { grade_label_id(violation.grade) },
     }
 }
@@ -181,6 +182,7 @@ fn availability_cell(counts: &OperationCounts, unanswered_grade: Option<Grade>) 
         } else {
             ("cell-unasked", "cell-unasked-short")
         };
+        // Requests are waiting, and earlier ones did complete, so this is not merely the start of the run.
         let has_stalled = counts.open > 0 && counts.ok + counts.failed > 0;
         return VerdictCell {
             tone: if has_stalled { Tone::Warn } else { Tone::Plain },
@@ -204,6 +206,7 @@ fn availability_cell(counts: &OperationCounts, unanswered_grade: Option<Grade>) 
     // Never round up to 100%.
     let share = counts.window_ok as f64 / total as f64;
     let share_arg = ("share", format::percent(if all_succeeded { share } else { share.min(0.99) }));
+    // The message calls the number of overdue requests `asked`.
     let detail_args = [
         ("count", counts.window_ok.to_string()),
         ("all", total.to_string()),
@@ -246,6 +249,7 @@ fn network_cell(frame: &Frame, faults: &[FaultBlock]) -> VerdictCell {
     let title = if crashed_nodes > 0 {
         translate_count("cell-down", crashed_nodes)
     } else {
+        // A cut link counts as one fault even if no listed fault is active.
         translate_count("cell-faults", active_faults.len().max(1) as u64)
     };
     VerdictCell {

@@ -10,7 +10,7 @@ use crate::shell::model::Ui;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// The notices that apply at the cursor. A lesson shows no remedy, because finding it may be the task.
+/// The notices that apply at the playhead. A lesson shows no remedy, because finding it may be the task.
 pub fn operator_notices(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let notice = |sentence: &String| {
         el("div")

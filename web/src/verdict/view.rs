@@ -25,6 +25,8 @@ pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         fragment().child(" ").child(el("button").class("link").emit_on_click(dispatch, msg).child(label))
     };
 
+    // "Show why" leads to the violation that the first cell reports, unless the sheet that explains
+    // consistency violations (the witness sheet) is already open.
     let why_msg = if let Some((index, cell)) = latest_invariant_cell(run) {
         correctness = cell;
         Some(SheetMsg::GoToInvariantViolation { index, time: panels.invariant_violations[index].time })
@@ -73,7 +75,8 @@ fn latest_invariant_cell(run: &Run) -> Option<(usize, VerdictCell)> {
         return None;
     }
     let text = checks.invariant_violation_text(index)?;
-    Some((index, invariant_cell(&violation, text, index as u64 + 1)))
+    let violations_so_far = index as u64 + 1;
+    Some((index, invariant_cell(&violation, text, violations_so_far)))
 }
 
 /// Decides whether to report an invariant violation instead of the consistency verdict.

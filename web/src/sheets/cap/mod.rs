@@ -3,6 +3,8 @@
 //! It compares up to three runs of the scenario: the current settings, a stronger setting and a weaker one.
 //! The main view has a `table` of measurements, a `quadrants` chart and a summary in sentences. The side panel
 //! corrects common misconceptions about the CAP theorem.
+//!
+//! Each run is a [`Measurement`], whose `cuts` field has the cost of each partition in time order.
 
 mod quadrants;
 mod table;
@@ -64,16 +66,19 @@ pub fn main_view(sheets: &SheetData, dispatch: &Callback<Msg>, partition: usize)
 
 /// Renders the side panel: common claims about CAP, each with its correction.
 pub fn side_view(run: &Run, sheets: &SheetData, dispatch: &Callback<Msg>, partition: usize) -> El {
+    // The last claim depends on the system's pattern, which is its family in the catalog.
     let claim_for_pattern = match run.scenario.system.pattern.as_str() {
         "replication" => "copies",
         "leader_election" => "agree",
         "eventual_consistency" => "converge",
         _ => "more",
     };
+    // Each claim has two messages: `cap-…-said` is the misconception, and `cap-…-true` corrects it.
     let card = |claim: &str| {
         let message = |suffix: &str| translate(&format!("cap-{claim}-{suffix}"), &[]);
         el("section").child(el("h3").child(quoted(message("said")))).child(el("p").child(message("true")))
     };
+    // "Pick two out of three", "CAP says it all", and one claim about each letter.
     let cards = ["two", "calm", "c", "a", "p", claim_for_pattern].into_iter().map(card);
     let panel = el("div")
         .class("panel said")
@@ -128,6 +133,8 @@ fn summarize(runs: &[Measurement], partition: usize) -> String {
     let sentences = runs.iter().filter_map(|run| {
         let cost = run.cuts.get(partition)?;
         let (requests, answered) = cost.request_counts();
+        // `lost` counts unanswered requests, `odd` counts violations, and `silent` lists the servers that
+        // failed a probe.
         let args = [
             ("run", quoted(run.title.clone())),
             ("lost", format::count(requests - answered)),
@@ -144,6 +151,7 @@ fn summarize(runs: &[Measurement], partition: usize) -> String {
         };
         let mut sentence = translate(message_id, &args);
         if requests > answered {
+            // If the system stayed available, the unanswered requests are those that reached no node.
             let reason_id = if stayed_available(cost) { "cap-unreached" } else { "cap-unanswered" };
             sentence = sentence + " " + &translate(reason_id, &args);
         }

@@ -44,6 +44,7 @@ pub(super) fn quadrant_chart(runs: &[Measurement], costs: &[&PartitionCost]) -> 
         .child(quadrant(LEFT, TOP + HEIGHT, "fld"))
         .child(quadrant(LEFT + WIDTH, TOP + HEIGHT, "fld"))
         .child(quadrant(LEFT + WIDTH, TOP, "fld best"))
+        // One label above each column, then a label of two lines to the left of each row.
         .child(axis_label(LEFT + WIDTH / 2.0, TOP - 8.0, "middle", "cap-axis-silent"))
         .child(axis_label(LEFT + WIDTH * 1.5, TOP - 8.0, "middle", "cap-axis-live"))
         .child(axis_label(LEFT - 8.0, TOP + HEIGHT / 2.0 - 3.0, "end", "cap-axis-order"))
@@ -68,6 +69,7 @@ fn marker(run_index: usize, cost: &PartitionCost) -> El {
     } else {
         TOP + HEIGHT + 14.0 + (1.0 - consistent_share(cost)) * (HEIGHT - 42.0)
     };
+    // `ra`, `rb` and `rc` select the colors of the first, second and third run.
     let class = ["way ra", "way rb", "way rc"][run_index.min(2)];
     let line = path(class, format!("M{START_X} {START_Y}L{x:.1} {y:.1}"));
     fragment().child(line).child(run_marker(run_index, x.round(), y.round()))

@@ -57,6 +57,7 @@ fn partition_rows(costs: &[&PartitionCost]) -> El {
     };
 
     let mut rows = fragment();
+    // One row for each of the two largest sides. `asked` is the number of requests on a side.
     for (index, side) in first_cost.sides.iter().take(2).enumerate() {
         let label = match first_cost.sides.len() {
             1 => raw_message("cap-answered").to_owned(),
@@ -70,9 +71,14 @@ fn partition_rows(costs: &[&PartitionCost]) -> El {
         rows = rows.child(row(&label, &answered_requests));
     }
 
-    let responsive_servers =
-        |cost: &PartitionCost| availability_cell(cost.live - cost.silent.len() as u64, cost.live);
+    let responsive_servers = |cost: &PartitionCost| {
+        let probed_servers = cost.live;
+        let unresponsive_servers = cost.silent.len() as u64;
+        availability_cell(probed_servers - unresponsive_servers, probed_servers)
+    };
     let violations = |cost: &PartitionCost| violations_cell(cost.violations, cost.operations);
+    // `differing` counts the keys on which replicas disagreed when the partition healed. It is `None` if the
+    // system does not expose its replicas.
     let diverged_keys = |cost: &PartitionCost| match cost.differing {
         Some(count) => el("td").child((count > 0).then(error_icon)).child(format::count(count)),
         None => note_cell("cap-untold"),
@@ -100,8 +106,8 @@ fn fault_impact_rows(runs: &[Measurement]) -> El {
         None => note_cell("cap-no-time"),
     };
     let answered_requests = |run: &Measurement| {
-        let Impact { asked, answered, .. } = impact(run);
-        availability_cell(answered, asked)
+        let Impact { asked: requests, answered, .. } = impact(run);
+        availability_cell(answered, requests)
     };
     fragment().child(run_row(raw_message("cap-outage"), runs, &outage)).child(run_row(
         raw_message("cap-answered"),
@@ -110,8 +116,9 @@ fn fault_impact_rows(runs: &[Measurement]) -> El {
     ))
 }
 
-/// Renders the rows about latency and consistency when nothing fails.
+/// Renders the rows about latency and consistency when nothing fails, from [`Measurement::calm`].
 fn fault_free_rows(runs: &[Measurement]) -> El {
+    // Latencies are rounded down to 0.01 ms.
     let latency_cell = |latency: Option<u64>| match latency {
         Some(ns) => el("td").child(format::duration(ns / 10_000 * 10_000)),
         None => note_cell("cap-no-time"),

@@ -1,7 +1,7 @@
 //! Draws the dependencies between the transactions of a witness.
 //!
-//! Each arrow points from a transaction to one that must come after it. Its letter refers to the matching
-//! sentence in `explanation::witness_steps`.
+//! A witness is the set of operations that proves a violation. Each arrow points from a transaction to one
+//! that must come after it. Its letter refers to the matching sentence in `explanation::witness_steps`.
 
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::run::checker::DependencyKind;
@@ -14,6 +14,7 @@ use crate::widgets::svg::{path, px, svg_text};
 
 /// The vertical distance between each end of an arrow and its Bézier control point (px).
 const BEND: f64 = 34.0;
+/// The length of an arrowhead (px).
 const HEAD_LENGTH: f64 = 8.0;
 
 /// Returns the letter that labels a dependency: "a" for index 0, "b" for index 1, and so on.
@@ -82,6 +83,7 @@ fn arrow(layout: &ChartLayout, index: usize, dependency: &Dependency) -> Option<
     )
 }
 
+/// Returns the CSS classes of an arrow. `missed` marks a transaction that did not see the other's write.
 fn line_class(dependency: &Dependency) -> &'static str {
     match dependency.kind() {
         Some(DependencyKind::ReadWrite) => "tline missed",

@@ -1,4 +1,6 @@
 //! Draws everything behind the operation bars of the witness chart: faults, the time ruler, lanes and folds.
+//!
+//! A fold is a narrow column that stands for a period that the time axis skips.
 
 use netsplit_lab::FaultBlock;
 use netsplit_lab::i18n::numbers::format_duration;
@@ -9,6 +11,11 @@ use super::layout::{ChartLayout, LANES_TOP};
 use crate::util::{format, scale};
 use crate::widgets::dom::{El, fragment};
 use crate::widgets::svg::{path, px, rect, svg_text};
+
+/// The approximate width of a character in a fault's label (px).
+const CHAR_WIDTH: f64 = 5.8;
+/// The width that the ruler allows for each tick (px).
+const TICK_SPACING: f64 = 64.0;
 
 /// Draws the background. `now` is the time of the playhead (ns).
 pub fn background(layout: &ChartLayout, faults: &[FaultBlock], now: u64) -> El {
@@ -35,13 +42,14 @@ fn fault_shading(layout: &ChartLayout, faults: &[FaultBlock]) -> El {
             if index > 0 {
                 continue;
             }
+            // A vertical line marks the start of the fault, unless it was active from the beginning.
             if fault.from > 0 && layout.axis.is_visible(fault.from) {
                 layer = layer.child(path("washedge", format!("M{left:.1} {top}V{bottom:.1}")));
             }
             let start = format::duration(fault.from / 1_000_000 * 1_000_000);
             let label = translate("lanes-fault", &[("what", fault.label.clone()), ("time", start)]);
             let label_x = left.max(next_label_x);
-            let label_end = label_x + label.chars().count() as f64 * 5.8;
+            let label_end = label_x + label.chars().count() as f64 * CHAR_WIDTH;
             if label_end < layout.right {
                 layer = layer.child(svg_text("wfaultl", px(label_x), "15".to_owned()).child(label));
                 next_label_x = label_end + 16.0;
@@ -58,14 +66,15 @@ fn ruler(layout: &ChartLayout, now: u64) -> El {
     let mut layer = fragment();
     let mut previous_label_end = 0.0;
     for &Segment { from, to, left, right } in axis.segments() {
-        let max_ticks = (((right - left) / 64.0) as usize).max(1);
+        let max_ticks = (((right - left) / TICK_SPACING) as usize).max(1);
         for tick in scale::time_ticks(from, to, max_ticks) {
             let x = axis.x(tick);
             layer = layer
                 .child(path("gridl", format!("M{:.1} {}V{bottom:.1}", x.round() + 0.5, LANES_TOP - 8.0)));
             let avoids_playhead = (x - axis.x(now)).abs() > 50.0 || !axis.is_visible(now);
             let fits_segment = x - 18.0 > left - 8.0 && x + 18.0 < right + 8.0;
-            if avoids_playhead && fits_segment && x - 20.0 > previous_label_end {
+            let avoids_previous_label = x - 20.0 > previous_label_end;
+            if avoids_playhead && fits_segment && avoids_previous_label {
                 previous_label_end = x + 22.0;
                 let label = svg_text("ax", px(x), "44".to_owned()).attr("text-anchor", "middle");
                 layer = layer.child(label.child(format_duration(tick)));

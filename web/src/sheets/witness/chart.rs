@@ -3,6 +3,9 @@
 //! A line through the bars shows an order that explains every operation except the violating one. Two arrows
 //! mark the pair of operations that contradict each other, and a strip below the lanes shows the key's value
 //! under that order.
+//!
+//! The *witness* is the set of operations that proves the violation (`Finding::shown`). Their bars are
+//! numbered. In `lab`'s types, the `odd` flag marks the violating operation.
 
 use netsplit_lab::Finding;
 use netsplit_lab::i18n::text::{raw_message, translate};
@@ -21,6 +24,9 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::decorative_svg;
 use crate::widgets::svg::{path, px, rect, svg_text};
 
+/// The approximate width of a character in the labels of the arrows and the playhead (px).
+const CHAR_WIDTH: f64 = 6.2;
+
 /// Renders the legend for the violation with this index. Transactions have a legend of their own.
 pub fn legend(run: &Run, index: usize) -> El {
     let bar_sample = |class: &'static str| {
@@ -33,7 +39,8 @@ pub fn legend(run: &Run, index: usize) -> El {
     let entry = |sample: El, message_id: &'static str| el("li").child(sample).child(raw_message(message_id));
     let list = el("ul").class("legend").attr("aria-label", raw_message("label-legend"));
     let finding = run.session.as_ref().and_then(|session| session.finding(index));
-    if finding.is_some_and(|finding| !finding.links.is_empty()) {
+    let is_transaction_cycle = finding.is_some_and(|finding| !finding.links.is_empty());
+    if is_transaction_cycle {
         return list.child(entry(bar_sample("wop write"), "lanes-transaction")).child(arrows::legend());
     }
     list.child(entry(bar_sample("wop write"), "lanes-write"))
@@ -165,7 +172,8 @@ fn order_line(layout: &ChartLayout) -> El {
 fn contradiction_arrows(layout: &ChartLayout, finding: &Finding) -> El {
     let bar = |witness_index: Option<usize>| layout.witness_bar(witness_index?);
     let violating_index = finding.shown.iter().position(|operation| operation.odd);
-    let (Some(earlier), Some(violating)) = (bar(finding.clash), bar(violating_index)) else {
+    let contradicted_index = finding.clash;
+    let (Some(earlier), Some(violating)) = (bar(contradicted_index), bar(violating_index)) else {
         return fragment();
     };
 
@@ -198,7 +206,7 @@ fn contradiction_arrows(layout: &ChartLayout, finding: &Finding) -> El {
         )
     };
     let label = |class: &'static str, arrow_y: f64, text: &str| {
-        let half_width = text.chars().count() as f64 * 6.2 / 2.0;
+        let half_width = text.chars().count() as f64 * CHAR_WIDTH / 2.0;
         let min_x = layout.left + half_width;
         let max_x = (layout.right + 12.0 - half_width).max(min_x);
         let x = f64::midpoint(left, right).clamp(min_x, max_x);
@@ -217,7 +225,7 @@ fn contradiction_arrows(layout: &ChartLayout, finding: &Finding) -> El {
 }
 
 /// Draws the key's value over time, assuming that the operations take effect along the order line. Draws
-/// nothing if the witness involves several keys.
+/// nothing unless the witness is about a single register.
 fn value_strip(layout: &ChartLayout) -> El {
     let context = layout.context;
     if context.key.is_empty() {
@@ -230,9 +238,10 @@ fn value_strip(layout: &ChartLayout) -> El {
     let values_end = violating_bar.map_or(axis_end, |bar| bar.operation.from);
 
     let mut layer = fragment();
-    for (index, (from, value)) in context.held.iter().enumerate() {
+    let value_changes = &context.held;
+    for (index, (from, value)) in value_changes.iter().enumerate() {
         let to =
-            context.held.get(index + 1).map_or(values_end, |&(next_change, _)| next_change.min(values_end));
+            value_changes.get(index + 1).map_or(values_end, |&(next_change, _)| next_change.min(values_end));
         if *from >= to {
             continue;
         }
@@ -265,7 +274,8 @@ fn value_gap(layout: &ChartLayout, violating_bar: &PlacedBar, top: f64) -> El {
     let operation = violating_bar.operation;
     let left = violating_bar.x;
     let width = layout.right - left;
-    let last_change = layout.context.held.iter().rev().find(|(time, _)| *time <= operation.from);
+    let value_changes = &layout.context.held;
+    let last_change = value_changes.iter().rev().find(|(time, _)| *time <= operation.from);
     let stored_value = last_change.map_or("", |(_, value)| value);
     let args = [
         ("held", stored_value.to_owned()),
@@ -289,7 +299,7 @@ fn playhead(layout: &ChartLayout, now: u64) -> El {
     }
     let x = layout.axis.x(now);
     let label = format::time(now);
-    let flag_width = label.chars().count() as f64 * 6.2 + 12.0;
+    let flag_width = label.chars().count() as f64 * CHAR_WIDTH + 12.0;
     let flag_left = (x - flag_width / 2.0).clamp(0.0, layout.right + 28.0 - flag_width);
     fragment()
         .child(path("nowl", format!("M{x:.1} 48V{:.1}", layout.lanes_bottom())))

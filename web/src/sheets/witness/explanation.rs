@@ -1,5 +1,8 @@
 //! The side panel of the witness sheet. It explains the violation in sentences, and shows whether the run
 //! satisfies weaker consistency models.
+//!
+//! The witness is the set of operations that proves the violation. A [`Finding`] has those operations in
+//! `shown`, and the dependencies between them in `links`.
 
 use netsplit_lab::i18n::text::{has_message, raw_message, translate, translate_count};
 use netsplit_lab::{CheckResult, Dependency, Finding, Grade, WitnessOperation};
@@ -50,13 +53,14 @@ fn model_definition_id(verdict: &CheckResult) -> Option<String> {
     Some(format!("model-{}", verdict.id.replace('_', "-"))).filter(|id| has_message(id))
 }
 
-/// Lists the consistency models, strongest first, each with its verdict on the run up to the cursor.
+/// Lists the consistency models, strongest first, each with its verdict on the run up to the playhead.
 fn model_picker(run: &Run, sheets: &SheetData, dispatch: &Callback<Msg>) -> El {
     let verdicts = &sheets.model_verdicts;
     let selected = verdicts.iter().find(|verdict| verdict.id == sheets.selected_model).or(verdicts.first());
     let entry = |verdict: &CheckResult| {
         let (tone, icon_id) = grade_style(verdict.grade);
-        let result = match (verdict.grade, verdict.number) {
+        let violation_count = verdict.number;
+        let result = match (verdict.grade, violation_count) {
             (Grade::Undecided, 0) => raw_message("why-undecided").to_owned(),
             (_, 0) if verdict.promised => raw_message("why-promised").to_owned(),
             (_, 0) => raw_message("why-kept").to_owned(),
@@ -106,6 +110,7 @@ pub fn explanation_panel(run: &Run, sheets: &SheetData, dispatch: &Callback<Msg>
     let Some(finding) = run.session.as_ref().and_then(|session| session.finding(index)) else {
         return fragment();
     };
+    // `odd` marks the operation that no valid order explains.
     let violating_operation = finding.shown.iter().find(|operation| operation.odd);
     let time_before_violation =
         violating_operation.map_or(finding.time, |operation| operation.from).saturating_sub(1);

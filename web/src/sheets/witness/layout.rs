@@ -1,4 +1,7 @@
 //! Computes the positions of the lanes and operation bars in the witness chart. All lengths are in pixels.
+//!
+//! Each client has a lane. The *witness* is the set of operations that proves a consistency violation, and
+//! the other bars provide context.
 
 use netsplit_lab::{OperationBar, WitnessContext};
 
@@ -15,6 +18,8 @@ pub const WITNESS_BAR_HEIGHT: f64 = 30.0;
 const CONTEXT_BAR_HEIGHT: f64 = 22.0;
 /// If the axis extends beyond this x coordinate, the witness's writes get room for "key = value" labels.
 const WIDE_CHART: f64 = 700.0;
+/// The approximate width of a character in a bar's label.
+const CHAR_WIDTH: f64 = 6.6;
 
 /// The geometry of the chart.
 pub struct ChartLayout<'a> {
@@ -128,9 +133,6 @@ impl<'a> ChartLayout<'a> {
         self.bars.iter().find(|bar| bar.operation.odd)
     }
 }
-
-/// The approximate width of a character in a bar's label.
-const CHAR_WIDTH: f64 = 6.6;
 
 /// Estimates the width of a label inside a bar.
 pub fn label_width(label: &str) -> f64 {
