@@ -74,7 +74,8 @@ pub fn expand(seed: u64, chaos: &Chaos, nodes: &[NodeId]) -> Vec<Fault> {
         until: chaos.until,
         max_incidents: MAX_FAULTS,
     };
-    let key = draw::join(draw::mix(seed ^ CHAOS.0), chaos.place);
+    let schedule_index = chaos.place;
+    let key = draw::join(draw::mix(seed ^ CHAOS.0), schedule_index);
     let incidents = netsplit_chaos::incidents(&plan, nodes, &|occasion| draw::keyed(key, occasion));
     incidents.iter().map(|incident| to_fault(incident, draw::keyed(draw::mix(key), incident.at))).collect()
 }
@@ -88,14 +89,19 @@ fn to_fault(incident: &Incident<'_, NodeId>, bits: u64) -> Fault {
         Victim::Side(side) => (select(side), Vec::new()),
         Victim::Nobody => (Vec::new(), Vec::new()),
     };
+    // From 5% to 50%.
     let probability = 0.05 + 0.45 * draw::unit(bits);
     let kind = match incident.kind.id {
+        // Half of the crashes cut the machine's power, and the others kill only the process.
         "crash" => FaultKind::Crash { host: bits & 1 == 1 },
         "pause" => FaultKind::Pause,
+        // 2 to 32 times slower.
         "slow" => FaultKind::Slow(2.0 + 30.0 * draw::unit(bits)),
         "disk_stalled" => FaultKind::StallDisk,
         "unsynced_lost" => FaultKind::LoseUnsynced,
+        // Up to 1 s in either direction.
         "clock_offset" => FaultKind::ClockOffset((bits % (2 * SECOND)) as i64 - SECOND as i64),
+        // Up to 200 ppm in either direction.
         "clock_drift" => FaultKind::ClockDrift(draw::unit(bits) * 400.0 - 200.0),
         "partition" => FaultKind::Partition(vec![std::mem::take(&mut from)]),
         "one_way" => FaultKind::OneWay,
@@ -103,6 +109,7 @@ fn to_fault(incident: &Incident<'_, NodeId>, bits: u64) -> Fault {
         "loss" => FaultKind::Loss(probability),
         "duplicate" => FaultKind::Duplicate(probability),
         "reorder" => FaultKind::Reorder(probability, 10 * MILLISECOND + bits % (200 * MILLISECOND)),
+        // The only remaining kind is "latency".
         _ => FaultKind::Latency(bits % (300 * MILLISECOND)),
     };
     Fault { at: incident.at, duration: incident.duration, kind, from, to, message: None, directed: false }

@@ -1,4 +1,8 @@
 //! The assumptions behind a system's promises, and the faults that invalidate each assumption.
+//!
+//! Each entry of the table below is `Variant(id, ids of the faults that can invalidate it)`. The variants
+//! keep their released names for compatibility. `QuickBesideX` means that message delays are small compared
+//! with X.
 
 /// Lists the faults that make a node unresponsive or slow, followed by any extra ids.
 macro_rules! node_faults {

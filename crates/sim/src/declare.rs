@@ -2,6 +2,9 @@
 //!
 //! Frontends combine these tables into a catalog, from which they build controls and validate documents.
 //! Nothing here depends on a document format.
+//!
+//! Public fields and variants keep their released names for compatibility. In particular, `Law` means a
+//! probability distribution.
 
 use crate::distribution::Distribution;
 use crate::time::Nanos;

@@ -30,6 +30,7 @@ impl Digest {
     #[must_use]
     #[inline]
     pub const fn new() -> Self {
+        // The constants here and in `add` come from SplitMix64.
         Self(0x9e37_79b9_7f4a_7c15)
     }
 

@@ -1,6 +1,7 @@
 //! Probability distributions of durations, such as latencies and service times.
 //!
-//! Each sample is a pure function of one [`draw`], computed by inverse transform sampling.
+//! Each sample is a pure function of one [`draw`], a pseudorandom `u64` called `bits`. It is computed by
+//! inverse transform sampling.
 
 use crate::draw;
 use crate::math;
@@ -70,6 +71,7 @@ fn exponential(mean: Nanos, bits: u64) -> Nanos {
     /// Adding this to a float below 2^52 leaves the nearest integer in the low bits of the sum.
     const ROUNDING_BIAS: f64 = (1u64 << 52) as f64;
     if mean <= u32::MAX.into() {
+        // Compute `-mean * ln(u)` in units. Adding half a nanosecond makes the division below round.
         let scale = (mean as i64 * -(UNITS_PER_NANO as i64)) as f64;
         let sum = scale * math::quick_ln(draw::unit(bits)) + (ROUNDING_BIAS + (UNITS_PER_NANO / 2) as f64);
         let units = sum.to_bits() - ROUNDING_BIAS.to_bits();
@@ -95,6 +97,7 @@ impl Distribution {
             Self::Constant(duration) => *duration,
             Self::Uniform { min, max } => {
                 let width = max.saturating_sub(*min);
+                // Scale the draw, as a fraction of 2^64, to `0..=width`.
                 min + ((u128::from(bits) * (u128::from(width) + 1)) >> 64) as Nanos
             }
             Self::Exponential { mean } => exponential(*mean, bits),

@@ -67,6 +67,7 @@ pub const fn join(a: u64, b: u64) -> u64 {
 #[must_use]
 #[inline]
 pub fn unit(bits: u64) -> f64 {
+    // Use the top 52 bits. Adding a half keeps the result away from 0 and 1.
     ((bits >> 12) as f64 + 0.5) * (1.0 / (1u64 << 52) as f64)
 }
 

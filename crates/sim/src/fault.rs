@@ -169,6 +169,7 @@ pub struct FaultDeclaration {
     pub params: &'static [Param],
 }
 
+/// Declares a parameter without texts. Numeric kinds take `(default, min, max)`.
 const fn param(id: &'static str, unit: &'static str, kind: Kind) -> Param {
     Param { id, label: "", unit, group: "", kind, help: "" }
 }

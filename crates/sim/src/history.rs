@@ -123,6 +123,7 @@ impl Tally {
             return;
         }
         let current = now / BUCKET_WIDTH;
+        // Clear the buckets that the window has moved onto since the last operation ended.
         for reused in (self.newest_bucket + 1..=current).rev().take(BUCKETS) {
             self.buckets[reused as usize % BUCKETS] = Bucket::default();
         }

@@ -38,6 +38,7 @@ static MIDPOINTS: [(f64, f64); 128] = {
 #[must_use]
 #[inline]
 pub fn quick_ln(x: f64) -> f64 {
+    // Split `x` into 2^exponent * mantissa. The mantissa's top 7 bits select the table entry.
     let bits = x.to_bits();
     let exponent = f64::from((bits >> 52) as i32 - 1023);
     let mantissa = f64::from_bits((bits & ((1 << 52) - 1)) | 1f64.to_bits());

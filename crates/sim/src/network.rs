@@ -23,6 +23,9 @@ use crate::time::{MILLISECOND, Nanos, SECOND};
 
 pub use crate::compat::network::*;
 
+/// Derives the draw for the link's own latency from a message's draw. `core::send` uses other numbers.
+const LINK_LATENCY_DRAW: u64 = 5;
+
 /// The delivery guarantees of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Transport {
@@ -84,11 +87,13 @@ impl Profile {
     /// Converts a draw to the latency of a message of this kind.
     #[inline]
     pub(crate) fn sample_latency(&self, kind: u8, bits: u64) -> Nanos {
-        match self.own.iter().find(|entry| entry.kind == kind) {
+        let overrides = &self.own;
+        match overrides.iter().find(|entry| entry.kind == kind) {
             None => self.latency.sample(bits),
             Some(entry) if entry.adds => {
                 // A second draw keeps the two latencies independent.
-                entry.latency.sample(bits).saturating_add(self.latency.sample(draw::keyed(bits, 5)))
+                let link_bits = draw::keyed(bits, LINK_LATENCY_DRAW);
+                entry.latency.sample(bits).saturating_add(self.latency.sample(link_bits))
             }
             Some(entry) => entry.latency.sample(bits),
         }

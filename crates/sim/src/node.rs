@@ -329,6 +329,7 @@ pub struct Context<'a, M, T, W> {
     pub(crate) core: &'a mut Core,
     pub(crate) sink: &'a mut dyn Sink<M, T, W>,
     pub(crate) me: NodeId,
+    /// Mixed into every draw, to keep nested state machines independent. See [`Context::scoped`].
     pub(crate) scope: u64,
 }
 
@@ -503,7 +504,8 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// This takes as long as [`Context::sync`], stalls with the disk and also calls [`Node::synced`], but it
     /// makes no writes durable.
     pub fn sync_other_file(&mut self, ticket: u64) {
-        self.core.disk_sync_before(self.me, ticket, 0);
+        let covered_writes = 0;
+        self.core.disk_sync_before(self.me, ticket, covered_writes);
     }
 
     /// Exits the process when the current handler returns, as on a fatal error. The page cache survives.

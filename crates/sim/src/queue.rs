@@ -193,8 +193,10 @@ impl Queue {
             self.mode = Mode::Calendar;
             self.fast_slot = DISABLED;
             self.heap_limit = usize::MAX;
+            // A rebuild visits every key, so allow a proportional number of misses before the next one.
             self.misses_left = 4 * count;
             let now = time_of(self.heap.top());
+            // Averaging the delays' bit lengths keeps a few distant timers from dominating the estimate.
             let delay_bits = |key: &u128| u64::BITS - (time_of(*key) - now).leading_zeros();
             let mean_delay_bits = self.heap.keys().iter().map(delay_bits).sum::<u32>() / count as u32;
             self.calendar.reset(now, mean_delay_bits, count);
@@ -208,6 +210,7 @@ impl Queue {
         while self.calendar.first != NO_KEY {
             self.heap.push(self.calendar.pop());
         }
+        // Only a real key sorts before both markers.
         if self.fast_slot < DISABLED {
             self.heap.push(self.fast_slot);
         }
@@ -215,8 +218,8 @@ impl Queue {
         self.fast_slot = NO_KEY;
     }
 
-    /// Stops using the calendar for good. It requires unique slots, and they repeat beyond [`MAX_PENDING`]
-    /// events.
+    /// Stops using the calendar for good. The calendar requires unique slots, but slots repeat once more than
+    /// [`MAX_PENDING`] events are pending.
     #[cold]
     pub(crate) fn disable_calendar(&mut self) {
         self.move_all_to_heap();

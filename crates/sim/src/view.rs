@@ -10,6 +10,8 @@
 //! - A *hue* is an index into the frontend's color palette, which repeats. Protocols typically use a term or
 //!   a shard number. Hue 0 is neutral.
 //! - A node is identified by the number in its [`NodeId`](crate::NodeId).
+//!
+//! Public fields and variants keep their released names for compatibility, so rely on their descriptions.
 
 mod localized;
 
@@ -480,6 +482,7 @@ impl StoredData {
             small::sort_by_key(&mut sorted, |value| *value);
             let has_duplicates = sorted.windows(2).any(|pair| pair[0] == pair[1]);
             if has_duplicates {
+                // Filter in reverse, so that the last occurrence of each value survives.
                 let mut seen: Set<u64> = Set::new();
                 values.reverse();
                 values.retain(|value| seen.add(*value));

@@ -1,6 +1,7 @@
 //! Promises and warnings shared by systems that elect a leader.
 //!
-//! The promises use the texts in this crate's Fluent files unless a system defines its own.
+//! The promises use the texts in this crate's Fluent files unless a system defines its own. An empty
+//! `sentence` means that the promise names no separate text.
 
 use netsplit_sim::declare::{Aspect, Condition, Promise};
 use netsplit_sim::time::Nanos;
@@ -31,6 +32,7 @@ pub const LIVE: Promise = Promise {
     id: "live",
     aspect: Aspect::Liveness,
     promised: true,
+    // `QuickBesideElection`: message delays are far below the election timeout.
     assuming: &[Condition::MajorityConnected, Condition::QuickBesideElection],
     sentence: "",
 };

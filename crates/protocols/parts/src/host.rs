@@ -39,6 +39,7 @@ pub const FIRST_SERVER_KIND: u8 = 2;
 impl<M: Message> Message for Envelope<M> {
     fn kind(&self) -> u8 {
         match self {
+            // Only some systems have cancel requests, so those list the kind among their own.
             Self::Client(ClientMessage::Cancel(..)) => FIRST_SERVER_KIND + M::CANCEL_KIND,
             Self::Client(message) => message.kind(),
             Self::Server(message) => FIRST_SERVER_KIND + message.kind(),
@@ -232,6 +233,7 @@ where
                     in_client_context(ctx, |ctx| client.receive(from, message, ctx));
                 }
             }
+            // `pair` is `(client, library)`. Replies are for the client, and all else is for the library.
             Self::Library(pair) if message.kind() == REPLY_KIND => {
                 if let Some(message) = message.client() {
                     in_client_context(ctx, |ctx| pair.0.receive(from, message, ctx));
@@ -312,14 +314,14 @@ where
             Self::Library(pair) => size_of::<(Client, S)>() + pair.0.heap() + pair.1.heap(),
         }
     }
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         match self {
-            Self::Server(server) => server.observe(look, detail),
+            Self::Server(server) => server.observe(status, detail),
             Self::Client(client) => client.observe(detail),
             Self::Library(pair) => {
                 let (client, library) = &**pair;
                 let mut view = client.observe(detail);
-                view.items.extend(library.observe(look, detail).items);
+                view.items.extend(library.observe(status, detail).items);
                 view
             }
         }

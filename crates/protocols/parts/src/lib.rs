@@ -126,7 +126,7 @@
 //!         self.store.digest()
 //!     }
 //!
-//!     fn observe(&self, _look: &NodeStatus, _detail: Detail) -> NodeView {
+//!     fn observe(&self, _status: &NodeStatus, _detail: Detail) -> NodeView {
 //!         NodeView::new(Body::Ring, "role-server")
 //!     }
 //! }

@@ -38,6 +38,7 @@ pub fn size(range: &RingRange) -> u128 {
 #[must_use]
 pub fn leaf_index(range: &RingRange, position: u64) -> usize {
     let (start, _) = *range;
+    // The range excludes `start`, so its first position has offset 0.
     let offset = u128::from(position.wrapping_sub(start).wrapping_sub(1));
     (offset * LEAVES as u128 / size(range)) as usize
 }
@@ -56,6 +57,7 @@ pub fn diff_trees(range: RingRange, depth: u8, trees: [&[u64]; 2], rows: &mut Ve
     let (start, end) = range;
     let same = trees[0] == trees[1];
     let value = if same { "same" } else { "differs" };
+    // Show the top 16 bits of each end of the range.
     let label = format!("{:04x}…{:04x}", start >> 48, end >> 48);
     rows.push(TreeRow { depth, label, value: value.to_owned(), hue: u32::from(!same) });
     let half = trees[0].len() / 2;

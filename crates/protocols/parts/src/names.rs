@@ -32,6 +32,7 @@ fn unpack(number: u64) -> Option<String> {
 /// Parses a key written as "k5", "5" or a name. A name that cannot be packed is hashed.
 #[must_use]
 pub fn parse_key(text: &str) -> u64 {
+    // The shift keeps a hash below `NAME_BIT`, so that it is not mistaken for a packed name.
     let from_name = || pack(text).unwrap_or_else(|| draw::hash_bytes(text.as_bytes()) >> (64 - NAME_BIT));
     text.strip_prefix('k').unwrap_or(text).parse().unwrap_or_else(|_| from_name())
 }

@@ -7,6 +7,8 @@
 //! An answer that is a list travels as a handle. The server replies with `Answer::Ok(Some(ctx.store_list(&list)))`,
 //! and `ctx.list(handle)` returns the list. The test system in `crates/testkit/src/toy_system.rs` serves
 //! queues, logs, sets, counters, locks and lists, and is a good example to follow.
+//!
+//! A *handle* is a `u64` that stands for a stored list. A system's *watch* is its invariant checker.
 
 use netsplit_sim::history::Function;
 
@@ -162,7 +164,8 @@ impl Object {
     /// Returns whether a client can invoke `function`, either in the workload or manually.
     #[must_use]
     pub fn offers(&self, function: Function) -> bool {
-        !self.aside && self.functions.iter().any(|(listed, _)| *listed == function)
+        let is_for_clients = !self.aside;
+        is_for_clients && self.functions.iter().any(|(listed, _)| *listed == function)
     }
 }
 

@@ -19,6 +19,7 @@
 //! use netsplit_parts::shard_map;
 //! use netsplit_sim::view::{ClusterView, ServerShare};
 //!
+//! // `view.split` is the `Partitioning`.
 //! // Of eight slots, n1 (node 0) owns five, one of which is still migrating from n2. The last slot is unassigned.
 //! let n1 = Some((0, None));
 //! let n2 = Some((1, None));

@@ -1,7 +1,7 @@
 //! Detects periods in which no node crashes or starts.
 //!
 //! Some guarantees, such as "all nodes follow the highest node", only hold once the cluster has had time to
-//! settle. A watch uses a [`StabilityTracker`] to decide when to check them.
+//! settle. A system's invariant checker uses a [`StabilityTracker`] to decide when to check them.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::small::{Map, Set};

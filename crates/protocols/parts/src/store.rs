@@ -86,6 +86,7 @@ impl Store {
                 None
             }
             Function::Cas => {
+                // An expected value of 0 stands for a missing key.
                 let matches = self.values.get(&operation.key).copied().unwrap_or(0) == operation.expected;
                 if matches {
                     self.values.insert(operation.key, operation.value);
@@ -147,6 +148,7 @@ impl Store {
     /// Estimates the heap bytes that a clone allocates.
     #[must_use]
     pub fn heap(&self) -> usize {
+        // About 24 bytes per cached answer, 64 per session and 16 per key.
         let answers: usize = self.sessions.values().map(|session| 24 * session.answers.len() + 64).sum();
         16 * self.values.len() + answers
     }

@@ -64,6 +64,7 @@ impl Daemon {
     /// Reads the corrected clock. A poll that came due since the last call happens now.
     pub fn now<M: Message, T: Copy, W>(&mut self, time: &TrueTime, ctx: &Context<'_, M, T, W>) -> Interval {
         let corrected = |error: i64| ctx.clock().saturating_add_signed(-error);
+        // `poll` is the polling interval. The random phase keeps nodes from polling at the same time.
         let poll_number = (corrected(ctx.clock_error()) + ctx.draw(POLL_PHASE, 0) % time.poll) / time.poll;
         let error = match self.last_poll {
             Some((number, error)) if number == poll_number => error,
@@ -76,13 +77,15 @@ impl Daemon {
 
 /// Maps a random `u64` uniformly to `-bound..bound`.
 fn signed_error(random: u64, bound: Nanos) -> i64 {
+    // As an `i64` divided by 2^63, the draw is a fraction from -1 to 1.
     ((i128::from(random as i64) * i128::from(bound)) >> 63) as i64
 }
 
 impl TrueTime {
     /// Returns the paper's ε, which is half the width of the interval.
     fn uncertainty(&self, since_poll: Nanos) -> Nanos {
-        self.master + self.max_drift(since_poll)
+        let uncertainty_at_poll = self.master;
+        uncertainty_at_poll + self.max_drift(since_poll)
     }
 
     fn max_drift(&self, duration: Nanos) -> Nanos {
@@ -118,6 +121,7 @@ impl TrueTime {
     /// `distance`, because drift and growing uncertainty can each slow that end down.
     #[must_use]
     pub fn wait_time(&self, distance: Nanos) -> Nanos {
+        // The last term adds 1 ns, because `max_drift` rounds down.
         distance + self.max_drift(2 * distance) + Nanos::from(self.drift > 0)
     }
 }

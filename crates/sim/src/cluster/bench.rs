@@ -108,7 +108,8 @@ impl<N: Node> Bench<N> {
             let meta = NodeMeta { absent: true, ..NodeMeta::new(format!("n{}", index + 1), 0) };
             (meta, node.clone())
         };
-        let mut cluster = Cluster::new(1, network, (0..node_count).map(absent_node).collect());
+        let seed = 1;
+        let mut cluster = Cluster::new(seed, network, (0..node_count).map(absent_node).collect());
         cluster.core.listening = true;
         let state = &mut cluster.core.nodes[me.index()];
         state.absent = false;
@@ -126,10 +127,11 @@ impl<N: Node> Bench<N> {
         let Cluster { core, nodes } = &mut self.cluster;
         let (writes_before, _) = core.write_counts(self.me);
         nodes.run_handler_with_disk(core, self.me.0, handler);
+        let (writes_after, _) = core.write_counts(self.me);
         let mut output = StepOutput {
             sent: Vec::new(),
             set: Vec::new(),
-            written: core.write_counts(self.me).0 - writes_before,
+            written: writes_after - writes_before,
             syncs: 0,
             notes: Vec::new(),
         };
@@ -146,6 +148,7 @@ impl<N: Node> Bench<N> {
                 Payload::Timer(timer) => output.set.push((at - core.now, timer)),
                 Payload::None if event.kind == EventKind::Synced => {
                     output.syncs += 1;
+                    // A sync event keeps its ticket in `aux` and its number of writes in `sent`.
                     self.pending_syncs.push(PendingSync { ticket: event.aux, covers: event.sent });
                 }
                 Payload::None => {}
@@ -191,6 +194,7 @@ impl<N: Node> Bench<N> {
         self.cluster.nodes.reset_state(self.me.0);
         self.cluster.core.abandon_syncs(self.me);
         self.cluster.nodes.recover(&mut self.cluster.core, self.me.0);
+        // `life` is the incarnation number.
         self.cluster.core.nodes[self.me.index()].life += 1;
         self.step(|node, disk, ctx| node.start(disk, ctx))
     }

@@ -1,4 +1,8 @@
 //! Starting and ending processes, and the dispatch of other rare events.
+//!
+//! Each pending event occupies a numbered *slot* in the core. An event's `aux` field holds a value that
+//! depends on its kind. A machine is *silent* if it is off, so that it ignores connections instead of
+//! refusing them. Events for a paused node are *parked* until it resumes.
 
 use super::nodes::AnyNodes;
 use super::schedule::Edge;
@@ -35,7 +39,8 @@ impl Engine<'_> {
                 self.core.release(slot);
                 // A crash scheduled for time 0 has already run. The node then starts when that fault ends.
                 if self.core.nodes[event.node as usize].crashes == 0 {
-                    self.start_process(event.node, 0);
+                    let no_cause = 0;
+                    self.start_process(event.node, no_cause);
                 }
                 true
             }
@@ -49,11 +54,13 @@ impl Engine<'_> {
                 is_due
             }
             EventKind::Exit => {
+                // The trace has no kind for an exit, so it is recorded as a timer.
                 if !self.core.fire(slot, Kind::Timer) {
                     return false;
                 }
                 self.end_process(event.node, Failure::Process);
-                self.restart(event.node, event.aux);
+                let supervisor_delay = event.aux;
+                self.restart(event.node, supervisor_delay);
                 true
             }
             EventKind::Synced => self.complete_sync(slot, event),
@@ -62,6 +69,7 @@ impl Engine<'_> {
                     return false;
                 }
                 self.core.release(slot);
+                // Here, `on_stream` marks the timeout of a half-open connection, which may be obsolete.
                 if event.on_stream && !self.core.expire_half_open(&event) {
                     return false;
                 }
@@ -74,8 +82,9 @@ impl Engine<'_> {
                 let index = event.position as usize;
                 let edge = if event.kind == EventKind::EntryStart { Edge::Start } else { Edge::End };
                 // Ignore an end that has been rescheduled, or whose fault is not active.
+                let end_version = event.aux;
                 if edge == Edge::End
-                    && (self.core.end_versions[index] != event.aux
+                    && (self.core.end_versions[index] != end_version
                         || !self.core.active.contains(&event.position))
                 {
                     return false;
@@ -109,9 +118,10 @@ impl Engine<'_> {
         self.core.release(slot);
         // For a sync, `sent` is a number of writes. It must not appear in the trace as a time.
         self.core.record(Kind::Synced, &Event { sent: 0, ..event });
-        self.core.mark_durable(NodeId(event.node), event.sent);
-        self.nodes.make_durable(event.node, event.sent);
-        self.nodes.synced(self.core, event.node, event.aux);
+        let Event { sent: covered_writes, aux: ticket, .. } = event;
+        self.core.mark_durable(NodeId(event.node), covered_writes);
+        self.nodes.make_durable(event.node, covered_writes);
+        self.nodes.synced(self.core, event.node, ticket);
         true
     }
 
@@ -183,6 +193,7 @@ impl Engine<'_> {
         state.up = false;
         state.refresh_flags(&self.core.link_effects);
         state.silent = silent;
+        // Begin the next incarnation, which makes the pending events of this one stale.
         state.life += 1;
         // Also clear any load that the node reported itself.
         (state.busy, state.queued) = (0, 0);
@@ -193,8 +204,8 @@ impl Engine<'_> {
         }
         self.core.abandon_syncs(NodeId(node));
         self.core.abandon_operations(NodeId(node));
-        // Record this even when not listening: checkers need to know that the process's locks may be
-        // released.
+        // Record this even if optional observations are off, because checkers need to know that the
+        // process's locks may be released.
         self.core.observe(NodeId(node), ObservationKind::Died(lost_writes));
         self.nodes.reset_state(node);
     }

@@ -219,6 +219,7 @@ impl<N: Node> Cluster<N> {
         true
     }
 
+    /// Delivers a message to its node, or to the node's workers if it needs CPU time.
     #[inline]
     fn arrive(&mut self, slot: u32, node: u32, from: NodeId) -> bool {
         if let ControlFlow::Break(recorded) = self.core.arrive(slot) {
@@ -234,12 +235,14 @@ impl<N: Node> Cluster<N> {
         self.core.release(slot);
         if let Some(message) = self.nodes.take_message(slot) {
             self.nodes.run_handler(&mut self.core, node, |node, ctx| {
+                // A message that needs a worker gets here only if the node's queue is full.
                 if demand == 0 { node.receive(from, message, ctx) } else { node.overflow(from, message, ctx) }
             });
         }
         true
     }
 
+    /// Delivers a message that a worker has finished processing.
     fn serve(&mut self, slot: u32, node: u32, from: NodeId) -> bool {
         if !self.core.serve(slot, NodeId(node)) {
             return false;
@@ -254,6 +257,7 @@ impl<N: Node> Cluster<N> {
 /// Advances the time to `until` after all events up to that time have run.
 #[inline(never)]
 fn advance_to(core: &mut Core, until: Nanos) -> Stop {
+    // `Nanos::MAX` means no time limit, so the clock stays at the last event.
     if until != Nanos::MAX {
         core.now = core.now.max(until);
     }
@@ -262,6 +266,7 @@ fn advance_to(core: &mut Core, until: Nanos) -> Stop {
 
 impl<N: Node> Simulation for Cluster<N> {
     fn run(&mut self, until: Nanos, max_events: u64) -> Stop {
+        // Canceled and parked events do not count, so the inner loop runs until one is recorded.
         for _ in (0..max_events).rev() {
             loop {
                 let Some((time, slot)) = self.core.queue.pop(until) else {

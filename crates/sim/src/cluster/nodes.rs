@@ -1,4 +1,7 @@
 //! The data whose type depends on the protocol: node states, disk contents and event payloads.
+//!
+//! Each pending event occupies a numbered *slot* in the core. Its *payload*, a message or a timer value, is
+//! stored here under the same number. The *watch* is the system's invariant checker.
 
 use std::sync::Arc;
 
@@ -196,7 +199,7 @@ impl<N: Node> Nodes<N> {
         }
     }
 
-    /// Runs the watch. Violations are recorded even when not listening.
+    /// Runs the watch. Violations are recorded even if optional observations are off.
     fn check_invariants(&mut self, core: &mut Core, node: u32) {
         if let Some(violation) = self.watch.after(&self.states, NodeId(node), &self.up) {
             core.observe(NodeId(node), ObservationKind::Breach(violation));
@@ -303,6 +306,7 @@ impl<N: Node> AnyNodes for Nodes<N> {
     }
 
     fn overview(&self, up: &[bool]) -> ClusterView {
+        // Without a disk or a crashed node, there is no state to restore.
         if size_of::<N::Disk>() == 0 || up.iter().all(|up| *up) {
             return N::overview(&self.states, up);
         }

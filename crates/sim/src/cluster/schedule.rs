@@ -43,6 +43,7 @@ impl Engine<'_> {
         }
         let old_traffic = self.core.traffic;
         self.core.recompute_effects();
+        // An instant fault has no end event that would remove it.
         if starts && fault.duration.is_none() && fault.kind.is_instant() {
             self.core.active.retain(|active| *active != index);
         }
@@ -61,6 +62,7 @@ impl Engine<'_> {
             FaultKind::DropMessage | FaultKind::DelayMessage(_) | FaultKind::DuplicateMessage(_) => {
                 fault.message.is_some_and(|name| self.apply_to_message(&name, &fault.kind))
             }
+            // These have only ongoing effects.
             FaultKind::Partition(_) | FaultKind::TrafficSpike(_) | FaultKind::HotKey(..) => true,
             kind => {
                 let mut had_effect = false;
@@ -82,10 +84,11 @@ impl Engine<'_> {
             {
                 return false;
             }
-            FaultKind::Crash { host } => {
+            FaultKind::Crash { host: cuts_power } => {
                 if edge == Edge::Start {
                     state.crashes += 1;
-                    self.end_process(node.0, if *host { Failure::PowerCut } else { Failure::Process });
+                    let failure = if *cuts_power { Failure::PowerCut } else { Failure::Process };
+                    self.end_process(node.0, failure);
                 } else {
                     state.crashes = state.crashes.saturating_sub(1);
                     if state.crashes == 0 {
@@ -93,6 +96,7 @@ impl Engine<'_> {
                     }
                 }
                 if !self.core.nodes[node.index()].up {
+                    // A machine without power ignores connections instead of refusing them.
                     self.core.nodes[node.index()].silent = self.is_powered_off(node);
                 }
             }
@@ -168,6 +172,7 @@ impl Engine<'_> {
         // A message that is parked at a paused node is already overdue, so its delay counts from now.
         let at = event.at.max(self.core.now).saturating_add(delay);
         self.nodes.copy_payload(slot, new_slot);
+        // `copy` tells duplicates apart, and is 0 for the original.
         let copy = if keep_original { event.copy + 1 } else { event.copy };
         self.core.enqueue(new_slot, at, Event { copy, ..event });
         if !keep_original {

@@ -1,7 +1,8 @@
 //! Per-node clocks.
 //!
 //! A node's monotonic clock can drift relative to true time. Its wall clock is the monotonic clock plus an
-//! offset.
+//! offset. *True time* is the simulator's global clock. A node is `nominal` if its clocks show true time and
+//! it is not slowed down, which allows a fast path.
 
 use super::Core;
 use crate::node::NodeId;

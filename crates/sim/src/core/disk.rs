@@ -39,6 +39,7 @@ pub(crate) struct Disk {
 }
 
 impl Core {
+    /// Counts a write to the page cache, and keeps the device busy for a randomly drawn time.
     pub(crate) fn disk_write(&mut self, node: NodeId) -> Result<(), DiskFull> {
         let key = self.draw_key(node);
         if self.nodes[node.index()].full {
@@ -55,6 +56,7 @@ impl Core {
         Ok(())
     }
 
+    /// Starts a sync of all writes so far. The node receives `ticket` back when it completes.
     pub(crate) fn disk_sync(&mut self, node: NodeId, ticket: u64) {
         self.disk_sync_before(node, ticket, self.machines[node.index()].disk.written);
     }
@@ -69,6 +71,7 @@ impl Core {
         let at = disk.free_at.max(self.now).saturating_add(duration);
         disk.free_at = at;
         let slot = self.allocate();
+        // A sync reuses the `sent` and `aux` fields for its number of writes and its ticket.
         let event = Event { sent: before, aux: ticket, ..self.local_event(EventKind::Synced, node) };
         self.enqueue(slot, at, event);
     }

@@ -1,6 +1,9 @@
 //! The core's bookkeeping for the three most frequent events: timers, message arrivals and finished workers.
 //!
 //! These functions are inlined into the cluster's event loop, which then calls the node's handler.
+//!
+//! Each pending event occupies a numbered *slot* in the core. An event for a paused node is *parked* until
+//! the node resumes. To *record* an event is to count it and add it to the trace and the run's hash.
 
 use std::ops::ControlFlow;
 
@@ -63,6 +66,7 @@ impl Core {
         ControlFlow::Continue(())
     }
 
+    /// Returns true for a datagram that no fault can affect, so that it needs no further checks.
     #[inline(always)]
     fn is_unobstructed_datagram(&self, slot: u32) -> bool {
         let event = &self.slots[slot as usize];
@@ -74,6 +78,7 @@ impl Core {
         let event = self.slots[slot as usize];
         let events_before = self.events;
         if !self.admit(slot, &event) {
+            // Dropping a message records an event, but postponing it does not.
             return ControlFlow::Break(self.events != events_before);
         }
         self.record(Kind::Arrive, &event);

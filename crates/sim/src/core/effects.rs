@@ -99,6 +99,7 @@ impl Core {
             let blocks = match effect.kind {
                 EffectKind::Partition | EffectKind::Cut => true,
                 EffectKind::Flap(period) => {
+                    // The link is cut during every other period, starting with the first.
                     ((self.now - effect.start_time) / period.max(1)).is_multiple_of(2)
                 }
                 _ => false,
@@ -181,6 +182,7 @@ impl Core {
             };
             link_effects.push(self.link_effect(fault, kind));
         }
+        // These two fields enable the fast paths for sending.
         self.delay_only = link_effects.is_empty() && self.network.is_delay_only();
         self.constant_latency = self.network.constant_latency().filter(|_| self.delay_only);
         self.link_effects = link_effects;
@@ -199,7 +201,8 @@ impl Core {
         state.refresh_flags(&self.link_effects);
         state.full = effects.disk_full;
         machine.clock.offset = effects.clock_offset + machine.clock.total_jumps;
-        machine.clock.set_drift(self.now, (effects.drift_ppm * 1000.0) as i64);
+        let drift_ppb = (effects.drift_ppm * 1000.0) as i64;
+        machine.clock.set_drift(self.now, drift_ppb);
         state.nominal = machine.clock.shows_true_time() && !machine.is_slowed();
         state.stalled = effects.disk_stalled;
         if !state.stalled {

@@ -1,7 +1,8 @@
 //! Pending events: their representation, the allocation of slots, and scheduling.
 //!
-//! Freed slots are reused, so a run in a steady state does not allocate. An event is never removed from the
-//! queue early. Instead it is marked as canceled, and its slot is freed when it comes due.
+//! A *slot* is an index into `Core::slots`, and the queue orders slots by time. Freed slots are reused, so a
+//! run in a steady state does not allocate. An event is never removed from the queue early. Instead it is
+//! marked as canceled, and its slot is freed when it comes due.
 
 use super::{Core, NONE};
 use crate::node::{NodeId, TimerId};
@@ -85,7 +86,7 @@ pub(crate) struct Event {
     /// A value whose meaning depends on `kind`:
     ///
     /// - `Message`: the time at which the sender closes the connection, or 0 for never.
-    /// - `Served`, `JobDone`, `SharedJob`: the demand.
+    /// - `Served`, `JobDone`, `SharedJob`: the demand, which is the CPU time needed.
     /// - `Synced`: the ticket.
     /// - `Exit`: the supervisor's restart delay.
     /// - `FaultEnd`: the version, compared with `Core::end_versions`.
@@ -123,7 +124,8 @@ impl Event {
 
     /// Returns true if the sender of this message has closed its connection by `now`.
     pub(super) fn is_closed(&self, now: Nanos) -> bool {
-        self.aux > 0 && now >= self.aux
+        let closes_at = self.aux;
+        closes_at > 0 && now >= closes_at
     }
 }
 
@@ -132,6 +134,7 @@ impl Core {
     #[inline]
     pub(crate) fn allocate(&mut self) -> u32 {
         let slot = self.free_slot;
+        // An empty free list is `NONE`, which is out of bounds.
         match self.slots.get(slot as usize) {
             Some(event) => {
                 self.free_slot = event.next;
@@ -210,6 +213,7 @@ impl Core {
     pub(crate) fn schedule_entry(&mut self, index: usize, kind: EventKind, at: Nanos, version: u64) {
         let slot = self.allocate();
         self.fill(slot, at, Event { kind, position: index as u32, aux: version, node: NONE, ..Event::BLANK });
+        // At equal times, entries run in schedule order, and an entry starts before it ends.
         let order = 2 * index as u64 + u64::from(kind == EventKind::FaultEnd);
         self.queue.push_schedule(at, order, slot);
     }
@@ -218,6 +222,7 @@ impl Core {
     pub(crate) fn set_timer(&mut self, node: NodeId, delay: Nanos) -> TimerId {
         let slot = self.free_slot;
         let state = &self.nodes[node.index()];
+        // The fast path needs a free slot and a clock that shows true time.
         let Some(event) = self.slots.get_mut(slot as usize).filter(|_| state.nominal) else {
             return self.set_timer_slow(node, delay);
         };

@@ -125,6 +125,7 @@ impl Core {
     pub(crate) fn new(seed: u64, network: Network, meta: Vec<NodeMeta>) -> Self {
         let new_endpoint = |meta: &NodeMeta| Endpoint {
             node_key: draw::join(draw::mix(seed ^ 0x5eed), draw::hash_bytes(meta.name.as_bytes())),
+            // The maximum stands for never.
             last_listed_at: u64::MAX,
         };
         let endpoints: Vec<Endpoint> = meta.iter().map(new_endpoint).collect();
@@ -208,6 +209,7 @@ impl Core {
         self.observations.push(Observation { event: self.events, time: self.now, node, what: kind });
     }
 
+    /// Records an observation only if optional observations are on; see `Simulation::listen`.
     pub(crate) fn observe_if_listening(&mut self, node: NodeId, kind: ObservationKind) {
         if self.listening {
             self.observe(node, kind);
@@ -229,7 +231,8 @@ impl Core {
     /// Ends all open operations of a crashed client with an unknown outcome.
     pub(crate) fn abandon_operations(&mut self, node: NodeId) {
         while let Some(number) = self.tally.first_open(node) {
-            self.complete(node, number, Outcome::Unknown(Cause::ClientCrash), 1);
+            let attempts = 1;
+            self.complete(node, number, Outcome::Unknown(Cause::ClientCrash), attempts);
         }
     }
 

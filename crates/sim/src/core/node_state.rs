@@ -3,6 +3,9 @@
 //! [`NodeMeta`] is the configuration. The runtime state is split three ways for cache efficiency:
 //! [`NodeState`] has what every event needs, `Endpoint` has what a sender needs to know about a receiver, and
 //! `Machine` has the rest.
+//!
+//! Public fields keep their released names for compatibility. A *draw* is a pseudorandom `u64`, computed by
+//! hashing a *key*. An *incarnation* is one lifetime of a node's process.
 
 use super::clock::Clock;
 use super::disk::Disk;
@@ -106,6 +109,8 @@ pub struct NodeState {
     pub(crate) incarnation_key: u64,
     /// The reading of the node's clock when the current incarnation started.
     pub(crate) started_at: Nanos,
+    /// When the node last sent a message, or `u64::MAX` if it never has. This field and `sole_receiver` serve
+    /// to number the messages that are sent to one receiver at the same time.
     pub(crate) last_send_time: Nanos,
     /// The receiver of the only message sent at `last_send_time`, or `NONE` if [`Machine::receivers`] lists
     /// several.

@@ -3,6 +3,9 @@
 //! A message's fate is derived from one draw, which depends only on its [`MessageName`]: sender, receiver,
 //! send time and count. Other traffic therefore cannot change it. The `stream` module handles the message
 //! when it comes due.
+//!
+//! A *draw* is a pseudorandom `u64`, and an *occasion* is a number that derives a further draw from it. Each
+//! pending event occupies a numbered *slot* in the core.
 
 use super::effects::EffectKind;
 use super::{Core, Event, EventKind, NONE, PendingCopy};
@@ -63,6 +66,7 @@ struct LinkConditions {
 /// Returns the draw for a message between the nodes with these keys.
 #[inline(always)]
 fn message_draw(sender_key: u64, receiver_key: u64, sent: Nanos, count: u32) -> u64 {
+    // The count goes in the high bits, away from those in which nearby times differ.
     draw::keyed(draw::join(sender_key, receiver_key), sent.wrapping_add(u64::from(count).rotate_left(48)))
 }
 
@@ -130,12 +134,14 @@ impl Core {
     #[inline(never)]
     fn count_send_slow(&mut self, from: NodeId, to: NodeId) -> u32 {
         let receivers = &mut self.machines[from.index()].receivers;
+        // On the second send at this time, switch from `sole_receiver` to the list of receivers.
         let first_receiver = std::mem::replace(&mut self.nodes[from.index()].sole_receiver, NONE);
         if first_receiver != NONE {
             receivers.clear();
             receivers.push(first_receiver);
             self.endpoints[first_receiver as usize].last_listed_at = self.now;
         }
+        // If no sender has listed `to` at this time, the search can be skipped.
         let may_be_listed =
             std::mem::replace(&mut self.endpoints[to.index()].last_listed_at, self.now) == self.now;
         let count =
@@ -182,6 +188,7 @@ impl Core {
     #[cold]
     #[inline(never)]
     fn send_in_new_slot(&mut self, from: NodeId, to: NodeId, kind: u8, digest: u64, bytes: u32) -> u32 {
+        // Make the new slot the only entry of the free list, and try again.
         self.free_slot = self.add_slot();
         self.slots[self.free_slot as usize].next = NONE;
         self.send(from, to, kind, digest, bytes)
@@ -202,6 +209,7 @@ impl Core {
                 now,
                 count,
             );
+            // Skip the lookup if all links use the default profile.
             let profile = if self.network.by_zone.is_empty() && self.network.by_link.is_empty() {
                 &self.network.profiles[0]
             } else {
@@ -226,7 +234,8 @@ impl Core {
     /// Returns the `(count, latency)` of a message that a node sends to itself. Such a message arrives
     /// immediately, unless its kind has a latency override.
     fn loopback(&mut self, node: NodeId, kind: u8) -> (u32, Nanos) {
-        if self.network.profiles[0].own.iter().all(|entry| entry.kind != kind) {
+        let latency_overrides = &self.network.profiles[0].own;
+        if latency_overrides.iter().all(|entry| entry.kind != kind) {
             return (0, 0);
         }
         let count = self.count_send(node, node);

@@ -4,6 +4,10 @@
 //! is one *segment*. If the receiver is unreachable, a segment is retransmitted until the connection times
 //! out. When a connection breaks, the stream's *epoch* advances, and all segments from earlier epochs are
 //! lost.
+//!
+//! Each pending event occupies a numbered *slot* in the core. A machine is *silent* if it is off, so that it
+//! sends no resets. For a segment, `event.aux` is the time at which the sender closes the connection, or 0
+//! for never.
 
 use super::{Core, Event, EventKind};
 use crate::draw;
@@ -163,7 +167,8 @@ impl Core {
         let per_request = stream.per_request;
         let connect_timeout = if established { Nanos::MAX } else { self.network.connect };
         let keepalive_timeout = self.keepalive_timeout(from, to).unwrap_or(Nanos::MAX);
-        let timeout = connect_timeout.min(self.network.give_up).min(keepalive_timeout);
+        let no_progress_timeout = self.network.give_up;
+        let timeout = connect_timeout.min(no_progress_timeout).min(keepalive_timeout);
         if self.now - event.sent >= timeout {
             self.drop_on_arrival(slot, event);
             self.break_stream(from, to, self.now);

@@ -4,6 +4,9 @@
 //! *processor sharing* model, in which all of them advance at the same rate. A single counter, `progress`,
 //! therefore tracks them all: a job completes when the counter has grown by the job's demand. Only the
 //! earliest completion has an event in the queue.
+//!
+//! A job's *demand* is the CPU time that it needs at normal speed. Each pending event occupies a numbered
+//! *slot* in the core.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -213,6 +216,7 @@ impl Core {
         let machine = &mut self.machines[node as usize];
         let slowdown = machine.slowdown;
         let cores = self.meta[node as usize].cores;
+        // Take the jobs out for now, so that `self` can be borrowed mutably below.
         let Some(mut shared) = machine.shared_cores.take() else { return };
         let mut next_completion = None;
         while let Some(Reverse(job)) = shared.jobs.peek() {
@@ -230,6 +234,7 @@ impl Core {
         }
         match next_completion {
             None => {
+                // The node is idle, so the counters can start over.
                 shared.progress = 0;
                 shared.started = 0;
             }

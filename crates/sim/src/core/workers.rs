@@ -2,7 +2,7 @@
 //!
 //! A message with a nonzero [`demand`](crate::Node::demand) occupies a worker for that long before the node's
 //! handler sees it. If all workers are busy, the message waits in a list that is linked through the event
-//! slots.
+//! slots, which are the numbered entries of `Core::slots`. The event's `aux` field holds the demand.
 
 use super::{Core, Event, EventKind, Machine, NONE, NodeState};
 use crate::node::NodeId;
@@ -29,7 +29,9 @@ impl Core {
         }
         state.queued += 1;
         event.next = NONE;
-        match self.slots.get_mut(std::mem::replace(&mut machine.queue_tail, slot) as usize) {
+        // The tail of an empty queue is `NONE`, which is out of bounds.
+        let previous_tail = std::mem::replace(&mut machine.queue_tail, slot);
+        match self.slots.get_mut(previous_tail as usize) {
             Some(last) => last.next = slot,
             None => machine.queue_head = slot,
         }
@@ -64,7 +66,8 @@ impl Core {
 #[inline(always)]
 fn start_service(event: &mut Event, state: &NodeState, machine: &Machine, now: Nanos) -> Nanos {
     event.incarnation = state.incarnation();
-    now.saturating_add(apply_slowdown(state, machine, event.aux))
+    let demand = event.aux;
+    now.saturating_add(apply_slowdown(state, machine, demand))
 }
 
 #[inline(always)]

@@ -3,6 +3,9 @@
 //! Time is divided into a circular array of buckets, each narrow enough that it usually holds at most one
 //! event. A bucket is a sorted linked list, and a bitmap finds the next nonempty one. Inserting and popping
 //! therefore take constant time.
+//!
+//! A *key* is a `u128` that packs an event's time, its order and its *slot*, the index at which the event's
+//! data is stored. See the parent module for the layout.
 
 use super::{NO_KEY, SLOT_BITS, slot_of, time_of};
 use crate::time::Nanos;
@@ -97,8 +100,10 @@ impl Calendar {
                 }
                 previous = next;
             }
+            // Make the previous entry point to `slot` instead of `next`.
             self.entries[previous as usize] ^= u128::from(next ^ slot);
         }
+        // The new entry is the key, pointing to `next`.
         let entry = key ^ u128::from(slot ^ next);
         match self.entries.get_mut(slot as usize) {
             Some(old) => *old = entry,
@@ -141,6 +146,7 @@ impl Calendar {
             next = self.heads[chunk * 64 + bits.trailing_zeros() as usize];
         }
         let entry = self.entries[next as usize];
+        // Turn the entry back into a key by restoring its own slot.
         self.first = entry ^ u128::from(slot_of(entry) ^ next);
         key
     }

@@ -1,5 +1,8 @@
 //! Generates the arguments of operations on objects other than registers: sets, accounts, transactions and so
 //! on.
+//!
+//! `number` identifies an operation and keys its random draws. A *manual* operation is one that the user or a
+//! scenario specified. [`Function`] defines what `key`, `value` and `expected` mean for each operation.
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Function, Operation, Step};
@@ -14,6 +17,8 @@ const ARGUMENT: Purpose = Purpose::named("client.more");
 
 const MAX_TRANSACTION_STEPS: u32 = 4;
 const MAX_TRANSFER_AMOUNT: u32 = 5;
+/// The bit position of a step's index in a generated value; see [`names::format_value`].
+const STEP_SHIFT: u32 = 44;
 /// A read returns a whole log, set, list or text, so these must not grow forever. The workload moves on to
 /// fresh keys after about this many operations per key.
 const OPERATIONS_PER_KEY: u64 = 200;
@@ -87,6 +92,7 @@ impl ClientConfig {
             Function::Transfer if is_manual => operation.value.max(1),
             Function::Transfer => {
                 let random = argument_draw(number, 0, ctx);
+                // For a transfer, `expected` is the destination account.
                 operation.expected = self.other_account(operation.key, random);
                 u64::from(1 + draw::below(draw::mix(random), MAX_TRANSFER_AMOUNT))
             }
@@ -143,7 +149,7 @@ impl ClientConfig {
         ctx: &ClientCtx<'_>,
     ) -> Vec<Step> {
         // The step's index goes in the bits above the client's, which makes each appended element unique.
-        let element = |index: u64| unique_value(client_index, number) | index << 44;
+        let element = |index: u64| unique_value(client_index, number) | index << STEP_SHIFT;
         if let Some(encoded) = manual_steps {
             let resolve = |(step, index): (Step, u64)| match step.append {
                 UNIQUE_ELEMENT => Step { append: element(index), ..step },
@@ -156,6 +162,7 @@ impl ClientConfig {
         let generate_step = |index: u64| {
             let random = argument_draw(number, index + 1, ctx);
             let is_read = draw::chance(draw::mix(random), self.workload.read_share);
+            // Inverting `random` gives a draw that is independent of the one for `is_read`.
             let is_hot = draw::below(draw::mix(!random), 1000) < traffic.hot_permille;
             let key = if is_hot { traffic.hot_key } else { self.sample_key(random) };
             Step { key: key + self.key_offset(number), append: if is_read { 0 } else { element(index) } }
@@ -164,6 +171,7 @@ impl ClientConfig {
     }
 }
 
+/// Draws the arguments of a workload operation on a replicated data type.
 fn fill_replicated_arguments(data_type: ReplicatedType, operation: &mut Operation, random: u64) {
     let random_index = |count: usize| draw::below(draw::mix(random), count as u32) as usize;
     match (data_type, operation.function) {
@@ -175,8 +183,10 @@ fn fill_replicated_arguments(data_type: ReplicatedType, operation: &mut Operatio
         (ReplicatedType::Text, Function::Insert) => {
             let letter = char::from(LETTERS[random_index(LETTERS.len())]).to_string();
             operation.value = names::pack(&letter).unwrap_or(1);
+            // For an insert, `expected` is the position.
             operation.expected = u64::from(draw::below(random, TEXT_POSITIONS));
         }
+        // The position to erase, or a small number to write to the register.
         (ReplicatedType::Text | ReplicatedType::Register, _) => {
             operation.value = u64::from(draw::below(random, TEXT_POSITIONS));
         }

@@ -11,6 +11,8 @@ use super::readers::Readers;
 use crate::operations::Object;
 use crate::workload::{Arrivals, Workload};
 
+const NANOS_PER_SECOND: f64 = 1e9;
+
 /// How a client chooses a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Route {
@@ -32,7 +34,8 @@ pub enum Route {
 
 /// The settings that all clients of a run share.
 ///
-/// Create it with [`Self::new`], then set the fields that describe the product's driver.
+/// Create it with [`Self::new`], then set the fields that describe the product's driver. The public fields
+/// keep their released names for compatibility, so rely on their descriptions.
 #[derive(Clone, Debug)]
 pub struct ClientConfig {
     /// The load to generate.
@@ -81,7 +84,7 @@ pub struct ClientConfig {
     pub first_target: Option<NodeId>,
     /// The cumulative Zipf distribution of keys. Empty if keys are uniform.
     key_cdf: Vec<f64>,
-    /// The mean time between arrivals for a client of average weight. Infinite if the rate is 0.
+    /// The mean time between arrivals for a client of average weight (ns). Infinite if the rate is 0.
     mean_gap: f64,
     /// The mean of [`client_weight`] over all clients.
     mean_weight: f64,
@@ -98,7 +101,7 @@ impl ClientConfig {
             other => other,
         };
         let clients = workload.clients.max(1);
-        let mean_gap = f64::from(clients) / workload.rate * 1e9;
+        let mean_gap = f64::from(clients) / workload.rate * NANOS_PER_SECOND;
         let total_weight: f64 = (0..clients).map(|index| client_weight(index, workload.client_skew)).sum();
         let mean_weight = total_weight / f64::from(clients);
         Self {
@@ -127,7 +130,7 @@ impl ClientConfig {
         }
     }
 
-    /// Sets the objects to operate on, which should be the record's `operations`. If they include locks, an
+    /// Sets the objects to operate on, which should be `Algorithm::operations`. If they include locks, an
     /// open loop becomes [`Arrivals::Paced`], so that each client has one operation in flight.
     #[must_use]
     pub fn with_objects(mut self, objects: &'static [Object]) -> Self {

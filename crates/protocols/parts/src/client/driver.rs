@@ -3,6 +3,9 @@
 //! An open-loop client has many operations in flight, and a closed-loop client has one (Schroeder, Wierman
 //! and Harchol-Balter, "Open Versus Closed: A Cautionary Tale", NSDI 2006). An operation that starts late
 //! keeps its intended start time, so its latency includes the wait. This avoids coordinated omission.
+//!
+//! An *operation* is one entry in the history, and the client makes one or more *attempts* at it. Throughout
+//! this file, `number` is the number that identifies the operation.
 
 mod inspect;
 mod routing;
@@ -15,7 +18,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
 use netsplit_sim::node::{Action, Context};
 use netsplit_sim::small::{Map, Window};
-use netsplit_sim::time::Nanos;
+use netsplit_sim::time::{MICROSECOND, Nanos};
 use netsplit_sim::view::Text;
 
 use super::config::{ClientConfig, Route};
@@ -50,6 +53,8 @@ pub enum ClientTimer {
 const RETRY_COST: u64 = 1000;
 /// The initial size of the retry budget, and normally its maximum.
 const RETRY_RESERVE: u64 = 10 * RETRY_COST;
+/// The backoff doubles with each retry, up to this many times.
+const MAX_BACKOFF_DOUBLINGS: u32 = 20;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
@@ -102,7 +107,7 @@ struct Pending {
 
 /// State that only some systems' clients need. It is boxed to keep the other clients small.
 #[derive(Clone, Debug, Default)]
-struct ExtraState {
+struct OptionalState {
     /// The cached owner of each slot, for [`Route::Map`].
     slot_owners: Map<u64, NodeId>,
     /// The key of the lock that the client holds or is acquiring.
@@ -129,7 +134,8 @@ pub struct Client {
     stop_time: Nanos,
     /// The default target. With a leader-based route, this is the presumed leader.
     server: NodeId,
-    extra: Option<Box<ExtraState>>,
+    /// Allocated on first use.
+    optional_state: Option<Box<OptionalState>>,
     /// The highest [`Reply::session`] received.
     session: u64,
     /// The timestamp of the latest operation (µs). Timestamps increase even if the clock jumps back.
@@ -146,8 +152,8 @@ impl Client {
     /// Creates the client with this zero-based index, so c1 has index 0.
     #[must_use]
     pub fn new(index: u32, config: Arc<ClientConfig>) -> Self {
-        // Clients spread over the targets, unless they read from followers. Those start at the initial
-        // leader.
+        // Clients spread over the targets. Clients that read from followers all start at the first target,
+        // which is the initial leader.
         let target_index = match config.readers {
             Some(Readers::Others) => 0,
             _ => index as usize % config.targets.len().max(1),
@@ -164,7 +170,7 @@ impl Client {
             spike_permille: 0,
             stop_time: 0,
             server,
-            extra: None,
+            optional_state: None,
             session: 0,
             last_timestamp: 0,
             pending: Window::default(),
@@ -300,10 +306,11 @@ impl Client {
         let operation = self.build_operation(number, manual.as_ref(), ctx);
         ctx.invoke(operation, intended_start);
 
+        // The cap is at least `earned`, so that one operation's tokens always fit.
         let earned = u64::from(self.config.workload.retry_permille);
         self.retry_budget = (self.retry_budget + earned).min(RETRY_RESERVE.max(earned));
         if self.config.timestamps {
-            self.last_timestamp = (ctx.clock() / 1_000).max(self.last_timestamp + 1);
+            self.last_timestamp = (ctx.clock() / MICROSECOND).max(self.last_timestamp + 1);
         }
         let manual_target = manual.and_then(|manual| manual.target);
         let pending = Pending {
@@ -358,7 +365,7 @@ impl Client {
         if !matches!(operation.function, Function::Acquire | Function::Release) {
             return;
         }
-        let lock = &mut self.extra.get_or_insert_default().lock;
+        let lock = &mut self.optional_state.get_or_insert_default().lock;
         match (operation.function, *lock) {
             (Function::Acquire, Some(key)) if !generator::is_manual(operation.number) => {
                 operation.function = Function::Release;
@@ -379,6 +386,7 @@ impl Client {
         };
         let Some(pending) = self.pending.get_mut(number) else { return };
         pending.target = target;
+        // A retry chooses its own server, so it drops the marker.
         pending.asking &= attempt == 0;
         pending.redirects = 0;
         pending.attempt_started = ctx.elapsed();
@@ -401,18 +409,21 @@ impl Client {
             return self.select_next(number, None, Execution::NotExecuted, ctx);
         }
         let timeout = self.config.workload.timeout;
+        let sends_timeout = self.config.tells_patience;
         let request = Request {
             client: ctx.me(),
             operation: pending.operation,
             attempt: pending.attempt,
             work: generator::work_draw(number, pending.attempt, ctx),
+            // This field carries the timestamp, the marker or the session token; see `Request::session`.
             session: match pending.timestamp {
                 0 if pending.asking => ASKING,
                 0 => self.session,
                 timestamp => timestamp,
             },
-            patience: if self.config.tells_patience { timeout } else { 0 },
+            patience: if sends_timeout { timeout } else { 0 },
         };
+        // A call has its own connection, which the client closes when the attempt times out.
         if self.config.calls_only && timeout > 0 {
             ctx.send_within(pending.target, ClientMessage::Request(request), timeout);
         } else {
@@ -446,7 +457,8 @@ impl Client {
         self.session = self.session.max(reply.session);
         let number = reply.number;
         let Some(pending) = self.pending.get(number) else { return };
-        let from_target = pending.target == from || self.config.relayed;
+        let any_node_may_reply = self.config.relayed;
+        let from_target = pending.target == from || any_node_may_reply;
         let is_current =
             pending.attempt == reply.attempt && pending.phase == Phase::AwaitingReply && from_target;
         if is_current && self.waits_for_server() && self.continue_selection(&reply, ctx) {
@@ -500,26 +512,29 @@ impl Client {
             if self.server == target || self.config.route == Route::Map {
                 self.update_route(key, self.config.next_target(target));
             } else if matches!(self.config.readers, Some(Readers::Others)) && !is_update {
-                self.extra.get_or_insert_default().read_failovers += 1;
+                self.optional_state.get_or_insert_default().read_failovers += 1;
             }
         }
 
         let Some(pending) = self.pending.get_mut(number) else { return };
         let workload = &self.config.workload;
-        let has_budget = workload.retry_permille > 0;
-        let could_duplicate = self.config.careful && is_update && pending.maybe_executed;
+        let uses_budget = workload.retry_permille > 0;
+        let lacks_deduplication = self.config.careful;
+        let could_duplicate = lacks_deduplication && is_update && pending.maybe_executed;
         let out_of_retries =
-            pending.attempt >= workload.retries || (has_budget && self.retry_budget < RETRY_COST);
+            pending.attempt >= workload.retries || (uses_budget && self.retry_budget < RETRY_COST);
         if could_duplicate || out_of_retries {
-            let is_unknown = is_update && (pending.maybe_executed || !self.config.exact);
+            // Even a refused write may take effect if the network delivers a second copy of it.
+            let network_may_duplicate = !self.config.exact;
+            let is_unknown = is_update && (pending.maybe_executed || network_may_duplicate);
             let outcome = if is_unknown { Outcome::Unknown(cause) } else { Outcome::Fail(cause) };
             self.finish(number, outcome, ctx);
             return;
         }
-        if has_budget {
+        if uses_budget {
             self.retry_budget -= RETRY_COST;
         }
-        let backoff = workload.backoff.saturating_mul(1 << pending.attempt.min(20));
+        let backoff = workload.backoff.saturating_mul(1 << pending.attempt.min(MAX_BACKOFF_DOUBLINGS));
         pending.attempt += 1;
         pending.phase = Phase::BackingOff;
         if backoff == 0 {
@@ -541,16 +556,18 @@ impl Client {
             Outcome::Unknown(_) => self.unknown_count += 1,
         }
         if let Outcome::Fail(cause) | Outcome::Unknown(cause) = outcome {
+            // `track_lock` recorded the lock when the acquire started, but the client did not get it.
             if finished.operation.function == Function::Acquire
-                && let Some(extra) = &mut self.extra
+                && let Some(state) = &mut self.optional_state
             {
-                extra.lock = None;
+                state.lock = None;
             }
             ctx.note(|| {
                 let text = Text::new(failure_text_id(cause)).with("number", number + 1);
                 text.with("server", finished.target).with("attempts", attempts)
             });
         }
+        // Without an open loop, the workload's next operation waits for this one to finish.
         if self.config.workload.arrivals != Arrivals::Open && generator::is_from_workload(number) {
             self.schedule_arrival(ctx);
         }

@@ -36,6 +36,7 @@ pub(super) enum Source {
     Manual = 2,
 }
 
+/// The bit position of the [`Source`] in an operation number.
 const SOURCE_SHIFT: u32 = 30;
 
 /// Returns the 32-bit number of a source's operation. Servers deduplicate by it, so a restarted client must
@@ -77,7 +78,7 @@ pub(super) fn unique_value(client_index: u32, number: u64) -> u64 {
     ((u64::from(client_index) + 1) << 32) | (number + 1)
 }
 
-/// Returns a draw key that differs for each attempt of an operation.
+/// Combines an operation number and an attempt into a key for random draws.
 pub(super) fn attempt_key(number: u64, attempt: u32) -> u64 {
     (number << 8) | u64::from(attempt & 0xff)
 }
@@ -127,6 +128,7 @@ impl ClientConfig {
         let key = if is_hot {
             traffic.hot_key
         } else if self.rising {
+            // Keys increase with time. Writes use the newest key, and reads use a recent one.
             let age = if function.may_write() { 0 } else { u64::from(draw::below(random, RECENT_KEYS)) };
             (ctx.clock() / RISING_KEY_PERIOD).saturating_sub(age)
         } else {
@@ -141,6 +143,7 @@ impl ClientConfig {
     #[inline(never)]
     fn sample_function(&self, is_read: bool, random: u64) -> Function {
         let offered = || {
+            // Objects that are set `aside` are for the system's own nodes, not for clients.
             let objects = self.objects.iter().filter(|object| !object.aside);
             objects.flat_map(|object| object.functions).copied().filter(|(_, weight)| *weight > 0)
         };

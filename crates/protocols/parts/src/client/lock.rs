@@ -49,6 +49,7 @@ impl Lock {
             }
             // The release failed, so the node still holds the lock.
             (LockState::Returns, LockState::Has) => self.complete(Outcome::Fail(Cause::Refused), ctx),
+            // The node stopped waiting, but its request may still be granted.
             (LockState::Wants, LockState::Free) => self.complete(Outcome::Unknown(Cause::Refused), ctx),
             (LockState::Has, LockState::Free | LockState::Wants) => {
                 self.invoke(Function::Release, ctx);
@@ -66,6 +67,8 @@ impl Lock {
         }
     }
 
+    /// Returns the number of the latest operation. It includes the incarnation, because a restart resets
+    /// `operation_count`.
     fn operation_number<M: Message, T: Copy, W>(&self, ctx: &Context<'_, M, T, W>) -> u64 {
         Operation::FIRST_BACKGROUND
             | u64::from(ctx.incarnation() & 0xff) << 32
@@ -81,6 +84,7 @@ impl Lock {
     }
 
     fn complete<M: Message, T: Copy, W>(&self, outcome: Outcome, ctx: &mut Context<'_, M, T, W>) {
-        ctx.complete(self.operation_number(ctx), outcome, 1);
+        let attempts = 1;
+        ctx.complete(self.operation_number(ctx), outcome, attempts);
     }
 }

@@ -126,11 +126,13 @@ impl Message for ClientMessage {
             Self::Cancel(..) => CANCEL_KIND,
         }
     }
+    // The leading numbers are tags that tell the variants apart. Golden hashes depend on them.
     fn digest(&self) -> u64 {
         match self {
             Self::Cancel(client, number, attempt) => {
                 digest::of(&[3, u64::from(client.0), *number, u64::from(*attempt)])
             }
+            // The timeout is hashed only if the request carries one.
             Self::Request(request) if request.patience > 0 => digest::of(&[
                 4,
                 request.patience,

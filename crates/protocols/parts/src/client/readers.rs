@@ -10,7 +10,7 @@ use crate::record::Setup;
 
 const READER: Purpose = Purpose::named("client.reader");
 
-/// The draw at which a distribution yields its median.
+/// The middle of the range of random draws, at which a distribution yields its median.
 const MEDIAN: u64 = 1 << 63;
 
 /// The servers to which a client sends reads.
@@ -28,7 +28,9 @@ pub enum Readers {
 pub struct NearestServers {
     /// For each client, every server and its round-trip time.
     round_trips: Vec<Vec<(NodeId, Nanos)>>,
+    /// Whether the server that takes writes may also serve reads.
     include_writer: bool,
+    /// How much longer than the shortest round trip an eligible server's may be.
     latency_window: Nanos,
 }
 
@@ -45,6 +47,7 @@ impl NearestServers {
         include_writer: bool,
         latency_window: Nanos,
     ) -> Self {
+        // The zone depends only on the name, so any role will do.
         let zone_of = |name: String| setup.meta(name, 0).zone;
         let round_trip = |client: u32, server: NodeId| {
             let client_zone = zone_of(format!("c{}", client + 1));

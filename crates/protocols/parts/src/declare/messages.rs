@@ -120,9 +120,11 @@ macro_rules! messages {
             /// Returns this message's index in [`Self::KINDS`].
             #[must_use]
             pub fn place(&self) -> u8 {
+                // A fieldless copy of the enum, whose discriminants number the variants.
                 enum Place { $($kind),* }
                 /// The index of each variant's first kind.
                 const FIRST: [u8; $name::TABLES.len()] = $crate::declare::kind_offsets($name::TABLES);
+                // This expands only for nested variants, which add the inner message's index.
                 $($(if let Self::$kind(.., inner) = self {
                     return FIRST[Place::$kind as usize] + <$inner>::place(inner);
                 })?)*

@@ -59,6 +59,7 @@ impl Setting for bool {
 
 impl Setting for Distribution {
     fn read(value: &Value) -> Option<Self> {
+        // `Law` is the released name of the variant for distributions.
         if let Value::Law(distribution) = value { Some(distribution.clone()) } else { None }
     }
 }
@@ -85,6 +86,7 @@ impl<T: Setting> Parameter<T> {
     /// Returns the untyped declaration that frontends read.
     #[must_use]
     pub const fn param(&self, id: &'static str) -> Param {
+        // The label and help text come from the system's Fluent file.
         Param { id, label: "", unit: "", group: self.group, kind: self.kind, help: "" }
     }
 

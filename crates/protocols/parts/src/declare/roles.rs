@@ -16,7 +16,7 @@ pub trait Role<N: Node> {
     /// Hashes the node's state; see [`Node::digest`].
     fn digest(&self) -> u64;
     /// Describes the node for display; see [`Node::observe`].
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView;
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView;
     /// Starts or restarts the node; see [`Node::start`].
     fn start(&mut self, _disk: &N::Disk, _ctx: &mut Ctx<'_, N>) {}
     /// Loads the state that is on disk; see [`Node::recall`].
@@ -39,6 +39,7 @@ pub trait Role<N: Node> {
     }
     /// Estimates the heap bytes that a clone allocates; see [`Node::heap`].
     fn heap(&self) -> usize {
+        // The same default as `Node::heap`.
         2_048
     }
 }
@@ -53,8 +54,8 @@ impl<N: Node, R: Role<N> + ?Sized> Role<N> for Box<R> {
     fn digest(&self) -> u64 {
         (**self).digest()
     }
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        (**self).observe(look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        (**self).observe(status, detail)
     }
     fn start(&mut self, disk: &N::Disk, ctx: &mut Ctx<'_, N>) {
         (**self).start(disk, ctx);
@@ -186,10 +187,10 @@ macro_rules! roles {
             }
             fn observe(
                 &self,
-                look: &::netsplit_sim::node::NodeStatus,
+                status: &::netsplit_sim::node::NodeStatus,
                 detail: ::netsplit_sim::view::Detail,
             ) -> ::netsplit_sim::view::NodeView {
-                match self { $(Self::$role(node) => $crate::declare::Role::<Self>::observe(node, look, detail),)* }
+                match self { $(Self::$role(node) => $crate::declare::Role::<Self>::observe(node, status, detail),)* }
             }
         }
     };

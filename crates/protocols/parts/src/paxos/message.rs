@@ -1,4 +1,7 @@
 //! Ballots, values, messages and the acceptor's on-disk state.
+//!
+//! The log is a sequence of *slots*, numbered from 1. "Chosen" and "decided" both describe a value that a
+//! majority has accepted in one ballot.
 
 use std::sync::Arc;
 
@@ -79,6 +82,8 @@ impl Value {
 /// An accepted proposal: `(slot, ballot, value)`.
 pub type Accepted = (u64, Ballot, Value);
 
+// Each variant ends with the color and shape in which it is drawn. `by hand` means that `Message` is
+// implemented below instead of by the macro.
 messages! {
     /// The messages between Paxos nodes.
     pub enum Paxos {
@@ -162,6 +167,7 @@ impl Message for Paxos {
             Self::Accept { .. } => 1,
             _ => 0,
         };
+        // The model assumes 64 bytes for the header and for each value.
         64 + 64 * value_count as u32
     }
 }

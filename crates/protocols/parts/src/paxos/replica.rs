@@ -1,4 +1,9 @@
 //! One node of the replicated log, which acts as proposer, acceptor and learner.
+//!
+//! The log is a sequence of *slots*. A value is *chosen* once a majority has accepted it, and the *decided*
+//! slots are the gap-free prefix of chosen ones. The *host* is the node that embeds the replica. Sets of
+//! nodes are `u32` bit sets. `config.broken` selects a planted bug: a deliberate mistake for learners to
+//! find. Public fields keep their released names for compatibility.
 
 mod membership;
 
@@ -124,8 +129,8 @@ pub struct Replica {
     election_timer_count: u64,
     /// The election timer, as `(elapsed time when it was set, timeout)`.
     pub armed: (Nanos, Nanos),
-    /// The first slot whose decision the leader withholds from other nodes, or `u64::MAX`. The host sets it,
-    /// for example during a commit wait.
+    /// The first slot whose decision the leader withholds from other nodes, or `u64::MAX` for none. The host
+    /// sets it, for example during a commit wait.
     pub hushed: u64,
     /// Non-voting nodes to which the leader also announces decisions.
     pub learners: Vec<NodeId>,
@@ -195,7 +200,8 @@ impl Replica {
     /// Returns the last slot that a leader reports as decided; see [`Self::hushed`].
     #[must_use]
     pub fn announced(&self) -> u64 {
-        self.decided().min(self.hushed - 1)
+        let first_withheld_slot = self.hushed;
+        self.decided().min(first_withheld_slot - 1)
     }
 
     /// Returns the number of voting members.
@@ -367,7 +373,7 @@ impl Replica {
         }
         for (slot, ballot, value) in accepted {
             let highest_reported = self.reported.get(slot).map(|(reported, _)| *reported);
-            // P2c: adopt the value that was accepted in the highest ballot.
+            // Adopt the value that was accepted in the highest ballot (P2c in "Paxos Made Simple").
             let keeps_first = self.config.broken == PlantedBug::AdoptsAny;
             if highest_reported.is_none_or(|reported| reported < *ballot && !keeps_first) {
                 self.reported.insert(*slot, (*ballot, *value));
@@ -413,6 +419,7 @@ impl Replica {
             }
         }
         self.advance_decided(ctx);
+        // Deciding a membership change can end this leadership.
         if self.role != Role::Leading {
             return;
         }
@@ -534,6 +541,7 @@ impl Replica {
     pub fn next_decided(&mut self) -> Option<Value> {
         let value = *self.chosen.get(self.applied_slots as usize)?;
         self.applied_slots += 1;
+        // Count the commands of this ballot that were skipped. A no-op has no serial number.
         if value.serial > 0 {
             let last_serial = self.last_applied_serial.get_or_insert_with(value.origin, || 0);
             self.order_lost += value.serial.saturating_sub(*last_serial + 1);
@@ -596,6 +604,7 @@ impl Replica {
                     self.learn(slot, *value, ctx);
                 }
                 self.advance_decided(ctx);
+                // A full batch means that there may be more.
                 if values.len() == MAX_LEARN_BATCH {
                     ctx.send(from, Paxos::Learn(self.decided() + 1));
                 }

@@ -1,4 +1,7 @@
 //! Views of a Paxos replica, which a host extends with its own state.
+//!
+//! The *host* is the node that embeds the replica. Strings such as `"role-leader"` are Fluent ids. A *fact*
+//! is a labeled value in the view, and a *hue* is an index into the color palette.
 
 use netsplit_sim::history::Function;
 use netsplit_sim::node::NodeStatus;
@@ -25,7 +28,7 @@ pub fn ballot_label(ballot: Ballot) -> String {
 
 /// Describes a replica's role, election timer and most recent slots.
 #[must_use]
-pub fn log_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeView {
+pub fn log_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeView {
     let (role, mark) = match replica.role {
         Role::Follower => ("role-acceptor", Mark::None),
         Role::Preparing => ("role-proposer", Mark::Candidate),
@@ -42,8 +45,8 @@ pub fn log_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeVie
         ballot => localized("phrase-ballot", &[("ballot", &ballot_name(ballot))]),
     };
     let (timer_started, timeout) = replica.armed;
-    if look.up && replica.role != Role::Leading && timeout > 0 {
-        let remaining = timeout.saturating_sub(look.elapsed.saturating_sub(timer_started));
+    if status.up && replica.role != Role::Leading && timeout > 0 {
+        let remaining = timeout.saturating_sub(status.elapsed.saturating_sub(timer_started));
         view.items.push(Item::Timer("paxos-timer", remaining, timeout));
     }
     let last = replica.accepted.keys().last().copied().unwrap_or(0).max(replica.decided());
@@ -63,7 +66,7 @@ pub fn log_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeVie
     ));
     if detail == Detail::Full {
         view.items.push(Item::Fact("paxos-promised", ballot_label(replica.promised)));
-        if look.up {
+        if status.up {
             view.items.push(Item::Fact("paxos-order-lost", replica.order_lost.to_string()));
             view.items.extend(refused_writes_fact(replica.refused_writes()));
         }
@@ -106,6 +109,7 @@ pub fn written_data(values: impl Iterator<Item = Value>) -> StoredData {
     for value in values {
         let Command::Client(client, operation) = value.command else { continue };
         let applied = store.apply(client.0, &operation);
+        // `Fresh` excludes duplicates, and a compare-and-set answers 1 if it succeeded.
         if matches!(
             (operation.function, applied),
             (Function::Write, Applied::Fresh(_)) | (Function::Cas, Applied::Fresh(Some(1)))

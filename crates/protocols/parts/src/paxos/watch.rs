@@ -1,4 +1,6 @@
 //! Checks Paxos's safety invariants from a global view of all nodes.
+//!
+//! Violations use Fluent ids that start with `breach-`. Sets of nodes are `u32` bit sets.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::{Map, Set};
@@ -154,7 +156,7 @@ impl Watch {
         ]
         .into_iter()
         .flatten()
-        .find(|breach| self.reported.add((node.0, breach.invariant)))
+        .find(|violation| self.reported.add((node.0, violation.invariant)))
     }
 
     fn check_promises(&mut self, node: NodeId, replica: &Replica) -> Option<Violation> {
@@ -178,6 +180,7 @@ impl Watch {
         for slot in already_checked + 1..=replica.decided() {
             let Some(value) = replica.chosen.get(slot as usize - 1) else { break };
             let Some(agreed) = self.decided.get(slot as usize - 1) else {
+                // This node is the first to decide the slot, so check the value and record it.
                 if value.command != Command::Noop && !self.chosen.was_proposed(slot, value) {
                     let text = Text::new("breach-paxos-validity").with("slot", slot).with("node", node);
                     violation = violation.or(Some(Violation::new("paxos_validity", &[index], text)));
@@ -225,6 +228,7 @@ impl Watch {
     #[must_use]
     pub fn heap(&self) -> usize {
         let value_size = size_of::<Value>();
+        // Each decided value also has a node number, and each proposal has a key and bookkeeping.
         (value_size + 4) * self.decided.len() + (value_size + 24) * self.chosen.proposed.len()
     }
 }

@@ -2,6 +2,10 @@
 //!
 //! A leader commits an entry once a majority stores it, but only counts replicas for entries of its own term.
 //! Earlier entries are committed along with those.
+//!
+//! Sets of nodes are `u128` bit sets, and `roster` maps nodes to bits. During a joint configuration, a quorum
+//! needs a majority of both the old and the new voters. `config.broken` selects a planted bug: a deliberate
+//! mistake for learners to find.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::small;
@@ -21,8 +25,9 @@ impl Replica {
         if self.members.is_joint() { in_new.min(majority_value(self.members.old)) } else { in_new }
     }
 
-    /// Returns whether a quorum has reached `threshold`. This check runs on every reply and avoids the sort
-    /// in [`Self::quorum_value`], which is expensive in a large cluster.
+    /// Returns whether a quorum has reached `threshold`, given the leader's `own_value` and each follower's
+    /// `value`. This check runs on every reply and avoids the sort in [`Self::quorum_value`], which is
+    /// expensive in a large cluster.
     pub(super) fn quorum_has_reached(
         &self,
         threshold: u64,
@@ -56,7 +61,8 @@ impl Replica {
                 self.start_deferred_reads(ctx);
             }
             self.advance_membership_changes(ctx);
-            if self.config.announce {
+            let broadcasts_commit_index = self.config.announce;
+            if broadcasts_commit_index {
                 if self.uses_detector {
                     // Heartbeats continue to any follower that has not acknowledged the new round.
                     self.start_heartbeat_round(ctx);
@@ -68,6 +74,7 @@ impl Replica {
         }
     }
 
+    /// Raises the commit index to `index`, and continues a membership change if that commits its entry.
     pub(super) fn commit_to(&mut self, index: u64, ctx: &mut RaftCtx<'_>) {
         if index <= self.commit {
             return;

@@ -1,5 +1,7 @@
 //! Lets the host's failure detector replace Raft's heartbeats.
 //!
+//! The *host* is the node that embeds the replica.
+//!
 //! In this mode, a follower that knows a leader has no election timer until the host suspects that leader.
 //! The leader sends heartbeats only to followers that are behind.
 
@@ -43,11 +45,13 @@ impl Replica {
         if let Some(timer) = self.election_timer.take() {
             ctx.cancel(timer);
         }
+        // A timeout of 0 tells views that no timer is running.
         self.election_span = 0;
     }
 
     /// Returns whether a follower may lack an entry or the latest commit index.
     pub(super) fn is_behind(&self, progress: &Progress) -> bool {
+        // Announcing a commit starts a heartbeat round, so an older round may mean an older commit index.
         progress.matched < self.log.last_index() || progress.round < self.round
     }
 }

@@ -2,6 +2,9 @@
 //!
 //! It includes three extensions from the dissertation: pre-vote (section 9.6), rejecting candidates while a
 //! leader is active (section 4.2.3), and leadership transfer (section 3.10).
+//!
+//! The *host* is the node that embeds the replica. In messages, `pre` marks a pre-vote. `config.broken`
+//! selects a planted bug: a deliberate mistake for learners to find.
 
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw::Purpose;
@@ -12,7 +15,7 @@ use netsplit_sim::view::Text;
 use super::config::PlantedBug;
 use super::message::{LastLeader, Payload, Raft};
 use super::persistence::Effect;
-use super::replica::{Progress, RaftCtx, Replica, Role, Timer};
+use super::replica::{LOG_CLEAN, Progress, RaftCtx, Replica, Role, Timer};
 
 const ELECTION: Purpose = Purpose::named("raft.election");
 
@@ -103,8 +106,9 @@ impl Replica {
         // The requests may go out before the candidate's own vote is durable, because figure 2 only requires
         // that before replies. Its log must be durable, though, or it could win votes with entries that a
         // crash then erases.
-        let log_is_durable = self.log_dirty_after == u64::MAX && self.stable >= last;
-        let send_now = pre || (!self.config.in_turn && log_is_durable);
+        let log_is_durable = self.log_dirty_after == LOG_CLEAN && self.stable >= last;
+        let persists_before_sending = self.config.in_turn;
+        let send_now = pre || (!persists_before_sending && log_is_durable);
         for peer in self.roster.nodes(self.members.voters() & !self.roster.bit(self.me)) {
             if send_now {
                 ctx.send(peer, request.clone());
@@ -166,6 +170,7 @@ impl Replica {
             }
             self.persist(ctx);
         }
+        // A follower's timer is already running, unless the host's failure detector had suspended it.
         if self.role != Role::Follower || (self.uses_detector && self.election_timer.is_none()) {
             self.reset_election_timer(ctx);
         }
@@ -185,6 +190,7 @@ impl Replica {
         let has_start = previous.term > 0 || measure_from > 0;
         self.without_leader =
             if has_start { clock.saturating_sub(previous.until.max(measure_from)) } else { 0 };
+        // The terms in between ended without a leader, for example because of a split vote.
         self.split_terms = if previous.term > 0 { (self.term - previous.term).saturating_sub(1) } else { 0 };
         self.elected = self.term;
         self.last_leader = LastLeader { term: self.term, until: clock };
@@ -235,7 +241,9 @@ impl Replica {
         ctx: &mut RaftCtx<'_>,
     ) {
         let VoteRequest { term, last_index, last_term, pre, transfer } = request;
-        let protects_leader = (pre || self.config.refuse || self.config.lease > 0) && !transfer;
+        // A lease is safe only if voters protect the leader. A transfer is the leader's own request.
+        let rejects_disruptive_candidates = self.config.refuse;
+        let protects_leader = (pre || rejects_disruptive_candidates || self.config.lease > 0) && !transfer;
         if protects_leader && term > self.term && self.has_recent_leader(ctx) {
             self.reject_disruptive_candidate(candidate, request, ctx);
             return;
@@ -294,6 +302,7 @@ impl Replica {
             );
         }
         if self.uses_detector {
+            // There are no periodic heartbeats that would tell the candidate about the leader.
             self.send_heartbeat(candidate, ctx);
         }
         self.notify_if_removed(candidate, ctx);

@@ -4,6 +4,9 @@
 //! commits an entry in its own term, which fixes a bug found in 2015. With joint consensus, it can change any
 //! number of servers at once (paper, section 6). A new server catches up as a non-voter, in rounds
 //! (dissertation, section 4.2.1).
+//!
+//! A *configuration* ([`Members`]) holds the voters as bit sets, and `roster` maps nodes to bits.
+//! `config.broken` selects a planted bug: a deliberate mistake for learners to find.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::time::Nanos;
@@ -33,7 +36,8 @@ pub struct Change {
 impl Replica {
     /// Returns the configuration that was in effect at `index`.
     pub(super) fn members_at(&self, index: u64) -> Members {
-        self.latest_members(index).0
+        let (members, _) = self.latest_members(index);
+        members
     }
 
     /// Returns the latest configuration at or before `until`, with the index at which it took effect.
@@ -57,7 +61,8 @@ impl Replica {
 
     /// Switches to the latest configuration in the log, whether or not it is committed.
     pub(super) fn reload_members(&mut self) {
-        (self.members, self.members_index) = self.latest_members(u64::MAX);
+        let end_of_log = u64::MAX;
+        (self.members, self.members_index) = self.latest_members(end_of_log);
     }
 
     /// Returns the previous configuration while the current one is uncommitted, and an empty one afterward.
@@ -100,6 +105,7 @@ impl Replica {
         }
     }
 
+    /// Starts replicating to `node`, beginning with the last entry, unless the leader already does.
     fn track_progress(&mut self, node: NodeId, ctx: &RaftCtx<'_>) {
         if node != self.me {
             let progress = Progress::new(self.log.last_index().saturating_sub(1), ctx.elapsed());
@@ -114,6 +120,7 @@ impl Replica {
             return false;
         }
         self.leaving = true;
+        // `leaving` is stored in the same disk record as the term.
         self.term_dirty = true;
         self.persist(ctx);
         self.request_membership_change(ctx);
@@ -141,6 +148,7 @@ impl Replica {
     /// Asks to join if this replica is not a voter, or to be removed if it is leaving.
     pub(super) fn request_membership_change(&mut self, ctx: &mut RaftCtx<'_>) {
         let add = !self.is_voter(self.me);
+        // There is nothing to ask for if a voter is staying, or if a leaving replica is already out.
         if add == self.leaving {
             return;
         }
@@ -217,6 +225,7 @@ impl Replica {
             new = if change.add { new | bit } else { new & !bit };
         }
         self.pending_changes.retain(|change| ready.iter().all(|started| started.node != change.node));
+        // Never remove the last voter.
         if new == 0 {
             return;
         }

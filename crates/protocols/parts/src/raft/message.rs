@@ -222,7 +222,8 @@ pub enum Raft {
 }
 
 messages! {
-    /// The kinds of message that the page distinguishes.
+    /// The kinds of message that the page distinguishes, each with its color, its shape and an optional
+    /// label. `by hand` means that the macro does not implement `Message`.
     enum Kind {
         AppendEntries: Append Square,
         Heartbeat: Append HollowSquare,
@@ -268,6 +269,7 @@ impl Message for Raft {
 
     fn digest(&self) -> u64 {
         match self {
+            // The leading numbers below are tags that tell the variants apart.
             Self::Append(append) => digest::Digest::new()
                 .all([append.term, append.previous, append.previous_term, append.commit, append.round])
                 .all(append.entries.iter().map(Entry::digest))
@@ -301,6 +303,7 @@ impl Message for Raft {
 
     fn bytes(&self) -> u32 {
         match self {
+            // The model assumes 64 bytes for the header and for each entry.
             Self::Append(append) => 64 + 64 * append.entries.len() as u32,
             Self::Install { length, .. } => 64 + length,
             _ => 64,

@@ -2,12 +2,15 @@
 //!
 //! The term, the vote and log entries must be durable before any reply that depends on them (paper, figure
 //! 2). A leader writes its own log in parallel with replicating it (dissertation, section 10.2.1).
+//!
+//! Each disk sync has an increasing *ticket*, and an [`Effect`] waits for the ticket that covers its writes.
+//! `config.broken` selects a planted bug: a deliberate mistake for learners to find.
 
 use netsplit_sim::NodeId;
 
 use super::config::PlantedBug;
 use super::message::{Raft, Write};
-use super::replica::{RaftCtx, Replica, Role};
+use super::replica::{LOG_CLEAN, RaftCtx, Replica, Role};
 
 /// An action that must wait until earlier writes are durable.
 #[derive(Clone, Debug)]
@@ -32,7 +35,7 @@ impl Replica {
     /// Returns whether the term, the vote, entries or a snapshot still have to be written.
     #[must_use]
     pub fn has_unwritten_state(&self) -> bool {
-        self.term_dirty || self.log_dirty_after != u64::MAX || self.unwritten_snapshot.is_some()
+        self.term_dirty || self.log_dirty_after != LOG_CLEAN || self.unwritten_snapshot.is_some()
     }
 
     /// Returns whether `ticket` belongs to the most recently requested sync.
@@ -74,13 +77,13 @@ impl Replica {
             self.unwritten_snapshot = None;
             wrote_log = true;
         }
-        if self.log_dirty_after != u64::MAX {
+        if self.log_dirty_after != LOG_CLEAN {
             let keep = self.log_dirty_after.max(self.log.base_index());
             if !skip_log && ctx.write(Write::Log(keep, self.log.slice(keep, self.log.last_index()))).is_err()
             {
                 return false;
             }
-            self.log_dirty_after = u64::MAX;
+            self.log_dirty_after = LOG_CLEAN;
             wrote_log |= !skip_log;
             wrote_as_leader = self.role == Role::Leader;
         }
@@ -113,8 +116,11 @@ impl Replica {
     /// Records that the entries after index `keep` are about to change, so they are no longer durable.
     pub(super) fn mark_log_changed(&mut self, keep: u64) {
         self.log_dirty_after = self.log_dirty_after.min(keep);
+        // `stable` is the index of the last durable entry.
         self.stable = self.stable.min(keep);
+        // `edited` tells invariant checks which entries to look at again.
         self.edited = self.edited.min(keep + 1);
+        // Syncs in progress cover the old entries, so they must not mark the new ones as durable.
         for (_, effect) in &mut self.deferred_effects {
             if let Effect::Stable(index) = effect {
                 *index = keep.min(*index);

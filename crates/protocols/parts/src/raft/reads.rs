@@ -9,6 +9,9 @@
 //! ReadIndex confirms the last condition with a round of heartbeats that a majority acknowledges. A lease
 //! relies on time instead: a follower that acknowledges a heartbeat grants no vote for the minimum election
 //! timeout.
+//!
+//! The *host* is the node that embeds the replica. `config.broken` selects a planted bug: a deliberate
+//! mistake for learners to find.
 
 use netsplit_sim::NodeId;
 
@@ -99,6 +102,7 @@ impl Replica {
                 PlantedBug::LeaseTooLong => self.config.election_max,
                 _ => self.config.lease,
             };
+            // Once a leadership transfer has sent TimeoutNow, its target can be elected at any moment.
             if !self.timeout_now_sent || self.config.broken == PlantedBug::LeaseKept {
                 self.lease_until = self.lease_until.max(lease_start.saturating_add(lease_duration));
             }

@@ -1,4 +1,8 @@
 //! A replica's state, and the dispatch of messages, timers and completed syncs to their handlers.
+//!
+//! Public fields keep their released names for compatibility, so rely on their descriptions. A *ticket* is a
+//! number that identifies a disk sync. A heartbeat *round* is a counter that the leader sends and followers
+//! echo, which shows how recent a reply is.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -19,6 +23,12 @@ use super::persistence::Effect;
 use super::reads::PendingRead;
 use super::replication::AppendResult;
 use super::snapshot::PartialSnapshot;
+
+/// The bit position of the group number in a sync ticket. The lower bits count the group's syncs.
+pub const TICKET_GROUP_SHIFT: u32 = 40;
+
+/// The value of `Replica::log_dirty_after` when the whole log has been written to disk.
+pub(super) const LOG_CLEAN: u64 = u64::MAX;
 
 /// A replica's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -137,8 +147,8 @@ pub struct Replica {
     pub without_leader: Nanos,
     /// The number of terms just before that election in which none of its voters heard from a leader.
     pub split_terms: u64,
-    /// The lowest log index changed during the current event, or `u64::MAX`. Watches use it to skip unchanged
-    /// entries.
+    /// The lowest log index changed during the current event, or `u64::MAX` if none was. Invariant checks use
+    /// it to skip unchanged entries.
     pub edited: u64,
     /// Whether the host's failure detector replaces periodic heartbeats.
     pub(super) uses_detector: bool,
@@ -162,7 +172,7 @@ pub struct Replica {
     pub(super) requested_ticket: u64,
     /// The ticket of the latest sync completed.
     pub(super) synced_ticket: u64,
-    /// The index after which the log differs from the disk, or `u64::MAX` if all of it has been written.
+    /// The index after which the log differs from the disk, or [`LOG_CLEAN`] if all of it has been written.
     pub(super) log_dirty_after: u64,
     /// Whether `term`, `vote` or `leaving` differs from the disk.
     pub(super) term_dirty: bool,
@@ -182,14 +192,12 @@ pub struct Replica {
     pub(super) needs_read_round: bool,
     /// The target and start time of a leadership transfer.
     pub(super) transfer: Option<(NodeId, Nanos)>,
+    /// Whether this leader has told a transfer's target to start an election, which ends its use of leases.
     pub(super) timeout_now_sent: bool,
     pub(super) pending_changes: Vec<Change>,
     /// When this replica last asked to join or leave.
     pub(super) change_requested_at: Nanos,
 }
-
-/// The bit position of the group number in a sync ticket. The lower bits count the group's syncs.
-pub const TICKET_GROUP_SHIFT: u32 = 40;
 
 impl Replica {
     /// Creates a follower with an empty log. If `initial_members` does not include it, it asks to join when
@@ -239,7 +247,7 @@ impl Replica {
             voters_last_leader: LastLeader::default(),
             requested_ticket: 0,
             synced_ticket: 0,
-            log_dirty_after: u64::MAX,
+            log_dirty_after: LOG_CLEAN,
             term_dirty: false,
             unwritten_snapshot: None,
             deferred_effects: Vec::new(),
@@ -291,6 +299,7 @@ impl Replica {
     /// Starts or restarts the replica from the state on `disk`.
     pub fn start(&mut self, disk: &Disk, ctx: &mut RaftCtx<'_>) {
         self.recall(disk);
+        // The whole log was just loaded, so all of it counts as changed.
         self.edited = 0;
         // The replica may have acknowledged a lease just before it crashed, so assume that it has just heard
         // a leader.
@@ -334,7 +343,8 @@ impl Replica {
                     ctx,
                 );
             }
-            Raft::Vote { term, granted, pre, led } => {
+            Raft::Vote { term, granted, pre, led: last_leader } => {
+                // A granted pre-vote carries the term that was asked about, which must not be adopted.
                 if pre && granted {
                     if self.role == Role::PreCandidate && term == self.term + 1 {
                         self.count_vote(from, ctx);
@@ -345,7 +355,7 @@ impl Replica {
                     && self.role == Role::Candidate
                     && (term == self.term || accepts_stale_replies)
                 {
-                    self.voters_last_leader = self.voters_last_leader.merge(led);
+                    self.voters_last_leader = self.voters_last_leader.merge(last_leader);
                     self.count_vote(from, ctx);
                 }
             }

@@ -1,5 +1,9 @@
 //! Log replication with AppendEntries (paper, section 5.3), including pipelining and batching (dissertation,
 //! section 10.2).
+//!
+//! The leader tracks each follower in a [`Progress`], whose fields are described there. A *flush* sends and
+//! writes the entries appended since the previous one. `config.broken` selects a planted bug: a deliberate
+//! mistake for learners to find.
 
 use std::sync::Arc;
 
@@ -10,7 +14,7 @@ use netsplit_sim::view::Text;
 use super::config::PlantedBug;
 use super::message::{Append, Entry, Payload, Raft};
 use super::persistence::Effect;
-use super::replica::{Progress, RaftCtx, Replica, Role, Timer};
+use super::replica::{LOG_CLEAN, Progress, RaftCtx, Replica, Role, Timer};
 
 /// A follower's reply to AppendEntries.
 pub(super) enum AppendResult {
@@ -38,8 +42,10 @@ impl Progress {
     fn rewind_if_stalled(&mut self) {
         let (_, snapshot_bytes) = self.chunk;
         let snapshot_advanced = snapshot_bytes > 0 && self.chunk != self.chunk_before;
+        // `before`, `sent` and `chunk_before` are `matched`, `next` and `chunk` as of the previous heartbeat.
         let is_stalled = self.matched == self.before && !snapshot_advanced;
-        if self.matched + 1 < self.sent && is_stalled {
+        let has_old_unacked_entries = self.matched + 1 < self.sent;
+        if has_old_unacked_entries && is_stalled {
             self.resume_after(self.matched);
             self.snapshot = 0;
         }
@@ -90,7 +96,7 @@ impl Replica {
         for peer in self.peers() {
             self.replicate(peer, starts_round, ctx);
         }
-        if self.log_dirty_after != u64::MAX {
+        if self.log_dirty_after != LOG_CLEAN {
             let effect = Effect::OwnLog { term: self.term, index: self.log.last_index() };
             self.when_durable(effect, ctx);
         }
@@ -100,7 +106,8 @@ impl Replica {
 
     /// Sends the entries that a follower lacks, or a heartbeat if no entries can be sent.
     pub(super) fn replicate_or_heartbeat(&mut self, to: NodeId, ctx: &mut RaftCtx<'_>) {
-        self.replicate(to, true, ctx);
+        let must_send = true;
+        self.replicate(to, must_send, ctx);
     }
 
     /// Sends the entries that a follower lacks, up to the pipelining limit. With `must_send`, it sends at
@@ -115,6 +122,7 @@ impl Replica {
             if !can_send_entries && !must_send {
                 return;
             }
+            // The entries that the follower needs have been compacted, so it needs a snapshot.
             if progress.next <= self.log.base_index() {
                 if progress.snapshot < self.log.base_index() {
                     self.send_snapshot(to, ctx);
@@ -154,6 +162,7 @@ impl Replica {
         let active_peers = self.progress.iter().filter(|(_, progress)| is_active(progress));
         let active = active_peers
             .fold(self.roster.bit(self.me), |set, (peer, _)| set | self.roster.bit(NodeId(*peer)));
+        // With the host's failure detector, idle followers get no heartbeats, so their silence means nothing.
         self.in_doubt = !self.uses_detector && !self.members.is_quorum(active);
         if self.in_doubt && self.config.check_quorum {
             let term = self.term;
@@ -161,7 +170,7 @@ impl Replica {
             self.step_down(ctx);
             return;
         }
-        if self.log_dirty_after != u64::MAX && !self.flush_scheduled {
+        if self.log_dirty_after != LOG_CLEAN && !self.flush_scheduled {
             // Retry a write that a full disk refused, because no other event may trigger it.
             self.when_durable(Effect::OwnLog { term: self.term, index: self.log.last_index() }, ctx);
         }
@@ -279,9 +288,11 @@ impl Replica {
             AppendResult::Matched(index) => {
                 if index > progress.matched {
                     progress.matched = index;
+                    // Remember the round, to tell later rejections from earlier ones.
                     progress.known = self.round;
                 }
                 progress.next = progress.next.max(progress.matched + 1);
+                // Probing ends once the follower confirms the position that was probed.
                 progress.probing &= index < progress.base;
                 progress.base = progress.base.max(progress.matched);
                 if progress.matched >= progress.snapshot {
@@ -304,10 +315,12 @@ impl Replica {
                     if progress.probing { previous != progress.base } else { previous <= progress.matched };
                 let matched = progress.matched;
                 let is_fresh = !is_stale && progress.snapshot == 0;
+                let gap_already_resent = progress.again == matched;
                 if is_fresh && (matched == 0 || progress.probing) {
+                    // The point at which the logs match is still unknown, so probe further back.
                     progress.resume_after(hint.max(matched).min(previous.saturating_sub(1)));
                     progress.probing = true;
-                } else if is_fresh && progress.again != matched && matched >= self.log.base_index() {
+                } else if is_fresh && !gap_already_resent && matched >= self.log.base_index() {
                     // The log matches up to `matched`, so a message was lost or reordered. Resend the gap
                     // once.
                     progress.again = matched;

@@ -2,6 +2,10 @@
 //!
 //! A leader sends a snapshot one chunk at a time. If it takes a newer snapshot in the meantime, it starts
 //! over with that one.
+//!
+//! The *host* is the node that embeds the replica. It owns the state machine that a snapshot copies. The
+//! log's *base* is its last discarded entry. A `round` numbers the leader's heartbeats, and replies echo it
+//! so that the leader can confirm reads.
 
 use std::any::Any;
 use std::sync::Arc;
@@ -11,7 +15,7 @@ use netsplit_sim::view::Text;
 
 use super::message::{Raft, Snapshot};
 use super::persistence::Effect;
-use super::replica::{RaftCtx, Replica, Role};
+use super::replica::{LOG_CLEAN, RaftCtx, Replica, Role};
 
 /// A snapshot that a follower has only partly received.
 #[derive(Clone, Copy, Debug)]
@@ -29,9 +33,11 @@ impl Replica {
     pub fn wants_snapshot(&self, applied: u64) -> bool {
         let snapshot_index = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
         let interval = self.config.compact;
+        let retained_entries = self.config.keep;
+        // An interval of 0 disables snapshots. The last condition ensures that an entry would be discarded.
         interval > 0
             && applied >= snapshot_index + interval
-            && applied > self.log.base_index() + self.config.keep
+            && applied > self.log.base_index() + retained_entries
     }
 
     /// Stores the host's `state` as a snapshot at `index`, and discards the entries that are no longer
@@ -49,7 +55,9 @@ impl Replica {
         }
         let term = self.log.term_at(index);
         let members = self.members_at(index);
-        let new_base = index.saturating_sub(self.config.keep).max(self.log.base_index());
+        // Some entries stay in the log, so that a slightly lagging follower needs no snapshot.
+        let retained_entries = self.config.keep;
+        let new_base = index.saturating_sub(retained_entries).max(self.log.base_index());
         let new_base_term = self.log.term_at(new_base);
         self.snapshot = Some(Arc::new(Snapshot { index, term, members, digest, bytes, state }));
         self.log.compact(new_base, new_base_term);
@@ -58,15 +66,17 @@ impl Replica {
         ctx.note(|| Text::new("raft-snapshot").with("index", index));
     }
 
+    /// Sends a follower the first chunk of the latest snapshot that it has not acknowledged.
     pub(super) fn send_snapshot(&mut self, to: NodeId, ctx: &mut RaftCtx<'_>) {
         let (Some(snapshot), Some(progress)) = (&self.snapshot, self.progress.get_mut(&to.0)) else { return };
+        // Mark the snapshot as in flight. Ordinary replication continues with the entries after it.
         progress.snapshot = snapshot.index;
         progress.resume_after(snapshot.index);
-        if progress.chunk.0 != snapshot.index {
-            progress.chunk = (snapshot.index, 0);
-        }
-        let offset = progress.chunk.1;
-        let length = snapshot.bytes.saturating_sub(offset).min(self.config.chunk);
+        let (transfer_index, acked_bytes) = progress.chunk;
+        let offset = if transfer_index == snapshot.index { acked_bytes } else { 0 };
+        progress.chunk = (snapshot.index, offset);
+        let max_chunk_bytes = self.config.chunk;
+        let length = snapshot.bytes.saturating_sub(offset).min(max_chunk_bytes);
         let (term, round) = (self.term, self.round);
         ctx.send(to, Raft::Install { term, snapshot: snapshot.clone(), offset, length, round });
     }
@@ -87,14 +97,17 @@ impl Replica {
         };
         progress.heard = now;
         progress.round = progress.round.max(round);
-        let is_fresh = progress.snapshot == index && progress.chunk != (index, offset);
-        if is_fresh {
+        let is_in_flight = progress.snapshot == index;
+        let is_duplicate_ack = progress.chunk == (index, offset);
+        if is_in_flight && !is_duplicate_ack {
             progress.chunk = (index, offset);
             self.send_snapshot(from, ctx);
         }
         self.process_round_acks(ctx);
     }
 
+    /// Receives one chunk on a follower, and installs the snapshot once all chunks have arrived. Every
+    /// message carries the whole `snapshot`; `offset` and `length` only simulate the transfer.
     pub(super) fn handle_install_snapshot(
         &mut self,
         from: NodeId,
@@ -105,11 +118,13 @@ impl Replica {
         ctx: &mut RaftCtx<'_>,
     ) {
         let (index, term) = (snapshot.index, snapshot.term);
+        // A snapshot of entries that are already committed here adds nothing, so it is only acknowledged.
         if index > self.commit {
             // Progress on a different snapshot does not count.
             let partial =
                 self.incoming_snapshot.filter(|partial| (partial.index, partial.term) == (index, term));
             let mut received_bytes = partial.map_or(0, |partial| partial.received_bytes);
+            // A chunk that would leave a gap is ignored.
             if offset <= received_bytes {
                 received_bytes = received_bytes.max(offset.saturating_add(length));
             }
@@ -124,14 +139,18 @@ impl Replica {
             let keeps_suffix = self.log.last_index() > index && self.log.term_at(index) == term;
             self.log.compact(index, term);
             if !keeps_suffix {
+                // The discarded entries no longer count as durable.
                 self.mark_log_changed(index);
-                self.log_dirty_after = u64::MAX;
+                // That call also asks for a log write. None is needed, because writing the snapshot discards
+                // the same entries on disk.
+                self.log_dirty_after = LOG_CLEAN;
             }
             self.snapshot = Some(snapshot.clone());
+            // The host loads `restored` into its state machine.
             self.restored = Some(snapshot);
             self.unwritten_snapshot = Some((index, term));
             self.reload_members();
-            self.installed += 1;
+            self.installed += 1; // Counts snapshots for metrics.
             ctx.note(|| Text::new("raft-installs").with("index", index).with("leader", from));
             self.commit_to(index, ctx);
         }

@@ -1,4 +1,7 @@
 //! Views of a replica and of a cluster, which a host extends with its own state.
+//!
+//! The *host* is the node that embeds the replica. Strings such as `"role-leader"` are Fluent ids. A *hue* is
+//! an index into the color palette, so each term gets its own color.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{
@@ -8,6 +11,7 @@ use netsplit_sim::view::{
 use super::message::Entry;
 use super::{Members, Replica, Role};
 
+/// The number of log entries that a view shows.
 const VISIBLE_ENTRIES: u64 = 8;
 
 /// Returns a server's name, such as "n1" for node 0.
@@ -50,7 +54,7 @@ pub fn visible_entries(replica: &Replica) -> impl Iterator<Item = (u64, &Entry)>
 
 /// Describes a replica's role, timers and log. For a node that is down, it shows the state on disk.
 #[must_use]
-pub fn node_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeView {
+pub fn node_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeView {
     let is_member = replica.members.contains(replica.me());
     let (role, mark) = match replica.role {
         Role::Follower if !is_member => ("role-observer", Mark::None),
@@ -67,16 +71,18 @@ pub fn node_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
         return view;
     }
     view.caption = localized("phrase-term", &[("term", &replica.term)]);
-    if look.up && replica.role != Role::Leader && replica.election_span > 0 && is_member {
-        let waited = look.elapsed.saturating_sub(replica.election_started);
-        let remaining = replica.election_span.saturating_sub(waited);
-        view.items.push(Item::Timer("election", remaining, replica.election_span));
+    let election_timeout = replica.election_span;
+    if status.up && replica.role != Role::Leader && election_timeout > 0 && is_member {
+        let waited = status.elapsed.saturating_sub(replica.election_started);
+        let remaining = election_timeout.saturating_sub(waited);
+        view.items.push(Item::Timer("election", remaining, election_timeout));
     }
-    if replica.lease_until > look.elapsed && replica.lease() > 0 {
-        let remaining = replica.lease_until - look.elapsed;
+    if replica.lease_until > status.elapsed && replica.lease() > 0 {
+        let remaining = replica.lease_until - status.elapsed;
         view.items.push(Item::Timer("lease", remaining, replica.lease()));
         let text = Text::new("lease");
-        let until = Some(look.clock + remaining);
+        let until = Some(status.clock + remaining);
+        // The space-time diagram draws the lease along the node's line.
         view.items.push(Item::Lasting(TimelineInterval {
             form: IntervalStyle::Lease,
             text,
@@ -91,7 +97,7 @@ pub fn node_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
     });
     view.items.push(Item::Cells("log", cells.collect()));
     // The commit index is volatile, so a replica that is down does not have one.
-    if look.up {
+    if status.up {
         view.items.push(Item::Fact(
             "committed",
             localized(
@@ -105,7 +111,7 @@ pub fn node_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
     if detail == Detail::Full {
         let name_or = |node: Option<NodeId>, none_id| node.map_or_else(|| localized(none_id, &[]), node_name);
         view.items.push(Item::Fact("voted-for", name_or(replica.vote, "phrase-nobody")));
-        if look.up {
+        if status.up {
             view.items.push(Item::Fact("leader", name_or(replica.leader, "phrase-unknown")));
         }
         view.items.push(Item::Fact("configuration", members_label(&replica.members)));
@@ -114,7 +120,7 @@ pub fn node_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
         }
         let snapshot = replica.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
         view.items.push(Item::Fact("snapshot-up-to", snapshot.to_string()));
-        if look.up {
+        if status.up {
             view.items.push(Item::Fact("on-disk-up-to", replica.stable.to_string()));
             view.items.push(Item::Fact("entries-given-up", replica.truncated.to_string()));
         }
@@ -125,6 +131,7 @@ pub fn node_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
 /// Adds each follower's match index to a leader's view.
 pub fn add_follower_table(replica: &Replica, view: &mut NodeView) {
     if replica.role == Role::Leader {
+        // Each row is `(node, state, hue)`, and hue 0 is neutral.
         let rows = replica
             .progress
             .iter()

@@ -4,18 +4,18 @@ use netsplit_sim::NodeId;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::view::{Body, Detail, Item, NodeView};
 
-use super::{Client, ExtraState, Pending};
+use super::{Client, OptionalState, Pending};
 use crate::client::function_code;
 
 impl Client {
     /// Estimates the heap bytes that a clone allocates.
     #[must_use]
     pub fn heap(&self) -> usize {
-        let extra_size = |extra: &ExtraState| {
-            size_of::<ExtraState>() + extra.slot_owners.len() * size_of::<(u64, NodeId)>()
+        let state_size = |state: &OptionalState| {
+            size_of::<OptionalState>() + state.slot_owners.len() * size_of::<(u64, NodeId)>()
         };
-        let extra = self.extra.as_deref().map_or(0, extra_size);
-        self.pending.len() * size_of::<(u64, Pending)>() + extra + self.deadlines.heap()
+        let optional_bytes = self.optional_state.as_deref().map_or(0, state_size);
+        self.pending.len() * size_of::<(u64, Pending)>() + optional_bytes + self.deadlines.heap()
     }
 
     /// Hashes the client's state.
@@ -31,6 +31,7 @@ impl Client {
             .add(self.ok_count)
             .add(self.failed_count)
             .add(self.unknown_count);
+        // Small fields are packed into one `u64`. Golden hashes depend on this layout.
         let digest = self.pending.iter().fold(digest, |digest, (_, pending)| {
             digest
                 .add(pending.operation.number)
@@ -44,9 +45,9 @@ impl Client {
                         | u64::from(pending.maybe_executed),
                 )
         });
-        let Some(extra) = &self.extra else { return digest.end() };
-        let slot_owners = extra.slot_owners.iter().flat_map(|(slot, node)| [*slot, u64::from(node.0)]);
-        digest.add(extra.lock.map_or(0, |lock| lock + 1)).all(slot_owners).end()
+        let Some(state) = &self.optional_state else { return digest.end() };
+        let slot_owners = state.slot_owners.iter().flat_map(|(slot, node)| [*slot, u64::from(node.0)]);
+        digest.add(state.lock.map_or(0, |lock| lock + 1)).all(slot_owners).end()
     }
 
     /// Describes the client for display.
@@ -54,13 +55,15 @@ impl Client {
     pub fn observe(&self, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Client, "role-client");
         if detail >= Detail::Card {
+            // A fact is a Fluent id for its label, and a value.
             view.items.push(Item::Fact("client-in-flight", self.pending.len().to_string()));
             view.items.push(Item::Fact("client-answered", self.ok_count.to_string()));
             view.items.push(Item::Fact("client-failed", self.failed_count.to_string()));
         }
         if detail == Detail::Full {
             view.items.push(Item::Fact("client-unknown", self.unknown_count.to_string()));
-            if self.session > 0 && !self.config.opaque {
+            let hides_session = self.config.opaque;
+            if self.session > 0 && !hides_session {
                 view.items.push(Item::Fact("client-session", self.session.to_string()));
             }
         }

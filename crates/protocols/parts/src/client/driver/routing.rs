@@ -1,12 +1,22 @@
 //! Chooses the server for each attempt, and follows redirects.
+//!
+//! An *operation* is one entry in the history, and the client makes one or more *attempts* at it. `number`
+//! identifies the operation. `self.server` is the client's default server, which is the presumed leader with
+//! [`Route::Leader`]. With [`Route::Map`], the client instead remembers an owner for each *slot*, a group of
+//! keys that are stored together.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::history::Operation;
-use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::time::{MILLISECOND, Nanos};
 
 use super::{Client, ClientCtx, ClientTimer, Phase};
 use crate::client::generator::route_draw;
 use crate::client::{Readers, Route};
+
+/// The shortest pause after a round of redirects.
+const MIN_PAUSE: Nanos = 10 * MILLISECOND;
+/// A pause is long enough that at most this many fit in an attempt's timeout.
+const PAUSES_PER_TIMEOUT: u64 = 20;
 
 /// How long a redirect applies.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,21 +36,25 @@ impl Client {
         attempt: u32,
         ctx: &ClientCtx<'_>,
     ) -> NodeId {
+        // Requests go to a library in the client's own process.
         if self.config.route == Route::Own {
             return ctx.me();
         }
         let number = operation.number;
-        match self.config.readers.as_ref().filter(|_| !operation.function.may_write()) {
+        let is_read = !operation.function.may_write();
+        let read_preference = if is_read { self.config.readers.as_ref() } else { None };
+        match read_preference {
             Some(Readers::Others) => self.choose_follower(number, attempt, ctx),
             Some(Readers::Near(nearest)) => {
                 nearest.choose(self.index, self.server, avoid, number, attempt, ctx)
             }
             None => {
-                let slot_owner = self.extra.as_ref().and_then(|extra| {
+                let slot_owner = self.optional_state.as_ref().and_then(|state| {
                     let slot = (self.config.slot)(operation.key);
-                    extra.slot_owners.get(&slot).copied()
+                    state.slot_owners.get(&slot).copied()
                 });
-                self.config.choose_target(slot_owner.unwrap_or(self.server), avoid, number, attempt, ctx)
+                let default_target = slot_owner.unwrap_or(self.server);
+                self.config.choose_target(default_target, avoid, number, attempt, ctx)
             }
         }
     }
@@ -50,7 +64,8 @@ impl Client {
         let followers = self.config.targets.iter().filter(|target| **target != self.server);
         let count = followers.clone().count().max(1);
         let index = if self.config.workload.sticky {
-            let failovers = self.extra.as_ref().map_or(0, |extra| extra.read_failovers);
+            // Clients are spread over the followers, and each moves to the next one when its follower fails.
+            let failovers = self.optional_state.as_ref().map_or(0, |state| state.read_failovers);
             (self.index + failovers) as usize % count
         } else {
             route_draw(number, attempt, count, ctx)
@@ -65,7 +80,7 @@ impl Client {
             Route::Leader => self.server = node,
             Route::Map => {
                 let slot = (self.config.slot)(key);
-                self.extra.get_or_insert_default().slot_owners.insert(slot, node);
+                self.optional_state.get_or_insert_default().slot_owners.insert(slot, node);
             }
             Route::Sticky | Route::Any | Route::Session | Route::Own => {}
         }
@@ -84,18 +99,27 @@ impl Client {
         let Some(pending) = self.pending.get(number) else { return };
         let (key, target) = (pending.operation.key, pending.target);
         let next = hint.filter(|node| *node != target).unwrap_or_else(|| self.config.next_target(target));
-        let affects_route = self.server == target || hint.is_some() || self.config.route == Route::Map;
+        // A hint is always worth remembering. Without one, `next` is only a guess, so it replaces the default
+        // server only if that server just turned the request away. A slot's owner is always replaced, because
+        // each slot is routed separately from the default server.
+        let tried_default_server = self.server == target;
+        let routes_by_slot = self.config.route == Route::Map;
+        let affects_route = hint.is_some() || tried_default_server || routes_by_slot;
         if kind == Redirect::Permanent && affects_route {
             self.update_route(key, next);
         }
         let Some(pending) = self.pending.get_mut(number) else { return };
         pending.target = next;
-        pending.asking = self.config.says_once && kind == Redirect::Temporary;
+        // Like Redis Cluster's `ASKING`, the marker tells `next` that the request was sent there on purpose.
+        let marks_temporary_redirects = self.config.says_once;
+        pending.asking = marks_temporary_redirects && kind == Redirect::Temporary;
         pending.redirects += 1;
-        if pending.redirects.is_multiple_of(self.config.targets.len().max(1) as u32) {
+        let server_count = self.config.targets.len().max(1) as u32;
+        if pending.redirects.is_multiple_of(server_count) {
             pending.phase = Phase::Pausing;
             let workload = &self.config.workload;
-            let pause = (workload.timeout / 20).max(workload.backoff).max(10 * MILLISECOND);
+            let pause = (workload.timeout / PAUSES_PER_TIMEOUT).max(workload.backoff).max(MIN_PAUSE);
+            // The timer resends the attempt when the pause ends.
             ctx.set_timer(pause, ClientTimer::Again(number, pending.attempt, pending.redirects));
         } else {
             self.send(number, ctx);

@@ -4,6 +4,8 @@
 //! An attempt moves from server to server until one serves it, the selection times out, or the attempt itself
 //! does. A write that may have been executed is sent again only if servers deduplicate. Servers that refuse
 //! connections are skipped.
+//!
+//! `number` identifies an operation, and `self.server` is the client's default server.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::history::Cause;
@@ -16,13 +18,15 @@ use crate::client::{Answer, Reply, Route};
 const PAUSE: Nanos = 100 * MILLISECOND;
 
 impl Client {
+    /// Returns whether the client uses server selection.
     pub(super) fn waits_for_server(&self) -> bool {
         self.config.selection_timeout > 0
     }
 
     /// Returns whether it is safe for servers to receive this operation twice.
     pub(super) fn can_repeat(&self, number: u64) -> bool {
-        !self.config.careful
+        let servers_deduplicate = !self.config.careful;
+        servers_deduplicate
             || self.pending.get(number).is_some_and(|pending| !pending.operation.function.may_write())
     }
 
@@ -71,12 +75,15 @@ impl Client {
         let fallback =
             if self.config.route == Route::Sticky { self.server } else { self.config.next_target(target) };
         let next = hint.filter(|node| *node != target).unwrap_or(fallback);
+        // The default server has failed, so later requests skip it too. With a hint, `continue_selection` has
+        // already updated the route. A follower read must not change where writes go.
         if hint.is_none() && self.server == target && !self.is_follower_read(pending) {
             self.update_route(key, next);
         }
         let server_count = self.config.targets.len().max(1) as u32;
         let Some(pending) = self.pending.get_mut(number) else { return };
         pending.target = next;
+        // The `ASKING` marker applied only to the previous server.
         pending.asking = false;
         pending.maybe_executed |= execution == Execution::Unknown;
         pending.redirects += 1;

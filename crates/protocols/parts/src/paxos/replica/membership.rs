@@ -104,6 +104,7 @@ impl Replica {
         match self.role {
             Role::Follower => {}
             Role::Leading if is_own && self.is_member => {}
+            // The change was a predecessor's, so phase 1 must be repeated with the new members.
             Role::Leading if self.is_member => self.prepare(ctx),
             Role::Leading | Role::Preparing => self.step_down(ctx),
         }
