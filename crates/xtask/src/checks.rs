@@ -73,8 +73,10 @@ fn run_native_checks(steps: &mut Steps, profile: &str) {
     steps.run("javascript", "ESLint and tsc --checkJs", || javascript::check(&root()).map(passed));
     steps.run("lints", "cargo clippy, warnings are errors", || {
         // Using the same profiles as the tests means that macros and build scripts are compiled only once.
-        clippy(&[&["--profile", profile, "--all-targets"], &PRODUCT_PACKAGES[..]].concat())?;
-        clippy(&[&["--all-targets"], &XTASK_PACKAGE[..]].concat()).map(passed)
+        let product_result =
+            clippy(&[&["--profile", profile, "--all-targets"], &PRODUCT_PACKAGES[..]].concat());
+        let xtask_result = clippy(&[&["--all-targets"], &XTASK_PACKAGE[..]].concat());
+        product_result.and(xtask_result).map(passed)
     });
     steps.run("native build", "cargo test --workspace --no-run", || {
         run(cargo().args(["test", "--profile", profile, "--no-run"]).args(PRODUCT_PACKAGES)).map(passed)

@@ -98,7 +98,8 @@ pub struct FaultFreeStats {
     pub violations: (u64, u64),
 }
 
-/// The clients' experience of the whole run, faults included. The numbers match those on a story's end card.
+/// The clients' experience up to the end of the measurement, faults included. The numbers are computed like
+/// those on a story's end card.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Impact {
     /// The time up to which the run was measured (ns).
@@ -122,7 +123,7 @@ pub struct Measurement {
     pub cuts: Vec<PartitionCost>,
     /// The behavior outside of faults.
     pub calm: FaultFreeStats,
-    /// The impact on clients, or `None` if the run has no faults.
+    /// The impact on clients, or `None` if no fault starts before the measurement ends.
     pub impact: Option<Impact>,
 }
 
