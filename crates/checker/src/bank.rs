@@ -74,9 +74,8 @@ impl Bank {
             return Some(Violation::Total(sum));
         }
         let allows_negative = self.rules.negative;
-        let negative = accounts_where(&|(_, balance)| {
-            !allows_negative && balance.is_some_and(|balance| balance < 0)
-        });
+        let negative =
+            accounts_where(&|(_, balance)| !allows_negative && balance.is_some_and(|balance| balance < 0));
         (!negative.is_empty()).then_some(Violation::Negative(negative))
     }
 }

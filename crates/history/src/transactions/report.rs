@@ -42,14 +42,7 @@ impl TransactionReport {
         let Consistency(required_level) = options.consistency;
         let findings = transactions::check(&history.transactions, key_order, options.max_steps);
         let hints = find_hints(&history, &findings);
-        Self {
-            history,
-            findings,
-            hints,
-            required_level,
-            max_steps: options.max_steps,
-            line_count,
-        }
+        Self { history, findings, hints, required_level, max_steps: options.max_steps, line_count }
     }
 
     /// The one-line summary.
