@@ -343,13 +343,17 @@ fn y_ticks(chart: &Chart, samples: &[f64], plot_height: f64) -> Vec<f64> {
     let max = samples.iter().copied().fold(0.0, f64::max);
     if chart.log {
         let min_positive = samples.iter().copied().filter(|sample| *sample > 0.0).fold(f64::MAX, f64::min);
-        return scale::log_ticks(min_positive.min(max.max(1.0)), max.max(1.0));
+        let axis_max = max.max(1.0);
+        // Without a positive sample, `min_positive` is still `f64::MAX`.
+        return scale::log_ticks(min_positive.min(axis_max), axis_max);
     }
     // A count, such as the number of leaders, only gets whole numbers as ticks.
     let is_count = chart.unit.is_empty() && samples.iter().all(|sample| sample.fract() == 0.0);
     let max_steps = if plot_height < 2.0 * TICK_LABEL_HEIGHT { 2 } else { 3 };
     let mut ticks = scale::linear_ticks(if is_count { max.max(1.0) } else { max }, max_steps);
-    ticks.retain(|tick| !is_count || tick.fract() == 0.0);
+    if is_count {
+        ticks.retain(|tick| tick.fract() == 0.0);
+    }
     ticks
 }
 

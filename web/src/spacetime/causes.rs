@@ -151,7 +151,8 @@ fn clock_list(diagram: &Diagram, step: &CausalStep) -> Option<El> {
     Some(list)
 }
 
-/// Returns what a node's own clock showed at `time`, interpolating between the lane's samples.
+/// Returns what a node's own clock showed at `time`, interpolating between the lane's samples. Returns
+/// `None` before the first sample and after the last.
 fn local_time(lane: &Lane, time: u64) -> Option<u64> {
     let next_index = lane.clock.partition_point(|(sample_time, _)| *sample_time <= time);
     let &(start_time, start_reading) = lane.clock.get(next_index.checked_sub(1)?)?;

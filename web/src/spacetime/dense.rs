@@ -82,10 +82,12 @@ impl DenseRenderer {
         }
         // An image of another window is still correct if it is shifted and stretched, though incomplete.
         let is_usable = |key: &ImageKey| {
+            // Only the image of the causal past is useless after the selection has changed.
+            let fits_selection = pass != Pass::CausalPast || key.selection == wanted.selection;
             key.version.layout == wanted.version.layout
                 && key.size == wanted.size
                 && key.theme_color == wanted.theme_color
-                && (pass != Pass::CausalPast || key.selection == wanted.selection)
+                && fits_selection
         };
         if let (Some(key), Some(image)) = (layer.finished.filter(is_usable), &layer.canvas) {
             let stretch = key.window.length as f64 / wanted.window.length as f64;
@@ -134,6 +136,7 @@ impl Layer {
             drawn = batch.end;
             for index in batch {
                 let Some(arrow) = arrows.get(index) else {
+                    // The index is past the arrows, so this item is an event.
                     let dot = &events[index - arrows.len()];
                     if dot.node != NO_NODE && painter.includes_event(pass, dot.event) {
                         let (x, y) = to_device((projection.x(dot.time), projection.y(dot.node)), pixel_ratio);

@@ -221,15 +221,20 @@ impl Diagram {
         let start = self.window_start;
         let end = self.window_end().min(frontier);
         let wanted = BuildRange { start, end, ends_at_frontier: end == frontier };
-        match &self.pending_build {
-            Some((pending, _)) if *pending == wanted => true,
-            Some((pending, _)) if pending.start < end && start < pending.end => false,
-            _ => {
-                self.pending_build = (self.built != Some(wanted))
-                    .then(|| (wanted, Box::new(SpaceTimeBuilder::new(experiment, start, end, MAX_EVENTS))));
-                true
+        if let Some((pending, _)) = &self.pending_build {
+            if *pending == wanted {
+                return true;
+            }
+            let overlaps_wanted = pending.start < end && start < pending.end;
+            if overlaps_wanted {
+                return false;
             }
         }
+        // Any build that is still pending is for an unrelated range, so it is abandoned.
+        let needs_build = self.built != Some(wanted);
+        self.pending_build = needs_build
+            .then(|| (wanted, Box::new(SpaceTimeBuilder::new(experiment, start, end, MAX_EVENTS))));
+        true
     }
 
     /// Chooses the initial window, and moves the window if the playback cursor has moved out of it.
@@ -449,6 +454,7 @@ pub fn group_repeated_causes(chain: &[CausalStep]) -> Vec<CauseGroup> {
     let mut start = 0;
     while start < chain.len() {
         let cycle_of = |len: usize| {
+            // Count the consecutive steps that recur `len` steps later. Every `len` of them are one repeat.
             let recurs =
                 |&index: &usize| index + len < last && chain[index].is_repetition_of(&chain[index + len]);
             CauseGroup { start, len, repeats: (start..).take_while(recurs).count() / len }

@@ -97,7 +97,11 @@ impl Painter<'_> {
 
     /// Returns whether an event is drawn in this pass.
     pub fn includes_event(&self, pass: Pass, event: u64) -> bool {
-        pass == Pass::All || self.is_in_causal_past(event) == (pass == Pass::CausalPast)
+        match pass {
+            Pass::All => true,
+            Pass::Unrelated => !self.is_in_causal_past(event),
+            Pass::CausalPast => self.is_in_causal_past(event),
+        }
     }
 
     /// Returns whether a message is drawn in this pass. It belongs to the causal past if its arrival does, and
@@ -112,7 +116,7 @@ impl Painter<'_> {
         let in_causal_past = has_arrived
             && self.is_in_causal_past(arrival_event)
             && (arrow.sent < self.diagram.window_start || self.is_in_causal_past(send_event));
-        in_causal_past == (pass == Pass::CausalPast)
+        if pass == Pass::CausalPast { in_causal_past } else { !in_causal_past }
     }
 
     /// Draws vertical grid lines with their times.
@@ -146,7 +150,8 @@ impl Painter<'_> {
             let left = self.projection.x(fault.from).max(MARGIN_LEFT);
             let right = self.projection.x(fault.to).min(plot_right);
             let is_instantaneous = fault.from == fault.to;
-            if right > left || (is_instantaneous && (MARGIN_LEFT..plot_right).contains(&left)) {
+            let has_visible_width = right > left;
+            if has_visible_width || (is_instantaneous && (MARGIN_LEFT..plot_right).contains(&left)) {
                 canvas.set_fill_style_str(&self.theme.fault);
                 canvas.set_global_alpha(0.07);
                 canvas.fill_rect(left, MARGIN_TOP, (right - left).max(1.0), plot_height);

@@ -59,7 +59,8 @@ pub fn group_by_state(frame: &Frame) -> Vec<StateGroup> {
         let dot_style = DotStyle::of(node);
         let crashed = dot_style == DotStyle::Crashed;
         let existing = groups.iter_mut().find(|group| {
-            group.dot_style == dot_style && (crashed || (group.state == node.state && group.hue == node.hue))
+            let has_same_state_and_hue = || group.state == node.state && group.hue == node.hue;
+            group.dot_style == dot_style && (crashed || has_same_state_and_hue())
         });
         match existing {
             Some(group) => group.count += 1,
@@ -69,7 +70,7 @@ pub fn group_by_state(frame: &Frame) -> Vec<StateGroup> {
             }
         }
     }
-    // The sort takes a single `u64` key, so both values are packed into one.
+    // The sort takes a single `u64` key, so the style goes in the high 32 bits and the hue in the low 32.
     small::sort_by_key(&mut groups, |group| ((group.dot_style as u64) << 32) | u64::from(group.hue));
     groups
 }

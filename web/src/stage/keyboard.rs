@@ -21,6 +21,8 @@ pub struct FocusMove {
 
 impl App {
     /// Returns the move for a navigation key, or `None` if `target` is not a node to which such keys apply.
+    ///
+    /// `key` must be Home, End or an arrow key. Any other key is treated as `ArrowDown`.
     pub fn focus_move_for_key(&self, target: &Element, key: &str) -> Option<FocusMove> {
         let container = if self.stage.tool.is_some() { ".nodes" } else { ".crowd" };
         if !browser::is_inside(target, container) {

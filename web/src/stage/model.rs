@@ -173,7 +173,11 @@ impl StageState {
             }
             (StageMsg::ApplyTool, Some(tool)) => return tool.finish(),
             (StageMsg::Click(Some(hit)), Some(tool)) => return tool.click(&hit),
-            _ => {}
+            // These have no effect without an active tool, and neither does a click on the background.
+            (StageMsg::SetToolParam { .. } | StageMsg::SetToolDuration(_) | StageMsg::ApplyTool, None)
+            | (StageMsg::Click(_), _) => {}
+            // The app handles these itself.
+            (StageMsg::Pointer(_) | StageMsg::CloseMenu, _) => {}
         }
         None
     }
@@ -297,6 +301,7 @@ impl StageState {
             self.gesture = match node {
                 _ if self.tool_draws_lines() => Gesture::DrawLine { start },
                 Some(node) if self.tool.is_none() => Gesture::MoveNode(node),
+                // The drag began on the background, or on a node while a tool is active.
                 _ => Gesture::Pan { last_position: start },
             };
         }
@@ -335,7 +340,9 @@ impl StageState {
             {
                 Some(GestureResult::LineMoved { fault_index, line: (fixed_end, position) })
             }
-            _ => None,
+            // The line's two ends are too close together to define a partition.
+            Gesture::MoveLineEnd { .. } => None,
+            Gesture::Idle | Gesture::Pan { .. } | Gesture::MoveNode(_) | Gesture::Pinch => None,
         }
     }
 

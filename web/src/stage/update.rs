@@ -69,7 +69,8 @@ impl App {
                     None => Selection::None,
                 }
             }
-            _ => Selection::None,
+            // A click on a node was handled above.
+            Some(Hit::Node(_)) | None => Selection::None,
         };
         if self.ui.selection != Selection::None {
             self.ui.tab = Tab::Inspector;

@@ -213,7 +213,8 @@ pub fn node_buttons(
     };
     let mut buttons = el("div").class(if is_crowd { "nodes crowd" } else { "nodes" });
     for (order, (index, node)) in present().enumerate() {
-        if order >= MAX_BUTTONS && !near_focus.contains(&index) {
+        let has_button = order < MAX_BUTTONS || near_focus.contains(&index);
+        if !has_button {
             continue;
         }
         let is_picked = stage.tool.as_ref().is_some_and(|tool| tool.picked_nodes.contains(&node.name));
@@ -265,7 +266,8 @@ fn message_kind_item(kinds: &[LegendEntry], index: usize, stage: &StageState) ->
     let same_glyph =
         || kinds.iter().enumerate().filter(|(_, other)| other.role == kind.role && other.shape == kind.shape);
     let is_first = same_glyph().next().is_some_and(|(first, _)| first == index);
-    if !is_first || !same_glyph().any(|(index, _)| stage.legend_shows_kind(index)) {
+    let owns_visible_item = is_first && same_glyph().any(|(other, _)| stage.legend_shows_kind(other));
+    if !owns_visible_item {
         return None;
     }
     let labels: Vec<&str> = same_glyph().map(|(_, other)| other.label.as_str()).collect();

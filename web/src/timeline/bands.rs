@@ -45,6 +45,7 @@ pub(super) fn lane_bands(
         while let Some(other) = upcoming.next_if(|other| other.from < band.to) {
             candidates.push(other);
         }
+        // This includes `band` itself. A longer, earlier band may have added candidates that start after it.
         let overlapping: Vec<&Band> =
             candidates.iter().copied().filter(|other| other.from < band.to).collect();
 

@@ -60,17 +60,20 @@ pub fn dragged_interval(
     let length = to.saturating_sub(from);
     match handle {
         DragHandle::Start => {
-            (from.saturating_add_signed(delta_ns).min(to.saturating_sub(MIN_DURATION_NS.min(length))), to)
+            // A fault that is already shorter than the minimum may keep its length.
+            let latest_start = to.saturating_sub(MIN_DURATION_NS.min(length));
+            (from.saturating_add_signed(delta_ns).min(latest_start), to)
         }
         DragHandle::End => {
-            (from, to.saturating_add_signed(delta_ns).clamp((from + MIN_DURATION_NS).min(run_end), run_end))
+            let earliest_end = (from + MIN_DURATION_NS).min(run_end);
+            (from, to.saturating_add_signed(delta_ns).clamp(earliest_end, run_end))
         }
         DragHandle::Whole if end == FaultEnd::Open => {
             (from.saturating_add_signed(delta_ns).min(run_end.saturating_sub(MIN_DURATION_NS)), to)
         }
         DragHandle::Whole => {
-            let from = from.saturating_add_signed(delta_ns).min(run_end.saturating_sub(length));
-            (from, from + length)
+            let new_from = from.saturating_add_signed(delta_ns).min(run_end.saturating_sub(length));
+            (new_from, new_from + length)
         }
     }
 }

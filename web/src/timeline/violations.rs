@@ -132,7 +132,9 @@ impl MarkerShape {
                 symbol: format!("M{x:.1} {:.1}v4", y - 2.0),
                 class: "vmark excused",
             },
-            _ => Self { outline: chamfered_square(x, y, 12.0, 3.5), symbol: cross(x, y), class: "vmark" },
+            Grade::Broken | Grade::Kept | Grade::Undecided => {
+                Self { outline: chamfered_square(x, y, 12.0, 3.5), symbol: cross(x, y), class: "vmark" }
+            }
         }
     }
 

@@ -145,10 +145,11 @@ impl LayoutKey {
     /// Returns whether the cached layout is valid for these arguments, without allocating a new key.
     pub fn matches(&self, frame: &Frame, (width, height): (f64, f64), bottom_inset: f64) -> bool {
         let size_change = (self.width - width).abs() + (self.height - height).abs();
+        let has_ring = !frame.ring.is_empty();
         size_change + (self.bottom_inset - bottom_inset).abs() < 0.01
             && self.arrangement == Some(frame.layout())
             && self.sides == partition_sides(frame)
-            && self.has_ring != frame.ring.is_empty()
+            && self.has_ring == has_ring
             && self.groups.iter().eq(frame.groups.iter().map(|group| &group.nodes))
             && self.nodes.iter().copied().eq(frame.nodes.iter().map(NodeKey::new))
     }
@@ -349,7 +350,7 @@ impl Layout {
     }
 
     /// Places servers counterclockwise on an ellipse, starting at the upper left. Falls back to rows if the
-    /// nodes would be too small for their names.
+    /// nodes would be too small for their names, or the ellipse too flat.
     fn place_on_ellipse(&mut self, servers: &[usize], area: Area) {
         let count = servers.len();
         let (center_x, center_y) = area.center();
@@ -385,7 +386,9 @@ impl Layout {
         // Neighbors are closest at the left and right ends of a wide ellipse.
         let min_distance = 2.0 * radius_y * math::sin(PI / count as f64);
         let radius = max_radius.min(perimeter_per_node * 0.33).min(min_distance / 2.0 - 2.0);
-        if radius < 11.0 || (radius_y < 40.0 && count > 3) {
+        let is_too_small_for_names = radius < 11.0;
+        let is_ellipse_too_flat = radius_y < 40.0 && count > 3;
+        if is_too_small_for_names || is_ellipse_too_flat {
             self.place_in_rows(servers, area);
             return;
         }

@@ -102,6 +102,7 @@ impl Renderer {
         for id in &group.nodes {
             let Some(position) = self.layout.position_of(*id) else { continue };
             let NodePosition { x, y, radius, free_right } = position;
+            // This takes the node's id to be its index in `frame.nodes`, as it usually is.
             let node = frame.nodes.get(*id as usize);
             let half_height = node.map_or(radius, |node| position.half_height(node.body()));
             let extent_y = half_height + if labeled { PADDING } else { TIGHT_PADDING };

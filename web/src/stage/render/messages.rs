@@ -148,6 +148,7 @@ impl Renderer {
         // The fade starts only when playback is running and the message has reached its obstacle.
         let is_moving = is_blocked(message) && approach_fraction(message, frame.time) < 1.0;
         if !overlay.playing || is_moving {
+            // Forgetting the start time restarts the fade below, which holds it at its beginning.
             self.lost_since.remove(&key);
         }
         let fade_start = *self.lost_since.get_or_insert_with(key, || overlay.wall_ms);
@@ -185,10 +186,11 @@ impl Renderer {
         let mut dots = std::mem::take(&mut self.message_dots);
         dots.clear();
         dots.extend(frame.messages.iter().map(|message| {
-            // The first two cases are the common ones, and avoid computing a route.
-            let progress = if !message.lost && overlay.reduced_motion {
+            // The first two cases are shortcuts for `self.progress` that avoid computing a route.
+            let is_in_flight = !message.lost;
+            let progress = if is_in_flight && overlay.reduced_motion {
                 REDUCED_MOTION_PROGRESS
-            } else if !message.lost && !is_blocked(message) {
+            } else if is_in_flight && !is_blocked(message) {
                 unblocked_progress(message, frame.time)
             } else {
                 let route = self.route(message.from, message.to);

@@ -47,6 +47,19 @@ const MAX_DECORATION_EXTENT: f64 = 120.0;
 /// A value that [`Renderer::fingerprint`] never returns, so storing it forces a redraw of the lower layer.
 const STALE_FINGERPRINT: u64 = 0;
 
+/// A rectangle centered below a node. `top` and `bottom` are measured from the node's lower edge.
+#[derive(Clone, Copy)]
+struct StripBelow {
+    half_width: f64,
+    top: f64,
+    bottom: f64,
+}
+
+/// The space that a node's log needs.
+const LOG_STRIP: StripBelow = StripBelow { half_width: 66.0, top: 26.0, bottom: 48.0 };
+/// The space that the note about unsafe acknowledged writes needs, below the log.
+const ACK_NOTE_STRIP: StripBelow = StripBelow { half_width: 80.0, top: 48.0, bottom: 68.0 };
+
 /// A line segment between two `(x, y)` points.
 pub type Line = ((f64, f64), (f64, f64));
 
@@ -116,7 +129,7 @@ pub struct Renderer {
     message_dots: Vec<MovingDot>,
     /// The fingerprint of the lower layer's content, or [`STALE_FINGERPRINT`].
     lower_fingerprint: u64,
-    /// Whether the upper layer has been drawn on, and so has to be cleared before the next frame.
+    /// Whether a frame has been drawn yet. From then on, the upper layer is cleared before every frame.
     upper_has_content: bool,
 }
 
@@ -255,6 +268,8 @@ impl Renderer {
     /// Returns a nonzero hash of the state that a crowd's lower layer shows.
     ///
     /// The hash is FNV-1a over `u64` values. Shifts pack several small values into one, which saves rounds.
+    /// Nothing is ever unpacked, so the shift widths are arbitrary and fields may overlap. An optional number
+    /// is hashed as 0 for `None`, and otherwise as its value plus 1.
     fn fingerprint(&self, frame: &Frame, overlay: &Overlay) -> u64 {
         const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
         const FNV_PRIME: u64 = 0x0100_0000_01b3;
@@ -288,6 +303,7 @@ impl Renderer {
         let balancer_decision = frame.line.as_deref().filter(|_| sole_balancer(frame).is_some());
         add(balancer_decision.map_or(0, hash_text));
         frame.groups.iter().for_each(|group| add(u64::from(group.awaited)));
+        // Setting a bit keeps the result from being `STALE_FINGERPRINT`.
         hash | 1
     }
 
@@ -295,13 +311,13 @@ impl Renderer {
     fn shows_labels(&self, frame: &Frame) -> bool {
         let server_count = frame.nodes.iter().filter(|node| !node.client).count();
         let max_servers = if self.layout.width < 600.0 { 12 } else { 32 };
-        server_count <= max_servers
-            || (self.camera.zoom > 1.0 && self.layout.positions.iter().any(|node| node.radius >= 20.0))
+        let has_large_node = || self.layout.positions.iter().any(|node| node.radius >= 20.0);
+        server_count <= max_servers || (self.camera.zoom > 1.0 && has_large_node())
     }
 
-    /// Returns whether a strip below a node is clear of other nodes. `top` and `bottom` are measured from the
-    /// node's lower edge.
-    fn is_clear_below(&self, node: &NodePosition, half_width: f64, top: f64, bottom: f64) -> bool {
+    /// Returns whether a strip below a node is clear of other nodes.
+    fn is_clear_below(&self, node: &NodePosition, strip: StripBelow) -> bool {
+        let StripBelow { half_width, top, bottom } = strip;
         let area = Area {
             left: node.x - half_width,
             top: node.y + (node.radius + top),
@@ -374,18 +390,20 @@ impl Renderer {
                 continue;
             }
             let grouped = groups_in_rows && frame.groups.iter().any(|group| group.nodes.contains(&node.id));
+            // Without labels, `state_label_fits` is not used, so the search for space is skipped.
+            let label_has_space = || !show_labels || self.label_fits_below(position, &node.state);
             let style = NodeStyle {
                 theme: &self.theme,
                 icons: &self.icons,
                 hues_are_shards: overlay.hues_are_shards,
                 show_labels,
-                state_label_fits: !grouped && (!show_labels || self.label_fits_below(position, &node.state)),
+                state_label_fits: !grouped && label_has_space(),
                 grouped,
                 stage_width: width,
                 log_fits: show_labels
                     && !self.layout.is_phone()
-                    && self.is_clear_below(position, 66.0, 26.0, 48.0),
-                ack_note_fits: self.is_clear_below(position, 80.0, 48.0, 68.0),
+                    && self.is_clear_below(position, LOG_STRIP),
+                ack_note_fits: self.is_clear_below(position, ACK_NOTE_STRIP),
                 tiered,
                 dimmed: overlay.tool_targets_nodes == Some(false),
                 targetable: overlay.tool_targets_nodes == Some(true),

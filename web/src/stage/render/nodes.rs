@@ -182,7 +182,8 @@ impl NodePainter<'_> {
         };
         canvas.set_stroke_style_str(color);
         canvas.set_line_width(line_width);
-        if style.picked || !style.selected {
+        let is_solid = style.selected && !style.picked;
+        if !is_solid {
             set_dash(canvas, &[4.0, 3.0]);
         }
         canvas.stroke();
@@ -403,7 +404,8 @@ impl NodePainter<'_> {
             x += spacing;
         }
         let hidden = (busy - busy_dots) + (waiting - waiting_dots);
-        if hidden > 0 && position.radius > 12.0 && position.free_right > spacing + 16.0 {
+        let count_fits = position.radius > 12.0 && position.free_right > spacing + 16.0;
+        if hidden > 0 && count_fits {
             // A limit of 0 means that the queue is unbounded.
             let is_full = limit > 0 && waiting >= limit;
             canvas.set_font(&format!("600 11px {}", theme.font));

@@ -219,7 +219,8 @@ fn separates((start, end): Line, nodes: &[(NodePosition, bool)]) -> bool {
     let is_left = |position: &NodePosition| hit::side_of_line(start, end, position) > 0.0;
     let first_side_is_left =
         nodes.iter().find(|(_, on_first_side)| *on_first_side).is_some_and(|(position, _)| is_left(position));
-    nodes.iter().all(|(position, on_first_side)| (is_left(position) == first_side_is_left) == *on_first_side)
+    let lies_with_first_side = |position: &NodePosition| is_left(position) == first_side_is_left;
+    nodes.iter().all(|(position, on_first_side)| lies_with_first_side(position) == *on_first_side)
 }
 
 fn is_server(frame: &Frame, id: u32) -> bool {
@@ -273,7 +274,8 @@ fn describe_quorum(group_sizes: &[usize], server_count: usize) -> String {
     let total_arg = ("all", server_count.to_string());
     let message_id = match (largest * 2).cmp(&server_count) {
         Ordering::Greater => "stage-majority",
-        _ if group_sizes.len() > 1 => {
+        // The side is split further, and none of its groups has a majority.
+        Ordering::Equal | Ordering::Less if group_sizes.len() > 1 => {
             let sizes: Vec<String> = group_sizes.iter().map(ToString::to_string).collect();
             return translate("stage-none", &[("parts", sizes.join(" + ")), total_arg]);
         }
