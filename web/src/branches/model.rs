@@ -30,6 +30,7 @@ pub enum BranchMsg {
 impl Run {
     /// Applies `msg` to the session, and returns what the rest of the app must do in response.
     pub fn update_branches(&mut self, msg: &BranchMsg) -> Effects {
+        // `try_edit` returns the edit's result and its effects. The result is `None` if the edit failed.
         match msg {
             BranchMsg::Fork => match self.try_edit(Session::fork) {
                 (None, refusal) => Effects { run_changed: false, ..refusal },

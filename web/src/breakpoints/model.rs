@@ -86,7 +86,7 @@ pub enum FormField {
     Time,
     /// A value from [`EVENT_OPTIONS`], or "m" followed by the index of a message type.
     Event,
-    /// A node's id. An empty string matches any node.
+    /// A node's id. An empty string means any node for an event, and node 0 for a fact.
     Node,
     /// A metric's id.
     Metric,
@@ -255,8 +255,8 @@ impl Breakpoints {
                 self.set_field(FormField::Node, node.map(|node| node.to_string()).unwrap_or_default());
                 BreakpointKind::Event
             }
-            StopCondition::Message(kind) => {
-                self.set_field(FormField::Event, format!("m{kind}"));
+            StopCondition::Message(type_index) => {
+                self.set_field(FormField::Event, format!("m{type_index}"));
                 BreakpointKind::Event
             }
             StopCondition::Metric(id, is_above, threshold) => {
@@ -304,8 +304,8 @@ impl Breakpoints {
                 }
                 message => {
                     // Skip the "m" before the index of the message type.
-                    let kind = message.get(1..).and_then(|kind| kind.parse().ok());
-                    StopCondition::Message(kind.ok_or("break-wants-event")?)
+                    let type_index = message.get(1..).and_then(|digits| digits.parse().ok());
+                    StopCondition::Message(type_index.ok_or("break-wants-event")?)
                 }
             },
             BreakpointKind::Metric => {
@@ -397,7 +397,7 @@ pub fn describe_breakpoint(
                 None => event,
             }
         }
-        StopCondition::Message(kind) => match legend.get(usize::from(*kind)) {
+        StopCondition::Message(type_index) => match legend.get(usize::from(*type_index)) {
             Some(entry) => translate("breaks-arrives", &[("what", entry.label.clone())]),
             None => translate("break-on-arrive", &[]),
         },

@@ -55,16 +55,21 @@ impl Difference {
             return Self::Algorithm;
         }
         let value_in_a = |id: &String| scenario.system.params.get(id);
-        let mut params_in_b = compare.params.iter();
-        if let Some((id, _)) = params_in_b.clone().find(|(id, value)| value_in_a(id) != Some(value)) {
+        if let Some((id, _)) = compare.params.iter().find(|(id, value)| value_in_a(id) != Some(value)) {
             return Self::Param(id.clone());
         }
         // No parameter differs, so go by what the section mentions.
-        match (params_in_b.next(), last_chosen) {
-            _ if compare.nodes.is_some() => Self::Nodes,
-            (Some(_), Some(Self::Param(id))) if compare.params.contains_key(id) => Self::Param(id.clone()),
-            (Some((id, _)), _) => Self::Param(id.clone()),
-            (None, _) => Self::Algorithm,
+        if compare.nodes.is_some() {
+            return Self::Nodes;
+        }
+        if let Some(Self::Param(id)) = last_chosen
+            && compare.params.contains_key(id)
+        {
+            return Self::Param(id.clone());
+        }
+        match compare.params.iter().next() {
+            Some((first_id, _)) => Self::Param(first_id.clone()),
+            None => Self::Algorithm,
         }
     }
 }

@@ -68,8 +68,8 @@ impl Comparison {
     pub fn refresh_results(&mut self, session: &Session, wall_ms: f64) {
         let is_advancing =
             session.playback.playing || session.seek_target.is_some() || session.is_catching_up();
-        if self.results.is_none() || !is_advancing || wall_ms - self.results_updated_ms > RESULTS_INTERVAL_MS
-        {
+        let interval_has_passed = wall_ms - self.results_updated_ms > RESULTS_INTERVAL_MS;
+        if self.results.is_none() || !is_advancing || interval_has_passed {
             self.results = session.comparison_results().map(Rc::new);
             self.results_updated_ms = wall_ms;
         }
@@ -116,12 +116,13 @@ impl Run {
         let Some(spec) = spec else { return Effects::run_changed() };
         match session.start_comparison(spec) {
             Ok(()) => Effects { comparison_started: true, ..Effects::run_changed() },
-            // The previous run B stays. Reset its pane so that the controls drop the rejected choice.
-            Err(problems) => Effects {
-                comparison_started: !matches!(msg, CompareMsg::Toggle),
-                toast: Some(error_toast(&problems)),
-                ..Effects::run_changed()
-            },
+            Err(problems) => {
+                // A rejected edit leaves the previous run B in place. `comparison_started` resets its pane,
+                // so that the controls drop the rejected choice.
+                let is_edit = matches!(msg, CompareMsg::SetDifference(_) | CompareMsg::SetValue(_));
+                let toast = Some(error_toast(&problems));
+                Effects { comparison_started: is_edit, toast, ..Effects::run_changed() }
+            }
         }
     }
 }

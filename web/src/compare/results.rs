@@ -69,13 +69,13 @@ pub fn comparison_results(run: &Run, comparison: &Comparison, location: ResultsL
 fn format_value(value: Option<f64>, unit: &str) -> String {
     match (value, unit) {
         (None, _) => "–".to_owned(),
-        (Some(ms), "ms") => format::duration(to_rounded_ns(ms)),
+        (Some(ms), "ms") => format::duration(to_truncated_ns(ms)),
         (Some(value), unit) => format!("{}{unit}", format::number(value)),
     }
 }
 
 /// Converts milliseconds to nanoseconds, truncated to three significant digits.
-fn to_rounded_ns(ms: f64) -> u64 {
+fn to_truncated_ns(ms: f64) -> u64 {
     let ns = (ms * 1e6).max(0.0) as u64;
     let third_digit_place = 10u64.pow(ns.max(1).ilog10().saturating_sub(2));
     ns / third_digit_place * third_digit_place
@@ -201,7 +201,7 @@ fn latency_chart(results: &ComparisonResults) -> El {
         fragment().child(line).child(label.child(format::percent(share)))
     };
     let describe_run = |run_index: usize| match (p99s[run_index], curves[run_index].last()) {
-        (Some(ms), _) => translate("compare-within", &[("time", format::duration(to_rounded_ns(ms)))]),
+        (Some(ms), _) => translate("compare-within", &[("time", format::duration(to_truncated_ns(ms)))]),
         (None, Some((_, share))) => translate("compare-ever", &[("share", format::percent(*share))]),
         (None, None) => raw_message("compare-no-values").to_owned(),
     };
@@ -250,22 +250,22 @@ pub fn comparison_verdict(
         let p99 = p99_row.and_then(value_for_run);
         let unanswered = unanswered_row.and_then(value_for_run).unwrap_or(0.0);
         let name = RUN_LETTERS[run_index];
-        let ((tone, icon_id), title) = match consistency {
-            // Invariant violations come first, even if no client happened to observe them.
-            _ if violation_counts[run_index] > 0 => {
-                let title = translate_count("compare-breaches", violation_counts[run_index]);
-                (grade_style(results.worst_invariant_grades[run_index].unwrap_or(Grade::Undecided)), title)
-            }
-            Some(consistency) => (consistency_style(consistency), consistency.title.clone()),
-            None if unanswered > 0.0 => {
-                ((Tone::Warn, "i-warn"), translate_count("compare-unanswered", unanswered as u64))
-            }
-            None => ((Tone::Ok, "i-ok"), raw_message("compare-answered").to_owned()),
+        let violation_count = violation_counts[run_index];
+        // Invariant violations come first, even if no client happened to observe them.
+        let ((tone, icon_id), title) = if violation_count > 0 {
+            let worst_grade = results.worst_invariant_grades[run_index].unwrap_or(Grade::Undecided);
+            (grade_style(worst_grade), translate_count("compare-breaches", violation_count))
+        } else if let Some(consistency) = consistency {
+            (consistency_style(consistency), consistency.title.clone())
+        } else if unanswered > 0.0 {
+            ((Tone::Warn, "i-warn"), translate_count("compare-unanswered", unanswered as u64))
+        } else {
+            ((Tone::Ok, "i-ok"), raw_message("compare-answered").to_owned())
         };
         let text = match (consistency, p99) {
             (Some(consistency), _) => consistency.sentence.clone(),
             (None, Some(ms)) => {
-                translate("compare-slowest", &[("time", format::duration(to_rounded_ns(ms)))])
+                translate("compare-slowest", &[("time", format::duration(to_truncated_ns(ms)))])
             }
             (None, None) => raw_message("compare-no-answer").to_owned(),
         };

@@ -224,8 +224,9 @@ impl EventLog {
         self.future_rows = self.matches.count_after_cursor(experiment);
 
         if self.follows_cursor {
-            // Scroll only if the cursor's row has moved or the list has shrunk.
-            if self.future_rows != previous_future_rows || self.total_rows < previous_total_rows {
+            let cursor_row_moved = self.future_rows != previous_future_rows;
+            let list_shrank = self.total_rows < previous_total_rows;
+            if cursor_row_moved || list_shrank {
                 let hidden_rows = self.future_rows.saturating_sub(VISIBLE_FUTURE_ROWS);
                 self.pending_scroll =
                     Some(if hidden_rows == 0 { PANEL_TOP } else { hidden_rows as f64 * ROW_HEIGHT });

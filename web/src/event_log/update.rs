@@ -71,8 +71,9 @@ impl App {
             let was_following = self.event_log.follows_cursor;
             let viewport =
                 Viewport { top: scroll_top - list_offset, height: f64::from(panel.client_height()) };
-            needs_render = self.event_log.on_scroll(session.experiment(), viewport, source)
-                || was_following != self.event_log.follows_cursor;
+            let rows_changed = self.event_log.on_scroll(session.experiment(), viewport, source);
+            let following_changed = was_following != self.event_log.follows_cursor;
+            needs_render = rows_changed || following_changed;
         }
         if !self.event_log.search_complete {
             self.refresh_event_log();

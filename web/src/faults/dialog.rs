@@ -180,9 +180,10 @@ fn resolve_target(decl: &FaultDecl, picked_nodes: &[String], message: &str) -> O
         (TargetKind::Message, _) => message.parse().ok().map(Target::Message),
         (TargetKind::Groups, [_, ..]) => Some(Target::Groups(vec![picked_nodes.to_vec()])),
         (TargetKind::Link, [from, to]) => Some(link_target(&decl.kind, from, to)),
+        // For a link fault, a single node stands for all of its links.
         (_, [node]) => Some(Target::Node(node.clone())),
         (_, [_, _, ..]) => Some(Target::Nodes(picked_nodes.to_vec())),
-        _ => None,
+        (_, []) => None,
     }
 }
 

@@ -25,8 +25,9 @@ pub fn tool_options(
     let clients = frame.nodes.iter().filter(|node| node.client).map(|node| &node.name);
     // A fault on a single node applies on the click, so it needs no button. Links and partitions offer one as
     // soon as a node is picked.
-    let can_apply = active_tool.needs_no_target()
-        || (!active_tool.picked_nodes.is_empty() && active_tool.decl.target != TargetKind::Node);
+    let applies_on_click = active_tool.decl.target == TargetKind::Node;
+    let has_picked_nodes = !active_tool.picked_nodes.is_empty();
+    let can_apply = active_tool.needs_no_target() || (has_picked_nodes && !applies_on_click);
     let hint = el("span")
         .attr("role", "status")
         .child(el("b").child(&active_tool.decl.label))

@@ -44,12 +44,15 @@ pub fn supported_operations(scenario: &Scenario) -> &'static [String] {
 
 /// Returns an example of each command that a system accepts, given its [`supported_operations`].
 pub fn examples(supported: &[String]) -> Vec<&'static str> {
-    let is_key_value = declares(supported, "write");
+    let declares_write = declares(supported, "write");
     // A key-value system may declare `append`, but it does not mean appending to a list there.
-    let has_example =
-        |function: &str| declares(supported, function) && !(is_key_value && function == "append");
+    let has_example = |function: &str| match function {
+        "append" if declares_write => false,
+        _ => declares(supported, function),
+    };
     let declared = EXAMPLES.iter().filter(|(function, _)| has_example(function)).map(|(_, example)| *example);
-    let examples: Vec<&str> = is_key_value.then_some("put x 1").into_iter().chain(declared).collect();
+    let examples: Vec<&str> = declares_write.then_some("put x 1").into_iter().chain(declared).collect();
+    // A plain key-value system declares no operations at all.
     if examples.is_empty() { vec!["put x 1", "get x"] } else { examples }
 }
 

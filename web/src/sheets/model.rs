@@ -138,7 +138,9 @@ impl SheetData {
             return false;
         };
         let start_ms = now_ms();
-        while !cap_analysis.advance(EVENTS_PER_SLICE) && now_ms() - start_ms < budget_ms {}
+        let has_time_left = || now_ms() - start_ms < budget_ms;
+        // `advance` returns `true` once the analysis is finished.
+        while !cap_analysis.advance(EVENTS_PER_SLICE) && has_time_left() {}
         let permille = cap_analysis.progress();
         let has_progressed = permille / PERMILLE_PER_UPDATE != self.cap_permille / PERMILLE_PER_UPDATE;
         self.cap_permille = permille;

@@ -29,8 +29,9 @@ impl App {
             (None, Some(_)) => Some(".back"),
             // The sweep button, at the bottom of the setup panel.
             (Some(Sheet::Sweep), None) => Some(".railend [title]"),
+            // The other sheets are opened from links in the verdict bar.
             (Some(_), None) => Some(".verdict .link"),
-            _ => None,
+            (Some(_), Some(_)) | (None, None) => None,
         };
     }
 
@@ -45,9 +46,12 @@ impl App {
             self.defer_until_systems_loaded(&required_systems, &SheetMsg::Open(Some(sheet)).into());
         } else if sheet == Sheet::Sweep {
             self.refresh_sweep();
-        } else if !self.sheets.refresh(sheet, session, &self.run.panels.violations) {
-            // An edit has removed the violation.
-            self.ui.sheet = None;
+        } else {
+            let can_be_shown = self.sheets.refresh(sheet, session, &self.run.panels.violations);
+            if !can_be_shown {
+                // An edit has removed the violation.
+                self.ui.sheet = None;
+            }
         }
     }
 

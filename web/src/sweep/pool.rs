@@ -33,6 +33,11 @@ struct WorkerSlot {
 }
 
 impl WorkerSlot {
+    /// Whether the worker has finished loading and has not failed since.
+    fn is_usable(&self) -> bool {
+        self.ready && !self.failed
+    }
+
     /// Sends the next batch to the worker, or leaves it idle if there is none.
     fn assign_batch(&mut self, sweep: &RefCell<Sweep>, scenario_link: &str) {
         self.batch = sweep.borrow_mut().take_batch();
@@ -74,9 +79,7 @@ impl PoolState {
             },
         }
         // If a failed worker returned its seeds, an idle one takes them over.
-        if let Some(idle) =
-            self.slots.iter_mut().find(|slot| slot.ready && !slot.failed && slot.batch.is_none())
-        {
+        if let Some(idle) = self.slots.iter_mut().find(|slot| slot.is_usable() && slot.batch.is_none()) {
             idle.assign_batch(&sweep, &self.scenario_link);
         }
     }
@@ -99,7 +102,7 @@ pub struct WorkerPool {
 
 impl WorkerPool {
     fn ready_worker_count(&self) -> usize {
-        self.shared.borrow().slots.iter().filter(|slot| slot.ready && !slot.failed).count()
+        self.shared.borrow().slots.iter().filter(|slot| slot.is_usable()).count()
     }
 
     /// Spawns workers for a sweep that has just started, leaving one core for the main thread.
@@ -146,11 +149,12 @@ impl WorkerPool {
                 let Ok(runner) = SweepRunner::new(&sweep.scenario, batch.start, batch.end) else { return };
                 self.main_thread_runner = Some(runner);
             }
-            if let Some(runner) = self.main_thread_runner.as_mut()
-                && runner.advance(EVENTS_PER_SLICE)
-            {
-                runner.results().iter().for_each(|result| sweep.add_result(result.clone()));
-                self.main_thread_runner = None;
+            if let Some(runner) = self.main_thread_runner.as_mut() {
+                let is_batch_done = runner.advance(EVENTS_PER_SLICE);
+                if is_batch_done {
+                    runner.results().iter().for_each(|result| sweep.add_result(result.clone()));
+                    self.main_thread_runner = None;
+                }
             }
             if browser::now_ms() >= deadline_ms {
                 return;
@@ -163,8 +167,9 @@ impl WorkerPool {
     pub(super) fn poll(&mut self, sweep_sheet: &mut SweepSheet, budget_ms: f64) -> bool {
         let now_ms = browser::now_ms();
         let is_starting_up = now_ms - self.started_ms < WORKER_TIMEOUT_MS;
+        let may_become_usable = |slot: &WorkerSlot| is_starting_up && !slot.failed;
         let has_workers =
-            self.shared.borrow().slots.iter().any(|slot| !slot.failed && (slot.ready || is_starting_up));
+            self.shared.borrow().slots.iter().any(|slot| slot.is_usable() || may_become_usable(slot));
         let is_running = sweep_sheet.with_sweep(|sweep| sweep.status == SweepStatus::Running);
         if is_running && !has_workers {
             self.run_on_main_thread(&sweep_sheet.sweep, now_ms + budget_ms);

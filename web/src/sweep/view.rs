@@ -83,11 +83,8 @@ impl MetricHistogram {
     /// Describes the value or range of values in a bar.
     fn bar_label(&self, index: usize) -> String {
         let start = self.bar_start(index);
-        if self.histogram.width > 0.0 && !self.has_one_value_per_bar() {
-            format_range(start, start + self.histogram.width)
-        } else {
-            format::number(start)
-        }
+        let is_range = self.histogram.width > 0.0 && !self.has_one_value_per_bar();
+        if is_range { format_range(start, start + self.histogram.width) } else { format::number(start) }
     }
 }
 
@@ -281,6 +278,7 @@ fn histogram_chart(
     let histogram = &data.histogram;
     let max_runs = histogram.bars.iter().map(Vec::len).max().unwrap_or(0).max(1);
     let has_violation = |seed: &u64| {
+        // The results are sorted by seed.
         let index = results.partition_point(|result| result.seed < *seed);
         results.get(index).is_some_and(|result| !result.against.is_empty())
     };
@@ -335,9 +333,11 @@ fn histogram_chart(
         let value = data.bar_start(index);
         el("span").attr("data-css", format!("left:{:.1}%", left_percent(value))).child(format::number(value))
     };
-    let last_tick = if is_centered { bar_count - 1 } else { bar_count };
+    let max_tick = if is_centered { bar_count - 1 } else { bar_count };
     let tick_step = bar_count.div_ceil(TICK_COUNT).max(1);
-    let tick_indices = (0..=if axis_span > 0.0 { last_tick } else { 0 }).step_by(tick_step);
+    // An axis without any extent gets a single tick, in the middle.
+    let last_tick = if axis_span > 0.0 { max_tick } else { 0 };
+    let tick_indices = (0..=last_tick).step_by(tick_step);
 
     el("div")
         .class(if is_centered || axis_span == 0.0 { "histogram middle" } else { "histogram" })

@@ -196,14 +196,18 @@ fn availability_cell(counts: &OperationCounts, unanswered_grade: Option<Grade>) 
 
     let total = counts.window_ok + counts.window_failed + counts.overdue;
     let all_succeeded = counts.window_ok == total;
-    let ((tone, icon), grade_label_id) = match unanswered_grade {
-        _ if all_succeeded => ((Tone::Ok, "i-ok"), ""),
+    let ((tone, icon), grade_label_id) = if all_succeeded {
+        ((Tone::Ok, "i-ok"), "")
+    } else if counts.window_failed == 0 {
         // Overdue requests may still succeed, so they do not violate a promise yet.
-        _ if counts.window_failed == 0 => ((Tone::Warn, "i-warn"), ""),
-        None | Some(Grade::Kept | Grade::Undecided) => ((Tone::Warn, "i-warn"), ""),
-        Some(grade) => (grade_style(grade), grade_label_id(grade)),
+        ((Tone::Warn, "i-warn"), "")
+    } else {
+        match unanswered_grade {
+            None | Some(Grade::Kept | Grade::Undecided) => ((Tone::Warn, "i-warn"), ""),
+            Some(grade) => (grade_style(grade), grade_label_id(grade)),
+        }
     };
-    // Never round up to 100%.
+    // Show at most 99% unless every request succeeded, so that rounding cannot hide a failure.
     let share = counts.window_ok as f64 / total as f64;
     let share_arg = ("share", format::percent(if all_succeeded { share } else { share.min(0.99) }));
     // The message calls the number of overdue requests `asked`.

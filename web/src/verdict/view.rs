@@ -82,8 +82,8 @@ fn latest_invariant_cell(run: &Run) -> Option<(usize, VerdictCell)> {
 /// Decides whether to report an invariant violation instead of the consistency verdict.
 ///
 /// A violated invariant matters even if no client noticed it. But an anomaly that clients saw is easier to
-/// understand, so it wins if it breaks a promise or has the same grade. Lost acknowledged writes are serious
-/// enough to win that tie.
+/// understand, so the anomaly is reported if it breaks a promise. It is also reported if both have the same
+/// grade, unless the violation is a lost acknowledged write.
 fn takes_precedence(violation: &InvariantViolation, consistency: Option<&Consistency>) -> bool {
     match consistency.filter(|consistency| consistency.violations > 0) {
         None => true,

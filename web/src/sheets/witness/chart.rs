@@ -284,9 +284,8 @@ fn value_gap(layout: &ChartLayout, violating_bar: &PlacedBar, top: f64) -> El {
     ];
     let long_label = translate(if stored_value.is_empty() { "lanes-gap" } else { "lanes-gap-yet" }, &args);
     let short_label = translate("lanes-gap-short", &args);
-    let label = [long_label, short_label]
-        .into_iter()
-        .find(|label| !operation.write && label_width(label) + 12.0 <= width);
+    let fits = |label: &String| label_width(label) + 12.0 <= width;
+    let label = if operation.write { None } else { [long_label, short_label].into_iter().find(fits) };
     fragment()
         .child(rect("hgap", left, top + 0.5, width.max(4.0), "23".to_owned()))
         .child(label.map(|label| svg_text("hlab bad", px(left + 8.0), px(top + 16.0)).child(label)))

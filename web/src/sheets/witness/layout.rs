@@ -102,9 +102,11 @@ impl<'a> ChartLayout<'a> {
             let y = self.lane_y(operation.client);
             self.bars.push(PlacedBar { operation, x, y, width: (end_x - x).max(min_width) });
 
-            if let Some(previous) = last_bar_by_client[operation.client].replace(index) {
-                let previous = &mut self.bars[previous];
-                previous.width = previous.width.min((x - 3.0 - previous.x).max(5.0));
+            // Shorten the client's previous bar to end 3 px before this one, but not to less than 5 px.
+            if let Some(previous_index) = last_bar_by_client[operation.client].replace(index) {
+                let previous = &mut self.bars[previous_index];
+                let max_width = (x - 3.0 - previous.x).max(5.0);
+                previous.width = previous.width.min(max_width);
             }
         }
     }
