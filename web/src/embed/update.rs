@@ -145,7 +145,8 @@ impl App {
         let (now, playing) = (self.run.panels.now, session.playback.playing);
         let wall_ms = browser::now_ms();
         let throttled = playing && wall_ms - host.moment_sent_ms < MOMENT_INTERVAL_MS;
-        if playing != host.playing || (now != host.cursor && !throttled) {
+        let should_report_cursor = now != host.cursor && !throttled;
+        if playing != host.playing || should_report_cursor {
             host.cursor = now;
             host.playing = playing;
             host.moment_sent_ms = wall_ms;

@@ -214,6 +214,7 @@ impl ActiveLesson {
         }
         if let Some(is_correct) = self.submitted_answer().map(|answer| answer.right) {
             self.explained_answer = self.selected_answer;
+            // A correct answer stays locked in, and a wrong one is unlocked for another try.
             self.answer_submitted = is_correct;
         }
     }

@@ -98,9 +98,14 @@ impl App {
         let is_restart = step == active.step_index;
         let is_next = step == active.step_index + 1;
         active.go_to_step(step);
-        let scenario = if is_restart { active.step_start.clone() } else { active.step_scenario() };
         // Only the next step can continue the open run. Any other step needs its run rebuilt.
-        let scenario = if is_next { scenario } else { scenario.or_else(|| Some(active.entry_scenario())) };
+        let scenario = if is_next {
+            active.step_scenario()
+        } else if is_restart {
+            Some(active.step_start.clone().unwrap_or_else(|| active.entry_scenario()))
+        } else {
+            Some(active.step_scenario().unwrap_or_else(|| active.entry_scenario()))
+        };
         match scenario {
             Some(scenario) => drop(self.open_paused(scenario)),
             // The step continues the open run.

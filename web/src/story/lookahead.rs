@@ -133,7 +133,8 @@ impl Lookahead {
         }
         let just_finished = done != self.complete;
         let has_outgrown_plan = simulated_until / REPLAN_FACTOR > self.planned_until;
-        if !just_finished && !has_new_times && !has_outgrown_plan {
+        let needs_new_plan = just_finished || has_new_times || has_outgrown_plan;
+        if !needs_new_plan {
             return false;
         }
         self.planned_until = simulated_until;

@@ -89,8 +89,9 @@ pub fn causal_past(experiment: &Experiment, event: u64, from: u64) -> Option<Cau
     let mut window_len = 0;
     for record in window.records.iter().rev().filter(|record| record.event >= from && is_event(record)) {
         window_len += 1;
-        let caused = causes.remove(&record.event).is_some();
-        if caused || (nodes_in_past.contains(&record.node) && record.node != NO_NODE) {
+        let is_cause = causes.remove(&record.event).is_some();
+        let precedes_at_same_node = record.node != NO_NODE && nodes_in_past.contains(&record.node);
+        if is_cause || precedes_at_same_node {
             events.push(record.event);
             nodes_in_past.add(record.node);
             if record.cause() > 0 {
@@ -118,6 +119,7 @@ pub fn causal_chain(experiment: &Experiment, event: u64, max_steps: usize) -> Ve
     let mut window = TraceWindow::default();
     let mut current = event;
     while current > 0 && steps.len() < max_steps {
+        // An empty window starts at `u64::MAX`, so the first iteration always replays.
         if current < window.first_event() {
             window = TraceWindow::replay(experiment, current, current);
         }
@@ -160,7 +162,9 @@ fn add_earlier_replies(
     let start = window.records.partition_point(|record| record.event <= request);
     let mut reply_events: Set<u64> = Set::new();
     for record in window.records[start..].iter().filter(|record| is_event(record)) {
-        if record.node != target.node || record.kind != Kind::Arrive || record.event >= target.event {
+        let is_earlier_arrival =
+            record.node == target.node && record.kind == Kind::Arrive && record.event < target.event;
+        if !is_earlier_arrival {
             continue;
         }
         let (mut path, mut ancestor) = (vec![record.event], record.cause());

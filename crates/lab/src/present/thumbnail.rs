@@ -26,9 +26,8 @@ impl Experiment {
         for candidate in 0..CANDIDATES {
             while !self.advance(from + SEARCH_DURATION * candidate / CANDIDATES, EVENT_BUDGET).done {}
             let frame = self.frame();
-            if candidate == 0
-                || frame.messages.len().min(ENOUGH_MESSAGES) > best.messages.len().min(ENOUGH_MESSAGES)
-            {
+            let score = |frame: &Frame| frame.messages.len().min(ENOUGH_MESSAGES);
+            if candidate == 0 || score(&frame) > score(&best) {
                 best = frame;
             }
         }

@@ -79,7 +79,8 @@ pub(super) fn scenarios_to_compare(experiment: &Experiment) -> Option<Vec<Candid
     candidates.extend(parameter_variants(algorithm, &base));
     candidates.extend(other_systems(algorithm, &base));
 
-    // Each slot takes the first valid candidate of its kind.
+    // Each slot takes the first valid candidate of its kind. At most two of the four become columns, in this
+    // order: `stronger` (or else `more_durable`), `more_available`, `weaker`.
     let [mut stronger, mut more_durable, mut more_available, mut weaker] = [None, None, None, None];
     for (index, candidate) in candidates.into_iter().enumerate() {
         let system = &candidate.scenario.system;
@@ -89,6 +90,7 @@ pub(super) fn scenarios_to_compare(experiment: &Experiment) -> Option<Vec<Candid
         };
         let is_explicit = index == 0 && base.compare.is_some();
         let is_more_consistent = strength.consistency > baseline.strength.consistency;
+        // The scenario's own `compare` counts as stronger even if it only adds durability.
         let slot = if is_more_consistent || (is_explicit && strength > baseline.strength) {
             &mut stronger
         } else if strength > baseline.strength {

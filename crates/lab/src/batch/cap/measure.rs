@@ -184,10 +184,12 @@ impl MeasuredRun {
         if now <= partition.to {
             partition.differing = divergent_keys;
         }
-        if divergent_keys == Some(0) {
+        let has_converged = divergent_keys == Some(0);
+        if has_converged {
             partition.converged = Some(now - partition.to);
         }
-        if matches!(divergent_keys, None | Some(0)) || next_has_started || now >= self.until {
+        let cannot_compare = divergent_keys.is_none();
+        if has_converged || cannot_compare || next_has_started || now >= self.until {
             self.next_to_converge += 1;
         }
     }

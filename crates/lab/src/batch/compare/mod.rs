@@ -276,6 +276,7 @@ fn compare_verdicts(a: &Report, b: &Report) -> Vec<VerdictComparison> {
     let grade_in = |report: &Report, id: &str| {
         let mut verdicts = report.verdicts.iter().filter(|verdict| verdict.promise == id);
         let first = verdicts.next()?;
+        // `find` searches the verdicts after `first`, which is the fallback whether or not it is broken.
         Some(verdicts.find(|verdict| verdict.verdict == "broken").unwrap_or(first).verdict.clone())
     };
     let mut ids: Vec<&str> = Vec::new();

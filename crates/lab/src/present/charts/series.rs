@@ -90,7 +90,11 @@ fn gauge_per_bucket(
         bucket.iter().rev().find_map(&value).filter(|_| all_integers)
     });
     let mut values = mean_per_bucket(experiment, bucket_count, &value);
-    values.iter_mut().for_each(|mean| *mean = last_integers.next().flatten().or(*mean));
+    for mean in &mut values {
+        if let Some(last_integer) = last_integers.next().flatten() {
+            *mean = Some(last_integer);
+        }
+    }
     values
 }
 

@@ -31,7 +31,9 @@ pub struct FilteredLog {
 
 impl LogFilter {
     fn matches(&self, experiment: &Experiment, record: &LogRecord) -> bool {
-        if !self.kind.is_empty() && !self.kind.split(' ').any(|id| id == log_kind(&record.kind).id()) {
+        let kind_matches =
+            self.kind.is_empty() || self.kind.split(' ').any(|id| id == log_kind(&record.kind).id());
+        if !kind_matches {
             return false;
         }
         // A fault's record has no node, so look for the node's name in its sentence.
@@ -70,7 +72,8 @@ impl FilteredLog {
     pub fn update(&mut self, experiment: &Experiment, filter: &LogFilter, max_lines: usize) -> bool {
         let written = experiment.recorder.log_records_written();
         let first = written - experiment.recorder.log.len() as u64;
-        if self.filter != *filter || written < self.scanned {
+        let log_has_shrunk = written < self.scanned;
+        if self.filter != *filter || log_has_shrunk {
             self.reset();
             self.filter = filter.clone();
         }

@@ -261,8 +261,8 @@ fn circular_layout(nodes: &[&NodeFrame], is_ring: bool) -> Vec<Placement> {
     let placement = |node: &&NodeFrame| {
         if is_client(node) {
             clients += 1;
-            let (side, row) = (clients % 2, (clients - 1) / 2);
-            let x = if side == 1 { 24.0 } else { WIDTH - 24.0 };
+            let (is_left, row) = (clients % 2 == 1, (clients - 1) / 2);
+            let x = if is_left { 24.0 } else { WIDTH - 24.0 };
             return Placement { id: node.id, center: (x, 34.0 + 28.0 * row as f64), radius: 8.0 };
         }
         servers += 1;
@@ -550,8 +550,9 @@ fn best_separator(nodes: &[(Placement, bool)]) -> Option<Separator> {
         let gap_start = first_side.map(|(node, _)| project(node) + node.radius).fold(f64::MIN, f64::max);
         let gap_end = other_side.map(|(node, _)| project(node) - node.radius).fold(f64::MAX, f64::min);
         let gap = gap_end - gap_start;
-        // The gap exceeds `WIDTH` if one side is empty.
-        if gap > 6.0 && gap < WIDTH && best.is_none_or(|best| gap > best.gap) {
+        // An empty side keeps the initial value of its fold, which makes the gap huge.
+        let has_both_sides = gap < WIDTH;
+        if gap > 6.0 && has_both_sides && best.is_none_or(|best| gap > best.gap) {
             best = Some(Separator { normal, offset: f64::midpoint(gap_start, gap_end), gap });
         }
     }

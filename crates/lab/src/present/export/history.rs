@@ -93,7 +93,8 @@ fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall)
     };
     // These operations return 0 if the server declined them.
     let may_fail = matches!(function, Function::Transfer | Function::Remove | Function::Erase);
-    ObjectOperation { name, value, rejected: may_fail && answer == Some(Some(0)) }
+    let returned_zero = answer == Some(Some(0));
+    ObjectOperation { name, value, rejected: may_fail && returned_zero }
 }
 
 /// Formats a history record as one line of JSON, following the conventions of Jepsen and Maelstrom.
@@ -120,6 +121,7 @@ pub fn history_line(experiment: &Experiment, record: &Record) -> String {
         }
     };
     let mut line = json!({ "process": record.process, "type": kind, "f": name });
+    // Operations on several keys get no `key`. A read of all balances is recognized by its JSON object.
     let spans_keys = ["transfer", "txn"].contains(&name) || value.is_object();
     let object_key = if let Call::Other(object_call) = call {
         Some(object_call.key).filter(|_| !spans_keys)

@@ -25,7 +25,9 @@ pub(super) fn try_reuse(
 ) -> bool {
     let core = experiment.simulation.core();
     let (meta, state) = (&core.meta[id as usize], &core.nodes[id as usize]);
-    if state.absent || !state.up || state.paused() || !badges.is_empty() || !previous.badges.is_empty() {
+    let is_running = !state.absent && state.up && !state.paused();
+    let has_or_had_badges = !badges.is_empty() || !previous.badges.is_empty();
+    if !is_running || has_or_had_badges {
         return false;
     }
     let view = experiment.simulation.observe(NodeId(id), Detail::Dot);

@@ -63,8 +63,8 @@ impl SpaceTimeBuilder {
         }
     }
 
-    /// Replays up to `budget` more events and returns true when the diagram is complete. The run must not
-    /// change between calls.
+    /// Replays up to `budget` more events. Returns true once the replay has reached the end of the window or
+    /// `max_events`. The run must not change between calls.
     pub fn advance(&mut self, experiment: &Experiment, budget: u64) -> bool {
         let replay = &mut self.replay;
         let budget_end = replay.simulation.events().saturating_add(budget);
@@ -82,6 +82,7 @@ impl SpaceTimeBuilder {
             let elapsed = u128::from(self.to - self.from) * u128::from(self.clock_samples)
                 / u128::from(CLOCK_INTERVALS);
             if !self.run_until(experiment, limit.min(budget_end), self.from + elapsed as u64) {
+                // The event limit completes the diagram, whereas an exhausted budget needs another call.
                 return self.replay.simulation.events() >= limit;
             }
             let core = self.replay.simulation.core();
@@ -185,10 +186,12 @@ fn in_flight_arrows(core: &Core, window_end: u64) -> Vec<MessageArrow> {
     // A stream delivers in order, so an overdue message waits behind the last held message on its link.
     let blocker = |message: &InFlight| {
         let link = (message.from, message.to);
+        let is_overdue = !message.held && message.at <= core.now;
         let held_on_link = in_flight.iter().filter(|other| other.held && (other.from, other.to) == link);
-        held_on_link.filter(|_| !message.held && message.at <= core.now).max_by_key(|other| other.at)
+        held_on_link.filter(|_| is_overdue).max_by_key(|other| other.at)
     };
     let to_arrow = |message: &InFlight| {
+        // The message whose progress determines this one's: its blocker, or else the message itself.
         let head = blocker(message).unwrap_or(message);
         // The message reaches the cut halfway along the link.
         let held_since = message.sent.saturating_add(core.median_latency(message.from, message.to) / 2);

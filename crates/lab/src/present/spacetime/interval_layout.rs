@@ -179,6 +179,7 @@ fn assign_rows(spans: &[&Interval], max_rows: usize) -> (Vec<Option<usize>>, usi
         if row == row_ends.len() && row < max_rows {
             row_ends.push(0);
         }
+        // `row` is out of range if all rows are busy and no more may be added.
         let end = row_ends.get_mut(row)?;
         *end = span.to;
         Some(row)
@@ -212,8 +213,9 @@ pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
             let mut spans: Vec<&Interval> = lane.spans.iter().filter(|span| span.form == form).collect();
             small::sort_by_key(&mut spans, |span| span.from);
             for (bar, span) in place_bars(&spans, has_waits, y, viewport) {
-                // Other labels must not cover a wait, or a lock that is far from the node's line.
-                if form == "wait" || form == "lock" && (bar.top + 2.0 - y).abs() > 8.0 {
+                // Labels must not cover a wait, or a lock whose middle is far from the node's line.
+                let is_distant_lock = form == "lock" && (bar.top + 2.0 - y).abs() > 8.0;
+                if form == "wait" || is_distant_lock {
                     let (left, right) = bar.x;
                     occupied.areas.push(Area { left, top: bar.top, right, bottom: bar.top + bar.tall });
                 }
@@ -227,6 +229,7 @@ pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
         // Adding 2^39 keeps the subtraction from borrowing from the priority.
         (priority << 40) + (1 << 39) - width
     });
+    // Waits have priority 0, so they are now at the front.
     let locks_and_leases = pending.split_off(pending.iter().take_while(|bar| bar.priority == 0).count());
     let waits = pending;
 
@@ -269,9 +272,9 @@ fn place_bars<'a>(
         // The first lock is on the line, and the rest alternate below and above it. If the node also has
         // waits, the locks leave room for them in the middle.
         "lock" => {
-            let offset =
-                wait_clearance + 5.0 * if wait_clearance > 0.0 { row / 2 } else { row.div_ceil(2) } as f64;
-            let below = (row % 2 == 1) != (wait_clearance > 0.0);
+            let (steps_out, below) =
+                if has_waits { (row / 2, row.is_multiple_of(2)) } else { (row.div_ceil(2), row % 2 == 1) };
+            let offset = wait_clearance + 5.0 * steps_out as f64;
             (if below { y + offset } else { y - offset } - 2.0, 4.0)
         }
         _ => {

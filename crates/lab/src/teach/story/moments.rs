@@ -66,6 +66,8 @@ impl MomentSearch {
         !self.times.contains(&MomentTime::Ahead)
     }
 
+    /// Sets the moment's condition as a breakpoint. Like the two `run_to_*` functions, this returns
+    /// [`MomentTime::Ahead`] if the search for the moment has to continue.
     fn arm_breakpoint(&mut self, experiment: &mut Experiment, index: usize) -> MomentTime {
         let condition = experiment.document().moments[index].when.as_ref();
         let breakpoints = from_specs(experiment, condition.map_or(&[], slice::from_ref));

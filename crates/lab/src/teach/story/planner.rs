@@ -236,7 +236,8 @@ impl PlanInput<'_> {
             let range = indices_between(segments, from, to);
             // Do not rush through the part that the lookahead has not covered, because it may contain
             // highlights.
-            if !range.is_empty() && (self.is_complete || to < self.end) {
+            let is_covered = self.is_complete || to < self.end;
+            if is_covered && !range.is_empty() {
                 fit_to_budget(&mut segments[range], budget, self.min_speed());
             }
         }

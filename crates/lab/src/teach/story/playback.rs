@@ -158,10 +158,9 @@ impl PlaybackPlan {
         for segment in std::mem::take(&mut self.segments) {
             let is_unreadable = segment.why.is_empty()
                 || (!segment.slow && self.viewing_seconds(segment.from, segment.to) < MIN_READING_SECONDS);
+            let has_same_label = |other: &Segment| other.slow == segment.slow && other.why == segment.why;
             match merged.last_mut() {
-                Some(previous)
-                    if is_unreadable || (previous.slow == segment.slow && previous.why == segment.why) =>
-                {
+                Some(previous) if is_unreadable || has_same_label(previous) => {
                     previous.to = segment.to;
                     if !previous.slow {
                         previous.speed = previous.speed.max(segment.speed);

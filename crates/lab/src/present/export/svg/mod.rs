@@ -159,14 +159,13 @@ pub fn space_time(diagram: &SpaceTime, legend: &[LegendEntry], title: &str, past
         draw_lane(&mut out, lane, diagram.to, &x, y(lane.node));
     }
     let labels = intervals::draw(&mut out, diagram, &x, &y);
-    let in_past = |event: u64| past.binary_search(&event).is_ok();
+    let is_faded = |event: u64| !past.is_empty() && past.binary_search(&event).is_err();
     for arrow in &diagram.arrows {
-        let faded = !past.is_empty() && (!in_past(arrow.event) || !in_past(arrow.cause));
+        let faded = is_faded(arrow.event) || is_faded(arrow.cause);
         draw_arrow(&mut out, arrow, legend, &x, &y, if faded { FADED } else { "" });
     }
     for dot in diagram.events.iter().filter(|dot| dot.node != NO_NODE) {
-        let faded = !past.is_empty() && !in_past(dot.event);
-        let attributes = if faded { FADED } else { "" };
+        let attributes = if is_faded(dot.event) { FADED } else { "" };
         out.circle((x(dot.time), y(dot.node)), 2.0, INK, "none", attributes);
     }
     // Faults and actions belong to no node, so they cross all lanes.
