@@ -19,7 +19,7 @@ pub fn to_strict(text: &str) -> String {
     // The position of the most recent byte that is neither whitespace nor part of a comment.
     let mut previous = None::<usize>;
     // Whether that byte comes right after a value. This keeps `[,]` and `[1,,]` invalid.
-    let mut follows_value = false;
+    let mut previous_follows_value = false;
     let mut index = 0;
     while index < bytes.len() {
         if let Some(length) = comment_length(&bytes[index..]) {
@@ -37,14 +37,16 @@ pub fn to_strict(text: &str) -> String {
         let byte = bytes[index];
         if !byte.is_ascii_whitespace() {
             let is_closing = b"]}".contains(&byte);
-            if let Some(comma) = previous
-                && bytes[comma] == b','
-                && follows_value
+            // A trailing comma is one between a value and a closing bracket.
+            if let Some(previous_index) = previous
+                && bytes[previous_index] == b','
+                && previous_follows_value
                 && is_closing
             {
-                bytes[comma] = b' ';
+                bytes[previous_index] = b' ';
             }
-            follows_value = previous.is_some_and(|previous| !b"[{,:".contains(&bytes[previous]));
+            // The current byte becomes the previous one. It follows a value unless it follows `[{,:`.
+            previous_follows_value = previous.is_some_and(|previous| !b"[{,:".contains(&bytes[previous]));
             previous = Some(index);
         }
         index += if byte == b'"' { string_length(&bytes[index..]) } else { 1 };

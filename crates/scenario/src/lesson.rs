@@ -187,8 +187,8 @@ pub fn from_scenario(scenario: &Scenario) -> Option<Lesson> {
 pub fn step_document(document: &Map<String, Value>, overrides: &Map<String, Value>) -> Map<String, Value> {
     let metadata = ["version", "title", "notes", "topics"];
     let inherited = document.iter().filter(|(name, _)| {
-        metadata.contains(&name.as_str())
-            || (RUN_FIELDS.contains(&name.as_str()) && !overrides.contains_key(*name))
+        let is_inherited_run_field = RUN_FIELDS.contains(&name.as_str()) && !overrides.contains_key(*name);
+        metadata.contains(&name.as_str()) || is_inherited_run_field
     });
     inherited.chain(overrides).map(|(name, value)| (name.clone(), value.clone())).collect()
 }

@@ -160,6 +160,7 @@ pub fn extract_json(link: &str) -> Result<Option<String>, BrokenLink> {
     }
     let payload = payload.unwrap_or("");
     if check.len() < CHECK_DIGITS {
+        // If any check digits arrived, the cut came after the payload.
         let payload_is_complete = !check.is_empty();
         // Base64 decodes in groups of four characters, so drop an incomplete last group.
         let usable_length = if payload_is_complete { payload.len() } else { payload.len() / 4 * 4 };
@@ -219,6 +220,7 @@ fn inflate(compressed: &[u8]) -> (Vec<u8>, InflateStatus) {
             _ if written > limits::DOCUMENT_BYTES => InflateStatus::TooLarge,
             TINFLStatus::HasMoreOutput => continue,
             TINFLStatus::Done if read == compressed.len() => InflateStatus::Complete,
+            // The stream is invalid or incomplete, or other bytes follow its end.
             _ => InflateStatus::Corrupt,
         };
         output.truncate(written.min(limits::DOCUMENT_BYTES));

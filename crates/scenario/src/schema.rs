@@ -111,6 +111,7 @@ fn settings(algorithm: &AlgorithmDecl, names: &ProductNames) -> Value {
     for alias in &names.aliases {
         // Products spell values in many ways, so the schema leaves checking them to validation.
         let mut schema = json!({"type": ["string", "number", "boolean"]});
+        // An alias that is also a parameter's id keeps that parameter's documentation.
         match algorithm.params.iter().find(|decl| decl.id == alias.name).map(param_schema) {
             Some(declared) => {
                 ["title", "description", "default"].iter().for_each(|key| schema[key] = declared[key].clone())
@@ -243,6 +244,7 @@ fn target(name: &str) -> Value {
         "link" => json!({"type": "string", "pattern": format!("^{endpoint}<?>{endpoint}$")}),
         "message" => json!({"type": "string", "pattern": "^[A-Za-z]+[1-9][0-9]*>[A-Za-z]+[1-9][0-9]*@[0-9]"}),
         "all" => json!({"const": true}),
+        // The remaining fields are `zone` and `role`.
         _ => json!({"type": "string", "maxLength": limits::NAME_CHARS}),
     }
 }

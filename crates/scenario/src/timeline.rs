@@ -110,8 +110,9 @@ impl Target {
         // This loop does the reading, and the `match` after it does the writing.
         for name in TARGET_FIELDS {
             let Some(value) = visitor.input(name).filter(|value| !value.is_null()) else { continue };
-            // Skip the field if an earlier one set the target. `"all": false` selects nothing.
-            if *self != Self::None || (name == "all" && value == &Value::Bool(false)) {
+            let has_target = *self != Self::None;
+            let selects_nothing = name == "all" && value == &Value::Bool(false);
+            if has_target || selects_nothing {
                 continue;
             }
             *self = Self::empty_for_field(name);
@@ -125,8 +126,10 @@ impl Target {
             }
         }
         match self.content() {
+            // `Target::None` has no field.
             ("", _) => {}
             (name, Some(content)) => visitor.write(name, content),
+            // `Target::All` is written as `"all": true`.
             (name, None) => visitor.write(name, &mut true),
         }
     }
@@ -145,7 +148,8 @@ impl Target {
         }
     }
 
-    /// Returns the name and value of the target's JSON field. `None` and `All` carry no value.
+    /// Returns the name and value of the target's JSON field. `All` has no value, and `None` has neither a
+    /// value nor a name.
     fn content(&mut self) -> (&'static str, Option<&mut dyn Field>) {
         match self {
             Self::None => ("", None),

@@ -99,6 +99,7 @@ fn segments(url: &str) -> impl Iterator<Item = &str> {
         // A second `?` usually comes from a tool that appended its own query, so it separates parameters. But
         // if the value is itself a URL, the `?` belongs to that URL.
         let has_nested_url = part.contains("://");
+        // One of the two is always empty, and the filter below drops it.
         let (splittable, intact) =
             if has_nested_url { ("", part.trim_start_matches('?')) } else { (part, "") };
         splittable.split('?').chain([intact]).filter(|part| !part.is_empty())

@@ -152,9 +152,11 @@ fn parse_failures(files: &[String], report: &str) -> Vec<Failure> {
         let failure = |test_name: &str| Failure { file: file.clone(), test_name: test_name.into() };
         let events: Vec<&str> =
             report.lines().filter_map(|line| line.strip_prefix(file)?.strip_prefix('\t')).collect();
-        if events.contains(&"ended") && !events.contains(&"broke") {
+        let ran_to_completion = events.contains(&"ended") && !events.contains(&"broke");
+        if ran_to_completion {
             failures.extend(events.iter().filter_map(|event| event.strip_prefix("failed\t")).map(failure));
         } else {
+            // An empty test name stands for the whole file.
             failures.push(failure(""));
         }
     }

@@ -82,6 +82,7 @@ fn measure_modules() -> Result<Vec<ModuleRow>> {
     let shared_path = parts.get(SHARED_PART).ok_or("the WebAssembly in dist/ has not been split")?;
     let shared_size = measure(shared_path)?.brotli;
     for (name, path) in parts {
+        // A system is downloaded with the shared part, so its own part gets the rest of the limit.
         let limit = if name == SHARED_PART { SYSTEM_LIMIT } else { SYSTEM_LIMIT.saturating_sub(shared_size) };
         rows.push(ModuleRow { name, sizes: measure(&path)?, limit });
     }

@@ -50,6 +50,7 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
     let scenario = args.scenario.load()?.scenario;
     let mut experiment = Experiment::open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
     let title = if scenario.title.is_empty() { "netsplit" } else { &scenario.title };
+    // Without `--until`, the stage is drawn at the same representative moment as a gallery thumbnail.
     if args.format == Format::Stage && args.until.is_none() {
         experiment.disable_snapshots();
         let frame = experiment.seek_to_thumbnail();

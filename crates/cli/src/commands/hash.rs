@@ -52,7 +52,7 @@ pub(crate) fn run(args: &HashArgs) -> Result<(), Failure> {
         let bytes = key_bytes(key)?;
         let value: i64 = match args.function {
             Function::CassandraMurmur3 => cassandra_murmur3_token(&bytes),
-            Function::KafkaMurmur2 if bucket_count > 0 => kafka_partition(&bytes, bucket_count).into(),
+            Function::KafkaMurmur2 if args.buckets.is_some() => kafka_partition(&bytes, bucket_count).into(),
             Function::KafkaMurmur2 => kafka_murmur2(&bytes).into(),
             Function::RedisSlot => redis_slot(&bytes).into(),
             Function::Crc16Xmodem => crc16(&bytes).into(),

@@ -129,7 +129,8 @@ impl<M: ObjectModel> ObjectCollector<M> {
 
         let object_index = self.object_index(key);
         let object = &mut self.objects[object_index];
-        object.has_key_field |= object.key.is_some() && !has_inline_key;
+        let key_is_from_field = object.key.is_some() && !has_inline_key;
+        object.has_key_field |= key_is_from_field;
         if object.calls.len() >= MAX_CALLS {
             object.calls = Vec::new();
             object.overflowed = true;
@@ -157,7 +158,8 @@ impl<M: ObjectModel> ObjectCollector<M> {
         let key_field = record::key(record);
         record::check_completion_key(key_field.as_deref(), object.key.as_deref(), pending.line)?;
 
-        self.counts.add_completion(record_type, !BLIND_WRITES.contains(&function));
+        let observes_state = !BLIND_WRITES.contains(&function);
+        self.counts.add_completion(record_type, observes_state);
         if record_type == RecordType::Info {
             self.processes_in_doubt.insert(process);
             return Ok(());
@@ -191,7 +193,10 @@ impl<M: ObjectModel> ObjectCollector<M> {
         // The first action replaces the invocation's, which had no result. Any others become new calls with
         // the same start and end.
         let mut actions = M::parse_completion(&invoked, result, &mut self.symbols)?.into_iter();
-        let Some(first_action) = actions.next() else { return Ok(()) };
+        let Some(first_action) = actions.next() else {
+            // The result is ambiguous, so the call's outcome stays unknown.
+            return Ok(());
+        };
         call.action = first_action;
         call.end = End::Done(self.position);
         lines.completion = line;
@@ -248,8 +253,9 @@ impl<M: ObjectModel> ObjectCollector<M> {
                 self.uses_inline_keys = Some(true);
             }
         }
+        let assumes_inline_keys = self.uses_inline_keys.unwrap_or(true);
         match pair {
-            Some((key, value)) if self.uses_inline_keys != Some(false) => {
+            Some((key, value)) if assumes_inline_keys => {
                 Invocation { key: Some(key.to_text()), value, has_inline_key: true }
             }
             _ => Invocation { key: None, value, has_inline_key: false },

@@ -166,6 +166,7 @@ fn unexpected_element<M: ObjectModel>(violation: &Violation<M>, symbols: &mut Sy
     };
 
     let has_failed = |call: usize| matches!(calls[call].end, End::Failed(_));
+    // Find an observed element whose insertions all failed. This includes one with no insertion at all.
     let element = calls[violation.operation_calls(violation.violating_call)]
         .iter()
         .flat_map(|call| M::observed_elements(&call.action))

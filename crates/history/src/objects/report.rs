@@ -50,7 +50,7 @@ pub(super) fn check_objects<M: ObjectModel>(
                 undecided.push(UndecidedKey::out_of_steps(object.key, max_steps));
                 continue;
             }
-            Verdict::Violated { op } => op,
+            Verdict::Violated { op: call_index } => call_index,
         };
         let violation = Violation { model: &model, calls: &calls, lines: &lines, violating_call };
         let mut witness = None;

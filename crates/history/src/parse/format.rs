@@ -22,6 +22,7 @@ impl Format {
     /// Detects the format from the start of a history. Returns `None` if no format matches.
     pub(super) fn detect(preview: &str) -> Option<Self> {
         let content = preview.trim_start_matches(|c: char| c.is_whitespace() || matches!(c, '[' | '(' | ','));
+        // JSON Lines has no list around its records, so its very first character is a brace.
         let starts_with_record = preview.trim_start().starts_with('{');
         match content.chars().next() {
             Some('{') if !is_json_object(content[1..].trim_start()) => Some(Self::Edn),

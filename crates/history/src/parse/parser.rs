@@ -373,7 +373,10 @@ impl Parser<'_> {
         let code_point = if is_high_surrogate && self.text[self.position..].starts_with("\\u") {
             self.position += 2;
             let low_surrogate = self.parse_code_unit()?;
-            0x10000 + ((unit - 0xd800) << 10) + (low_surrogate.wrapping_sub(0xdc00) & 0x3ff)
+            // Each surrogate holds 10 bits of the code point's offset from U+10000.
+            let high_bits = unit - 0xd800;
+            let low_bits = low_surrogate.wrapping_sub(0xdc00) & 0x3ff;
+            0x10000 + (high_bits << 10) + low_bits
         } else {
             unit
         };
@@ -426,7 +429,8 @@ fn canonical_float(text: &str) -> Option<String> {
     const EXACT_INTEGER_LIMIT: f64 = 9e15;
 
     let number: f64 = text.parse().ok().filter(|number: &f64| number.is_finite())?;
-    let is_integer = number.fract().abs() < f64::MIN_POSITIVE && number.abs() < EXACT_INTEGER_LIMIT;
+    let has_zero_fraction = number.fract().abs() < f64::MIN_POSITIVE;
+    let is_integer = has_zero_fraction && number.abs() < EXACT_INTEGER_LIMIT;
     Some(if is_integer { (number as i64).to_string() } else { number.to_string() })
 }
 

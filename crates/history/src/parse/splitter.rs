@@ -108,7 +108,8 @@ impl<'a> Splitter<'a> {
             let available = self.input.fill_buf().map_err(|error| read_error(self.line, &error))?;
             let Some(&byte) = available.first() else { return Ok(None) };
             in_comment = if in_comment { byte != b'\n' } else { syntax == Syntax::Edn && byte == b';' };
-            if !(in_comment || byte.is_ascii_whitespace() || b",[]()".contains(&byte)) {
+            let is_in_gap = in_comment || byte.is_ascii_whitespace() || b",[]()".contains(&byte);
+            if !is_in_gap {
                 return Ok(Some(self.line));
             }
             self.input.consume(1);

@@ -44,9 +44,12 @@ impl Clients {
                 (name, "the nemesis is no client".to_owned())
             }
             (Some(Process::Name(name)), Err(reason)) => (name, reason),
-            (_, operation) => return operation.map(Some),
+            (_, Ok(operation)) => return Ok(Some(operation)),
+            // A numbered or anonymous process is always a client, so its invalid record is an error.
+            (Some(Process::Number(_)) | None, Err(reason)) => return Err(reason),
         };
-        if self.names.contains(name) {
+        let is_known_client = self.names.contains(name);
+        if is_known_client {
             return Err(format!("process {name}: {reason}"));
         }
         self.skipped_records += 1;

@@ -76,7 +76,9 @@ fn failed_write_observed(violation: &Violation) -> Option<Hint> {
 /// result, so it accepts histories that this checker rejects.
 fn null_read(findings: &Findings, violation: &Violation) -> Option<Hint> {
     let Action::Read(observed_id) = violation.last.action else { return None };
-    if findings.kind != Kind::Register || findings.value_text(observed_id, &violation.names) != "null" {
+    let is_null_register_read =
+        findings.kind == Kind::Register && findings.value_text(observed_id, &violation.names) == "null";
+    if !is_null_register_read {
         return None;
     }
     let line = violation_line(violation);

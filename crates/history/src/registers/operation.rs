@@ -90,7 +90,12 @@ impl OperationRecord {
 /// Splits a value of the form `[key, value]`. The value of a compare-and-set is a pair anyway, so it includes a
 /// key only if it has the form `[key, [expected, new]]`.
 fn split_inline_key(pair: &Value, function: Function) -> Option<(&Value, &Value)> {
-    pair.as_pair().filter(|(_, value)| function != Function::Cas || value.as_pair().is_some())
+    let (key, value) = pair.as_pair()?;
+    let has_inline_key = match function {
+        Function::Cas => value.as_pair().is_some(),
+        Function::Read | Function::Write | Function::Append => true,
+    };
+    has_inline_key.then_some((key, value))
 }
 
 #[cfg(test)]

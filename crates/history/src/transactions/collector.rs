@@ -81,7 +81,8 @@ impl TransactionCollector {
         }
     }
 
-    /// Parses a record's steps into `self.steps`, and returns whether the record has any.
+    /// Parses a record's steps into `self.steps`. Returns whether its `value` is a valid list of steps, which
+    /// may be empty. That is false for null, and for the error message of an unsuccessful transaction.
     fn parse_steps(&mut self, record: &Value, record_type: RecordType) -> Result<bool, String> {
         let History { object, initial, symbols, .. } = &mut self.history;
         let value = record::value(record);
@@ -184,7 +185,8 @@ impl TransactionCollector {
             .enumerate()
             .filter(|(_, (_, invocation_value))| steps_match(invocation_value, completion_value));
         let (index, _) = candidates.next()?;
-        if !has_steps && candidates.next().is_some() {
+        let is_ambiguous = !has_steps && candidates.next().is_some();
+        if is_ambiguous {
             return None;
         }
         self.pending_anonymous.remove(index).map(|(pending, _)| pending)
@@ -240,10 +242,12 @@ impl Collector for TransactionCollector {
         let process = Process::optional(record)?;
         // An invalid type is reported only after filtering, because the nemesis may write anything.
         let record_type = RecordType::from_record(record);
-        let has_steps =
-            record_type.as_ref().map_or(Ok(false), |&record_type| self.parse_steps(record, record_type));
+        let parse_result = match &record_type {
+            Ok(record_type) => self.parse_steps(record, *record_type),
+            Err(_) => Ok(false),
+        };
         let clients = &mut self.history.clients;
-        let Some(has_steps) = clients.filter_operation(process.as_ref(), has_steps, line)? else {
+        let Some(has_steps) = clients.filter_operation(process.as_ref(), parse_result, line)? else {
             return Ok(());
         };
         let record_type = record_type?;

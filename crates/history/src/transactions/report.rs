@@ -221,8 +221,9 @@ impl ModelReport for TransactionReport {
         let model = if *object == Object::List { Model::ListAppend } else { Model::RwRegister };
         let ruled_out = self.findings.ruled;
         let weakest_violated = ruled_out.weakest();
+        let is_violated = |level: &Level| !ruled_out.allows(*level);
         let also_violated =
-            Level::all().filter(|level| !ruled_out.allows(*level) && !weakest_violated.contains(level));
+            Level::all().filter(|level| is_violated(level) && !weakest_violated.contains(level));
         let anomalies: Value = self
             .findings
             .anomalies

@@ -78,6 +78,8 @@ impl Validator<'_> {
             // The name is a parameter id. If the product uses the same name, accept its spelling of values
             // too.
             let converted = match aliases.first() {
+                // `read` accepts any string for a choice, so a choice is always converted. Any other value
+                // is converted only if it does not already have the parameter's type.
                 Some(alias) if is_choice(decl) || decl.read(value).is_none() => {
                     parse_config_value(decl, &text, &alias.unit)
                 }
@@ -113,7 +115,8 @@ impl Validator<'_> {
         } else {
             self.check_param(path, decl, &value);
         }
-        Some(if self.problems.count() == problems_before { vec![(&decl.id, value)] } else { Vec::new() })
+        let is_valid = self.problems.count() == problems_before;
+        Some(if is_valid { vec![(&decl.id, value)] } else { Vec::new() })
     }
 
     /// Checks an object of canonical parameters. Suggestions for an unknown name include the product names.

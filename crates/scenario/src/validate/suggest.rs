@@ -59,5 +59,7 @@ fn edit_distance(a: &str, b: &str) -> usize {
         }
         rows.rotate_left(1);
     }
-    rows[1][b.len()]
+    // After the rotation, the last row that was computed is in the middle.
+    let [_, last_row, _] = &rows;
+    last_row[b.len()]
 }

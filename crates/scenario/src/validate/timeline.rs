@@ -126,6 +126,7 @@ impl Validator<'_> {
                 self.check_one_of(&field_path(&path, "kind"), kind, "problem-a-fault", &kinds)
             });
             match kind {
+                // The kind is missing or unknown, so only the target can be checked.
                 None => self.check_targets(&path, map),
                 Some(CHAOS) => self.check_chaos(&path, map),
                 Some(kind) => {
@@ -163,6 +164,7 @@ impl Validator<'_> {
         for (name, value) in map {
             let param_path = field_path(path, name);
             match fault.params.iter().find(|param| param.id == *name) {
+                // The fields common to all faults have already been checked.
                 _ if FAULT_FIELDS.contains(&name.as_str()) => {}
                 Some(param) => self.check_param(&param_path, param, value),
                 None => self.report_unknown("unknown_field", &param_path, "problem-a-field", name, &known),
@@ -329,8 +331,8 @@ impl Validator<'_> {
                 self.report("missing", &node_path, "problem-missing", "the name of a node");
             }
             (NodeUse::New, Some(node)) => self.check_new_node(&node_path, node, algorithm),
-            (_, Some(node)) => drop(self.check_node(&node_path, node)),
-            (_, None) => {}
+            (NodeUse::Optional | NodeUse::Required, Some(node)) => drop(self.check_node(&node_path, node)),
+            (NodeUse::No | NodeUse::Optional, None) => {}
         }
         let mut known = vec!["at", "kind"];
         known.extend((action.node != NodeUse::No).then_some("node"));

@@ -220,9 +220,11 @@ impl<'a> Validator<'a> {
         let accepted = format!("a whole number from {min} to {max}");
         match value.as_i64() {
             Some(number) if number >= min && number <= max => return Some(number),
-            None if value.as_u64().is_none() => self.report_wrong_type(path, value, &accepted),
-            // This includes integers that are too large for `i64`.
-            _ => self.report_out_of_range(path, &json::compact(value), &accepted),
+            // An integer that is outside the bounds, or even too large for `i64`.
+            _ if value.is_i64() || value.is_u64() => {
+                self.report_out_of_range(path, &json::compact(value), &accepted)
+            }
+            _ => self.report_wrong_type(path, value, &accepted),
         }
         None
     }

@@ -79,7 +79,8 @@ impl Validator<'_> {
         for (index, value) in self.check_list("moments", value, 0, limits::MOMENTS).iter().enumerate() {
             let path = format!("moments[{index}]");
             let Some(map) = self.check_object(&path, value, &field_names::<Moment>()) else { continue };
-            if map.contains_key("at") == map.contains_key("when") {
+            let has_both_or_neither = map.contains_key("at") == map.contains_key("when");
+            if has_both_or_neither {
                 self.report("conflict", &path, "problem-when", "at or when");
             }
             if let Some(time) = map.get("at") {

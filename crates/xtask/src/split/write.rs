@@ -77,10 +77,13 @@ impl<'a> Writer<'a> {
                 if callee_part == caller_part {
                     continue;
                 }
+                // A part reaches all outside code through the main module, which exports the callee or
+                // its stub.
                 if caller_part.is_some() {
                     exported_to_parts.insert(callee);
                 }
-                if callee_part.is_some() && !stub_slots.contains_key(&callee) {
+                let needs_new_slot = callee_part.is_some() && !stub_slots.contains_key(&callee);
+                if needs_new_slot {
                     stub_slots.insert(callee, vec![first_new_slot + appended_to_table.len() as u32]);
                     appended_to_table.push(callee);
                 }
@@ -140,6 +143,7 @@ impl<'a> Writer<'a> {
     /// Builds the stub for `function`. It loads the function's part, which overwrites the table slot, and
     /// then forwards its arguments to the function in that slot.
     fn stub(&self, function: u32, new_type_index: u32, need_index: u32) -> Function {
+        // Only functions in parts get a stub, and any of a function's slots leads to it.
         let part = self.plan.part_of(function).unwrap_or_default();
         let slot = self.stub_slots[&function][0];
         let signature = &self.module.types[self.module.function_types[function as usize] as usize];
