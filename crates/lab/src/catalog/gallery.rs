@@ -117,10 +117,10 @@ pub fn localize(scenario: &mut Scenario) {
     // The story may have changed since the link was created.
     let same_trigger = |(old, new): (&Moment, &Moment)| (old.at, &old.when) == (new.at, &new.when);
     let step_count = |lesson: &Option<Value>| Some(lesson.as_ref()?.get("steps")?.as_array()?.len());
-    if scenario.moments.len() != translated.moments.len()
-        || !scenario.moments.iter().zip(&translated.moments).all(same_trigger)
-        || step_count(&scenario.lesson) != step_count(&translated.lesson)
-    {
+    let has_same_moments = scenario.moments.len() == translated.moments.len()
+        && scenario.moments.iter().zip(&translated.moments).all(same_trigger);
+    let is_same_story = has_same_moments && step_count(&scenario.lesson) == step_count(&translated.lesson);
+    if !is_same_story {
         return;
     }
     scenario.title = translated.title;

@@ -1,4 +1,7 @@
 //! Decides whether faults, actions or the network's own settings break the assumptions of a promise.
+//!
+//! Each assumption is a [`Condition`], such as "no disk is lost". A condition lists the kinds of fault and
+//! action that break it.
 
 use netsplit_sim::declare::{Condition, Promise, Settings, Value};
 use netsplit_sim::network::{Profile, Transport};
@@ -36,21 +39,31 @@ fn is_broken_by_network(experiment: &Experiment, conditions: &[Condition]) -> bo
     experiment.simulation.core().network.profiles.iter().any(breaks) && any_server_link(experiment, &breaks)
 }
 
+/// Whether a link's own latency or loss rate breaks the condition.
 fn link_breaks(experiment: &Experiment, link: &Profile, condition: Condition) -> bool {
-    let is_datagram = link.transport == Transport::Datagram;
     if condition == Condition::DelaysBounded {
-        // A system's `timeout` is the bound that it assumes for a round trip.
-        let timeout = experiment.instance().settings().duration("timeout");
-        let reorder_delay = if is_datagram && link.reorder > 0.0 { link.reorder_by } else { 0 };
-        // A timeout of 0 means that there is none. One direction may take half of the round trip.
-        return timeout > 0 && link.latency.sample(P999_DRAW).saturating_add(reorder_delay) > timeout / 2;
+        return exceeds_delay_bound(experiment, link);
     }
     // A lossy link counts as a permanent `loss` fault, unless a stream transport retransmits what it drops.
-    is_datagram && link.loss > 0.0 && condition.broken_by().contains(&"loss")
+    let loses_messages = link.transport == Transport::Datagram && link.loss > 0.0;
+    loses_messages && condition.broken_by().contains(&"loss")
+}
+
+/// Whether the slowest messages on a link (the 99.9th percentile) take longer than the system assumes.
+fn exceeds_delay_bound(experiment: &Experiment, link: &Profile) -> bool {
+    // A system's `timeout` is the bound that it assumes for a round trip, or 0 if it assumes none.
+    let round_trip_bound = experiment.instance().settings().duration("timeout");
+    if round_trip_bound == 0 {
+        return false;
+    }
+    let reorders_messages = link.transport == Transport::Datagram && link.reorder > 0.0;
+    let reorder_delay = if reorders_messages { link.reorder_by } else { 0 };
+    let one_way_delay = link.latency.sample(P999_DRAW).saturating_add(reorder_delay);
+    one_way_delay > round_trip_bound / 2
 }
 
 /// Whether the scenario's network and disks are too slow or lossy for the promise, even without faults.
-pub(crate) fn is_network_too_slow(experiment: &Experiment, promise: &Promise) -> bool {
+pub(crate) fn is_too_slow_or_lossy(experiment: &Experiment, promise: &Promise) -> bool {
     if is_broken_by_network(experiment, promise.assuming) {
         return true;
     }
@@ -85,22 +98,35 @@ pub(crate) fn has_failing_backend(experiment: &Experiment, promise: &Promise) ->
 
 /// Whether a fault breaks one of the conditions.
 pub(crate) fn fault_breaks(experiment: &Experiment, fault: &FaultBlock, conditions: &[Condition]) -> bool {
-    let is_process_kill = || {
-        // Chaos faults are numbered after the scenario's own.
-        let scripted_faults = &experiment.scenario.faults;
-        let scripted = scripted_faults.get(fault.index).cloned();
-        let from_chaos = || experiment.chaos_faults().into_iter().nth(fault.index - scripted_faults.len());
-        fault.kind == "crash" && !scripted.or_else(from_chaos).is_some_and(|fault| cuts_power(&fault))
-    };
-    let stays_down = fault.kind == "crash" && fault.to >= experiment.duration();
-    // Two crashes are harmless: one without a restart under `NoRestart`, and one that kills only the process
-    // under a condition that tolerates it.
-    let breaks = |condition: &Condition| {
-        condition.broken_by().contains(&fault.kind.as_str())
-            && !(*condition == Condition::NoRestart && stays_down)
-            && !(condition.survives_process_kill() && is_process_kill())
-    };
-    !fault.no_effect && conditions.iter().any(breaks)
+    if fault.no_effect {
+        return false;
+    }
+    conditions.iter().any(|condition| {
+        let is_listed = condition.broken_by().contains(&fault.kind.as_str());
+        is_listed && !is_tolerated_crash(experiment, fault, *condition)
+    })
+}
+
+/// Whether the fault is a kind of crash that the condition allows, although other crashes break it.
+fn is_tolerated_crash(experiment: &Experiment, fault: &FaultBlock, condition: Condition) -> bool {
+    if fault.kind != "crash" {
+        return false;
+    }
+    let stays_down = fault.to >= experiment.duration();
+    if condition == Condition::NoRestart && stays_down {
+        return true;
+    }
+    condition.survives_process_kill() && keeps_power_on(experiment, fault)
+}
+
+/// Whether a crash kills only the process, and leaves its machine running.
+fn keeps_power_on(experiment: &Experiment, crash: &FaultBlock) -> bool {
+    // A `FaultBlock` has no parameters, so look up the original. Chaos faults are numbered after the
+    // scenario's own.
+    let scripted_faults = &experiment.scenario.faults;
+    let scripted = scripted_faults.get(crash.index).cloned();
+    let from_chaos = || experiment.chaos_faults().into_iter().nth(crash.index - scripted_faults.len());
+    scripted.or_else(from_chaos).is_none_or(|original| !cuts_power(&original))
 }
 
 /// Whether one of the conditions was broken at or before `time` (ns).

@@ -93,7 +93,10 @@ pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact 
     let long_wait = requests.long_wait_threshold();
     let mut waits = requests.waits;
     // Drop the pending requests that may yet be answered in the usual time.
-    waits.retain(|wait| wait.answered || wait.end() < to || wait.lasted > long_wait);
+    waits.retain(|wait| {
+        let has_ended = wait.answered || wait.end() < to;
+        has_ended || wait.lasted > long_wait
+    });
 
     // The totals cover the whole run, so that they agree with the verdict and the report.
     let acked_writes = Requests::since(experiment, 0).acked_writes;
@@ -273,7 +276,10 @@ impl LullDetector {
         // A request that began more than `longest_delay` before the stall cannot overlap it.
         let first_candidate = delayed_before(stall.from.saturating_sub(self.longest_delay));
         for (wait, client) in &self.delayed[first_candidate..delayed_before(stall.to)] {
-            is_unaffected[*client] &= wait.end() < stall.from;
+            let overlaps_stall = wait.end() >= stall.from;
+            if overlaps_stall {
+                is_unaffected[*client] = false;
+            }
         }
         let newly_delayed = delayed_before(stall.to) - delayed_before(stall.from);
         newly_delayed < MIN_DELAYED_REQUESTS && is_unaffected.contains(&true)

@@ -10,7 +10,7 @@ use netsplit_checker::{Event, Outcome};
 use netsplit_sim::declare::{Aspect, Condition};
 use netsplit_sim::small;
 
-use crate::check::assumptions::{fault_breaks, has_failing_backend, is_network_too_slow};
+use crate::check::assumptions::{fault_breaks, has_failing_backend, is_too_slow_or_lossy};
 use crate::check::grade::Grade;
 use crate::check::period::Period;
 use crate::check::promises::Evidence;
@@ -58,10 +58,12 @@ pub(super) fn find_stalls(experiment: &Experiment) -> (Vec<Stall>, usize) {
         let time = record.time;
         match &record.what {
             Event::Invoke(_) => {
-                if pending_count == 0 && time.saturating_sub(last_completion) > MAX_RETRY_GAP {
+                let had_given_up = pending_count == 0 && time.saturating_sub(last_completion) > MAX_RETRY_GAP;
+                if had_given_up {
                     stalls.extend(current.take().map(|stall| stall.ended_at(last_completion)));
                 }
-                current.get_or_insert(Stall::starting_at(time)).first_invoke.get_or_insert(index);
+                let stall = current.get_or_insert(Stall::starting_at(time));
+                stall.first_invoke.get_or_insert(index);
                 pending_count += 1;
             }
             Event::Complete { outcome, .. } => {
@@ -69,6 +71,7 @@ pub(super) fn find_stalls(experiment: &Experiment) -> (Vec<Stall>, usize) {
                 last_completion = time;
                 if matches!(outcome, Outcome::Ok(_)) {
                     success_count += 1;
+                    // A success ends the stall. If other requests are still pending, the next one begins.
                     stalls.extend(current.take().map(|stall| stall.ended_at(time)));
                     current = (pending_count > 0).then_some(Stall::starting_at(time));
                 }
@@ -195,7 +198,7 @@ pub(crate) fn unanswered_grade(experiment: &Experiment) -> Option<Grade> {
     let is_excused = experiment.faults().iter().any(is_excusing_fault)
         // A node is down. An `absent` node is a spare that has not joined yet.
         || experiment.simulation.core().nodes.iter().any(|node| !node.up && !node.absent)
-        || is_network_too_slow(experiment, promise)
+        || is_too_slow_or_lossy(experiment, promise)
         || has_failing_backend(experiment, promise)
         || operator_waits(experiment).last().is_some_and(|wait| is_recent(wait.to))
         || !experiment.diagnostics().setting_warnings().is_empty();

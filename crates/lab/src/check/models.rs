@@ -11,7 +11,7 @@ use std::cell::OnceCell;
 use netsplit_checker::live::{LiveChecker, PrefixSummary};
 use netsplit_checker::model::Model;
 use netsplit_checker::session::{self, Guarantee, Undecidable, Verdict};
-use netsplit_checker::staleness::{self, Loss, Replica, UpdateScope};
+use netsplit_checker::staleness::{self, Loss, LostUpdate, Replica, UpdateScope};
 use netsplit_checker::versions::Order;
 use netsplit_checker::witness::witness;
 use netsplit_checker::{History, Record, linear, sequential};
@@ -74,8 +74,8 @@ impl<'a> ModelChecker<'a> {
             "linearizable" => Some(self.check_linearizable(step_budget)),
             "sequential" => Some(self.check_sequential(step_budget)),
             "fresh_reads" => Some(self.check_fresh_reads()),
-            "lost_updates" => Some(self.check_lost_writes(LossCheck::LostUpdates)),
-            "durable" => Some(self.check_lost_writes(LossCheck::Durability)),
+            "lost_updates" => Some(self.check_lost_updates()),
+            "durable" => Some(self.check_durability()),
             "eventual" => self.check_convergence(),
             _ => {
                 let guarantee = Guarantee::ALL.into_iter().find(|guarantee| guarantee.id() == model)?;
@@ -219,24 +219,47 @@ impl<'a> ModelChecker<'a> {
         Evidence { first: report.stale.first().and_then(|stale| self.event_and_time(stale.read)), ..evidence }
     }
 
-    fn check_lost_writes(&self, check: LossCheck) -> Evidence {
+    /// Finds acknowledged writes that an update overwrote without seeing them, or that were ordered behind an
+    /// older version.
+    fn check_lost_updates(&self) -> Evidence {
         let Some(order) = &self.version_order else { return Self::undecided("order") };
-        let Some(losses) = staleness::lost_updates(self.records, order, UpdateScope::Comparisons, &[]) else {
-            return Self::undecided("values");
-        };
-        let is_durability = check == LossCheck::Durability;
-        let lost_writes: Vec<usize> = match surviving_versions(&self.data) {
-            Some(versions) if is_durability => missing_writes(self.history(), self.records, &versions),
-            // A write that is `Gone` is a durability problem, not a lost update.
-            _ => losses.iter().filter(|loss| loss.how != Loss::Gone).map(|loss| loss.write).collect(),
-        };
-        let Some(&first_write) = lost_writes.first() else { return self.kept() };
-        let message = if is_durability { "durable" } else { "lost-updates" };
+        let Some(losses) = self.find_losses(order) else { return Self::undecided("values") };
+        // A write that is `Gone` is a durability problem, not a lost update.
+        let lost_updates: Vec<usize> =
+            losses.iter().filter(|loss| loss.how != Loss::Gone).map(|loss| loss.write).collect();
+        let Some(&first_write) = lost_updates.first() else { return self.kept() };
         Evidence {
             first: self.event_and_time(first_write),
-            undecided: is_durability && self.has_unreadable_disk(),
-            ..self.evidence(message, lost_writes.len() as u64, lost_writes, &[])
+            ..self.evidence("lost-updates", lost_updates.len() as u64, lost_updates, &[])
         }
+    }
+
+    /// Finds acknowledged writes that are missing from the system's surviving versions.
+    fn check_durability(&self) -> Evidence {
+        let Some(order) = &self.version_order else { return Self::undecided("order") };
+        let Some(versions) = surviving_versions(&self.data) else { return Self::undecided("order") };
+        // A write is identified by its key and value, so those must be unique.
+        let has_duplicate_values = self.find_losses(order).is_none();
+        if has_duplicate_values {
+            return Self::undecided("values");
+        }
+        let lost_writes = missing_writes(self.history(), self.records, &versions);
+        let Some(&first_write) = lost_writes.first() else { return self.kept() };
+        Evidence {
+            first: self.event_and_time(first_write),
+            undecided: self.has_unreadable_disk(),
+            ..self.evidence("durable", lost_writes.len() as u64, lost_writes, &[])
+        }
+    }
+
+    /// The acknowledged writes that were lost in any way. Returns `None` if two operations wrote the same
+    /// value to a key.
+    fn find_losses(&self, order: &Order) -> Option<Vec<LostUpdate>> {
+        // Only a compare-and-set counts as an update, because a plain write overwrites on purpose.
+        let scope = UpdateScope::Comparisons;
+        // Without replicas to search, a write is `Gone` only if it is missing from `order`.
+        let no_replicas: &[Replica] = &[];
+        staleness::lost_updates(self.records, order, scope, no_replicas)
     }
 
     /// Finds writes that a client has read and that were lost afterward. Returns `None` if the system does
@@ -254,7 +277,7 @@ impl<'a> ModelChecker<'a> {
     /// Counts the acknowledged writes that were lost in any way. Returns `None` if that cannot be determined.
     pub(super) fn lost_write_count(&self) -> Option<u64> {
         let order = self.version_order.as_ref()?;
-        let mut losses = staleness::lost_updates(self.records, order, UpdateScope::Comparisons, &[])?;
+        let mut losses = self.find_losses(order)?;
         if self.has_topic() {
             // Messages do not overwrite each other, so a late duplicate loses nothing.
             losses.retain(|loss| loss.how == Loss::Gone);
@@ -338,13 +361,4 @@ impl<'a> ModelChecker<'a> {
             ..Evidence::default()
         }
     }
-}
-
-/// The two ways in which an acknowledged write can be lost.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum LossCheck {
-    /// An update overwrote the write without seeing it, or it was ordered behind an older version.
-    LostUpdates,
-    /// The write is no longer stored anywhere.
-    Durability,
 }

@@ -15,7 +15,7 @@ use netsplit_sim::declare::{Aspect, Promise};
 use serde::Serialize;
 
 use crate::catalog::ids::StringId;
-use crate::check::assumptions::{has_failing_backend, is_broken_at, is_network_too_slow};
+use crate::check::assumptions::{has_failing_backend, is_broken_at, is_too_slow_or_lossy};
 use crate::check::grade::Grade;
 use crate::check::invariants::{evidence_for_promise, invariant_results};
 use crate::check::liveness::liveness_evidence;
@@ -83,8 +83,14 @@ impl Evidence {
     fn merge(self, other: Self) -> Self {
         let count = self.count + other.count;
         let undecided = count == 0 && (self.undecided || other.undecided);
-        let other_is_worse = self.count == 0 && (other.count > 0 || (other.undecided && !self.undecided));
-        Self { count, undecided, ..if other_is_worse { other } else { self } }
+        // A violation is worse than an undecided result, which is worse than a kept promise.
+        let other_is_worse = match (self.count, other.count) {
+            (0, 0) => other.undecided && !self.undecided,
+            (0, _) => true,
+            _ => false,
+        };
+        let worse = if other_is_worse { other } else { self };
+        Self { count, undecided, ..worse }
     }
 }
 
@@ -205,7 +211,7 @@ fn promise_evidence(
     let evidence = match promise.aspect {
         Aspect::Liveness => liveness_evidence(experiment, promise.assuming).map(|evidence| {
             let excused = evidence.excused
-                || is_network_too_slow(experiment, promise)
+                || is_too_slow_or_lossy(experiment, promise)
                 || has_failing_backend(experiment, promise);
             Evidence { excused, ..evidence }
         }),

@@ -84,13 +84,14 @@ impl NumberFormat {
             None => (number, None),
         };
         // Some languages separate groups with a narrow space that keyboards lack, so accept any space.
-        let is_separator = |c: char| c == self.group || self.group.is_whitespace() && c.is_whitespace();
+        let is_separator = |c: char| c == self.group || (self.group.is_whitespace() && c.is_whitespace());
         let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
         let mut groups = whole.trim_start_matches('-').split(is_separator);
         let first = groups.next().unwrap_or_default();
         let others: Vec<&str> = groups.collect();
         // A grouped number has no leading zero, so "0.125" is a fraction even in German.
-        let starts_validly = others.is_empty() || (1..=3).contains(&first.len()) && !first.starts_with('0');
+        let is_valid_leading_group = (1..=3).contains(&first.len()) && !first.starts_with('0');
+        let starts_validly = others.is_empty() || is_valid_leading_group;
         let is_valid = is_digits(first)
             && starts_validly
             && others.iter().all(|group| group.len() == 3 && is_digits(group))

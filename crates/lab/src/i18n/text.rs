@@ -47,6 +47,7 @@ fn find(id: &str) -> Option<&'static str> {
         }),
     };
     let (end, starts) = offsets.split_last()?;
+    // Find the first line that does not sort before `id`. It is a match if it begins with `id` and a NUL.
     let index = starts.partition_point(|start| messages.as_bytes()[*start as usize..] < *id.as_bytes());
     let next_start = *starts.get(index + 1).unwrap_or(end);
     let line = &messages[*starts.get(index)? as usize..next_start as usize - 1];

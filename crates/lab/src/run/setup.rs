@@ -119,10 +119,8 @@ fn build_workload(scenario: &Scenario) -> Workload {
 /// The simulator's transport for a document's. `auto` selects the algorithm's default.
 fn resolve_transport(transport: Transport, system: &System) -> network::Transport {
     let default = registry::find(&system.pattern, &system.algorithm).map(default_transport);
-    match (transport, default.unwrap_or_default()) {
-        (Transport::Datagram, _) | (Transport::Auto, Transport::Datagram) => network::Transport::Datagram,
-        _ => network::Transport::Stream,
-    }
+    let resolved = if transport == Transport::Auto { default.unwrap_or_default() } else { transport };
+    if resolved == Transport::Datagram { network::Transport::Datagram } else { network::Transport::Stream }
 }
 
 /// Resolves the latencies that a document sets for individual message kinds, under their current or former

@@ -211,10 +211,11 @@ fn object_finding(
         ("beside", counterexample.redundant.map_or_else(String::new, |index| (index + 1).to_string())),
     ];
 
-    let kind = match object.model {
-        _ if !counterexample.kind.is_empty() => counterexample.kind,
-        Model::Lock => FindingKind::TwoHolders.id(),
-        _ => FindingKind::NoOrder.id(),
+    let kind = if counterexample.kind.is_empty() {
+        // The checker named no kind, so use the generic one for this object.
+        if object.model == Model::Lock { FindingKind::TwoHolders.id() } else { FindingKind::NoOrder.id() }
+    } else {
+        counterexample.kind
     };
     let title_id = format!("finding-{}", kind.replace('_', "-"));
     let sentence_id = if kind == FindingKind::NoOrder.id() {

@@ -165,9 +165,11 @@ pub(crate) fn describe_difference(parent: &Scenario, child: &Scenario) -> String
 #[must_use]
 pub fn describe_edit(before: &Scenario, after: &Scenario) -> String {
     let mut phrases = Vec::new();
+    // `same_setup` compares seeds too, but a new seed has its own label, so leave the seed out.
+    let before_with_new_seed = Scenario { seed: after.seed.clone(), ..before.clone() };
     if before.system.algorithm != after.system.algorithm {
         phrases.push(translate("step-algorithm", &[]));
-    } else if !same_setup(&Scenario { seed: after.seed.clone(), ..before.clone() }, after) {
+    } else if !same_setup(&before_with_new_seed, after) {
         phrases.push(translate("step-setup", &[]));
     } else if before.seed != after.seed {
         phrases.push(translate("step-seed", &[]));

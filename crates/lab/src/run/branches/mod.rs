@@ -222,6 +222,7 @@ impl Branches {
         let result = change(&mut changed)?;
         let from = diff::first_difference(old.document(), changed.document());
         let Some(from) = from.filter(|from| *from <= old.frontier()) else {
+            // Nothing that has been simulated is affected, so no new branch is needed.
             *self.current_mut() = changed;
             return Ok((result, None));
         };

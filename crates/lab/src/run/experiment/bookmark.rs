@@ -87,6 +87,7 @@ impl Experiment {
         }
         // `cursor.events` counts only the events at the cursor's time.
         let target = self.events().saturating_add(cursor.events);
+        // Run one event per pass. `OutOfBudget` means that the event ran and that more may be due.
         while self.events() < target && self.run_until(time, 1) == RunOutcome::OutOfBudget {}
         // No event has moved the clock to the cursor's time.
         if cursor.events == 0 {

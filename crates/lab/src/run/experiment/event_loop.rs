@@ -87,6 +87,7 @@ impl Experiment {
             self.simulation.watch(self.options.watch_invariants);
 
             let limits = if is_recording { self.recording_limits() } else { self.replay_limits() };
+            // Stop just before the next entry, so that the next pass can schedule it.
             let target = next_entry.map_or(until, |time| time - 1).min(limits.until);
             let events_before = self.events();
             let stop = self.simulation.run(target, remaining.min(limits.max_events));
@@ -99,7 +100,8 @@ impl Experiment {
 
             let hit_event_limit = stop == Stop::Events;
             settled = !hit_event_limit && self.now() >= target;
-            if settled && target >= until && next_entry.is_none() {
+            let is_last_batch = target >= until && next_entry.is_none();
+            if settled && is_last_batch {
                 return RunOutcome::Done;
             }
         }

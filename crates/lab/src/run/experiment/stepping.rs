@@ -119,7 +119,8 @@ impl Experiment {
         // The empty placeholder that is left behind collects each event's observations.
         self.stop_conditions.is_collecting = true;
         let mut done = until <= self.now();
-        done |= conditions.arm(self);
+        let is_goal_already_met = conditions.arm(self);
+        done |= is_goal_already_met;
         let last_event = self.events().saturating_add(budget);
         while !done && self.events() < last_event {
             let before = self.cursor();
@@ -127,7 +128,8 @@ impl Experiment {
             let outcome = self.run_until(target, 1);
             let must_stop = conditions.update(self, before, &self.stop_conditions.observations);
             self.stop_conditions.observations.clear();
-            done = must_stop || (outcome == RunOutcome::Done && target >= until) || self.finished();
+            let reached_until = outcome == RunOutcome::Done && target >= until;
+            done = must_stop || reached_until || self.finished();
         }
         conditions.evaluated_at = Some(self.cursor());
         self.stop_conditions = conditions;

@@ -77,12 +77,15 @@ impl LostWriteMonitor {
         // While losses are unreported, a deposed leader may still be acknowledging more writes.
         let has_unreported = previous_count.is_some_and(|count| count > self.reported.len() as u64);
         let is_due = if records.len() > LONG_HISTORY_RECORDS {
-            cause.is_some() && previous_count.is_some()
+            let has_lost_writes_series = previous_count.is_some();
+            cause.is_some() && has_lost_writes_series
         } else {
             cause.is_some() || has_unreported || recorder.samples.len().is_multiple_of(SAMPLES_PER_SEARCH)
         };
-        // If no search is due, the empty data has no versions, so the previous count is returned below.
-        let data = if is_due { simulation.data() } else { StoredData::default() };
+        if !is_due {
+            return LostWritePoll { lost_count: previous_count, violation: None };
+        }
+        let data = simulation.data();
         let Some(versions) = surviving_versions(&data) else {
             return LostWritePoll { lost_count: previous_count, violation: None };
         };
@@ -161,8 +164,11 @@ pub(crate) fn missing_writes(
         let Event::Complete { invoke, outcome: Outcome::Ok(answer) } = &record.what else { return None };
         let call = history.call(record)?;
         // A compare-and-set that returned 0 did not match, so it wrote nothing.
-        let took_effect = !matches!(call, Call::Cas { .. }) || *answer != Some(0);
-        let write = written_version(call).filter(|(key, _)| took_effect && !deleted.contains(key))?;
+        let is_failed_cas = matches!(call, Call::Cas { .. }) && *answer == Some(0);
+        if is_failed_cas {
+            return None;
+        }
+        let write = written_version(call).filter(|(key, _)| !deleted.contains(key))?;
         (!versions.contains(&write)).then_some(*invoke)
     };
     let mut lost: Vec<usize> = records.iter().filter_map(lost_write).collect();
@@ -181,6 +187,7 @@ pub(crate) fn vanished_reads(
     let vanished_read = |record: &Record| {
         let Event::Complete { invoke, outcome: Outcome::Ok(Some(value)) } = record.what else { return None };
         let Call::Read { key } = *history.call(record)? else { return None };
+        // `add` returns true only the first time that it sees a version.
         (!versions.contains(&(key, value)) && seen_versions.add((key, value))).then_some(invoke)
     };
     records.iter().filter_map(vanished_read).collect()

@@ -60,7 +60,8 @@ fn unreachable_keys(history: &History, since: u64) -> Vec<(u64, u64)> {
     for record in &records[start..] {
         let Event::Complete { invoke, outcome } = &record.what else { continue };
         let key = history.call(record).and_then(netsplit_checker::Call::key);
-        let Some(key) = key.filter(|_| *invoke >= start) else { continue };
+        let was_invoked_in_window = *invoke >= start;
+        let Some(key) = key.filter(|_| was_invoked_in_window) else { continue };
         let counts = by_key.get_or_insert_with(key, RequestCounts::default);
         if is_unreached(*outcome) { counts.unreached += 1 } else { counts.reached += 1 }
     }
@@ -69,9 +70,9 @@ fn unreachable_keys(history: &History, since: u64) -> Vec<(u64, u64)> {
         other_keys.reached += counts.reached;
         other_keys.unreached += counts.unreached;
     }
-    if other_keys.reached < MIN_REQUESTS
-        || other_keys.unreached * MIN_RESPONSES_PER_FAILURE > other_keys.reached
-    {
+    let other_keys_are_healthy = other_keys.reached >= MIN_REQUESTS
+        && other_keys.reached >= other_keys.unreached * MIN_RESPONSES_PER_FAILURE;
+    if !other_keys_are_healthy {
         return Vec::new();
     }
     by_key

@@ -65,7 +65,11 @@ impl WriteGaps {
     /// so that time counts only while a write is still in progress.
     pub(crate) fn longest(&self, now: u64, warm_up: u64, stop: Option<u64>) -> Option<WriteOutage> {
         let since = self.since?.max(warm_up);
-        let until = stop.filter(|_| self.open == 0).map_or(now, |stop| stop.max(self.last_end).min(now));
+        let until = match stop {
+            Some(stop) if self.open == 0 => stop.max(self.last_end).min(now),
+            // The clients never stop, or a write is still in progress.
+            _ => now,
+        };
         let current_length = until.saturating_sub(since);
         let ongoing = current_length > self.longest_length;
         let (from_ns, length) =

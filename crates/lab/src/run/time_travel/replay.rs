@@ -38,8 +38,8 @@ impl Replay {
         Self { simulation: snapshot.restore(), scheduled: snapshot.scheduled }
     }
 
-    /// Runs the events that are due up to time `until`, but at most `budget` of them. Returns false if the
-    /// budget ran out.
+    /// Runs the events that are due up to time `until`, but at most `budget` of them. Returns true if it has
+    /// finished, by reaching `until` or a resource limit, and false if the budget ran out first.
     pub(crate) fn run(&mut self, experiment: &Experiment, until: u64, budget: u64) -> bool {
         let last_event = self.simulation.events().saturating_add(budget);
         loop {
@@ -51,17 +51,18 @@ impl Replay {
             let next_entry = experiment.timeline.entries.get(self.scheduled);
             let next_entry_time = next_entry.map(|entry| entry.at).filter(|time| *time <= until);
             // Stop just before the next entry, which is scheduled only when all earlier events have run.
-            let stop = self.simulation.run(next_entry_time.map_or(until, |time| time - 1), remaining);
-            // A resource limit has ended the run.
-            if stop == Stop::Limit {
-                return true;
+            let batch_end = next_entry_time.map_or(until, |time| time - 1);
+            match self.simulation.run(batch_end, remaining) {
+                // A resource limit has ended the run.
+                Stop::Limit => return true,
+                // The budget is used up, which the next pass reports.
+                Stop::Events => {}
+                // Every event up to `batch_end` has run.
+                Stop::Time | Stop::Idle => match next_entry_time {
+                    Some(time) => self.schedule_entries_up_to(experiment, time),
+                    None => return true,
+                },
             }
-            // The budget is used up, which the next pass reports.
-            if stop == Stop::Events {
-                continue;
-            }
-            let Some(time) = next_entry_time else { return true };
-            self.schedule_entries_up_to(experiment, time);
         }
     }
 
@@ -83,6 +84,7 @@ impl Replay {
         let mut observations = Vec::new();
         // Discard the snapshot's pending observations, which its checkpoint already counts.
         self.simulation.drain(&mut observations);
+        // Turn off the optional observations, such as notes. Operations are always observed.
         self.simulation.listen(false);
         let mut done = false;
         while self.simulation.events() < event && !done {
@@ -97,7 +99,8 @@ impl Replay {
     }
 
     /// Like [`Self::run_to_event`], but appends the trace to `records` and the observations to
-    /// `observations`. Returns whether time `until` was reached.
+    /// `observations`. Returns true if it stopped at time `until` or at a resource limit, and false if it
+    /// stopped at `event`.
     pub(crate) fn run_traced(
         &mut self,
         experiment: &Experiment,
@@ -106,11 +109,13 @@ impl Replay {
         records: &mut Vec<Record>,
         mut observations: Option<&mut Vec<Observation>>,
     ) -> bool {
+        // The optional observations, such as notes, are needed only if the caller collects them.
         self.simulation.listen(observations.is_some());
         let mut done = false;
         while self.simulation.events() < event && !done {
             let events_before = self.simulation.events();
             done = self.run(experiment, until, EVENTS_PER_SLICE.min(event - events_before));
+            // Copy this slice's records from the end of the ring buffer, then put them in order.
             let slice_start = records.len();
             let newest_first = self.simulation.core().trace.iter().rev();
             records.extend(newest_first.take_while(|record| record.event > events_before));
