@@ -201,7 +201,10 @@ impl Queue {
             let mean_delay_bits = self.heap.keys().iter().map(delay_bits).sum::<u32>() / count as u32;
             self.calendar.reset(now, mean_delay_bits, count);
             let is_ordinary = |key: u128| (key as u64) >> 63 == Class::Event as u64;
-            self.heap.retain(|key| !is_ordinary(key) || !self.calendar.try_insert(key));
+            self.heap.retain(|key| {
+                let moved_to_calendar = is_ordinary(key) && self.calendar.try_insert(key);
+                !moved_to_calendar
+            });
         }
     }
 
@@ -250,6 +253,7 @@ impl Queue {
                 self.mode = Mode::StaleRoot;
                 top
             }
+            // The heap is empty, or the fast slot holds the earlier key.
             _ if is_no_key(self.fast_slot) || time_of(self.fast_slot) > until => return None,
             _ => std::mem::replace(&mut self.fast_slot, NO_KEY),
         };
@@ -270,6 +274,7 @@ impl Queue {
                 self.heap.pop();
                 top
             }
+            // The heap is empty, or the calendar holds the earlier key.
             _ if is_no_key(self.calendar.first) || time_of(self.calendar.first) > until => return None,
             _ => self.calendar.pop(),
         };

@@ -104,6 +104,7 @@ impl Store {
     }
 
     /// Returns a command's answer if the command has been applied and the answer is still cached.
+    /// The inner `Option` is the answer itself, which is `None` for a write, for example.
     #[must_use]
     pub fn cached_answer(&self, client: u32, number: u64) -> Option<Option<u64>> {
         self.sessions.get(&session_id(client, number))?.answers.get(&number).copied()

@@ -113,7 +113,8 @@ impl TrueTime {
         let residual_error = signed_error(ctx.draw(RESIDUAL_ERROR, poll_number), self.master);
         let drift_error = signed_error(ctx.draw(DRIFT_ERROR, poll_number), self.max_drift(since_poll));
         let reading = clock.saturating_add_signed(residual_error + drift_error);
-        let uncertainty = self.uncertainty(since_poll) >> u32::from(self.halved);
+        let real_uncertainty = self.uncertainty(since_poll);
+        let uncertainty = if self.halved { real_uncertainty / 2 } else { real_uncertainty };
         Interval { earliest: reading.saturating_sub(uncertainty), latest: reading + uncertainty }
     }
 

@@ -82,12 +82,12 @@ impl Engine<'_> {
                 let index = event.position as usize;
                 let edge = if event.kind == EventKind::EntryStart { Edge::Start } else { Edge::End };
                 // Ignore an end that has been rescheduled, or whose fault is not active.
-                let end_version = event.aux;
-                if edge == Edge::End
-                    && (self.core.end_versions[index] != end_version
-                        || !self.core.active.contains(&event.position))
-                {
-                    return false;
+                if edge == Edge::End {
+                    let end_version = event.aux;
+                    let was_rescheduled = self.core.end_versions[index] != end_version;
+                    if was_rescheduled || !self.core.active.contains(&event.position) {
+                        return false;
+                    }
                 }
                 self.core.record(Kind::Schedule, &event);
                 self.run_entry(index, edge);
@@ -107,6 +107,7 @@ impl Engine<'_> {
         }
     }
 
+    /// Completes a disk sync. Returns false if it was discarded, or must wait for a pause or a stall to end.
     fn complete_sync(&mut self, slot: u32, event: Event) -> bool {
         if !self.core.check_runnable(slot) {
             return false;

@@ -206,7 +206,7 @@ impl<N: Node> Cluster<N> {
         }
     }
 
-    /// Delivers an expired timer or a completed job to its node.
+    /// Delivers an expired timer or a completed job to its node. Returns whether an event was recorded.
     #[inline(always)]
     fn fire(&mut self, slot: u32, node: u32, kind: Kind) -> bool {
         if !self.core.fire(slot, kind) {
@@ -219,7 +219,8 @@ impl<N: Node> Cluster<N> {
         true
     }
 
-    /// Delivers a message to its node, or to the node's workers if it needs CPU time.
+    /// Delivers a message to its node, or to the node's workers if it needs CPU time. Returns whether an
+    /// event was recorded.
     #[inline]
     fn arrive(&mut self, slot: u32, node: u32, from: NodeId) -> bool {
         if let ControlFlow::Break(recorded) = self.core.arrive(slot) {
@@ -242,7 +243,7 @@ impl<N: Node> Cluster<N> {
         true
     }
 
-    /// Delivers a message that a worker has finished processing.
+    /// Delivers a message that a worker has finished processing. Returns whether an event was recorded.
     fn serve(&mut self, slot: u32, node: u32, from: NodeId) -> bool {
         if !self.core.serve(slot, NodeId(node)) {
             return false;
@@ -299,6 +300,7 @@ impl<N: Node> Simulation for Cluster<N> {
 
     fn schedule_fault(&mut self, fault: Fault) -> usize {
         let index = self.core.entries.len();
+        // The last argument is the version of the fault's end, which is 0 until `end_fault` moves it.
         self.core.schedule_entry(index, EventKind::EntryStart, fault.at, 0);
         if let Some(duration) = fault.duration {
             self.core.schedule_entry(index, EventKind::FaultEnd, fault.at.saturating_add(duration), 0);

@@ -134,6 +134,7 @@ impl Engine<'_> {
                 }
             }
             FaultKind::ClockJump(jump) => self.core.machines[node.index()].clock.total_jumps += jump,
+            // The other kinds have only ongoing effects.
             _ => {}
         }
         true
@@ -182,7 +183,9 @@ impl Engine<'_> {
     }
 
     fn run_action(&mut self, index: u32, action: &Action) {
-        self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::Fault(index, true));
+        // An action is observed like the start of a fault.
+        let started = true;
+        self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::Fault(index, started));
         let had_effect = match (action.id.as_str(), action.node) {
             ("add_node", node) => self.add_node(node),
             (_, Some(node)) => self.offer_action(node.0, action),

@@ -155,6 +155,7 @@ impl Core {
     pub(crate) fn send(&mut self, from: NodeId, to: NodeId, kind: u8, digest: u64, bytes: u32) -> u32 {
         let slot = self.free_slot;
         let now = self.now;
+        // An empty free list is `NONE`, which is out of bounds.
         let Some(event) = self.slots.get_mut(slot as usize) else {
             return self.send_in_new_slot(from, to, kind, digest, bytes);
         };
@@ -200,6 +201,7 @@ impl Core {
     fn send_with_draw(&mut self, slot: u32, from: NodeId, to: NodeId, bytes: u32) -> u32 {
         let now = self.now;
         let (count, latency) = if from == to {
+            // With `delay_only`, no kind has a latency override, so the message arrives immediately.
             if self.delay_only { (0, 0) } else { self.loopback(from, self.slots[slot as usize].message_kind) }
         } else {
             let count = self.count_send(from, to);

@@ -97,6 +97,7 @@ impl Core {
             }
             return false;
         }
+        // The kernel handles a SYN even if the process is paused.
         event.syn || !self.park_if_paused(slot, to)
     }
 
@@ -131,8 +132,9 @@ impl Core {
             stream.out_of_order.insert(index, BufferedSegment { position: event.position, slot });
             return false;
         }
-        if (unreachable || event.retries > 0) && event.is_closed(now) {
-            // The segment needs a retransmission, but the sender has closed the connection.
+        let needs_retransmission = unreachable || event.retries > 0;
+        if needs_retransmission && event.is_closed(now) {
+            // A sender does not retransmit on a connection that it has closed.
             self.drop_on_arrival(slot, event);
             if ordered {
                 self.advance_stream(from, to);

@@ -81,9 +81,11 @@ impl SharedCores {
     fn rate(&self, cores: u32, slowdown: f64) -> Rate {
         // Use the smallest power of ten that represents the factor, because small numbers divide faster.
         let mut denominator = 1;
-        while denominator < MAX_DENOMINATOR
-            && (slowdown < 1.0 / f64::from(denominator) || (slowdown * f64::from(denominator)).fract() != 0.0)
-        {
+        let is_too_coarse = |denominator: f64| {
+            let is_below_one_step = slowdown < 1.0 / denominator;
+            is_below_one_step || (slowdown * denominator).fract() != 0.0
+        };
+        while denominator < MAX_DENOMINATOR && is_too_coarse(f64::from(denominator)) {
             denominator *= 10;
         }
         let numerator = ((slowdown * f64::from(denominator) + 0.5) as u64).clamp(1, 1 << 48);
@@ -125,6 +127,7 @@ impl Core {
         let slot = self.allocate();
         let event = Event { aux: demand, ..self.local_event(EventKind::JobDone, node) };
         let cores = self.meta[node.index()].cores;
+        // With 0 cores configured, every job gets a dedicated one.
         if cores == 0 {
             let end = self.now.saturating_add(self.work_duration(node, demand));
             self.enqueue(slot, end, event);

@@ -15,6 +15,7 @@ impl Core {
         let state = &mut self.nodes[node.index()];
         let machine = &mut self.machines[node.index()];
         let has_idle_worker = state.workers == 0 || state.busy < state.workers;
+        // For both `workers` and `queue_limit`, 0 means unlimited.
         if !has_idle_worker && machine.queue_limit > 0 && state.queued >= machine.queue_limit {
             return false;
         }

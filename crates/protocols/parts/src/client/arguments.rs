@@ -132,6 +132,7 @@ impl ClientConfig {
             let earlier = self.generate(client_index, number - distance, ctx);
             match earlier.function {
                 _ if earlier.key != key => {}
+                // Going backward, each removal cancels the next addition that is found.
                 Function::Remove => removals += 1,
                 Function::Add if removals == 0 => return Some(unique_value(client_index, earlier.number)),
                 Function::Add => removals -= 1,

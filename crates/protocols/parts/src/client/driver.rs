@@ -373,6 +373,7 @@ impl Client {
                 *lock = None;
             }
             (Function::Acquire, _) => *lock = Some(operation.key),
+            // The operation is a release.
             _ => *lock = None,
         }
     }
@@ -593,6 +594,7 @@ impl Client {
         let is_offered =
             |function: &Function| self.config.objects.iter().any(|object| object.offers(*function));
         let function = match requested.filter(is_offered) {
+            // A system that only takes calls turns any requested function into one.
             _ if self.config.calls_only => Function::Call,
             Some(function) => function,
             None => return false,

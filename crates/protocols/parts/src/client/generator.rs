@@ -2,6 +2,10 @@
 //!
 //! Every random draw is keyed by the operation's number, so retries and server faults do not shift the
 //! draws of later operations.
+//!
+//! An *operation number* (`number`) identifies one operation of a client, and [`operation_number`] builds it.
+//! A `sequence` counts the operations from one [`Source`] since the client last started. An *incarnation* is
+//! one lifetime of a node's process, counted from 0.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::draw::{self, Purpose};
@@ -36,31 +40,36 @@ pub(super) enum Source {
     Manual = 2,
 }
 
-/// The bit position of the [`Source`] in an operation number.
-const SOURCE_SHIFT: u32 = 30;
+// The layout of an operation number:
+//
+//     | source: 2 bits | incarnation modulo 64: 6 bits | sequence field: 24 bits |
+const SEQUENCE_BITS: u32 = 24;
+const INCARNATION_BITS: u32 = 6;
+const SOURCE_SHIFT: u32 = INCARNATION_BITS + SEQUENCE_BITS;
+
+/// The number of incarnations after which the incarnation field wraps around.
+const INCARNATIONS_PER_WRAP: u64 = 1 << INCARNATION_BITS;
+/// Each time the incarnation field wraps around, the sequence field starts this much higher.
+const SEQUENCE_OFFSET_PER_WRAP: u64 = 1 << 18;
+/// The number of such starting points that fit in the sequence field.
+const MAX_WRAPS: u64 = (1 << SEQUENCE_BITS) / SEQUENCE_OFFSET_PER_WRAP;
 
 /// Returns the 32-bit number of a source's operation. Servers deduplicate by it, so a restarted client must
 /// not reuse one.
 ///
-/// From the top, it has 2 bits of source, the low 6 bits of the incarnation, and 24 bits of sequence number.
-/// The next 6 bits of the incarnation offset the sequence number. That leaves room for 16 million operations
-/// in each of 64 incarnations, or for 262,144 in each of 4,096.
+/// Incarnations 0 and 64 have the same incarnation field, so the sequence field tells them apart: it starts
+/// at 0 for the first and at 262,144 for the second. That leaves room for 16 million operations in each of 64
+/// incarnations, or for 262,144 in each of 4,096.
 pub(super) fn operation_number(source: Source, incarnation: u32, sequence: u64) -> u64 {
-    let offset = u64::from(incarnation >> 6 & 63) << 18;
-    ((source as u64) << SOURCE_SHIFT) | (u64::from(incarnation & 63) << 24) | (offset + sequence)
+    let incarnation_field = u64::from(incarnation) % INCARNATIONS_PER_WRAP;
+    let wraps = u64::from(incarnation) / INCARNATIONS_PER_WRAP;
+    let sequence_field = (wraps % MAX_WRAPS) * SEQUENCE_OFFSET_PER_WRAP + sequence;
+    ((source as u64) << SOURCE_SHIFT) | (incarnation_field << SEQUENCE_BITS) | sequence_field
 }
 
-/// Extracts the 24-bit sequence number from an operation number.
+/// Extracts the sequence field of an operation number. In the first 64 incarnations, it equals `sequence`.
 pub(super) fn sequence_of(number: u64) -> u64 {
-    number & 0xff_ffff
-}
-
-/// Returns the request number after `last` for a node that sends requests of its own, such as a router. Each
-/// incarnation has its own range, so servers do not mistake a new request for a duplicate, and a late reply
-/// matches no new request.
-#[must_use]
-pub fn next_number(last: u64, incarnation: u32) -> u64 {
-    last.max(u64::from(incarnation) << 32) + 1
+    number & ((1 << SEQUENCE_BITS) - 1)
 }
 
 /// Returns whether the user or a scenario specified the operation with this number.
@@ -74,11 +83,13 @@ pub(super) fn is_from_workload(number: u64) -> bool {
 }
 
 /// Returns a value that no other operation writes. [`crate::names::format_value`] decodes it.
+///
+/// The client is in the high 32 bits and the operation in the low 32, both counted from 1 for display.
 pub(super) fn unique_value(client_index: u32, number: u64) -> u64 {
     ((u64::from(client_index) + 1) << 32) | (number + 1)
 }
 
-/// Combines an operation number and an attempt into a key for random draws.
+/// Combines an operation number and an attempt (in the low 8 bits) into a key for random draws.
 pub(super) fn attempt_key(number: u64, attempt: u32) -> u64 {
     (number << 8) | u64::from(attempt & 0xff)
 }
@@ -90,6 +101,7 @@ pub(super) fn arrival_gap(mean_gap: f64, sequence: u64, ctx: &ClientCtx<'_>) -> 
 
 /// Draws the time between a spike's previous arrival and this one.
 pub(super) fn spike_gap(mean_gap: f64, sequence: u64, spike_permille: u32, ctx: &ClientCtx<'_>) -> Nanos {
+    // The spike adds `spike_permille` thousandths of the base rate, so 2,000 halves the mean gap.
     exponential(mean_gap * 1000.0 / f64::from(spike_permille), ctx.draw(SPIKE, sequence))
 }
 
@@ -148,10 +160,11 @@ impl ClientConfig {
             objects.flat_map(|object| object.functions).copied().filter(|(_, weight)| *weight > 0)
         };
         // A dequeue counts as a read, because it is how clients observe a queue.
-        let matches_kind =
-            |function: Function| (!function.may_write() || function == Function::Dequeue) == is_read;
+        let counts_as_read = |function: Function| !function.may_write() || function == Function::Dequeue;
+        let matches_kind = |function: Function| counts_as_read(function) == is_read;
         let kind_is_offered = offered().any(|(function, _)| matches_kind(function));
-        let candidates = || offered().filter(|(function, _)| !kind_is_offered || matches_kind(*function));
+        let accepts_any_kind = !kind_is_offered;
+        let candidates = || offered().filter(|(function, _)| accepts_any_kind || matches_kind(*function));
         let mut remaining = draw::below(random, candidates().map(|(_, weight)| weight).sum());
         for (function, weight) in candidates() {
             if remaining < weight {
@@ -178,9 +191,11 @@ impl ClientConfig {
         let count = self.targets.len();
         match avoid.and_then(|node| self.targets.iter().position(|target| *target == node)) {
             Some(skipped) if count > 1 => {
+                // Draw among the other servers, then step over the skipped one.
                 let index = route_draw(number, attempt, count - 1, ctx);
                 self.targets[if index >= skipped { index + 1 } else { index }]
             }
+            // There is no server to avoid, or it is the only one.
             _ => self.targets[route_draw(number, attempt, count, ctx)],
         }
     }

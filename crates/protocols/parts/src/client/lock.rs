@@ -69,6 +69,8 @@ impl Lock {
 
     /// Returns the number of the latest operation. It includes the incarnation, because a restart resets
     /// `operation_count`.
+    ///
+    /// From the top: the bit that marks background operations, 8 bits of incarnation, and 32 bits of count.
     fn operation_number<M: Message, T: Copy, W>(&self, ctx: &Context<'_, M, T, W>) -> u64 {
         Operation::FIRST_BACKGROUND
             | u64::from(ctx.incarnation() & 0xff) << 32

@@ -18,7 +18,7 @@ mod readers;
 pub use arguments::UNIQUE_ELEMENT;
 pub use config::{ClientConfig, Route};
 pub use driver::{Client, ClientCtx, ClientTimer};
-pub use generator::{is_manual, next_number};
+pub use generator::is_manual;
 pub use readers::{NearestServers, Readers};
 
 use netsplit_sim::NodeId;
@@ -162,6 +162,17 @@ impl Message for ClientMessage {
             }
         }
     }
+}
+
+/// Returns the request number after `last` for a node that sends requests of its own, such as a router. These
+/// numbers are unrelated to those of the workload's clients.
+///
+/// The high 32 bits are the node's incarnation, and the low 32 count its requests from 1. So after a restart,
+/// servers do not mistake a new request for a duplicate, and a late reply matches no new request.
+#[must_use]
+pub fn next_number(last: u64, incarnation: u32) -> u64 {
+    let incarnation_start = u64::from(incarnation) << 32;
+    last.max(incarnation_start) + 1
 }
 
 /// Returns the number that represents `function` in digests.

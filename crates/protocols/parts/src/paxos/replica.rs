@@ -401,11 +401,11 @@ impl Replica {
         self.votes.clear();
         let reported = std::mem::take(&mut self.reported);
         let first = self.decided() + 1;
-        let last = reported.keys().last().copied().unwrap_or(0).max(self.decided());
+        let last_known = reported.keys().last().copied().unwrap_or(0).max(self.decided());
         // Stop at the first membership change, because different members vote on the slots after it.
         let change_slot = Self::first_change_slot(&reported, first);
         self.change_pending = change_slot.is_some();
-        let last = change_slot.unwrap_or(last);
+        let last = change_slot.unwrap_or(last_known);
         self.next_slot = last + 1;
         for slot in first..=last {
             match reported.get(&slot) {
@@ -497,23 +497,24 @@ impl Replica {
     /// Moves chosen values from `accepted` to `chosen`, up to the first gap.
     fn advance_decided(&mut self, ctx: &mut PaxosCtx<'_>) {
         let previously_decided = self.decided();
-        // `Some` if the membership changed, and true if this node proposed every change in its current
-        // ballot.
-        let mut own_change = None;
+        let mut membership_changed = false;
+        // A change is this node's own if the node proposed it in its current ballot.
+        let mut all_changes_are_own = true;
         while let Some((CHOSEN, value)) = self.accepted.get(&(self.decided() + 1)).copied() {
             self.accepted.remove(&(self.decided() + 1));
             self.chosen.push(value);
             if let Command::Members(members) = value.command {
                 self.set_members(members);
-                own_change = Some(own_change.unwrap_or(true) && value.origin == self.ballot);
+                membership_changed = true;
+                all_changes_are_own &= value.origin == self.ballot;
             }
         }
         if self.decided() > previously_decided {
             self.write(Write::Chosen(self.decided()), ctx);
             self.voted = self.voted.split_off(&(self.decided() + 1));
         }
-        if let Some(is_own) = own_change {
-            self.members_changed(is_own, ctx);
+        if membership_changed {
+            self.members_changed(all_changes_are_own, ctx);
         }
     }
 
@@ -583,8 +584,9 @@ impl Replica {
                     self.write(Write::Promise(ballot), ctx);
                 }
                 let accepted_ballot = self.accepted.get(&slot).map(|(ballot, _)| *ballot);
-                if slot > self.decided() && accepted_ballot != Some(CHOSEN) && accepted_ballot != Some(ballot)
-                {
+                let is_open = slot > self.decided() && accepted_ballot != Some(CHOSEN);
+                let is_duplicate = accepted_ballot == Some(ballot);
+                if is_open && !is_duplicate {
                     self.accepted.insert(slot, (ballot, value));
                     self.write(Write::Accept(slot, ballot, value), ctx);
                 }

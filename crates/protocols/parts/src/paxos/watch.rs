@@ -36,7 +36,8 @@ impl ChosenValues {
     ) -> Option<Violation> {
         let mut violation = None;
         for (slot, ballot, value, acknowledged) in accepted {
-            if *self.proposed.get_or_insert_with((slot, ballot), || value) != value {
+            let first_proposed = *self.proposed.get_or_insert_with((slot, ballot), || value);
+            if first_proposed != value {
                 let text = Text::new("breach-paxos-ballot").with("slot", slot);
                 let text = text.with("ballot", ballot_name(ballot));
                 violation = violation.or(Some(Violation::new("paxos_validity", &[node.index()], text)));
@@ -57,7 +58,8 @@ impl ChosenValues {
                         self.values.insert(slot, (ballot, value));
                     }
                 }
-                _ => {}
+                // Either the vote is consistent with the chosen value, or it does not count yet.
+                Some(_) | None => {}
             }
         }
         violation

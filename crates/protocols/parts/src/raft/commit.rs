@@ -79,9 +79,10 @@ impl Replica {
         if index <= self.commit {
             return;
         }
-        let members_were_final = self.members_index <= self.commit && !self.members.is_joint();
+        // `members_index` is the log index of the latest configuration.
+        let change_in_progress = self.members_index > self.commit || self.members.is_joint();
         self.commit = index;
-        if !members_were_final && self.members_index <= index {
+        if change_in_progress && self.members_index <= index {
             self.members_committed(ctx);
         }
     }

@@ -171,7 +171,8 @@ impl Replica {
             self.persist(ctx);
         }
         // A follower's timer is already running, unless the host's failure detector had suspended it.
-        if self.role != Role::Follower || (self.uses_detector && self.election_timer.is_none()) {
+        let timer_is_suspended = self.uses_detector && self.election_timer.is_none();
+        if self.role != Role::Follower || timer_is_suspended {
             self.reset_election_timer(ctx);
         }
         self.role = Role::Follower;
@@ -230,8 +231,11 @@ impl Replica {
     fn has_recent_leader(&self, ctx: &RaftCtx<'_>) -> bool {
         let is_recent = |heard_at| ctx.elapsed().saturating_sub(heard_at) < self.config.election_min;
         let has_leader_or_lease = self.leader.is_some() || self.config.lease > 0;
-        self.role == Role::Leader
-            || (!self.uses_detector && has_leader_or_lease && self.leader_heard_at.is_some_and(is_recent))
+        if self.role == Role::Leader {
+            return true;
+        }
+        let expects_heartbeats = !self.uses_detector;
+        expects_heartbeats && has_leader_or_lease && self.leader_heard_at.is_some_and(is_recent)
     }
 
     pub(super) fn handle_request_vote(

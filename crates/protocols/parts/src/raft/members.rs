@@ -36,6 +36,7 @@ impl Roster {
     /// Returns the set that contains only `node`, or the empty set if `node` is not on the roster.
     #[must_use]
     pub fn bit(&self, node: NodeId) -> u128 {
+        // Position 128 is out of range, so the shift below turns it into the empty set.
         let position = match &self.0 {
             Some(nodes) => nodes.iter().position(|member| *member == node).map_or(128, |index| index as u32),
             None => node.0,

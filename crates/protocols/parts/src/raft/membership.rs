@@ -179,14 +179,17 @@ impl Replica {
     ) {
         if self.role == Role::Leader {
             self.queue_change(node, add, ctx);
-        } else if let Some(leader) = self.leader.filter(|leader| *leader != from && from == node) {
+        } else if from == node
+            && let Some(leader) = self.leader.filter(|leader| *leader != from)
+        {
             ctx.send(leader, Raft::Change { node, add });
         }
     }
 
     fn queue_change(&mut self, node: NodeId, add: bool, ctx: &mut RaftCtx<'_>) {
         let is_member = self.members.new & self.roster.bit(node) != 0;
-        if is_member == add || self.pending_changes.iter().any(|change| change.node == node) {
+        let is_already_done = is_member == add;
+        if is_already_done || self.pending_changes.iter().any(|change| change.node == node) {
             return;
         }
         if add {
@@ -213,7 +216,8 @@ impl Replica {
         let bug = self.config.broken;
         let committed_in_term = self.has_committed_in_term() || bug == PlantedBug::EarlyChange;
         let previous_change_committed = self.members_index <= self.commit || bug == PlantedBug::TwoAtOnce;
-        if ready.is_empty() || !committed_in_term || !previous_change_committed || self.members.is_joint() {
+        let is_safe_to_start = committed_in_term && previous_change_committed && !self.members.is_joint();
+        if ready.is_empty() || !is_safe_to_start {
             return;
         }
         if !self.config.joint {

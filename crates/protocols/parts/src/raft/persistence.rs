@@ -79,6 +79,7 @@ impl Replica {
         }
         if self.log_dirty_after != LOG_CLEAN {
             let keep = self.log_dirty_after.max(self.log.base_index());
+            // The planted bugs skip their write, but still treat the state as clean.
             if !skip_log && ctx.write(Write::Log(keep, self.log.slice(keep, self.log.last_index()))).is_err()
             {
                 return false;

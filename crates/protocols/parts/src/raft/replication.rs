@@ -183,7 +183,8 @@ impl Replica {
                 progress.rewind_if_stalled();
             }
             let is_behind = self.progress.get(&peer.0).is_some_and(|progress| self.is_behind(progress));
-            self.replicate(peer, is_behind || !self.uses_detector, ctx);
+            let must_send = is_behind || !self.uses_detector;
+            self.replicate(peer, must_send, ctx);
         }
         self.advance_transfer(ctx);
         self.advance_membership_changes(ctx);
@@ -203,7 +204,8 @@ impl Replica {
             entries = &entries[covered..];
             previous += covered as u64;
         }
-        let log_matches = previous < base
+        let previous_is_compacted = previous < base;
+        let log_matches = previous_is_compacted
             || (previous <= self.log.last_index() && self.log.term_at(previous) == previous_term);
         if !log_matches {
             let index = self.retry_hint(previous);
@@ -293,7 +295,9 @@ impl Replica {
                 }
                 progress.next = progress.next.max(progress.matched + 1);
                 // Probing ends once the follower confirms the position that was probed.
-                progress.probing &= index < progress.base;
+                if index >= progress.base {
+                    progress.probing = false;
+                }
                 progress.base = progress.base.max(progress.matched);
                 if progress.matched >= progress.snapshot {
                     progress.snapshot = 0;

@@ -31,7 +31,10 @@ impl Client {
             .add(self.ok_count)
             .add(self.failed_count)
             .add(self.unknown_count);
-        // Small fields are packed into one `u64`. Golden hashes depend on this layout.
+        // Small fields are packed into two `u64` values. Golden hashes depend on this layout:
+        //
+        //     | attempt: 32 bits | redirects: 32 bits |
+        //     | target: 56 bits | phase: 7 bits | maybe_executed: 1 bit |
         let digest = self.pending.iter().fold(digest, |digest, (_, pending)| {
             digest
                 .add(pending.operation.number)
