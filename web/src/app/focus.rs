@@ -28,10 +28,11 @@ impl App {
         let focus = &mut self.focus;
         focus.scroll_to_id.take().into_iter().for_each(browser::scroll_into_view);
         if focus.pending_selector.take().is_some_and(browser::focus) {
+            // The focus was placed on purpose, so the play button must not take it below.
             focus.previous = None;
         }
-        if self.ui.dialog.is_none()
-            && self.stage.menu.is_none()
+        let overlays_closed = self.ui.dialog.is_none() && self.stage.menu.is_none();
+        if overlays_closed
             && let Some(opener) = focus.opener.take().filter(|opener| opener.is_connected())
         {
             let _ = opener.unchecked_into::<HtmlElement>().focus();

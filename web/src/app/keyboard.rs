@@ -74,7 +74,8 @@ impl App {
                 self.needs_redraw = true;
             }
             Some(KeyAction::OpenGallery) => browser::navigate_to_fragment("#gallery"),
-            Some(KeyAction::Focus { .. }) | None => {}
+            // `captures_key` has already moved the focus.
+            Some(KeyAction::Focus { click: false, .. }) | None => {}
         }
         false
     }
@@ -195,6 +196,7 @@ impl App {
             "4" => ShellMsg::SelectTab(Tab::SpaceTime).into(),
             "b" | "B" => BreakpointMsg::OpenForm.into(),
             "Home" => PlaybackMsg::Seek(0).into(),
+            // A tool that is collecting nodes takes Enter even from a focused button.
             "Enter"
                 if self.stage.tool.as_ref().is_some_and(|tool| !on_button || tool.is_collecting_nodes()) =>
             {
@@ -265,14 +267,16 @@ fn trap_focus_in_dialog(backward: bool) -> Option<KeyAction> {
     let controls =
         document.query_selector_all(".dlg button, .dlg input, .dlg select, .dlg a, .dlg textarea").ok()?;
     let last = controls.length().checked_sub(1)?;
-    let (edge, next) = if backward { (0, last) } else { (last, 0) };
+    let (edge, opposite_edge) = if backward { (0, last) } else { (last, 0) };
     let active = document.active_element();
     let at_edge = controls
         .get(edge)
         .is_some_and(|node| active.as_ref().is_some_and(|element| element.is_same_node(Some(&node))));
     let outside = active.is_none_or(|element| !browser::is_inside(&element, ".dlg"));
-    let next = controls.get(next).and_then(|node| node.dyn_into().ok()).filter(|_| at_edge || outside)?;
-    Some(KeyAction::Focus { element: next, click: false })
+    // Between the edges, the browser moves the focus itself.
+    let must_wrap = at_edge || outside;
+    let element = controls.get(opposite_edge).and_then(|node| node.dyn_into().ok()).filter(|_| must_wrap)?;
+    Some(KeyAction::Focus { element, click: false })
 }
 
 /// Focuses the next or previous item that matches `item_selector` in the enclosing tab list, toolbar or menu.
@@ -286,6 +290,6 @@ fn focus_neighbor(target: Option<&Element>, key: &str, item_selector: &str) -> O
         .find(|index| items.get(*index as u32).is_some_and(|item| target.is_same_node(Some(&item))))
         .unwrap_or(0);
     let next = items.get((index + step).rem_euclid(count.max(1)) as u32)?;
-    let is_tab = item_selector != "button";
+    let is_tab = item_selector == "[role=tab]";
     Some(KeyAction::Focus { element: next.dyn_into().ok()?, click: is_tab })
 }

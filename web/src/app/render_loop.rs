@@ -55,6 +55,7 @@ impl App {
         let Some(session) = self.run.session.as_mut() else { return false };
         let was_busy = session.playback.playing || session.seek_target.is_some() || session.is_catching_up();
         self.run.last_cursor = session.now();
+        // `None` keeps the link that was recorded earlier.
         browser::set_crash_context(None, self.run.last_cursor);
         let lagging = session.playback.lagging;
         // While paused, scale the budget so that seeking gets the same share of time on a device with a low
@@ -78,10 +79,9 @@ impl App {
         if moved || self.needs_redraw {
             // In a large cluster, most frames update only the messages.
             let large_cluster = self.run.frame.nodes.len() > CROWD_THRESHOLD;
-            nodes_are_current = !large_cluster
-                || self.needs_redraw
-                || !playing
-                || wall_ms - self.nodes_updated_ms > NODE_INTERVAL_MS;
+            let throttles_nodes = large_cluster && playing && !self.needs_redraw;
+            let nodes_are_due = wall_ms - self.nodes_updated_ms > NODE_INTERVAL_MS;
+            nodes_are_current = nodes_are_due || !throttles_nodes;
             if nodes_are_current && large_cluster {
                 self.nodes_updated_ms = wall_ms;
             }
@@ -168,7 +168,8 @@ impl App {
             _ => None,
         });
         self.run.panels = panels.into();
-        self.update_second_frame(true);
+        let nodes_are_current = true;
+        self.update_second_frame(nodes_are_current);
         let has_panels = self.ui.mode != Mode::Welcome;
         if has_panels {
             out_of_line(|| {

@@ -69,7 +69,9 @@ impl StageCanvases {
     /// Marks the buttons as unplaced if a render changed their number.
     fn on_rendered(&mut self, node_count: usize) {
         let previous_count = std::mem::replace(&mut self.button_count, node_count);
-        self.buttons_placed &= previous_count == node_count;
+        if previous_count != node_count {
+            self.buttons_placed = false;
+        }
     }
 }
 

@@ -29,7 +29,7 @@ impl App {
     }
 
     /// Handles frequent input events as cheaply as possible. Routes every other message to its feature, and
-    /// then refreshes the panels.
+    /// then refreshes the panels. Returns whether the page needs to render.
     fn update_and_refresh(&mut self, msg: Msg) -> bool {
         match msg {
             Msg::Browser(BrowserMsg::KeyDown(event)) => self.on_key_down(&event),

@@ -102,7 +102,8 @@ pub fn client_size(element: &Element) -> (f64, f64) {
 /// Enters or leaves fullscreen. Does nothing if the browser refuses.
 pub fn set_fullscreen(fullscreen: bool) {
     let document = document();
-    match document.document_element().filter(|_| fullscreen) {
+    let root_to_enlarge = document.document_element().filter(|_| fullscreen);
+    match root_to_enlarge {
         Some(root) => drop(root.request_fullscreen()),
         None if is_fullscreen() => document.exit_fullscreen(),
         None => {}

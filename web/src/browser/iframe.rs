@@ -14,8 +14,9 @@ const MIN_WORKBENCH_HEIGHT: f64 = 560.0;
 
 /// Returns whether the app runs in an iframe.
 pub fn is_framed() -> bool {
-    // If the parent is inaccessible, assume that there is one.
-    !matches!(window().parent(), Ok(Some(parent)) if parent == window())
+    // A top-level window is its own parent. If the parent is inaccessible, assume an iframe.
+    let is_top_level = matches!(window().parent(), Ok(Some(parent)) if parent == window());
+    !is_top_level
 }
 
 /// Returns whether the app runs in an iframe that is too small for the workbench.
@@ -45,7 +46,8 @@ pub fn host_is_light() -> Option<bool> {
         match (scheme.contains("dark"), scheme.contains("light")) {
             // A host that supports both schemes follows the operating system.
             (true, true) => !media_matches("(prefers-color-scheme: dark)"),
-            (dark, _) => !dark,
+            (true, false) => false,
+            (false, _) => true,
         }
     })
 }

@@ -52,7 +52,8 @@ impl App {
             self.stage.renderer.reset_view();
             self.run.breakpoints.reset();
         }
-        if self.run.session.as_ref().is_none_or(|previous| previous.duration() != session.duration()) {
+        let previous_duration = self.run.session.as_ref().map(Session::duration);
+        if previous_duration != Some(session.duration()) {
             // Metrics are recorded in time buckets, whose width depends on the length of the run.
             self.charts.fit_window_to_bucket(bucket_width(session.duration()));
         }

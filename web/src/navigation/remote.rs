@@ -35,7 +35,7 @@ pub fn fetch(source: String, done: impl FnOnce() + 'static) {
     if !url.starts_with("https://") || host.is_empty() {
         return finish(Err(translate("source-https", &[])));
     }
-    // Builds an error message. `number` is the HTTP status or the size limit, and 0 if the message has none.
+    // Builds an error message. `number` is the HTTP status, the size limit in KiB, or 0 if it is unused.
     let error =
         move |id: &str, number: u64| translate(id, &[("host", host.clone()), ("number", number.to_string())]);
     let options = RequestInit::new();

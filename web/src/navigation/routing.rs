@@ -41,7 +41,8 @@ impl App {
             self.set_dialog(None);
         }
         let suffix = browser::url_suffix();
-        if self.restore_from_history() {
+        let has_saved_run = self.restore_from_history();
+        if has_saved_run {
             browser::set_run_url_suffix(&suffix);
         } else if suffix != browser::run_url_suffix() {
             browser::set_run_url_suffix(&suffix);

@@ -22,9 +22,9 @@ pub struct Props {
 pub fn open_on_click(dispatch: &Callback<PageMsg>, id: &str) -> Callback<MouseEvent> {
     let (dispatch, id) = (dispatch.clone(), id.to_owned());
     Callback::from(move |event: MouseEvent| {
-        if event.button() == 0
-            && !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key())
-        {
+        let is_primary_button = event.button() == 0;
+        let has_modifier = event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key();
+        if is_primary_button && !has_modifier {
             event.prevent_default();
             dispatch.emit(PageMsg::OpenScenario(id.clone()));
         }

@@ -72,10 +72,13 @@ pub fn Glossary(props: &Props) -> Html {
         }
     };
     let label = translate("glossary-find", &[]);
-    let note = match (load_failed, results.indices.is_empty() && !terms.is_empty()) {
-        (true, _) => translate("glossary-missing", &[]),
-        (false, true) => translate("glossary-none", &[]),
-        (false, false) => String::new(),
+    let is_loaded = !terms.is_empty();
+    let note = if load_failed {
+        translate("glossary-missing", &[])
+    } else if is_loaded && results.indices.is_empty() {
+        translate("glossary-none", &[])
+    } else {
+        String::new()
     };
     html! {
         <main class="shelves terms" onkeydown={|event: KeyboardEvent| on_list_key(&event, ".termcard")}>

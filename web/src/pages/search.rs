@@ -1,8 +1,8 @@
 //! Fuzzy full-text search for the gallery and the glossary.
 //!
-//! Word order, case, accents and English suffixes are ignored, and typos are tolerated. Each query term scores
-//! its best match in a [`Document`], either directly in a weighted field or through a [`Concept`], which
-//! groups synonyms. The results are the documents that match the most terms, ranked by total score.
+//! Word order, case, accents and English suffixes are ignored, and typos are tolerated. Each query term
+//! scores its best match in a [`Document`], either directly in a weighted field or through a [`Concept`],
+//! which groups synonyms. The results are the documents that match the most terms, ranked by total score.
 
 use netsplit_lab::i18n::text::translate;
 
@@ -76,14 +76,13 @@ fn stem(word: &str) -> String {
         matches
     };
     // Three passes, each of which applies its first matching rule: plurals, verb forms, then other endings.
+    // The final "s" of "loss", "consensus" and "redis" is not a plural.
+    let is_singular = ["ss", "us", "is"].iter().any(|ending| word.ends_with(*ending));
     let _ = replace_suffix(&mut stem, "ies", 2, "y")
         || ["sses", "shes", "ches", "xes"]
             .iter()
             .any(|suffix| replace_suffix(&mut stem, suffix, 1, &suffix[..suffix.len() - 2]))
-        || (!stem.ends_with("ss")
-            && !stem.ends_with("us")
-            && !stem.ends_with("is")
-            && replace_suffix(&mut stem, "s", 3, ""));
+        || (!is_singular && replace_suffix(&mut stem, "s", 3, ""));
     let _ = replace_suffix(&mut stem, "ied", 2, "y")
         || replace_suffix(&mut stem, "ing", 3, "")
         || replace_suffix(&mut stem, "ed", 3, "");
@@ -122,7 +121,8 @@ fn edit_distance(a: &str, b: &str) -> usize {
             let deletion = rows[i][j + 1] + 1;
             let insertion = row[j] + 1;
             let mut distance = substitution.min(deletion).min(insertion);
-            if i > 0 && j > 0 && *letter_a == b[j - 1] && a[i - 1] == *letter_b {
+            let is_swap = i > 0 && j > 0 && *letter_a == b[j - 1] && a[i - 1] == *letter_b;
+            if is_swap {
                 distance = distance.min(rows[i - 1][j - 1] + 1);
             }
             row.push(distance);
@@ -212,6 +212,7 @@ fn find_mention<'a>(concept: &'a Concept, terms: &[QueryTerm]) -> Option<Mention
     let mut covers_term = vec![false; terms.len()];
     for name in &concept.names {
         let matching_term = |word: &String| terms.iter().position(|term| term.score(word) > 0);
+        // This is `None` unless every word of the name matches a query term.
         let term_indices: Option<Vec<usize>> = name.iter().map(matching_term).collect();
         for index in term_indices.into_iter().flatten() {
             covers_term[index] = true;

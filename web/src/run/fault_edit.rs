@@ -26,7 +26,8 @@ impl Run {
 
     /// Starts dragging a block, with the pointer at `x` (px).
     pub(super) fn start_fault_drag(&mut self, index: usize, handle: DragHandle, x: f64, ns_per_px: f64) {
-        if let (Some(_), Some(original)) = (self.fault_end(index), self.fault_interval(index)) {
+        let is_editable = self.fault_end(index).is_some();
+        if is_editable && let Some(original) = self.fault_interval(index) {
             self.just_dragged = false;
             self.fault_drag = Some(FaultDrag {
                 fault_index: index,

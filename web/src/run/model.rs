@@ -109,8 +109,8 @@ impl Run {
 
     /// Returns a copy of `message` with its id filled in. Frames of a crowded stage omit the ids.
     pub fn with_message_id(&self, message: &MessageFrame) -> MessageFrame {
-        let full_frame =
-            self.session.as_ref().filter(|_| message.id.is_empty() && !message.lost).map(Session::frame);
+        let needs_id = message.id.is_empty() && !message.lost;
+        let full_frame = self.session.as_ref().filter(|_| needs_id).map(Session::frame);
         let found = full_frame
             .and_then(|frame| frame.messages.into_iter().find(|other| other.is_same_message(message)));
         found.unwrap_or_else(|| message.clone())
@@ -151,7 +151,8 @@ impl Run {
     /// playback is paused.
     pub fn refresh_last_change(&mut self, node: Option<u32>) {
         let Some(session) = self.session.as_mut() else { return };
-        let Some(node) = node.filter(|_| !session.playback.playing && session.seek_target.is_none()) else {
+        let is_at_rest = !session.playback.playing && session.seek_target.is_none();
+        let Some(node) = node.filter(|_| is_at_rest) else {
             self.last_change = None;
             return;
         };

@@ -112,6 +112,7 @@ impl App {
                     browser::now_ms,
                 );
             }
+            // A fault is selected by its index, which the step may have changed.
             if same_setup && !matches!(selection, Selection::Fault(_)) {
                 self.ui.selection = selection;
                 self.stage.tool = tool;

@@ -66,8 +66,8 @@ pub fn set(scenario: &mut Scenario, section: Section, id: &str, value: Value) ->
 
 /// Carries settings from `scenario` over to `defaults`, the default scenario of the newly chosen algorithm.
 ///
-/// The seed is always kept. For another algorithm of the same pattern, so are the network, workload, duration,
-/// faults and topology, except for latency overrides that name the old algorithm's message kinds.
+/// The seed is always kept. For another algorithm of the same pattern, so are the network, workload,
+/// duration, faults and topology, except for latency overrides that name the old algorithm's message kinds.
 pub fn switch_algorithm(scenario: &Scenario, pattern: &str, algorithm: &str, defaults: Scenario) -> Scenario {
     let mut next = defaults;
     next.seed = scenario.seed.clone();
@@ -77,6 +77,7 @@ pub fn switch_algorithm(scenario: &Scenario, pattern: &str, algorithm: &str, def
         next.duration = scenario.duration;
         next.faults = scenario.faults.clone();
         next.topology = scenario.topology.clone();
+        // No message kinds are listed, so this drops every override that names one.
         next.retain_message_latencies(&[]);
     }
     next

@@ -17,7 +17,8 @@ pub struct SliderRange {
     pub logarithmic: bool,
 }
 
-/// Chooses the range of a parameter's slider, which always includes `value`.
+/// Chooses the range of a parameter's slider, which includes `value` unless that is 0 or less on a
+/// logarithmic scale.
 ///
 /// Declared bounds can be too wide to drag through usefully, so the slider covers a range around the default:
 /// a factor of 50 either way if it is logarithmic. The text field next to it accepts any allowed value.
@@ -25,19 +26,22 @@ pub fn range(decl: &ParamDecl, value: f64) -> SliderRange {
     let logarithmic = matches!(decl.control, Control::Slider { log: true });
     let (min, max) = bounds(decl);
     let default = to_number(decl, &decl.default).unwrap_or(min);
+    let dwarfs_default = min >= 0.0 && default > 0.0 && max > default * 50.0;
+    let is_very_wide = max - min > 1000.0 || dwarfs_default;
     let (mut low, mut high) = (min, max);
     if logarithmic {
         let center = if default > 0.0 { default } else { (max * 1e-3).max(1.0) };
         low = min.max(center / 50.0);
         high = max.min(center * 50.0);
-    } else if max - min > 1000.0 || (min >= 0.0 && default > 0.0 && max > default * 50.0) {
+    } else if is_very_wide {
         // A very wide linear range is cut off at about ten times the default.
         high = max.min(default.max(min + 1.0) * 10.0);
     }
     if value > high {
         high = value;
     }
-    if value < low && (!logarithmic || value > 0.0) {
+    let fits_scale = !logarithmic || value > 0.0;
+    if value < low && fits_scale {
         low = value;
     }
     SliderRange { min: low, max: high.max(low + f64::EPSILON), logarithmic: logarithmic && low > 0.0 }
@@ -53,8 +57,8 @@ fn bounds(decl: &ParamDecl) -> (f64, f64) {
     }
 }
 
-/// Returns 0 if that is the parameter's minimum, and `f64::MAX` otherwise. A logarithmic scale cannot reach 0,
-/// so the slider's left end takes the smaller of this and the range's minimum.
+/// Returns 0 if that is the parameter's minimum, and `f64::MAX` otherwise. A logarithmic scale cannot reach
+/// 0, so the slider's left end takes the smaller of this and the range's minimum.
 pub(super) fn lowest_value(decl: &ParamDecl) -> f64 {
     let (min, _) = bounds(decl);
     if min == 0.0 { 0.0 } else { f64::MAX }

@@ -31,6 +31,7 @@ impl App {
                 self.apply_setup_change(&SetupMsg::from_random_bits(bits));
             }
             SetupMsg::DoubleDuration => self.extend_run(),
+            // This includes `ChooseAlgorithm` during a lesson, which swaps the algorithm in place.
             _ => self.apply_setup_change(&msg),
         }
     }
@@ -75,7 +76,8 @@ impl App {
         }
     }
 
-    /// Opens a run with another algorithm. If the settings carried over are invalid for it, keeps only the seed.
+    /// Opens a run with another algorithm. If the settings carried over are invalid for it, keeps only the
+    /// seed.
     fn switch_algorithm(&mut self, pattern: &str, algorithm: &str) {
         let defaults = default_scenario(pattern, algorithm);
         let current = self

@@ -321,16 +321,19 @@ impl SetupPanel<'_> {
         fragment().child(row).child(details)
     }
 
-    /// Renders a collapsible group. Its heading counts the non-default values, so that they are not overlooked.
+    /// Renders a collapsible group. Its heading counts the non-default values, so that they are not
+    /// overlooked.
     ///
-    /// The browser owns the open state: the view never sets `open`, and the key keeps the element across renders.
+    /// The browser owns the open state: the view never sets `open`, and the key keeps the element across
+    /// renders.
     fn collapsed_group(&self, section: Section, name: &str, decls: &[&ParamDecl]) -> El {
         let mut changed_count = 0u64;
         let mut controls = fragment();
         for decl in decls {
-            changed_count += u64::from(
-                !decl.values_equal(&params::get(&self.props.scenario, section, decl), &decl.default),
-            );
+            let value = params::get(&self.props.scenario, section, decl);
+            if !decl.values_equal(&value, &decl.default) {
+                changed_count += 1;
+            }
             controls = controls.child(self.setting_control(section, decl));
         }
         let badge = (changed_count > 0)
@@ -359,8 +362,8 @@ impl SetupPanel<'_> {
         fragment().child(control).child(advice)
     }
 
-    /// Renders the network or workload section. Parameters that are not in `main_ids` are collapsed, and those
-    /// that do not apply to the workload's mode (open or closed loop) are omitted.
+    /// Renders the network or workload section. Parameters that are not in `main_ids` are collapsed, and
+    /// those that do not apply to the workload's mode (open or closed loop) are omitted.
     fn param_section(
         &self,
         section: Section,
@@ -374,9 +377,9 @@ impl SetupPanel<'_> {
         for decl in decls {
             let id = decl.id.as_str();
             // Closed-loop clients have a think time, whereas an open loop has an arrival rate.
-            if section == Section::Workload
-                && matches!((id, is_closed_loop), ("rate" | "client_skew", true) | ("think", false))
-            {
+            let is_for_other_mode =
+                if is_closed_loop { matches!(id, "rate" | "client_skew") } else { id == "think" };
+            if section == Section::Workload && is_for_other_mode {
                 continue;
             }
             if main_ids.contains(&id) {

@@ -84,11 +84,13 @@ impl UrlOptions {
         let show_controls = flag("controls", true);
         let editable = flag("editable", true);
         let autoplay = flag("autoplay", !embed);
-        let (light_theme, system_theme) = match one_of("theme", &["light", "dark", "auto"]) {
-            Some(0) => (Some(true), false),
-            Some(1) => (Some(false), false),
-            Some(_) => (None, true),
-            None => (None, false),
+        let themes = ["light", "dark", "auto"];
+        let theme = one_of("theme", &themes).map(|index| themes[index]);
+        let system_theme = theme == Some("auto");
+        let light_theme = match theme {
+            Some("light") => Some(true),
+            Some("dark") => Some(false),
+            _ => None,
         };
         // These are in the order of `Tab::ALL`, which has no entry for "none".
         let panel_index = one_of("panels", &["metrics", "inspector", "events", "space-time", "none"]);

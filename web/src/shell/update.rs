@@ -92,7 +92,8 @@ impl App {
         browser::set_fullscreen(fullscreen);
     }
 
-    /// Enters or leaves presentation mode, which shows only the stage, the verdict and playback, in full screen.
+    /// Enters or leaves presentation mode, which shows only the stage, the verdict and playback, in full
+    /// screen.
     pub fn set_presenting(&mut self, presenting: bool) {
         self.ui.presenting = presenting;
         if presenting {
@@ -124,11 +125,12 @@ impl App {
                 self.focus.opener = browser::focused_element();
             }
             self.resume_after_dialog = set_playing(self, false);
-        } else if dialog.is_none()
-            && std::mem::take(&mut self.resume_after_dialog)
-            && self.ui.dialog.is_some()
-        {
-            set_playing(self, true);
+        } else if dialog.is_none() {
+            // Clear the flag even if no dialog was open.
+            let should_resume = std::mem::take(&mut self.resume_after_dialog);
+            if should_resume && self.ui.dialog.is_some() {
+                set_playing(self, true);
+            }
         }
         let is_bad_link = |dialog: &Option<Dialog>| matches!(dialog, Some(Dialog::BadLink(_)));
         let is_page = |dialog: &Option<Dialog>| matches!(dialog, Some(Dialog::Page(_)));
@@ -142,8 +144,8 @@ impl App {
         self.ui.dialog = dialog;
     }
 
-    /// Applies the URL options at startup: warns about invalid ones, sets the theme, and starts tracking whether
-    /// an embed is scrolled into view.
+    /// Applies the URL options at startup: warns about invalid ones, sets the theme, and starts tracking
+    /// whether an embed is scrolled into view.
     pub fn apply_url_options(&mut self) {
         for name in &self.ui.options.invalid_params {
             browser::log_to_console("warn", &format!("netsplit: ?{name}= is not understood"));

@@ -64,6 +64,7 @@ pub fn number(value: f64) -> String {
         100.0.. => 0,
         10.0.. => 1,
         1.0.. => 2,
+        // Below 1, add a place for each zero that follows the point: 0.153, 0.0153.
         magnitude if magnitude > 0.0 => (2 - math::log10(magnitude).floor() as i32).clamp(0, 9) as usize,
         _ => 0,
     };
@@ -89,9 +90,11 @@ pub fn speed(value: f64) -> String {
 /// Describes a speed relative to real time: "1/200 of real time", "real time", "10× real time".
 pub fn relative_speed(value: f64) -> String {
     let divisor = (1.0 / value.max(1e-6)).round();
+    // Whether the speed is 1/n for a whole number n.
+    let is_unit_fraction = value < 1.0 && (divisor * value - 1.0).abs() < 1e-6;
     if (value - 1.0).abs() < 1e-9 {
         translate("speed-real", &[])
-    } else if value < 1.0 && (divisor * value - 1.0).abs() < 1e-6 {
+    } else if is_unit_fraction {
         translate_count("speed-slower", divisor as u64)
     } else {
         translate("speed-times", &[("speed", speed(value))])

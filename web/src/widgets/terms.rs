@@ -183,6 +183,7 @@ impl TooltipState {
         let is_touch =
             event.dyn_ref::<PointerEvent>().is_some_and(|pointer| pointer.pointer_type() == "touch");
         let is_open = self.link.borrow().is_some();
+        let on_unopened_link = link.is_some() && *self.link.borrow() != link;
         match event.type_().as_str() {
             "keydown" => {
                 let escape = event.dyn_ref::<KeyboardEvent>().is_some_and(|key| key.key() == "Escape");
@@ -193,11 +194,12 @@ impl TooltipState {
                 }
             }
             // The first tap opens the tooltip, and the second follows the link.
-            "click" if is_touch && link.is_some() && *self.link.borrow() != link => {
+            "click" if is_touch && on_unopened_link => {
                 event.prevent_default();
                 self.show_after(link, 0);
             }
             "click" if link.is_some() => self.show_after(None, 0),
+            // A finger does not hover. Its tap arrives as a click.
             "pointerover" if is_touch => {}
             // Keep the tooltip open while the pointer or the focus is inside it.
             _ if closest(".explained").is_some() => self.cancel_pending_change(),

@@ -19,7 +19,8 @@ impl Session {
         let (start_time, start_events) = (self.now(), self.event_count());
         let is_playing = self.playback.playing && self.seek_target.is_none();
         self.sync_breakpoints(is_playing);
-        if self.catch_up_second_run(budget_ms * 2.0, &clock) {
+        let second_run_is_behind = self.catch_up_second_run(budget_ms * 2.0, &clock);
+        if second_run_is_behind {
             // The main run waits until the second run has caught up.
         } else if let Some(target) = self.seek_target {
             self.continue_seek(target, budget_ms * 2.0, &clock);
@@ -115,8 +116,11 @@ impl Session {
         let now = self.now();
         let landmarks = self.landmarks();
         let forward = direction == Direction::Forward;
-        let split = landmarks.partition_point(|time| if forward { *time <= now } else { *time < now });
-        let nearest = if forward { landmarks.get(split) } else { landmarks[..split].last() };
+        let nearest = if forward {
+            landmarks.iter().find(|time| **time > now)
+        } else {
+            landmarks.iter().rfind(|time| **time < now)
+        };
         match nearest {
             Some(time) => self.seek(*time),
             None if forward => {
@@ -167,6 +171,7 @@ impl Session {
         if direction == Direction::Backward {
             self.branches.current_mut().step_back();
         } else if !self.branches.current().stop_conditions().goal_progress().is_empty() {
+            // A lesson goal is set, and a plain step would not evaluate it.
             self.step_with_breakpoints();
         } else {
             self.branches.current_mut().step();

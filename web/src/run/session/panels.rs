@@ -107,7 +107,8 @@ impl Session {
     /// Takes a snapshot of the data that the panels display.
     pub fn panels(&mut self, options: PanelOptions) -> Panels {
         let PanelOptions { log_entries, charts } = options;
-        self.checker_behind = !self.branches.current_mut().run_checker(CHECKER_STEPS_PER_SNAPSHOT);
+        let caught_up = self.branches.current_mut().run_checker(CHECKER_STEPS_PER_SNAPSHOT);
+        self.checker_behind = !caught_up;
         let experiment = self.branches.current();
         let now = experiment.now();
         let landmarks = self.landmarks();

@@ -198,18 +198,19 @@ impl Session {
         experiment.run_checker(checker_steps);
     }
 
-    /// Advances the second run's checker. During playback, returns the first new violation since
-    /// `tick_start`.
-    pub(super) fn check_second_run(&mut self, tick_start: u64, is_playing: bool) -> Option<StopReason> {
+    /// Advances the second run's checker. If `may_pause`, returns the first new violation since `tick_start`,
+    /// or since `checked_until` if that is earlier.
+    pub(super) fn check_second_run(&mut self, tick_start: u64, may_pause: bool) -> Option<StopReason> {
         let now = self.branches.current().now();
         let SecondRun { experiment, reported_kinds, checked_until, .. } = self.second_run.as_mut()?;
         let caught_up = experiment.run_checker(CHECKER_STEPS_PER_FRAME);
-        if !is_playing {
+        if !may_pause {
             *checked_until = now;
             return None;
         }
+        let from = tick_start.min(*checked_until);
         let to = experiment.now().min(now);
-        let found = StopReason::first_between(experiment, reported_kinds, tick_start.min(*checked_until), to);
+        let found = StopReason::first_between(experiment, reported_kinds, from, to);
         // If the checker is behind, search this interval again on the next tick.
         if caught_up {
             *checked_until = to;
@@ -260,7 +261,8 @@ impl Session {
         let (first, second) = match (is_main, is_current) {
             (true, false) => (id, current),
             (false, true) => (self.branch_info(id).and_then(|branch| branch.parent).unwrap_or(current), id),
-            _ => (current, id),
+            // `id` is some other branch, or it is the current one but has no parent, being the main one.
+            (false, false) | (true, true) => (current, id),
         };
         if first != current {
             self.switch_branch(first)?;

@@ -58,7 +58,8 @@ impl StopReason {
                     ViolationKind::Consistency => experiment.checks().finding_kind(index),
                     ViolationKind::Invariant => experiment.checks().violated_invariant(index),
                 };
-                if time > to || first.is_some_and(|first| first.time <= time) {
+                let has_earlier_match = first.is_some_and(|first| first.time <= time);
+                if time > to || has_earlier_match {
                     break;
                 }
                 let was_promised = grades.get(index).is_none_or(|grade| *grade != Grade::NeverPromised);
@@ -108,7 +109,9 @@ impl Session {
         let may_pause = is_playing && !has_goal;
         let caught_up = self.branches.current_mut().run_checker(CHECKER_STEPS_PER_FRAME);
         self.checker_caught_up = self.checker_behind && caught_up;
-        self.checker_behind &= !caught_up;
+        if caught_up {
+            self.checker_behind = false;
+        }
 
         let experiment = self.branches.current();
         let in_main_run = if may_pause {
@@ -118,8 +121,11 @@ impl Session {
         };
         let in_second_run =
             if self.second_run.is_some() { self.check_second_run(tick_start, may_pause) } else { None };
-        let second_is_earlier =
-            in_main_run.is_none_or(|main| in_second_run.is_some_and(|second| second.time < main.time));
+        let second_is_earlier = match (in_main_run, in_second_run) {
+            (Some(main), Some(second)) => second.time < main.time,
+            (None, Some(_)) => true,
+            (_, None) => false,
+        };
         let earliest = if second_is_earlier { in_second_run } else { in_main_run };
         let Some(reason) = earliest else { return };
 

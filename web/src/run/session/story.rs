@@ -46,7 +46,8 @@ impl Session {
         self.lookahead = lookahead;
     }
 
-    /// Jumps to the story's next or previous moment, or to a landmark if no moment lies ahead.
+    /// Jumps to the story's next or previous moment, or, in either direction, to a landmark if no moment lies
+    /// ahead of the cursor.
     pub fn jump_to_moment(&mut self, direction: Direction) {
         let (now, end) = (self.seek_target.unwrap_or(self.now()), self.duration());
         let story = self.lookahead.as_ref().filter(|lookahead| lookahead.next_moment(now).is_some());
