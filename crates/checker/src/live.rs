@@ -69,7 +69,7 @@ struct KeyState {
 #[derive(Clone, Debug)]
 struct SearchJob {
     /// An index into `LiveChecker::keys`.
-    key: usize,
+    key_index: usize,
     ops: Ops,
     search: Search,
 }
@@ -111,11 +111,11 @@ impl LiveChecker {
                 steps_left -= 1;
             } else if let Some(job) = self.job.take() {
                 steps_left = self.continue_search(job, records, steps_left);
-            } else if let Some(key) = self.dirty_keys.pop() {
-                let key = key as usize;
-                self.keys[key].dirty = false;
-                self.start_search(key, records);
-                let setup_steps = self.keys[key].records.len() as u64 / RECORDS_PER_SETUP_STEP + 1;
+            } else if let Some(key_index) = self.dirty_keys.pop() {
+                let key_index = key_index as usize;
+                self.keys[key_index].dirty = false;
+                self.start_search(key_index, records);
+                let setup_steps = self.keys[key_index].records.len() as u64 / RECORDS_PER_SETUP_STEP + 1;
                 steps_left = steps_left.saturating_sub(setup_steps);
             } else {
                 break;
@@ -181,9 +181,9 @@ impl LiveChecker {
         match &record.what {
             Event::Invoke(call) => {
                 let Some(key) = call.key() else { return };
-                let key = self.key_index(key);
-                self.keys[key].records.push(record_index);
-                let zones = &mut self.keys[key].zones;
+                let key_index = self.key_index(key);
+                self.keys[key_index].records.push(record_index);
+                let zones = &mut self.keys[key_index].zones;
                 let zones_apply = match call {
                     // A deletion writes the initial value again, so the values are no longer distinct.
                     Call::Write { value: Call::NOTHING, .. } => false,
@@ -192,7 +192,7 @@ impl LiveChecker {
                     Call::Read { .. } | Call::Work | Call::Other(_) => true,
                 };
                 if !zones_apply {
-                    self.keys[key].needs_search = true;
+                    self.keys[key_index].needs_search = true;
                 }
             }
             Event::Complete { invoke, outcome } => {
@@ -200,20 +200,20 @@ impl LiveChecker {
                     return;
                 };
                 let Some(key) = call.key() else { return };
-                let key = self.key_index(key);
-                self.keys[key].records.push(record_index);
+                let key_index = self.key_index(key);
+                self.keys[key_index].records.push(record_index);
                 match outcome {
                     Outcome::Ok(_) => self.ok_events.push(record.event),
                     Outcome::Unknown(_) => return self.unknown_events.push(record.event),
                     Outcome::Fail(_) => {}
                 }
-                if self.keys[key].needs_search {
-                    if !core::mem::replace(&mut self.keys[key].dirty, true) {
-                        self.dirty_keys.push(key as u32);
+                if self.keys[key_index].needs_search {
+                    if !core::mem::replace(&mut self.keys[key_index].dirty, true) {
+                        self.dirty_keys.push(key_index as u32);
                     }
                     return;
                 }
-                let zones = &mut self.keys[key].zones;
+                let zones = &mut self.keys[key_index].zones;
                 let consistent = match (call, outcome) {
                     (Call::Write { value, .. }, Outcome::Ok(_)) => {
                         zones.write_ends(*value, position);
@@ -226,7 +226,7 @@ impl LiveChecker {
                     _ => true,
                 };
                 if !consistent {
-                    self.report_violation(key, record_index, record);
+                    self.report_violation(key_index, record_index, record);
                 }
             }
         }
@@ -248,12 +248,12 @@ impl LiveChecker {
         index
     }
 
-    fn start_search(&mut self, key: usize, records: &[Record]) {
-        let entry = &mut self.keys[key];
+    fn start_search(&mut self, key_index: usize, records: &[Record]) {
+        let entry = &mut self.keys[key_index];
         entry.undecided_since = None;
         let ops = register_ops(records, &entry.records, &entry.ignored_completions);
         let search = Search::new(&ops, Model::Register);
-        self.job = Some(SearchJob { key, ops, search });
+        self.job = Some(SearchJob { key_index, ops, search });
     }
 
     /// Runs a search for up to `steps_left` steps and returns the number of unused steps.
@@ -264,23 +264,23 @@ impl LiveChecker {
         match verdict {
             Some(Verdict::Violated { op }) => {
                 if let Some(record_index) = job.ops.list()[op].end.position() {
-                    self.report_violation(job.key, record_index, &records[record_index as usize]);
-                    self.start_search(job.key, records);
+                    self.report_violation(job.key_index, record_index, &records[record_index as usize]);
+                    self.start_search(job.key_index, records);
                 }
             }
             None if job.search.spent() >= BUDGET => {
-                self.keys[job.key].undecided_since =
+                self.keys[job.key_index].undecided_since =
                     self.records_fed.checked_sub(1).map(|last| records[last].event);
             }
             None => self.job = Some(job),
-            Some(_) => {}
+            Some(Verdict::Linearizable | Verdict::Undecided) => {}
         }
         steps_left
     }
 
     /// Records a violation and ignores its completion from now on.
-    fn report_violation(&mut self, key: usize, record_index: u32, record: &Record) {
-        let KeyState { key, ignored_completions, .. } = &mut self.keys[key];
+    fn report_violation(&mut self, key_index: usize, record_index: u32, record: &Record) {
+        let KeyState { key, ignored_completions, .. } = &mut self.keys[key_index];
         ignored_completions
             .insert(ignored_completions.partition_point(|other| *other < record_index), record_index);
         let violation =

@@ -292,6 +292,7 @@ fn possible_values(ops: &Ops, last: usize, model: Model, budget: u64) -> Vec<u32
         |op: &Op| matches!((model, op.action), (Model::Register, Action::Write(_) | Action::Cas(..)));
     let before = |op: &&Op| written(op) && op.end.position().is_some_and(|end| end < begin);
     let newest = ops.list().iter().filter(before).map(|op| op.begin).max().unwrap_or(0);
+    // The initial value (ID 0) is a candidate if no write has definitely replaced it.
     let mut values = if newest == 0 { vec![0] } else { Vec::new() };
     for op in ops.list().iter().filter(|op| op.end.position().is_none_or(|end| end > newest)) {
         match op.action {

@@ -77,7 +77,8 @@ fn check_with_zones(ops: &Ops) -> Option<Verdict> {
         let Op { begin, end, action, .. } = ops.list()[op];
         // Zones reserve position 0 for the initial value.
         let begin = begin + 1;
-        let consistent = match (action, endpoint.is_completion(), end) {
+        let is_completion = endpoint.is_completion();
+        let consistent = match (action, is_completion, end) {
             // Value 0 is the initial value, so writing it repeats a value.
             (Action::Write(0), ..) => return None,
             (Action::Write(value), false, _) => {
@@ -94,6 +95,7 @@ fn check_with_zones(ops: &Ops) -> Option<Verdict> {
             (Action::Read(value), true, End::Done(end)) => {
                 zones.read((value != 0).then_some(u64::from(value)), begin, end + 1)
             }
+            // A read constrains nothing until it succeeds.
             (Action::Read(_), ..) => true,
             _ => return None,
         };

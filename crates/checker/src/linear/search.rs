@@ -251,10 +251,12 @@ impl Search {
         let twin = self.previous_twin[op as usize];
         let overwrites_unused_effect = matches!(self.transitions.actions[op as usize], Action::Write(_))
             && self.has_unused_pending_effect();
-        let allowed = !overwrites_unused_effect && (twin == NO_TWIN || self.linearized[twin as usize]);
+        let is_next_twin = twin == NO_TWIN || self.linearized[twin as usize];
+        let allowed = is_next_twin && !overwrites_unused_effect;
+        // A pending operation that would change nothing can stay pending.
+        let is_useful = |state: u32| state != self.state || self.kinds[op as usize] != Kind::Pending;
         match self.transitions.apply(op, self.state) {
-            // A pending operation that would change nothing can stay pending.
-            Some(state) if allowed && !(state == self.state && self.kinds[op as usize] == Kind::Pending) => {
+            Some(state) if allowed && is_useful(state) => {
                 let boundary = match self.transitions.actions[op as usize] {
                     Action::Write(_) => self.first_completion(),
                     _ => SENTINEL,
@@ -269,6 +271,7 @@ impl Search {
                     self.backtrack();
                 }
             }
+            // The operation is illegal in this state, or a reduction rules it out.
             _ => self.cursor = self.next[self.cursor as usize],
         }
     }
@@ -277,7 +280,8 @@ impl Search {
     fn has_unused_pending_effect(&self) -> bool {
         // These moves neither use the state nor change it.
         let is_transparent = |step: &&Move| {
-            step.op & SKIPPED != 0 || step.forced && self.kinds[step.op as usize] == Kind::UnobservedWrite
+            let is_skipped = step.op & SKIPPED != 0;
+            is_skipped || (step.forced && self.kinds[step.op as usize] == Kind::UnobservedWrite)
         };
         let last = self.path.iter().rev().find(|step| !is_transparent(step));
         last.is_some_and(|step| !step.forced && self.kinds[step.op as usize] == Kind::Pending)

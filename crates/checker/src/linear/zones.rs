@@ -65,7 +65,8 @@ impl Zones {
     /// Records that a write succeeded.
     pub fn write_ends(&mut self, value: u64, position: u32) {
         if let Some(index) = self.cluster_indexes.get(value) {
-            // A write's completion cannot cause a conflict, so the result is ignored.
+            // A write's completion cannot cause a conflict, so the result is ignored. The cluster already
+            // knows the write's invocation, so `begin` can be 0.
             self.add(index, 0, position);
         }
     }
@@ -113,12 +114,14 @@ impl Zones {
         let mut new_indexes = vec![NEVER; self.clusters.len()];
         for (index, cluster) in self.clusters.iter().enumerate() {
             // The initial value must keep index 0, so it is closed to further reads instead of being dropped.
-            let removed = expired[index] || (cluster.write_begin == NEVER && index > 0);
-            if index > 0 && removed {
+            let is_initial = index == 0;
+            let write_failed = !is_initial && cluster.write_begin == NEVER;
+            let removed = expired[index] || write_failed;
+            if removed && !is_initial {
                 continue;
             }
             new_indexes[index] = pruned.clusters.len() as u32;
-            if index > 0 {
+            if !is_initial {
                 pruned.cluster_indexes.get_or_insert(cluster.value, new_indexes[index]);
             }
             let max_begin = if removed { 0 } else { cluster.max_begin };

@@ -214,10 +214,9 @@ impl Problem {
             let key = key_of(op);
             let writes = op.effect.value_written().map(|value| values.get(key, Some(value)));
             // Drop a pending write whose value is never read, unless it could explain a failed comparison.
-            if op.completion.is_none()
-                && writes.is_none_or(|value| possible_reader_counts[value as usize] == 0)
-                && !problem.has_failed_cas[key as usize]
-            {
+            let is_pending = op.completion.is_none();
+            let may_be_read = |value: u32| possible_reader_counts[value as usize] > 0;
+            if is_pending && !writes.is_some_and(may_be_read) && !problem.has_failed_cas[key as usize] {
                 continue;
             }
             let next_process = process_ids.len();

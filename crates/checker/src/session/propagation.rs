@@ -214,19 +214,23 @@ impl Replay<'_> {
         self.guarantees & guarantee.bit() != 0
     }
 
+    /// Returns whether a write is in flight and its frontiers have not been computed yet.
+    fn is_unresolved(&self, op_index: usize) -> bool {
+        matches!(self.open.get(&op_index), Some(None))
+    }
+
     /// Computes the frontiers of an open write. For a CAS, first resolves the chain of open writes that it
     /// read from.
     fn resolve_write(&mut self, op_index: usize) -> Result<(), Undecidable> {
-        // `is_some_and(Option::is_none)` selects a write that is in flight and not yet resolved.
         let mut chain = vec![op_index];
         while let Some(last) = chain.last()
             && let Some(Some(old)) = self.history.operations.list[*last].effect.value_read()
-            && self.open.get(last).is_some_and(Option::is_none)
+            && self.is_unresolved(*last)
         {
             let version = self.history.version(self.history.operations.list[*last].key, Some(old))?;
             let writer = self.graph.writers[version as usize].map(|writer| writer as usize);
             match writer {
-                Some(writer) if self.open.get(&writer).is_some_and(Option::is_none) => {
+                Some(writer) if self.is_unresolved(writer) => {
                     // The chain has looped: these CAS operations would have to read from each other.
                     if chain.len() > self.open.len() {
                         return Err(Undecidable::ValueFromNowhere);
@@ -237,7 +241,7 @@ impl Replay<'_> {
             }
         }
         while let Some(op_index) = chain.pop() {
-            if self.open.get(&op_index).is_some_and(Option::is_none) {
+            if self.is_unresolved(op_index) {
                 let frontiers = self.write(op_index)?;
                 self.open.insert(op_index, Some(frontiers));
             }

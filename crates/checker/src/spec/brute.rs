@@ -43,12 +43,14 @@ fn extend<S: Specification>(
         let PrefixCall { begin, end, action, .. } = &calls[*call];
         // The operations of one request must be linearized in their given order.
         let is_same_request = |other: &usize| calls[*other].begin == *begin && calls[*other].end != OPEN;
-        if *begin > first_end || (*end != OPEN && remaining[..index].iter().any(is_same_request)) {
+        let is_pending = *end == OPEN;
+        if *begin > first_end || (!is_pending && remaining[..index].iter().any(is_same_request)) {
             continue;
         }
         let mut others = remaining.to_vec();
         // A pending operation that can take effect repeatedly, such as a drain, stays available.
-        if *end != OPEN || !spec.repeats(action) {
+        let stays_available = is_pending && spec.repeats(action);
+        if !stays_available {
             others.remove(index);
         }
         let mut next = Vec::new();

@@ -119,9 +119,11 @@ fn check_uniform(calls: &[PrefixCall<Action>], step: i64) -> Option<usize> {
             Action::Add(_) => {}
             Action::Read(value) => {
                 let (expected_count, remainder) = (i128::from(value) / step, i128::from(value) % step);
-                if remainder != 0 || (position == begin && count > expected_count) {
+                let is_already_too_high = position == begin && count > expected_count;
+                if remainder != 0 || is_already_too_high {
                     return Some(index);
                 }
+                // When the read completes, apply open adds until the counter reaches its result.
                 while position == end && count < expected_count {
                     let Some(Reverse((_, next))) = open_adds.pop() else { return Some(index) };
                     count += 1;
@@ -252,8 +254,12 @@ fn relevant_adds(
         let is_certain = call.begin > start_end && call.end < calls[read].begin;
         let is_evidence = (amount > 0) == too_low;
         let size = i128::from(amount).abs();
-        if is_evidence && (!is_certain || size <= slack) {
-            slack -= if is_certain { size } else { 0 };
+        // An uncertain add of this sign never contributed to the bound.
+        if is_evidence && !is_certain {
+            continue;
+        }
+        if is_evidence && size <= slack {
+            slack -= size;
             continue;
         }
         adds.push(index);

@@ -268,6 +268,7 @@ impl<S: Specification> Search<'_, S> {
                     (Some(class), Some(Ok(index))) => {
                         config.pending_used[index].count < self.pending_counts[class as usize]
                     }
+                    // This configuration has not used the class yet.
                     (Some(_), _) => true,
                     (None, _) => {
                         config.linearized.binary_search(&candidate).is_err()
@@ -295,6 +296,7 @@ impl<S: Specification> Search<'_, S> {
                         (Some(class), Some(Err(index))) => {
                             after.pending_used.insert(index, ClassUsage { class, count: 1 })
                         }
+                        // The candidate is in flight, not pending.
                         _ => {
                             if let Err(index) = after.linearized.binary_search(&candidate) {
                                 after.linearized.insert(index, candidate);

@@ -150,24 +150,27 @@ fn shrink<S: Specification>(
         let kept: Vec<PrefixCall<S::Action>> = kept.iter().map(|call| calls[*call].clone()).collect();
         matches!(linearizable(spec, &kept, budget), Some(Err(_)))
     };
+    // The search keeps all helpers. Whether to show them is decided at the end.
+    let violates_with_helpers =
+        |rank_limit: usize, required: &[usize]| violates(&keep(rank_limit, required, true));
     let mut required: Vec<usize> = Vec::new();
     let mut rank_limit = group_count;
-    while !violates(&keep(0, &required, true)) {
+    while !violates_with_helpers(0, &required) {
         if work.get() > MAX_SHRINK_WORK {
             return None;
         }
         // Find the lowest rank limit that shows the violation. The last group below that limit is required.
         let (mut low, mut high) = (0, 1);
-        while high < rank_limit && !violates(&keep(high, &required, true)) {
+        while high < rank_limit && !violates_with_helpers(high, &required) {
             (low, high) = (high, high * 2);
         }
         high = high.min(rank_limit);
-        if high == rank_limit && !violates(&keep(rank_limit, &required, true)) {
+        if high == rank_limit && !violates_with_helpers(rank_limit, &required) {
             return None;
         }
         while low + 1 < high {
             let middle = usize::midpoint(low, high);
-            if violates(&keep(middle, &required, true)) { high = middle } else { low = middle }
+            if violates_with_helpers(middle, &required) { high = middle } else { low = middle }
         }
         required.push(high - 1);
         rank_limit = high - 1;
@@ -177,5 +180,6 @@ fn shrink<S: Specification>(
         let rest: Vec<usize> = required.iter().copied().filter(|group| *group != required[index]).collect();
         violates(&keep(0, &rest, false))
     };
-    Some(keep(0, &required, (0..required.len()).any(is_redundant_without_helpers)))
+    let show_helpers = (0..required.len()).any(is_redundant_without_helpers);
+    Some(keep(0, &required, show_helpers))
 }

@@ -133,9 +133,11 @@ pub fn lower_bound(records: &[Record]) -> Option<Staleness> {
     for op in ops.iter().filter(|op| op.completion.is_some()) {
         let Some(value) = op.effect.value_read() else { continue };
         let writer_completion = match value.map(|value| writers.get(op.key, value)) {
+            // The read returned the initial value, which has no writer.
             None => 0,
             // A pending write may have taken effect at any time, so no write is provably newer.
             Some(Some(writer)) => ops[writer].completion.unwrap_or(usize::MAX),
+            // No operation wrote the value.
             Some(None) => {
                 result.unknown += 1;
                 continue;

@@ -216,7 +216,8 @@ impl Stream {
             let handle = match request {
                 Request::Read => online.begin(process, None, line),
                 Request::Write(Some(text)) => online.begin(process, Some(text), line),
-                _ => None,
+                // The online checker supports none of these.
+                Request::Write(None) | Request::Cas(..) | Request::Append(_) => None,
             };
             return handle.unwrap_or_else(|| {
                 self.give_up(UndecidedReason::NeverQuiet);
@@ -382,7 +383,10 @@ impl Stream {
         let Some(required) = self.required_pending_ops() else { return };
         let list = self.ops.list();
         // Required pending operations can be discarded only if nothing at all overlapped the read.
-        if !required.is_empty() && (self.last_idle_invocation != list[read].begin || read + 1 != list.len()) {
+        let read_began_alone = self.last_idle_invocation == list[read].begin;
+        let read_was_invoked_last = read + 1 == list.len();
+        let read_ran_alone = read_began_alone && read_was_invoked_last;
+        if !required.is_empty() && !read_ran_alone {
             return;
         }
         let is_still_pending =

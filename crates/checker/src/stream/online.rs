@@ -91,6 +91,7 @@ impl OnlineChecker {
                     let seen = hash_of_read(operation.action, names);
                     checker.zones.read(seen, begin, end + 1)
                 }
+                // A read constrains nothing until it succeeds, and a pending write has no completion.
                 _ => true,
             };
             if !consistent {

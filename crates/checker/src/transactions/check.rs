@@ -172,7 +172,7 @@ pub fn check(history: &Transactions, assumption: KeyAssumption, mut budget: u64)
                     }
                     let paths = match order {
                         Order::RealTime => realtime::find(&graph, shape, history, through, &mut budget),
-                        _ => cycles::find(
+                        Order::Process | Order::Data => cycles::find(
                             &session_graph,
                             shape,
                             transaction_count,

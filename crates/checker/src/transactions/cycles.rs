@@ -132,14 +132,16 @@ impl<'a> Search<'a> {
                 }
                 for edge in edges {
                     let to = edge.to();
-                    if self.visits[to as usize].round == self.round
-                        || !(rules.may_visit)(start, to)
-                        || length == 0 && state == start && !(rules.may_start_with)(*edge)
-                    {
+                    if self.visits[to as usize].round == self.round || !(rules.may_visit)(start, to) {
+                        continue;
+                    }
+                    let is_first_edge = length == 0 && state == start;
+                    if is_first_edge && !(rules.may_start_with)(*edge) {
                         continue;
                     }
                     self.visits[to as usize] = Visit { round: self.round, parent: state, kind: edge.kind() };
-                    if to / self.layers < self.transaction_count && (rules.is_complete)(start, to) {
+                    let is_transaction = to / self.layers < self.transaction_count;
+                    if is_transaction && (rules.is_complete)(start, to) {
                         return Some(self.trace_back(start, to));
                     }
                     // An edge out of a helper node adds nothing to the length.
@@ -202,16 +204,15 @@ pub(super) fn find(
     let components = if closes_in_same_state { states.components() } else { graph.components() };
     let component =
         |state: u32| components[(if closes_in_same_state { state } else { state / layers }) as usize];
+    // A cycle with one anti-dependency can be rotated to start with it, unless `through` fixes its start.
     let may_start_with = |edge: Edge| closes_in_same_state || through.is_some() || edge.kind() == RW;
     // Each entry packs a component and a state, so that sorting groups the states by component.
     let mut starts: Vec<u64> = Vec::new();
     for state in 0..transaction_count as u32 * layers {
         let can_start = |edge: &Edge| component(edge.to()) == component(state) && may_start_with(*edge);
-        let wanted = through.is_none_or(|through| through[(state / layers) as usize]);
-        if wanted
-            && (closes_in_same_state || state % layers == 0)
-            && states.outgoing(state).iter().any(can_start)
-        {
+        let is_marked = through.is_none_or(|through| through[(state / layers) as usize]);
+        let is_start_layer = closes_in_same_state || state % layers == 0;
+        if is_marked && is_start_layer && states.outgoing(state).iter().any(can_start) {
             starts.push(u64::from(component(state)) << 32 | u64::from(state));
         }
     }
@@ -228,8 +229,7 @@ pub(super) fn find(
     };
     let mut search = Search::new(&states, shape, transaction_count);
     start_groups.retain(|group| !skip(group[0] / layers));
-    start_groups
-        .iter()
-        .filter_map(|group| search.shortest(group, &rules, closes_in_same_state, budget))
-        .collect()
+    // A start state with an edge inside its component of the product graph is sure to lie on a cycle.
+    let must_find = closes_in_same_state;
+    start_groups.iter().filter_map(|group| search.shortest(group, &rules, must_find, budget)).collect()
 }

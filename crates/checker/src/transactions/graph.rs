@@ -140,9 +140,10 @@ impl GraphBuilder {
                 let edge = edges[index];
                 let is_redundant_after = |last: Edge| {
                     let both_are_data = (last.kind() | edge.kind()) & !DATA == 0;
-                    last == edge || last.to() == edge.to() && both_are_data
+                    last == edge || (last.to() == edge.to() && both_are_data)
                 };
-                if kept == starts[node] as usize || !is_redundant_after(edges[kept - 1]) {
+                let is_first_edge = kept == starts[node] as usize;
+                if is_first_edge || !is_redundant_after(edges[kept - 1]) {
                     edges[kept] = edge;
                     kept += 1;
                 }
@@ -238,6 +239,7 @@ impl CycleShape {
             (_, _, VIA_HELPER) => Some(layer),
             _ if kind & self.kinds == 0 => None,
             (AntiDependencies::Any, ..) => Some(0),
+            // The two constrained shapes allow an anti-dependency only in layer 0.
             (_, 0, RW) => Some(1),
             (_, _, RW) => None,
             (AntiDependencies::ExactlyOne, ..) => Some(layer),

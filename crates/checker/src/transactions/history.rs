@@ -2,10 +2,14 @@
 //!
 //! A *position* numbers the invocations and completions in real-time order, starting at 1. List reads are
 //! stored as prefixes of shared lists, called *branches*, so that a long list is not copied for every read.
+//!
+//! A key has two numbers: the *ID* that the caller assigned, and its *index* in `Transactions::keys`. The
+//! public types hold IDs, and the stored records hold indexes.
 
 use crate::table::IntTable;
 
-/// Marks a missing transaction, write, branch or position.
+/// Marks a missing transaction, write, branch or position. Like [`SEVERAL`], it is out of range as an index,
+/// so looking it up with `get` returns `None`.
 pub(super) const NONE: u32 = u32::MAX;
 /// Replaces the writer of a register value that has several sources: two transactions wrote it, or one wrote
 /// the initial value again.
@@ -107,6 +111,7 @@ pub(super) enum StoredOp {
 /// A value of a key. A register value gets an entry even if it was only read.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Write {
+    /// The index of the key.
     pub key: u32,
     pub value: u32,
     /// The writing transaction, [`SEVERAL`] or [`NONE`].
@@ -119,6 +124,7 @@ pub(super) struct Write {
 /// disagree.
 #[derive(Clone, Debug)]
 pub(super) struct Branch {
+    /// The index of the key.
     pub key: u32,
     pub list: Vec<u32>,
     /// The first transaction that read the whole list.
@@ -128,10 +134,10 @@ pub(super) struct Branch {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Key {
     /// The caller's ID for the key.
-    pub name: u32,
-    /// The key's longest branch.
+    pub id: u32,
+    /// The key's longest branch, or [`NONE`] if it has none.
     pub longest: u32,
-    /// The most recent branch that disagrees with `longest`.
+    /// The most recent branch that disagrees with `longest`, or [`NONE`].
     other: u32,
 }
 
@@ -151,6 +157,13 @@ pub(super) struct Txn {
     begin_line: u32,
     /// The input line of the completion, or 0 if there is none.
     end_line: u32,
+}
+
+/// Whether to store a transaction's reads. Their results count only once it has committed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Reads {
+    Store,
+    Skip,
 }
 
 /// The details of a transaction, for display.
@@ -254,7 +267,7 @@ impl Transactions {
     ) -> Result<u32, DuplicateAppend> {
         let begin = self.tick();
         let txn = self.push_txn(process, begin, line);
-        self.record(txn, request, false)?;
+        self.record(txn, request, Reads::Skip)?;
         Ok(txn)
     }
 
@@ -278,7 +291,7 @@ impl Transactions {
         if outcome == Outcome::Done {
             entry.end = now;
             if let Some(result) = result {
-                self.record(txn, result, true)?;
+                self.record(txn, result, Reads::Store)?;
             }
         }
         Ok(())
@@ -296,8 +309,10 @@ impl Transactions {
         result: &Steps,
         line: u64,
     ) -> Result<u32, DuplicateAppend> {
+        // Without an invocation, its position and its line are both 0.
         let txn = self.push_txn(process, 0, 0);
-        self.record(txn, result, outcome == Outcome::Done)?;
+        let reads = if outcome == Outcome::Done { Reads::Store } else { Reads::Skip };
+        self.record(txn, result, reads)?;
         self.end(txn, outcome, None, line)?;
         Ok(txn)
     }
@@ -340,20 +355,21 @@ impl Transactions {
     }
 
     pub(super) fn micro_op(&self, op: StoredOp) -> MicroOp<'_> {
-        let name = |key: u32| self.keys[key as usize].name;
+        let key_id = |key_index: u32| self.keys[key_index as usize].id;
         match op {
             StoredOp::Write(write) => {
-                let Write { key, value, .. } = self.writes[write as usize];
-                MicroOp::Wrote(name(key), value)
+                let Write { key: key_index, value, .. } = self.writes[write as usize];
+                MicroOp::Wrote(key_id(key_index), value)
             }
             StoredOp::List { branch, length } => {
-                let Branch { key, list, .. } = &self.branches[branch as usize];
-                MicroOp::Read(name(*key), &list[..length as usize])
+                let Branch { key: key_index, list, .. } = &self.branches[branch as usize];
+                MicroOp::Read(key_id(*key_index), &list[..length as usize])
             }
-            StoredOp::Register { key, write } => {
+            StoredOp::Register { key: key_index, write } => {
+                // `write` is `NONE` if the read returned no value.
                 let values_read =
                     self.writes.get(write as usize).map(|write| core::slice::from_ref(&write.value));
-                MicroOp::Read(name(key), values_read.unwrap_or_default())
+                MicroOp::Read(key_id(key_index), values_read.unwrap_or_default())
             }
         }
     }
@@ -368,31 +384,36 @@ impl Transactions {
     }
 
     /// The index in `writes` of a key's value.
-    pub(super) fn write_of(&self, key: u32, value: u32) -> Option<u32> {
-        self.write_indexes.get(write_key(key, value))
+    pub(super) fn write_of(&self, key_index: u32, value: u32) -> Option<u32> {
+        self.write_indexes.get(write_key(key_index, value))
     }
 
-    /// Returns whether a register read of `write` saw the initial state.
+    /// Returns whether a register read of `write` saw the initial state: either no value (`write` is
+    /// [`NONE`]), or the initial value, provided that no transaction wrote it again.
     pub(super) fn is_initial(&self, write: u32) -> bool {
         self.writes
             .get(write as usize)
             .is_none_or(|write| write.writer == NONE && write.value == self.initial)
     }
 
-    /// The transaction that made `write`, or [`NONE`] if it is unknown or failed.
+    /// The transaction that made `write`, or [`NONE`] if it is unknown, ambiguous or failed.
     pub(super) fn writer(&self, write: u32) -> u32 {
         let writer = self.writes[write as usize].writer;
-        if self.txns.get(writer as usize).is_some_and(|txn| txn.outcome != Outcome::Failed) {
-            writer
-        } else {
-            NONE
+        match self.outcome_of(writer) {
+            Some(Outcome::Done | Outcome::Unknown) => writer,
+            Some(Outcome::Failed) | None => NONE,
         }
     }
 
     /// The transaction that made `write`, if it failed.
     pub(super) fn failed_writer(&self, write: u32) -> Option<u32> {
         let writer = self.writes[write as usize].writer;
-        self.txns.get(writer as usize).is_some_and(|txn| txn.outcome == Outcome::Failed).then_some(writer)
+        (self.outcome_of(writer) == Some(Outcome::Failed)).then_some(writer)
+    }
+
+    /// The outcome of the transaction `writer`, or `None` if `writer` is [`NONE`] or [`SEVERAL`].
+    fn outcome_of(&self, writer: u32) -> Option<Outcome> {
+        self.txns.get(writer as usize).map(|txn| txn.outcome)
     }
 
     /// The transactions that are known to have committed.
@@ -428,109 +449,115 @@ impl Transactions {
     }
 
     /// Stores a transaction's steps, replacing any that it had.
-    fn record(&mut self, txn: u32, steps: &Steps, include_reads: bool) -> Result<(), DuplicateAppend> {
-        let from = self.ops.len();
+    fn record(&mut self, txn: u32, steps: &Steps, reads: Reads) -> Result<(), DuplicateAppend> {
+        let first_op = self.ops.len();
         for step in &steps.list {
             let op = match *step {
-                Step::Write { key, value } => self.store_write(txn, from, key, value)?,
-                Step::Read { key, from, to } if include_reads => {
-                    let key = self.intern_key(key);
-                    self.store_read(txn, key, &steps.values_read[from as usize..to as usize])
+                Step::Write { key: key_id, value } => self.store_write(txn, first_op, key_id, value)?,
+                Step::Read { key: key_id, from, to } if reads == Reads::Store => {
+                    let key_index = self.intern_key(key_id);
+                    self.store_read(txn, key_index, &steps.values_read[from as usize..to as usize])
                 }
                 Step::Read { .. } => continue,
             };
             self.ops.push(op);
         }
         let entry = &mut self.txns[txn as usize];
-        (entry.from, entry.to) = (from as u32, self.ops.len() as u32);
+        (entry.from, entry.to) = (first_op as u32, self.ops.len() as u32);
         Ok(())
     }
 
-    fn intern_key(&mut self, name: u32) -> u32 {
+    /// Returns the index of a key, adding the key if it is new.
+    fn intern_key(&mut self, key_id: u32) -> u32 {
         let next_index = self.keys.len() as u32;
-        let index = self.key_indexes.get_or_insert(u64::from(name), next_index);
+        let index = self.key_indexes.get_or_insert(u64::from(key_id), next_index);
         if index == next_index {
-            self.keys.push(Key { name, longest: NONE, other: NONE });
+            self.keys.push(Key { id: key_id, longest: NONE, other: NONE });
         }
         index
     }
 
-    /// Stores a write of `txn`, whose operations start at index `from`.
+    /// Stores a write of `txn`. The steps that are being recorded start at index `first_op` of `ops`.
     fn store_write(
         &mut self,
         txn: u32,
-        from: usize,
-        key: u32,
+        first_op: usize,
+        key_id: u32,
         value: u32,
     ) -> Result<StoredOp, DuplicateAppend> {
-        let index = self.intern_key(key);
-        let write = self.intern_write(index, value);
+        let key_index = self.intern_key(key_id);
+        let write = self.intern_write(key_index, value);
         let Write { writer, last_op, .. } = self.writes[write as usize];
-        // A completion may repeat the appends of its own invocation, which lie before `from`.
-        if self.object == Object::List && writer != NONE && (writer != txn || last_op as usize >= from) {
+        let has_writer = writer != NONE;
+        let written_by_other_txn = has_writer && writer != txn;
+        // A completion may repeat the appends of its own invocation, which lie before `first_op`.
+        let repeated_in_these_steps = has_writer && last_op as usize >= first_op;
+        if self.object == Object::List && (written_by_other_txn || repeated_in_these_steps) {
             let Txn { begin_line, end_line, .. } = self.txns[writer as usize];
             let line = if begin_line > 0 { begin_line } else { end_line };
-            return Err(DuplicateAppend { key, value, line: u64::from(line) });
+            return Err(DuplicateAppend { key: key_id, value, line: u64::from(line) });
         }
-        let is_ambiguous =
-            writer != NONE && writer != txn || self.object == Object::Register && value == self.initial;
+        let rewrites_initial_value = self.object == Object::Register && value == self.initial;
         let entry = &mut self.writes[write as usize];
-        (entry.writer, entry.last_op) = (if is_ambiguous { SEVERAL } else { txn }, self.ops.len() as u32);
+        entry.writer = if written_by_other_txn || rewrites_initial_value { SEVERAL } else { txn };
+        entry.last_op = self.ops.len() as u32;
         Ok(StoredOp::Write(write))
     }
 
     /// Returns the index in `writes` of a key's value, adding an entry without a writer if there is none.
-    fn intern_write(&mut self, key: u32, value: u32) -> u32 {
+    fn intern_write(&mut self, key_index: u32, value: u32) -> u32 {
         let next_index = self.writes.len() as u32;
-        let write = self.write_indexes.get_or_insert(write_key(key, value), next_index);
+        let write = self.write_indexes.get_or_insert(write_key(key_index, value), next_index);
         if write == next_index {
-            self.writes.push(Write { key, value, writer: NONE, last_op: 0 });
+            self.writes.push(Write { key: key_index, value, writer: NONE, last_op: 0 });
         }
         write
     }
 
     /// Stores a read. A list read reuses or extends a branch that agrees with it, if possible.
-    fn store_read(&mut self, txn: u32, key: u32, values_read: &[u32]) -> StoredOp {
+    fn store_read(&mut self, txn: u32, key_index: u32, values_read: &[u32]) -> StoredOp {
         if self.object == Object::Register {
-            let write = values_read.last().map_or(NONE, |value| self.intern_write(key, *value));
-            return StoredOp::Register { key, write };
+            let write = values_read.last().map_or(NONE, |value| self.intern_write(key_index, *value));
+            return StoredOp::Register { key: key_index, write };
         }
         let length = values_read.len() as u32;
-        let Key { longest, other, .. } = self.keys[key as usize];
+        let Key { longest, other, .. } = self.keys[key_index as usize];
         for branch in [longest, other] {
+            // Skip a branch that is `NONE`.
             let Some(existing) = self.branches.get_mut(branch as usize) else { continue };
             let common = existing.list.len().min(values_read.len());
             if existing.list[..common] == values_read[..common] {
                 if values_read.len() > common {
                     existing.list.extend_from_slice(&values_read[common..]);
                     existing.reader = txn;
-                    self.update_longest(key, branch);
+                    self.update_longest(key_index, branch);
                 }
                 return StoredOp::List { branch, length };
             }
         }
         let branch = self.branches.len() as u32;
-        self.branches.push(Branch { key, list: values_read.to_vec(), reader: txn });
-        self.update_longest(key, branch);
+        self.branches.push(Branch { key: key_index, list: values_read.to_vec(), reader: txn });
+        self.update_longest(key_index, branch);
         StoredOp::List { branch, length }
     }
 
     /// Updates the key's `longest` and `other` branches after `branch` was created or extended.
-    fn update_longest(&mut self, key: u32, branch: u32) {
+    fn update_longest(&mut self, key_index: u32, branch: u32) {
         let length = |branch: u32| self.branches.get(branch as usize).map(|branch| branch.list.len());
-        let longest = self.keys[key as usize].longest;
+        let longest = self.keys[key_index as usize].longest;
         if longest == branch {
             return;
         }
-        let longer = length(branch) > length(longest);
-        let entry = &mut self.keys[key as usize];
-        (entry.longest, entry.other) = if longer { (branch, longest) } else { (longest, branch) };
+        // If `longest` is `NONE`, its length is `None`, which is less than any `Some`.
+        let is_longer = length(branch) > length(longest);
+        let entry = &mut self.keys[key_index as usize];
+        (entry.longest, entry.other) = if is_longer { (branch, longest) } else { (longest, branch) };
     }
 }
 
 /// Packs a key index and a value into a key for `write_indexes`.
-fn write_key(key: u32, value: u32) -> u64 {
-    u64::from(key) << 32 | u64::from(value)
+fn write_key(key_index: u32, value: u32) -> u64 {
+    u64::from(key_index) << 32 | u64::from(value)
 }
 
 fn clamp_line(line: u64) -> u32 {

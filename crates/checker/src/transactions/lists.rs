@@ -72,6 +72,7 @@ impl<'a> Lists<'a> {
             return Some(self.starts[*key as usize] + length);
         }
         let write = self.history.write_of(*key, list[length as usize - 1])?;
+        // Both markers, `ELSEWHERE` and `NONE`, are greater than every real version.
         Some(self.version_of_write[write as usize]).filter(|version| *version < ELSEWHERE)
     }
 
@@ -188,6 +189,7 @@ impl<'a> Lists<'a> {
     }
 
     /// Returns the latest version of `key` up to `version` whose writer is known and is not `excluded`.
+    /// Passing [`NONE`] excludes no transaction.
     fn last_known_version(&self, version: u32, key: u32, excluded: u32) -> Option<u32> {
         let has_other_writer = |version: &u32| ![NONE, excluded].contains(&self.writers[*version as usize]);
         (self.starts[key as usize]..=version).rev().find(has_other_writer)
@@ -196,9 +198,9 @@ impl<'a> Lists<'a> {
     /// Describes a read of `version` by its key and last element.
     fn read_dependency(&self, version: u32) -> Dependency {
         let key = self.starts.partition_point(|start| *start <= version) - 1;
-        let Key { name, longest, .. } = self.history.keys[key];
+        let Key { id: key_id, longest, .. } = self.history.keys[key];
         let list = &self.history.branches[longest as usize].list;
-        Dependency::Read { key: name, value: list[(version - self.starts[key]) as usize - 1] }
+        Dependency::Read { key: key_id, value: list[(version - self.starts[key]) as usize - 1] }
     }
 
     fn append(&self, op: StoredOp) -> Append {

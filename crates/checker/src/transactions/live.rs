@@ -229,8 +229,8 @@ impl LiveChecker {
             let value = self.history.branches[branch as usize].list[index];
             let write = self.history.write_of(key, value)?;
             let list = self.list_mut(key);
-            let index = list.unread.iter().position(|append| append.write == write)?;
-            let writer = list.unread.remove(index).writer;
+            let unread_index = list.unread.iter().position(|append| append.write == write)?;
+            let writer = list.unread.remove(unread_index).writer;
             let predecessor = list.writers.last().copied().unwrap_or(NONE);
             let readers = core::mem::take(&mut list.readers);
             list.writers.push(writer);

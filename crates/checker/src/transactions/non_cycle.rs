@@ -148,8 +148,8 @@ fn check_list_read(
     flaws: &[(u32, Flaw)],
     report: &mut Report,
 ) {
-    let Branch { key, list, .. } = &history.branches[branch as usize];
-    let key = history.keys[*key as usize].name;
+    let Branch { key: key_index, list, .. } = &history.branches[branch as usize];
+    let key = history.keys[*key_index as usize].id;
     for (index, flaw) in flaws.iter().filter(|(index, _)| *index < length) {
         let value = list[*index as usize];
         let (kind, witness) = match *flaw {
@@ -162,8 +162,8 @@ fn check_list_read(
 }
 
 fn check_register_read(history: &Transactions, reader: u32, write: u32, report: &mut Report) {
-    let Write { key, value, writer, .. } = history.writes[write as usize];
-    let key = history.keys[key as usize].name;
+    let Write { key: key_index, value, writer, .. } = history.writes[write as usize];
+    let key = history.keys[key_index as usize].id;
     match (writer, history.failed_writer(write)) {
         (NONE, _) => report.unwritten.add(reader, key, value),
         (SEVERAL, _) => report.ambiguous.add(reader, key, value),
@@ -204,15 +204,16 @@ fn check_intermediate_read(
 fn check_list_orders(history: &Transactions, report: &mut Report) {
     for Branch { key, list, reader } in &history.branches {
         let longest = &history.branches[history.keys[*key as usize].longest as usize];
-        let name = history.keys[*key as usize].name;
+        let key_id = history.keys[*key as usize].id;
         if !longest.list.starts_with(list) {
             report.add(Anomaly::from_data(Kind::IncompatibleOrder), || Witness::Orders {
-                key: name,
+                key: key_id,
                 reads: [(*reader, list.clone()), (longest.reader, longest.list.clone())],
             });
         }
     }
     for (index, key) in history.keys.iter().enumerate() {
+        // The latest failed append that no committed append has followed yet, as `(writer, element)`.
         let mut failed = None;
         for value in history.branches.get(key.longest as usize).map_or(&[][..], |longest| &longest.list) {
             let Some(write) = history.write_of(index as u32, *value) else { continue };
@@ -223,7 +224,7 @@ fn check_list_orders(history: &Transactions, report: &mut Report) {
                 && history.txns[writer as usize].outcome == Outcome::Done
                 && let Some(failed) = failed.take()
             {
-                let witness = || Witness::Dirty { key: key.name, failed, stayed: (writer, *value) };
+                let witness = || Witness::Dirty { key: key.id, failed, stayed: (writer, *value) };
                 report.add(Anomaly::from_data(Kind::DirtyUpdate), witness);
             }
         }
@@ -248,6 +249,7 @@ fn find_lost_updates(history: &Transactions, report: &mut Report) {
             let op = key_ops[0];
             let version = match &op {
                 StoredOp::Write(_) => continue,
+                // A value with several sources does not identify one version.
                 StoredOp::Register { write, .. }
                     if *write != NONE && history.writes[*write as usize].writer == SEVERAL =>
                 {

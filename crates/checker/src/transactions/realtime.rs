@@ -15,6 +15,8 @@ use super::history::{NONE, Transactions};
 pub(super) const MAX_PATHS: usize = 10;
 
 /// Returns, for each component, the earliest `end` among the states that it can reach.
+///
+/// For a state without a commit, `end` returns [`NONE`], which is later than every position.
 fn earliest_reachable_end(states: &Graph, components: &[u32], end: impl Fn(u32) -> u32) -> Vec<u32> {
     let count = components.iter().max().map_or(0, |last| *last as usize + 1);
     // Sort the states by component with a counting sort.
@@ -94,7 +96,9 @@ pub(super) fn find(
         };
         let rules =
             PathRules { may_start_with: &|_| true, may_visit: &|_, _| true, is_complete: &is_complete };
-        let Some(path) = search.shortest(&starts, &rules, paths.is_empty(), budget) else { break };
+        // The first path is needed even if the budget runs out.
+        let must_find = paths.is_empty();
+        let Some(path) = search.shortest(&starts, &rules, must_find, budget) else { break };
         starts.retain(|start| !path.contains(start / layers));
         paths.push(path);
     }

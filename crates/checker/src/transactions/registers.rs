@@ -189,8 +189,9 @@ impl<'a> Registers<'a> {
                 if component != components[edge.to() as usize] {
                     builder.add(version, edge.to(), WW);
                     // Only the initial state or a version with a known writer counts as a predecessor.
+                    let is_initial_state = version as usize >= writes;
                     has_predecessor[edge.to() as usize] |=
-                        version as usize >= writes || self.writers[version as usize] != NONE;
+                        is_initial_state || self.writers[version as usize] != NONE;
                 } else if edge.kind() == SESSION {
                     cyclic_components.push(component);
                 }
@@ -205,7 +206,7 @@ impl<'a> Registers<'a> {
         }
         for versions in cyclic_versions.chunk_by(|a, b| a.0 == b.0) {
             let writes = || versions.iter().map(|(_, version)| self.history.writes[*version]);
-            let key = writes().next().map_or(0, |write| self.history.keys[write.key as usize].name);
+            let key = writes().next().map_or(0, |write| self.history.keys[write.key as usize].id);
             self.cyclic_versions
                 .push(Witness::Versions { key, values: writes().map(|write| write.value).collect() });
         }
@@ -252,7 +253,7 @@ impl<'a> Registers<'a> {
             |before: u32, after: u32| self.order.outgoing(before).iter().any(|edge| edge.to() == after);
         to_accesses.iter().find_map(|target| {
             let source = from_accesses.iter().find(|source| source.key == target.key)?;
-            let key = self.history.keys[source.key as usize].name;
+            let key = self.history.keys[source.key as usize].id;
             if kind == WR {
                 return target
                     .read
@@ -264,6 +265,7 @@ impl<'a> Registers<'a> {
             if !follows(before, after) {
                 return None;
             }
+            // A version beyond `writes` is the initial state, which has no value.
             let saw =
                 if (before as usize) < self.history.writes.len() { vec![value(before)] } else { Vec::new() };
             Some(match (kind, &saw[..]) {

@@ -171,7 +171,8 @@ fn order_drains(calls: &[PrefixCall<Action>], elements: &mut [Element]) -> Vec<E
             Action::Drained(_) => {
                 let element = &mut elements[element_of_call[call]];
                 from = from.max(element.enqueue_begin);
-                (element.dequeue_begin, element.drained_after) = (from, last.replace(element_of_call[call]));
+                element.dequeue_begin = from;
+                element.drained_after = last.replace(element_of_call[call]);
             }
             Action::Empty | Action::Exhausted => empty_results.push(EmptyResult { from, to: *end, call }),
             _ => {}
@@ -224,7 +225,8 @@ fn empty_moments(
     for position in 0..present_delta.len() {
         present += present_delta[position];
         spare += spare_delta[position];
-        can_be_empty.push(present == 0 && (spare >= 0 || position as u32 >= first_pending_drain));
+        let leftovers_can_be_gone = spare >= 0 || position as u32 >= first_pending_drain;
+        can_be_empty.push(present == 0 && leftovers_can_be_gone);
     }
     let mut next_empty = vec![OPEN; can_be_empty.len() + 1];
     for index in (0..can_be_empty.len()).rev() {
@@ -276,16 +278,17 @@ fn find_overtaken(calls: &[PrefixCall<Action>], elements: &[Element], moments: &
     let mut removed = vec![false; leftovers.len()];
     let mut removed_count = 0;
     let mut next_leftover = 0;
-    let mut moment = 0;
+    let mut next_moment = 0;
     for (index, overtaker) in deadlines {
         let deadline = overtaker.dequeue_end;
         // The leftovers that were enqueued before an earlier empty moment must be gone too.
-        while moments.get(moment).is_some_and(|moment| *moment < deadline) {
-            while next_leftover < leftovers.len() && leftovers[next_leftover].enqueue_end <= moments[moment] {
+        while moments.get(next_moment).is_some_and(|moment| *moment < deadline) {
+            let moment = moments[next_moment];
+            while next_leftover < leftovers.len() && leftovers[next_leftover].enqueue_end <= moment {
                 removed_count += usize::from(!core::mem::replace(&mut removed[next_leftover], true));
                 next_leftover += 1;
             }
-            moment += 1;
+            next_moment += 1;
         }
         removed_count += usize::from(!core::mem::replace(&mut removed[index], true));
         if deadline < first_pending_drain

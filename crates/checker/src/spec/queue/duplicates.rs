@@ -46,16 +46,20 @@ pub(super) fn match_operations(
         let PrefixCall { begin, end, .. } = calls[call];
         let is_invocation = position == begin;
         match (is_dequeue, is_invocation) {
+            // An enqueue is invoked.
             (false, true) if end == OPEN => pending_enqueues.push(call),
             (false, true) => drop(open_enqueues.insert((end, call))),
+            // An unmatched enqueue completes.
             (false, false) if open_enqueues.remove(&(end, call)) => match open_dequeues.pop_first() {
                 Some((_, dequeue)) => pairs.push((call, Some(dequeue))),
                 None => in_queue.push_back(call),
             },
+            // A dequeue is invoked.
             (true, true) => match in_queue.pop_front() {
                 Some(enqueue) => pairs.push((enqueue, Some(call))),
                 None => drop(open_dequeues.insert((end, call))),
             },
+            // An unmatched dequeue completes, so it must take an enqueue that has not completed.
             (true, false) if open_dequeues.remove(&(end, call)) => {
                 let enqueue = open_enqueues
                     .pop_first()
@@ -63,7 +67,8 @@ pub(super) fn match_operations(
                     .or_else(|| pending_enqueues.pop())?;
                 pairs.push((enqueue, Some(call)));
             }
-            _ => {}
+            // A call that is already matched completes.
+            (_, false) => {}
         }
     }
     pairs.extend(in_queue.into_iter().map(|enqueue| (enqueue, None)));
