@@ -4,8 +4,8 @@
 
 use std::ops::Range;
 
-use netsplit_lab::batch::compare;
 use netsplit_lab::catalog::declarations;
+use netsplit_lab::run::branches::compared_scenario;
 use netsplit_lab::scenario::{self, Scenario};
 use netsplit_lab::{Experiment, gallery};
 use netsplit_sim::time::SECOND;
@@ -23,7 +23,7 @@ pub fn alternative(id: &str) -> Scenario {
 
 /// Returns the scenario that results from applying a scenario's `compare` section.
 pub fn alternative_of(scenario: &Scenario) -> Scenario {
-    netsplit_lab::run::branches::compared_scenario(scenario).unwrap_or_else(|problems| panic!("{problems}"))
+    compared_scenario(scenario).unwrap_or_else(|problems| panic!("{problems}"))
 }
 
 /// Asserts that a story's title, notes or moments contain this text.

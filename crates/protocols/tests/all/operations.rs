@@ -129,7 +129,7 @@ fn what_a_transaction_reads_comes_back_by_its_name() {
     for what in seen {
         match what.what {
             ObservationKind::Invoke(operation, _) => {
-                drop(asked.insert((what.node, operation.number), operation.value))
+                asked.insert((what.node, operation.number), operation.value);
             }
             ObservationKind::Complete(number, Outcome::Ok(Some(answer)), _) => {
                 let (steps, answer) =

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use netsplit_parts::hashing::{Ring, cassandra_murmur3_token};
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::NodeId;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::node::Action;
 use netsplit_sim::time::SECOND;
 use netsplit_sim::view::{Detail, Item};
-use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_consistent_hashing::CONSISTENT_HASHING;
 use netsplit_testkit::schedules::mixed;
 use netsplit_testkit::{engine, faults, seeds};

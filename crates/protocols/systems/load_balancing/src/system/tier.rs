@@ -11,11 +11,7 @@ use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::roles;
 
 roles! {
-    /// A server.
-    #[expect(
-        clippy::large_enum_variant,
-        reason = "there are few nodes, and boxes would cost every message a step"
-    )]
+    /// A server. The variants are not boxed, because there are few nodes and a box would slow down every message.
     pub enum Tier(message: Wire, timer: TierTimer, disk: (), watch: Watch) {
         /// In front of the backends.
         balancer: Balancer(Balancer),

@@ -3,6 +3,7 @@
 
 use netsplit_parts::record::Algorithm;
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::NodeId;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
@@ -10,7 +11,6 @@ use netsplit_sim::history::{ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, SECOND};
-use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_single_leader::RECORDS;
 use netsplit_testkit::schedules::mixed;
 use netsplit_testkit::{engine, faults};
