@@ -32,9 +32,7 @@ impl App {
             focus.previous = None;
         }
         let overlays_closed = self.ui.dialog.is_none() && self.stage.menu.is_none();
-        if overlays_closed
-            && let Some(opener) = focus.opener.take().filter(|opener| opener.is_connected())
-        {
+        if overlays_closed && let Some(opener) = focus.opener.take().filter(|opener| opener.is_connected()) {
             let _ = opener.unchecked_into::<HtmlElement>().focus();
         } else if focus.previous.take().is_some_and(|element| !element.is_connected())
             && browser::focused_element().is_none()

@@ -400,9 +400,7 @@ impl Renderer {
                 state_label_fits: !grouped && label_has_space(),
                 grouped,
                 stage_width: width,
-                log_fits: show_labels
-                    && !self.layout.is_phone()
-                    && self.is_clear_below(position, LOG_STRIP),
+                log_fits: show_labels && !self.layout.is_phone() && self.is_clear_below(position, LOG_STRIP),
                 ack_note_fits: self.is_clear_below(position, ACK_NOTE_STRIP),
                 tiered,
                 dimmed: overlay.tool_targets_nodes == Some(false),

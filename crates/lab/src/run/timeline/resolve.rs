@@ -165,7 +165,11 @@ impl Resolver<'_> {
                 };
                 kind = FaultKind::Partition(groups.iter().map(group).collect());
             }
-            Target::None | Target::Node(_) | Target::Nodes(_) | Target::Zone(_) | Target::Role(_)
+            Target::None
+            | Target::Node(_)
+            | Target::Nodes(_)
+            | Target::Zone(_)
+            | Target::Role(_)
             | Target::All => {
                 if matches!(kind, FaultKind::Partition(_)) {
                     // Isolate the selected nodes from all others.
