@@ -9,7 +9,7 @@ use netsplit_sim::draw;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::SECOND;
-use netsplit_sim::view::{Detail, Item};
+use netsplit_sim::view::{Detail, Item, Localized};
 use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_anti_entropy::ANTI_ENTROPY;
 use netsplit_testkit::schedules::mixed;
@@ -87,7 +87,9 @@ fn a_fast_clock_makes_a_later_write_lose() {
     let seen = engine::observations(&mut *sim);
     assert_eq!(engine::acked_writes(&seen).len(), 2, "both writes were acknowledged");
     for node in 0..3 {
-        assert!(stored_values(&*sim, node)["k7"].starts_with("65 "), "{:?}", stored_values(&*sim, node));
+        let values = stored_values(&*sim, node);
+        let version = Localized::parse(&values["k7"]).expect("a stored version is a message");
+        assert_eq!(version.arg("value"), Some("65"), "{values:?}");
     }
     assert_eq!(engine::metric(&*sim, "discarded"), 1.0);
 }
