@@ -19,16 +19,20 @@ use crate::widgets::terms::link_first_term;
 pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let panels = &run.panels;
     let consistency = panels.consistency.as_ref();
-    let [mut correctness, availability, network] =
+    let [consistency_cell, availability, network] =
         verdict_cells(consistency, &panels.operations, panels.availability_grade, &run.frame, &panels.faults);
     let link = |msg: Msg, label: &'static str| {
         fragment().child(" ").child(el("button").class("link").emit_on_click(dispatch, msg).child(label))
     };
 
+    let (invariant_index, correctness) = match latest_invariant_cell(run) {
+        Some((index, cell)) => (Some(index), cell),
+        None => (None, consistency_cell),
+    };
+
     // "Show why" leads to the violation that the first cell reports, unless the sheet that explains
     // consistency violations (the witness sheet) is already open.
-    let why_msg = if let Some((index, cell)) = latest_invariant_cell(run) {
-        correctness = cell;
+    let why_msg = if let Some(index) = invariant_index {
         Some(SheetMsg::GoToInvariantViolation { index, time: panels.invariant_violations[index].time })
     } else if matches!(ui.sheet, Some(Sheet::Witness(_))) {
         None
@@ -79,11 +83,11 @@ fn latest_invariant_cell(run: &Run) -> Option<(usize, VerdictCell)> {
     Some((index, invariant_cell(&violation, text, violations_so_far)))
 }
 
-/// Decides whether to report an invariant violation instead of the consistency verdict.
+/// Returns whether to report an invariant violation instead of the consistency verdict.
 ///
-/// A violated invariant matters even if no client noticed it. But an anomaly that clients saw is easier to
-/// understand, so the anomaly is reported if it breaks a promise. It is also reported if both have the same
-/// grade, unless the violation is a lost acknowledged write.
+/// An anomaly that clients saw is easier to understand than a violated invariant, so the invariant wins only if:
+/// - clients saw no anomaly, or
+/// - the anomaly breaks no promise, and the violation is a lost acknowledged write or has a different grade.
 fn takes_precedence(violation: &InvariantViolation, consistency: Option<&Consistency>) -> bool {
     match consistency.filter(|consistency| consistency.violations > 0) {
         None => true,

@@ -186,17 +186,14 @@ fn truncate_duration(duration: u64) -> u64 {
     duration / precision * precision
 }
 
-/// Explains a violation on a register.
-pub(super) fn register_finding(
+/// Selects the operations that a finding shows, and returns them with the index of the conflicting one.
+fn operations_to_show(
     experiment: &Experiment,
-    checker: &LiveChecker,
-    violation: &Violation,
-) -> Finding {
-    let records = experiment.instance().history().records();
-    let kind = finding_kind(records, violation);
-    let key_history = KeyHistory::new(records, checker, violation);
-    let witness = key_history.as_ref().and_then(KeyHistory::witness);
-    let (operations, conflict_index) = match (&key_history, &witness) {
+    kind: &str,
+    key_history: Option<&KeyHistory>,
+    witness: Option<&Witness>,
+) -> (Vec<WitnessOperation>, Option<usize>) {
+    match (key_history, witness) {
         (Some(key_history), Some(witness)) if kind != FindingKind::UnwrittenValue.id() => {
             let culprit = witness.last;
             let conflict = find_conflict(witness.ops.list(), culprit);
@@ -209,7 +206,21 @@ pub(super) fn register_finding(
             (key_history.describe(experiment, &[culprit], 0, None), None)
         }
         (None, _) => (Vec::new(), None),
-    };
+    }
+}
+
+/// Explains a violation on a register.
+pub(super) fn register_finding(
+    experiment: &Experiment,
+    checker: &LiveChecker,
+    violation: &Violation,
+) -> Finding {
+    let records = experiment.instance().history().records();
+    let kind = finding_kind(records, violation);
+    let key_history = KeyHistory::new(records, checker, violation);
+    let witness = key_history.as_ref().and_then(KeyHistory::witness);
+    let (operations, conflict_index) =
+        operations_to_show(experiment, kind, key_history.as_ref(), witness.as_ref());
 
     let culprit_index = operations.iter().position(|op| op.odd).unwrap_or(0);
     let culprit = operations.get(culprit_index);
@@ -222,19 +233,23 @@ pub(super) fn register_finding(
         (Some(conflict_end), Some(culprit)) => culprit.from.saturating_sub(conflict_end),
         _ => 0,
     };
-    // `what` and `last` are the culprit's label and number, and `newer` and `other` are the conflicting
-    // operation's. `all` counts the operations checked in total, and `own` those on this key.
+    let culprit_label = culprit.map_or_else(|| key.clone(), |op| op.words.clone());
+    let conflict_label = conflict.map_or_else(String::new, |op| op.words.clone());
+    let culprit_number = (culprit_index + 1).to_string();
+    let conflict_number = conflict_index.map_or_else(String::new, |index| (index + 1).to_string());
+    let checked_in_total = format_count(checker.as_of(violation.event).operations as u64);
+    let checked_on_key = format_count(key_history.as_ref().map_or(0, KeyHistory::answered_count));
     let args = [
         ("client", client),
-        ("what", culprit.map_or_else(|| key.clone(), |op| op.words.clone())),
-        ("newer", conflict.map_or_else(String::new, |op| op.words.clone())),
+        ("what", culprit_label),
+        ("newer", conflict_label),
         ("time", format_time(violation.time)),
-        ("last", (culprit_index + 1).to_string()),
-        ("other", conflict_index.map_or_else(String::new, |index| (index + 1).to_string())),
+        ("last", culprit_number),
+        ("other", conflict_number),
         ("gap", format_duration(truncate_duration(gap))),
         ("count", operations.len().to_string()),
-        ("all", format_count(checker.as_of(violation.event).operations as u64)),
-        ("own", format_count(key_history.as_ref().map_or(0, KeyHistory::answered_count))),
+        ("all", checked_in_total),
+        ("own", checked_on_key),
         ("key", key),
     ];
 

@@ -219,7 +219,7 @@ impl Experiment {
     /// From now on, also records requests that carry no data, such as those to a load balancer, in the
     /// history.
     pub fn record_calls(&mut self) {
-        self.recorder.records_calls = true;
+        self.recorder.records_work_requests = true;
     }
 
     /// Stops taking snapshots, to save memory in a run that only moves forward.

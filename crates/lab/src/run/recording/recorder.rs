@@ -65,7 +65,7 @@ pub(crate) struct Checkpoint {
 #[derive(Clone, Debug)]
 pub(crate) struct Recorder {
     /// Whether requests without data go into the history. They are numerous, and no check needs them.
-    pub records_calls: bool,
+    pub records_work_requests: bool,
     pub keeps_event_log: bool,
     state: MutableState,
     /// The objects that the algorithm offers to clients.
@@ -166,7 +166,7 @@ impl Recorder {
     pub(crate) fn new(duration: u64, workload: &Workload, algorithm: &'static Algorithm) -> Self {
         let bucket = bucket_width(duration);
         Self {
-            records_calls: false,
+            records_work_requests: false,
             keeps_event_log: true,
             state: MutableState {
                 open: Map::new(),
@@ -207,9 +207,9 @@ impl Recorder {
         last_sample.and_then(|sample| sample.p99_with_overdue).or_else(completed)
     }
 
-    /// The 99th percentile of the bucket that ends now, including overdue requests (ms), or `None` if there
-    /// are none. An open request is overdue once it has waited longer than that percentile, or longer than
-    /// usual if no request has completed.
+    /// The 99th percentile of the bucket that ends now, including overdue requests (ms), or `None` if no
+    /// request is overdue. An open request is overdue once it has waited longer than the percentile of the
+    /// completed ones. If none has completed, [`Tally::overdue_start_times`] decides.
     fn p99_with_overdue(&self, tally: &Tally, now: u64) -> Option<f64> {
         let bucket =
             self.metrics().buckets.get(self.samples.len() / SAMPLES_PER_BUCKET as usize).map(AsRef::as_ref);
@@ -328,7 +328,7 @@ impl Recorder {
         let operation = op.operation;
         let call = to_call(&operation, self.objects);
         // `Call::Work` is a request without data.
-        if self.records_calls || call != Call::Work {
+        if self.records_work_requests || call != Call::Work {
             let process = self.state.processes.begin(client, &operation);
             // Processes are numbered consecutively, so this one is new.
             if process == self.process_owners.len() as u64 {

@@ -96,22 +96,22 @@ macro_rules! messages {
     ($(#[$about:meta])* $vis:vis enum $name:ident {
         $(
             $(#[$doc:meta])*
-            $kind:ident
+            $variant:ident
             $(($($part:ty),* $(,)?))?
             $({$($(#[$field_doc:meta])* $field:ident: $type:ty),* $(,)?})?
-            : $([$inner:ty])? $($role:ident $shape:ident $($label:literal)?)?
+            : $([$nested_type:ty])? $($role:ident $shape:ident $($label:literal)?)?
         ),* $(,)?
     } by hand) => {
         $(#[$about])*
         #[derive(Clone, Debug)]
         $vis enum $name {
-            $($(#[$doc])* $kind $(($($part),*))? $({$($(#[$field_doc])* $field: $type),*})?,)*
+            $($(#[$doc])* $variant $(($($part),*))? $({$($(#[$field_doc])* $field: $type),*})?,)*
         }
 
         impl $name {
             /// The kinds of each variant.
             const TABLES: &'static [&'static [::netsplit_sim::declare::MessageKind]] =
-                &[$($crate::messages!(@kinds $kind $([$inner])? $($role $shape $($label)?)?)),*];
+                &[$($crate::messages!(@kinds $variant $([$nested_type])? $($role $shape $($label)?)?)),*];
 
             /// The name and appearance of each kind of message.
             pub const KINDS: &'static [::netsplit_sim::declare::MessageKind] =
@@ -121,22 +121,23 @@ macro_rules! messages {
             #[must_use]
             pub fn place(&self) -> u8 {
                 // A fieldless copy of the enum, whose discriminants number the variants.
-                enum Place { $($kind),* }
+                enum Variant { $($variant),* }
                 /// The index of each variant's first kind.
                 const FIRST: [u8; $name::TABLES.len()] = $crate::declare::kind_offsets($name::TABLES);
-                // This expands only for nested variants, which add the inner message's index.
-                $($(if let Self::$kind(.., inner) = self {
-                    return FIRST[Place::$kind as usize] + <$inner>::place(inner);
+                // This expands only for a variant that wraps another message enum. `Raft(RaftMessage)` gives:
+                //   if let Self::Raft(.., inner) = self { return FIRST[Variant::Raft as usize] + inner.place(); }
+                $($(if let Self::$variant(.., inner) = self {
+                    return FIRST[Variant::$variant as usize] + <$nested_type>::place(inner);
                 })?)*
-                FIRST[match self { $(Self::$kind { .. } => Place::$kind as usize,)* }]
+                FIRST[match self { $(Self::$variant { .. } => Variant::$variant as usize,)* }]
             }
         }
     };
-    (@kinds $kind:ident [$inner:ty]) => { <$inner>::KINDS };
-    (@kinds $kind:ident $role:ident $shape:ident) => {
-        $crate::messages!(@kinds $kind $role $shape (stringify!($kind)))
+    (@kinds $variant:ident [$nested_type:ty]) => { <$nested_type>::KINDS };
+    (@kinds $variant:ident $role:ident $shape:ident) => {
+        $crate::messages!(@kinds $variant $role $shape (stringify!($variant)))
     };
-    (@kinds $kind:ident $role:ident $shape:ident $label:expr) => {
+    (@kinds $variant:ident $role:ident $shape:ident $label:expr) => {
         &[$crate::declare::message_kind(
             $label,
             ::netsplit_sim::declare::Role::$role,
