@@ -6,7 +6,7 @@
 pub struct Figure {
     /// The product and the fault, such as "HAProxy, backend killed".
     pub experiment: &'static str,
-    /// What was measured, such as "failed requests".
+    /// The measured quantity, such as "failed requests".
     pub quantity: &'static str,
     /// "s", or "" for a count.
     pub unit: &'static str,

@@ -47,7 +47,7 @@ const PANELS: [(&str, &str); 5] = [
     ("space-time", "label-space-time"),
 ];
 
-/// What a Save button downloads.
+/// The file that a Save button downloads.
 #[derive(Clone, Copy)]
 enum Download {
     /// A self-contained HTML page.
