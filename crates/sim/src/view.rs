@@ -6,7 +6,7 @@
 //! - Translatable text is a [`Text`] or a `&'static str` label. Both hold the id of a message in the locale
 //!   files.
 //! - Captions, values and labels that are a `String` are displayed as they are, which suits names and numbers.
-//!   If one contains words, build it with [`localized`].
+//!   If one contains words, build it with [`localized()`].
 //! - A *hue* is an index into the frontend's color palette, which repeats. Protocols typically use a term or
 //!   a shard number. Hue 0 is neutral.
 //! - A node is identified by the number in its [`NodeId`](crate::NodeId).
@@ -200,7 +200,7 @@ pub struct RingArc {
 /// A key range or partition, drawn as one segment of a horizontal strip.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KeyRange {
-    /// The text inside the segment, shown if it fits. May be [`localized`].
+    /// The text inside the segment, shown if it fits. May be [`localized()`].
     pub label: String,
     /// The width, relative to the other segments of the strip.
     pub width: u32,
@@ -215,9 +215,9 @@ pub struct KeyRange {
 pub struct TreeRow {
     /// The nesting level. The root has depth 0.
     pub depth: u8,
-    /// The name, such as "rack r2" or "/lock". May be [`localized`].
+    /// The name, such as "rack r2" or "/lock". May be [`localized()`].
     pub label: String,
-    /// The contents. May be empty or [`localized`].
+    /// The contents. May be empty or [`localized()`].
     pub value: String,
     /// The color, or 0 for none.
     pub hue: u32,
@@ -252,7 +252,7 @@ pub struct TimelineInterval {
 }
 
 /// A piece of a node's state to display. A `label` is a message id. A `value` or `state` may be
-/// [`localized`].
+/// [`localized()`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum Item {
     /// `(label, value)`: a row in the inspector. The first two facts also appear on the node's card.
@@ -291,7 +291,7 @@ pub enum Item {
 /// The displayed state of one node, returned by [`Node::observe`](crate::Node::observe).
 ///
 /// The caption and the values of items are either plain text, such as a name or a number, or a message built
-/// with [`localized`], which the frontend displays in the user's language.
+/// with [`localized()`], which the frontend displays in the user's language.
 ///
 /// ```
 /// use netsplit_sim::view::{Body, Item, Mark, NodeView, localized};
@@ -314,7 +314,7 @@ pub struct NodeView {
     pub hue: u32,
     /// The style to use if the node is drawn as a dot.
     pub dot: Dot,
-    /// A second line of text inside the node, such as "term 3". May be empty or [`localized`].
+    /// A second line of text inside the node, such as "term 3". May be empty or [`localized()`].
     pub caption: String,
     /// Further state, as much as the requested [`Detail`] calls for.
     pub items: Vec<Item>,
@@ -412,7 +412,7 @@ impl KeyLocation {
 /// A set of related nodes, such as the replicas of a shard.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Group {
-    /// A short name, such as "shard 2". May be [`localized`].
+    /// A short name, such as "shard 2". May be [`localized()`].
     pub label: String,
     /// The color.
     pub hue: u32,
@@ -426,7 +426,7 @@ pub struct Group {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ClusterView {
     /// The current states to draw as bands on the timeline, such as the leader, each as `(lane_id, label,
-    /// hue)`. Simultaneous bands are stacked. A label may be [`localized`].
+    /// hue)`. Simultaneous bands are stacked. A label may be [`localized()`].
     pub bands: Vec<(&'static str, String, u32)>,
     /// The current value of each [`Series`](crate::declare::Series), as `(series_id, value)`.
     pub values: Vec<(&'static str, f64)>,

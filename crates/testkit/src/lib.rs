@@ -13,7 +13,7 @@
 //! - [`results`] reads verdicts, metrics and operations from a run.
 //! - [`Figure`] compares a simulated measurement with one from the real product.
 //!
-//! Randomized tests at both levels get their seeds from [`seeds`].
+//! Randomized tests at both levels get their seeds from [`seeds()`].
 //!
 //! ```
 //! use netsplit_sim::fault::FaultKind;
