@@ -63,7 +63,8 @@ pub struct Scenario {
     pub moments: Vec<Moment>,
     /// Keywords for search, such as "split brain".
     pub topics: Vec<String>,
-    /// An interactive lesson (see [`crate::lesson`]), or other presentation data for the page.
+    /// An interactive lesson (see [`crate::lesson`]), or other presentation data for the page. It also holds
+    /// the data behind [`Scenario::spotlight`] and [`Scenario::ending`]; see [`crate::story`].
     pub lesson: Option<Value>,
     /// The saved state of the user interface.
     pub view: View,
@@ -87,9 +88,7 @@ impl Record for Scenario {
         visitor.optional("expect", &mut self.expect);
         visitor.optional("branches", &mut self.branches);
         visitor.optional("compare", &mut self.compare);
-        visitor.optional("moments", &mut self.moments);
-        visitor.optional("topics", &mut self.topics);
-        visitor.optional("lesson", &mut self.lesson);
+        crate::story::visit_fields(self, visitor);
         visitor.optional("view", &mut self.view);
     }
 }

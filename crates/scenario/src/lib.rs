@@ -36,7 +36,7 @@
 //!
 //! | Purpose | Modules |
 //! |---|---|
-//! | Sections of the document | [`document`], [`topology`], [`timeline`], [`breakpoint`], [`moment`], [`lesson`] |
+//! | Sections of the document | [`document`], [`topology`], [`timeline`], [`breakpoint`], [`moment`], [`story`], [`lesson`] |
 //! | Value types | [`duration`], [`distribution`], [`seed`], [`names`] |
 //! | What a document may refer to | [`catalogue`], [`declarations`], [`product`], [`lazy`] |
 //! | Parsing and serialization | [`json`], [`migrate`], [`mod@validate`], [`record`], [`limits`], [`schema`] |
@@ -63,6 +63,7 @@ pub mod product;
 pub mod record;
 pub mod schema;
 pub mod seed;
+pub mod story;
 pub mod timeline;
 pub mod topology;
 pub mod url_params;
@@ -83,6 +84,7 @@ pub use moment::Moment;
 pub use names::{LinkName, MessageName, NodeNames};
 pub use record::{from_value, to_value};
 pub use seed::Seed;
+pub use story::{Ending, Spotlight};
 pub use timeline::{Action, Branch, Chaos, Fault, LEADER, Operation, Target};
 pub use validate::{Problem, ProblemMessage, Problems, read, validate};
 

@@ -52,6 +52,10 @@ pub const DURATION: Duration = Duration(24 * 3_600 * 1_000_000_000);
 pub const MOMENTS: usize = 64;
 /// The length of a moment's label or a lesson's topic, in characters.
 pub const LABEL_CHARS: usize = 40;
+/// The number of subjects of a moment.
+pub const SUBJECTS: usize = 64;
+/// The length of a moment's callout, in characters.
+pub const CALLOUT_CHARS: usize = 100;
 /// The number of steps in a lesson.
 pub const LESSON_STEPS: usize = 50;
 /// The number of answers to a lesson's question.

@@ -14,7 +14,7 @@ pub struct Moment {
     /// A short label for the timeline, such as "n2 crashes". At most [`crate::limits::LABEL_CHARS`]
     /// characters.
     pub label: String,
-    /// One sentence that describes what is about to happen.
+    /// One sentence that describes what the stage shows at this moment.
     pub text: String,
 }
 

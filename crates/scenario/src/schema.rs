@@ -9,6 +9,7 @@ use crate::catalogue::{
 };
 use crate::lesson::RUN_FIELDS;
 use crate::product::ProductNames;
+use crate::story::BOARDS;
 use crate::timeline::{CHAOS, LEADER};
 use crate::{LazyAlgorithm, VERSION, limits};
 use serde_json::{Map, Value, json};
@@ -318,7 +319,9 @@ fn document(catalogue: &Catalogue, schemas: AlgorithmSchemas) -> Value {
             "title": text(limits::TEXT_CHARS), "algorithm": name, "nodes": integer,
             "params": {"type": "object"}, "branch": name,
         }), &[]),
+        "board": {"enum": BOARDS},
         "moments": list(moment(), limits::MOMENTS),
+        "ending": ending(),
         "topics": list(name.clone(), limits::TOPICS),
         "lesson": lesson(&catalogue.faults),
         "view": object(json!({
@@ -353,10 +356,34 @@ fn document(catalogue: &Catalogue, schemas: AlgorithmSchemas) -> Value {
 /// A story moment, with either a time or a condition.
 fn moment() -> Value {
     let text = |max: usize| json!({"type": "string", "maxLength": max});
-    let (label, sentence) = (text(limits::LABEL_CHARS), text(limits::TEXT_CHARS));
-    let at = json!({"at": {"$ref": "#/$defs/duration"}, "label": label, "text": sentence});
-    let when = json!({"when": breakpoint(), "label": label, "text": sentence});
-    json!({"anyOf": [object(at, &["at", "text"]), object(when, &["when", "text"])]})
+    let with_trigger = |name: &str, trigger: Value| {
+        let fields = json!({
+            name: trigger,
+            "label": text(limits::LABEL_CHARS),
+            "text": text(limits::TEXT_CHARS),
+            "subjects": list(text(limits::NAME_CHARS), limits::SUBJECTS),
+            "callout": text(limits::CALLOUT_CHARS),
+            "board": {"enum": BOARDS},
+            "decisive": {"type": "boolean"},
+        });
+        object(fields, &[name, "text"])
+    };
+    json!({"anyOf": [with_trigger("at", json!({"$ref": "#/$defs/duration"})), with_trigger("when", breakpoint())]})
+}
+
+/// The `ending` field. The replay's settings depend on its algorithm, so only validation checks them.
+fn ending() -> Value {
+    let text = |max: usize| json!({"type": "string", "maxLength": max});
+    let (name, line, prose) = (text(limits::NAME_CHARS), text(limits::LINE_CHARS), text(limits::TEXT_CHARS));
+    let section = json!({"type": "object"});
+    let replay = json!({
+        "algorithm": name, "nodes": {"type": "integer", "minimum": 0},
+        "params": section, "workload": section, "network": section,
+        "moments": list(moment(), limits::MOMENTS), "headline": line, "cause": prose,
+    });
+    let replay = object(replay, &["moments", "headline", "cause"]);
+    let fields = json!({"headline": line, "cause": prose, "fix": prose, "setting": name, "replay": replay});
+    object(fields, &["headline", "cause"])
 }
 
 /// The `lesson` field. Older documents may have any object there, so the schema only offers completions, and

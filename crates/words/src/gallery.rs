@@ -11,11 +11,31 @@ use serde_json::{Map, Value};
 use crate::{ENGLISH, Language, is_language_file, read};
 
 /// JSON pointers to the parts of a scenario that contain prose.
-const TRANSLATED_SECTIONS: [&str; 5] = ["/title", "/notes", "/moments", "/lesson", "/compare/title"];
+const TRANSLATED_SECTIONS: [&str; 6] =
+    ["/title", "/notes", "/moments", "/ending", "/lesson", "/compare/title"];
 /// Fields within those parts that hold data instead of prose.
-const UNTRANSLATED_FIELDS: [&str; 12] = [
-    "at", "when", "at_most", "id", "look_at", "scenario", "link", "kind", "run", "tools", "solution",
+const UNTRANSLATED_FIELDS: [&str; 21] = [
+    "at",
+    "when",
+    "at_most",
+    "id",
+    "look_at",
+    "scenario",
+    "link",
+    "kind",
+    "run",
+    "tools",
+    "solution",
     "number",
+    "subjects",
+    "board",
+    "decisive",
+    "setting",
+    "params",
+    "algorithm",
+    "nodes",
+    "workload",
+    "network",
 ];
 
 /// Returns the translated scenarios in the format of [`Language::gallery`], and records missing and invalid

@@ -17,8 +17,8 @@ use crate::workspace::{build_cli, target_dir};
 /// The name of the SVG file, in the site root and in the cache.
 pub const FILE_NAME: &str = "cards.svg";
 /// The fields of a scenario document that do not affect its thumbnail.
-const IGNORED_FIELDS: [&str; 8] =
-    ["title", "notes", "moments", "topics", "lesson", "expect", "compare", "view"];
+const IGNORED_FIELDS: [&str; 9] =
+    ["title", "notes", "moments", "ending", "topics", "lesson", "expect", "compare", "view"];
 
 /// Renders the thumbnails into `out_dir`, and updates the cache.
 pub fn render(out_dir: &Path, scenarios: &[Scenario]) -> Result {

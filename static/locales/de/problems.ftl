@@ -44,6 +44,7 @@ problem-an-algorithm = Algorithmus
 problem-a-preset = Voreinstellung
 problem-a-role = Rolle
 problem-a-zone = Zone
+problem-a-board = Schaubild
 problem-a-branch = Zweig
 problem-a-promise = Garantie
 problem-a-grade = Urteil
@@ -78,6 +79,7 @@ problem-alone = das passt nicht zu „{ $name }“
 problem-one-way = eine Grenze braucht entweder above oder below
 problem-when = ein Moment hat entweder einen Zeitpunkt oder eine Bedingung
 problem-order = das liegt vor dem Moment darüber
+problem-decisive = ein früherer Moment ist bereits der entscheidende
 problem-over-by-then = der Lauf ist dann schon vorbei
 problem-no-answer = keine Antwort ist richtig
 

@@ -47,6 +47,7 @@ problem-an-algorithm = algorithm
 problem-a-preset = preset
 problem-a-role = role
 problem-a-zone = zone
+problem-a-board = board
 problem-a-branch = branch
 problem-a-promise = promise
 problem-a-grade = grade
@@ -84,6 +85,7 @@ problem-alone = this does not go with "{ $name }"
 problem-one-way = a limit is passed one way
 problem-when = a moment has an instant or a condition
 problem-order = this is before the moment above it
+problem-decisive = an earlier moment is already the decisive one
 problem-over-by-then = the run is over by then
 problem-no-answer = no answer is right
 

@@ -44,6 +44,7 @@ problem-an-algorithm = algoritmo
 problem-a-preset = preajuste
 problem-a-role = rol
 problem-a-zone = zona
+problem-a-board = panel
 problem-a-branch = rama
 problem-a-promise = garantía
 problem-a-grade = veredicto
@@ -78,6 +79,7 @@ problem-alone = esto no va con «{ $name }»
 problem-one-way = un límite necesita above o below, solo uno
 problem-when = un momento tiene un instante o una condición
 problem-order = esto es anterior al momento de arriba
+problem-decisive = un momento anterior ya es el decisivo
 problem-over-by-then = la ejecución ya ha terminado entonces
 problem-no-answer = ninguna respuesta es correcta
 

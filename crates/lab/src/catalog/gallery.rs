@@ -114,6 +114,9 @@ pub fn localize(scenario: &mut Scenario) {
     let Some(translated) = text.and_then(|text| from_value::<Scenario>(&json::parse(text).ok()?).ok()) else {
         return;
     };
+    // A replay has the id of the story that it fixes, and an ending without a replay of its own.
+    let may_be_replay = scenario.ending().is_some_and(|ending| !ending.has_replay);
+    let translated = may_be_replay.then(|| translated.with_fix()).flatten().unwrap_or(translated);
     // The story may have changed since the link was created.
     let same_trigger = |(old, new): (&Moment, &Moment)| (old.at, &old.when) == (new.at, &new.when);
     let step_count = |lesson: &Option<Value>| Some(lesson.as_ref()?.get("steps")?.as_array()?.len());
@@ -123,12 +126,10 @@ pub fn localize(scenario: &mut Scenario) {
     if !is_same_story {
         return;
     }
+    netsplit_scenario::story::translate_presentation(scenario, &translated);
     scenario.title = translated.title;
     scenario.notes = translated.notes;
     scenario.moments = translated.moments;
-    if scenario.lesson.is_some() {
-        scenario.lesson = translated.lesson;
-    }
     if let Some((compare, translated_compare)) = scenario.compare.as_mut().zip(translated.compare) {
         compare.title = translated_compare.title;
     }

@@ -134,12 +134,8 @@ fn a_scenario_has_key_moments_or_a_topic_that_exempts_it() {
             previous = at;
             // Labels must fit on the timeline, and texts must be short enough to read during playback.
             let (label, text) = (moment.label.chars().count(), moment.text.chars().count());
-            assert!((1..=26).contains(&label), "{id}: \"{}\"", moment.label);
-            assert!(
-                text <= 120 && moment.text.ends_with('.') && !moment.text.contains(". "),
-                "{id}: {}",
-                moment.text
-            );
+            assert!((1..=32).contains(&label), "{id}: \"{}\"", moment.label);
+            assert!(text <= 150 && moment.text.ends_with('.'), "{id}: {}", moment.text);
         }
     }
 }

@@ -82,8 +82,14 @@ impl<'a> Validator<'a> {
             self.check_compare(value, pattern, algorithm, &branch_names);
         }
 
+        if let Some(value) = map.get("board") {
+            self.check_board("board", value);
+        }
         if let Some(value) = map.get("moments") {
             self.check_moments(value);
+        }
+        if let Some(value) = map.get("ending") {
+            self.check_ending(value, map);
         }
         if let Some(value) = map.get("topics") {
             for (index, topic) in self.check_list("topics", value, 0, limits::TOPICS).iter().enumerate() {

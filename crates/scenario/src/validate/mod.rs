@@ -21,6 +21,7 @@ mod params;
 mod problem;
 mod settings;
 mod shorthand;
+mod story;
 mod suggest;
 mod syntax;
 mod timeline;

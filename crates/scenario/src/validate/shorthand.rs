@@ -42,6 +42,10 @@ impl<'a> Validator<'a> {
             }
             compare.get_mut("params").into_iter().for_each(normalize_durations);
         }
+        if let Some((pattern, main_algorithm)) = selected {
+            self.expand_replay(map, pattern, main_algorithm);
+        }
+        document.pointer_mut("/ending/replay/params").into_iter().for_each(normalize_durations);
         // These sections store some durations as raw JSON, which deserialization would not normalize.
         normalize_durations_in(document, &["system", "faults", "actions"]);
         for branch in entries_mut(document, "branches") {

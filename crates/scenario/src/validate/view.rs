@@ -1,14 +1,13 @@
-//! Validates the sections that control presentation: `view` and `moments`.
+//! Validates the `view` section.
 //!
 //! These methods follow the conventions of [`Validator`]: `report` takes an error code, a path, a message
 //! id (`problem-…`) and a description of the accepted values, and `require` reports a missing field.
 
-use super::format::{as_strs, field_path};
+use super::format::as_strs;
 use super::validator::Validator;
 use crate::document::{Cursor, TraceHash, View};
-use crate::moment::Moment;
+use crate::limits;
 use crate::record::field_names;
-use crate::{Duration, limits};
 use serde_json::Value;
 
 /// JavaScript cannot represent all larger integers exactly.
@@ -68,39 +67,6 @@ impl Validator<'_> {
         let breakpoints = self.check_list("view.breakpoints", value, 0, limits::BREAKPOINTS);
         for (index, value) in breakpoints.iter().enumerate() {
             self.check_breakpoint(&format!("view.breakpoints[{index}]"), value);
-        }
-    }
-
-    /// Checks that each moment has either a time or a condition, and that the times are in order.
-    // Not inlined, for the same reason as `check_breakpoints`.
-    #[inline(never)]
-    pub(super) fn check_moments(&mut self, value: &Value) {
-        let mut previous_time = Duration::ZERO;
-        for (index, value) in self.check_list("moments", value, 0, limits::MOMENTS).iter().enumerate() {
-            let path = format!("moments[{index}]");
-            let Some(map) = self.check_object(&path, value, &field_names::<Moment>()) else { continue };
-            let has_both_or_neither = map.contains_key("at") == map.contains_key("when");
-            if has_both_or_neither {
-                self.report("conflict", &path, "problem-when", "at or when");
-            }
-            if let Some(time) = map.get("at") {
-                let path = field_path(&path, "at");
-                let time = self.check_time(&path, time).unwrap_or(previous_time);
-                if time < previous_time {
-                    let accepted = format!("{previous_time} or later");
-                    self.report("conflict", &path, "problem-order", &accepted);
-                }
-                previous_time = time;
-            }
-            if let Some(when) = map.get("when") {
-                self.check_breakpoint(&field_path(&path, "when"), when);
-            }
-            if let Some(label) = map.get("label") {
-                self.check_string(&field_path(&path, "label"), label, limits::LABEL_CHARS);
-            }
-            if let Some(text) = self.require(&path, map, "text", "a sentence") {
-                self.check_string(&field_path(&path, "text"), text, limits::TEXT_CHARS);
-            }
         }
     }
 }

@@ -8,3 +8,4 @@ mod malformed_input;
 mod problems;
 mod round_trips;
 mod shorthands;
+mod stories;

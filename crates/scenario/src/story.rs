@@ -1,0 +1,229 @@
+//! The parts of a story besides its captions: the board, each moment's [`Spotlight`], and the [`Ending`].
+//!
+//! In JSON these are ordinary fields of the document and of its moments. [`Scenario`] and [`Moment`] were
+//! released with only public fields, so a new field would break their users' struct literals. The values are
+//! therefore held in [`Scenario::lesson`], under a reserved key. Reading a document moves them there, and
+//! writing moves them back, so the key never appears in JSON. Only this module knows about it.
+
+use crate::document::{Params, Scenario};
+use crate::moment::Moment;
+use crate::record::{FieldVisitor, Record, from_value, to_value};
+use serde_json::{Map, Value, json};
+
+/// The ids of the boards, which are the pictures of a system's data.
+pub const BOARDS: [&str; 8] =
+    ["logs", "key_space", "placement", "queue", "clocks", "versions", "views", "dataflow"];
+
+/// The key of [`Scenario::lesson`] that holds a [`Stored`].
+const RESERVED_KEY: &str = "$story";
+
+/// What the stage emphasizes at one moment.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Spotlight {
+    /// The names of the nodes, and the ids of the boxes and board elements, that stay bright.
+    pub subjects: Vec<String>,
+    /// A few words that point at the first subject. May be empty.
+    pub callout: String,
+    /// One of [`BOARDS`], or `None` for the system's first board.
+    pub board: Option<String>,
+    /// Whether this is the moment that best shows the story's point.
+    pub decisive: bool,
+}
+
+impl Record for Spotlight {
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.optional("subjects", &mut self.subjects);
+        visitor.optional("callout", &mut self.callout);
+        visitor.optional("board", &mut self.board);
+        visitor.optional("decisive", &mut self.decisive);
+    }
+}
+
+/// The conclusion of a story.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Ending {
+    /// What happened, in one short sentence.
+    pub headline: String,
+    /// Why it happened, or why the system survived.
+    pub cause: String,
+    /// What prevents it, and at what price. Empty if nothing went wrong.
+    pub fix: String,
+    /// The real product's name for the setting or mechanism. May be empty.
+    pub setting: String,
+    /// Whether [`Scenario::with_fix`] returns a story.
+    pub has_replay: bool,
+}
+
+impl Scenario {
+    /// Returns the spotlight of a moment. If the moment names no board, the result has the story's.
+    pub fn spotlight(&self, moment_index: usize) -> Spotlight {
+        let entry = self.stored("spotlights").and_then(|spotlights| spotlights.get(moment_index));
+        let entry = entry.filter(|_| moment_index < self.moments.len());
+        let spotlight: Spotlight = entry.and_then(|entry| from_value(entry).ok()).unwrap_or_default();
+        Spotlight { board: spotlight.board.or_else(|| self.board()), ..spotlight }
+    }
+
+    /// Returns the id of the board that the story shows, or `None` for the system's first board.
+    pub fn board(&self) -> Option<String> {
+        self.stored("board")?.as_str().map(str::to_owned)
+    }
+
+    /// Returns the story's conclusion, if it has one.
+    pub fn ending(&self) -> Option<Ending> {
+        let ending = self.stored("ending")?;
+        let text = |name: &str| ending.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
+        Some(Ending {
+            headline: text("headline"),
+            cause: text("cause"),
+            fix: text("fix"),
+            setting: text("setting"),
+            has_replay: ending.get("replay").is_some(),
+        })
+    }
+
+    /// Returns the ending's replay as a complete story: this run with the fix applied, the replay's moments,
+    /// and the replay's headline and cause as its ending.
+    ///
+    /// If the replay changes the algorithm, the scenario must have been [validated](mod@crate::validate),
+    /// because validation works out which parameters the other algorithm lacks.
+    pub fn with_fix(&self) -> Option<Scenario> {
+        let document = replay_document(to_value(self).as_object()?)?;
+        let mut replay: Scenario = from_value(&Value::Object(document)).ok()?;
+        replay.view.story.clone_from(&self.view.story);
+        Some(replay)
+    }
+
+    fn stored(&self, name: &str) -> Option<&Value> {
+        self.lesson.as_ref()?.get(RESERVED_KEY)?.get(name)
+    }
+}
+
+/// Replaces the scenario's `lesson`, spotlights and ending with those of its translation. The settings of the
+/// replay stay as they are, so the translation does not have to be validated.
+pub fn translate_presentation(scenario: &mut Scenario, translation: &Scenario) {
+    let pointer = format!("/{RESERVED_KEY}/ending/replay");
+    let Some(original) = scenario.lesson.take() else { return };
+    scenario.lesson.clone_from(&translation.lesson);
+    let translated = scenario.lesson.as_mut().and_then(|lesson| lesson.pointer_mut(&pointer));
+    if let (Some(Value::Object(translated)), Some(replay)) = (translated, original.pointer(&pointer)) {
+        for name in REPLAY_SETTINGS {
+            match replay.get(name) {
+                Some(value) => translated.insert(name.to_owned(), value.clone()),
+                None => translated.remove(name),
+            };
+        }
+    }
+}
+
+/// The fields of a replay that change the run.
+pub(crate) const REPLAY_SETTINGS: [&str; 5] = ["algorithm", "nodes", "params", "workload", "network"];
+
+/// Builds the replay's document from the story's. A `null` in the replay's `params` removes that parameter.
+/// Returns `None` if there is no replay. Malformed values are passed on for validation to report.
+pub(crate) fn replay_document(story: &Map<String, Value>) -> Option<Map<String, Value>> {
+    let ending = story.get("ending")?;
+    let replay = ending.get("replay")?.as_object()?;
+    let mut document = story.clone();
+    for name in ["semantics", "expect", "branches", "compare", "moments", "lesson", "view"] {
+        document.remove(name);
+    }
+    let copy = |names: &[&str], from: &Map<String, Value>, to: &mut Map<String, Value>| {
+        to.extend(names.iter().filter_map(|name| Some(((*name).to_owned(), from.get(*name)?.clone()))));
+    };
+    copy(&["moments"], replay, &mut document);
+    merge_section(&mut document, replay, "workload");
+    merge_section(&mut document, replay, "network");
+
+    let system = document.get_mut("system")?.as_object_mut()?;
+    copy(&["algorithm", "nodes"], replay, system);
+    merge_section(system, replay, "params");
+    let is_kept = |id: &String| replay.get("params").and_then(|params| params.get(id)) != Some(&Value::Null);
+    let overrides = system.get_mut("overrides").and_then(Value::as_object_mut);
+    for params in overrides.into_iter().flat_map(Map::values_mut).filter_map(Value::as_object_mut) {
+        params.retain(|id, _| is_kept(id));
+    }
+
+    let mut new_ending = Map::new();
+    copy(&["headline", "cause"], replay, &mut new_ending);
+    copy(&["setting"], ending.as_object()?, &mut new_ending);
+    document.insert("ending".to_owned(), new_ending.into());
+    Some(document)
+}
+
+/// Merges the object `changes[name]` over `target[name]`, key by key. A `null` removes its key.
+fn merge_section(target: &mut Map<String, Value>, changes: &Map<String, Value>, name: &str) {
+    let Some(changes) = changes.get(name) else { return };
+    match (target.entry(name).or_insert(json!({})), changes) {
+        (Value::Object(section), Value::Object(changes)) => {
+            section.extend(changes.clone());
+            section.retain(|key, _| changes.get(key) != Some(&Value::Null));
+        }
+        (section, _) => section.clone_from(changes),
+    }
+}
+
+/// A moment as it appears in JSON.
+#[derive(Default)]
+pub(crate) struct DocumentMoment(Moment, Spotlight);
+
+impl Record for DocumentMoment {
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        self.0.fields(visitor);
+        self.1.fields(visitor);
+    }
+}
+
+/// The value under [`RESERVED_KEY`].
+#[derive(Clone, Default, PartialEq)]
+struct Stored {
+    board: Option<String>,
+    /// One for each moment, or empty if no moment has one.
+    spotlights: Vec<Spotlight>,
+    ending: Params,
+}
+
+impl Record for Stored {
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.optional("board", &mut self.board);
+        visitor.optional("spotlights", &mut self.spotlights);
+        visitor.optional("ending", &mut self.ending);
+    }
+}
+
+/// Visits the document's fields `board`, `moments`, `ending`, `topics` and `lesson`.
+pub(crate) fn visit_fields(scenario: &mut Scenario, visitor: &mut FieldVisitor<'_>) {
+    let mut stored = take_stored(&mut scenario.lesson);
+    let mut spotlights = std::mem::take(&mut stored.spotlights).into_iter();
+    let with_spotlight = |moment| DocumentMoment(moment, spotlights.next().unwrap_or_default());
+    let mut moments: Vec<DocumentMoment> = scenario.moments.drain(..).map(with_spotlight).collect();
+
+    visitor.optional("board", &mut stored.board);
+    visitor.optional("moments", &mut moments);
+    visitor.optional("ending", &mut stored.ending);
+    visitor.optional("topics", &mut scenario.topics);
+    visitor.optional("lesson", &mut scenario.lesson);
+
+    // A document cannot set the reserved key itself, because that would bypass validation.
+    take_stored(&mut scenario.lesson);
+    (scenario.moments, stored.spotlights) = moments.into_iter().map(|entry| (entry.0, entry.1)).unzip();
+    if stored.spotlights.iter().all(|spotlight| *spotlight == Spotlight::default()) {
+        stored.spotlights.clear();
+    }
+    if stored != Stored::default()
+        && let Value::Object(lesson) = scenario.lesson.get_or_insert(json!({}))
+    {
+        lesson.insert(RESERVED_KEY.to_owned(), to_value(&stored));
+    }
+}
+
+/// Removes the reserved key from `lesson`, and `lesson` itself if it held nothing else.
+fn take_stored(lesson: &mut Option<Value>) -> Stored {
+    let Some(Value::Object(fields)) = lesson else { return Stored::default() };
+    let Some(stored) = fields.remove(RESERVED_KEY) else { return Stored::default() };
+    if fields.is_empty() {
+        *lesson = None;
+    }
+    from_value(&stored).unwrap_or_default()
+}

@@ -1,0 +1,78 @@
+//! Spotlights, endings and replays.
+
+use crate::common::catalogue;
+use netsplit_scenario::{Decoded, Scenario, decode, encode, to_value, validate};
+use serde_json::{Value, json};
+
+fn document() -> Value {
+    json!({
+        "version": 1,
+        "system": {"pattern": "leader_election", "algorithm": "raft", "params": {"batch": 8}},
+        "workload": {"clients": 2, "keys": 7},
+        "compare": {"params": {"prevote": true}},
+        "board": "logs",
+        "moments": [
+            {"at": "1s", "text": "First."},
+            {"at": "2s", "text": "Second.", "subjects": ["n1"], "callout": "Here", "board": "views", "decisive": true},
+        ],
+        "ending": {
+            "headline": "Lost", "cause": "Why.", "fix": "How.", "setting": "pre-vote",
+            "replay": {
+                "params": {"prevote": true}, "workload": {"keys": 9},
+                "moments": [{"at": "3s", "text": "Fixed.", "subjects": ["n2"]}],
+                "headline": "Kept", "cause": "Because.",
+            },
+        },
+    })
+}
+
+fn read(document: Value) -> Scenario {
+    validate(document, &catalogue()).unwrap_or_else(|problems| panic!("{problems}"))
+}
+
+#[test]
+fn story_fields_are_read_and_survive_a_link() {
+    let story = read(document());
+    assert_eq!(story.spotlight(0).board.as_deref(), Some("logs"));
+    let second = story.spotlight(1);
+    assert_eq!((second.callout.as_str(), second.board.as_deref()), ("Here", Some("views")));
+    assert!(second.decisive && story.ending().is_some_and(|ending| ending.has_replay));
+    assert_eq!(to_value(&story), document());
+    assert_eq!(decode(&encode(&story), &catalogue()), Decoded::Scenario(Box::new(story)));
+}
+
+#[test]
+fn the_replay_is_a_complete_story() {
+    let replay = read(document()).with_fix().expect("a replay");
+    assert_eq!(to_value(&replay)["system"]["params"], json!({"batch": 8, "prevote": true}));
+    assert_eq!((replay.workload.clients, replay.workload.keys), (2, 9));
+    assert_eq!((replay.moments.len(), replay.spotlight(0).subjects), (1, vec!["n2".to_owned()]));
+    assert_eq!(replay.ending().map(|ending| ending.headline).as_deref(), Some("Kept"));
+    assert!(replay.compare.is_none() && replay.with_fix().is_none());
+    assert_eq!(read(to_value(&replay)), replay);
+}
+
+#[test]
+fn a_replay_with_another_algorithm_drops_the_parameters_that_it_lacks() {
+    let mut document = document();
+    document["ending"]["replay"]["algorithm"] = json!("bully");
+    document["ending"]["replay"]["params"] = json!({});
+    let story = read(document);
+    assert_eq!(read(to_value(&story)), story);
+    let replay = story.with_fix().expect("a replay");
+    assert!(replay.system.algorithm == "bully" && replay.system.params.is_empty());
+}
+
+#[test]
+fn problems_point_at_the_field_that_the_author_wrote() {
+    let mut document = document();
+    document["board"] = json!("log");
+    document["moments"][0]["decisive"] = json!(true);
+    document["ending"]["replay"]["params"] = json!({"batch": 0});
+    document["ending"]["replay"]["moments"][0]["at"] = json!(3);
+    document["ending"]["replay"]["headline"] = json!(1);
+    let problems = validate(document, &catalogue()).expect_err("invalid");
+    let paths: Vec<&str> = problems.list.iter().map(|problem| problem.path.as_str()).collect();
+    let in_replay = ["ending.replay.params.batch", "ending.replay.moments[0].at", "ending.replay.headline"];
+    assert_eq!(paths, [&["board", "moments[1].decisive"][..], &in_replay].concat());
+}
