@@ -1,4 +1,4 @@
-//! The client's part (`DFSClient`): it asks the NameNode, and reads blocks.
+//! The client library (`DFSClient`), which calls the NameNode and reads blocks from DataNodes.
 
 use std::sync::Arc;
 
@@ -16,60 +16,61 @@ use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
-/// How often a reader asks the NameNode again because no DataNode had the block.
+/// The number of times that a reader looks up a block before it reports the block as missing.
 const TRIES: u32 = 3;
 /// ipc.client.connect.timeout: how long a client waits for a silent NameNode before it tries the other one.
 const NAMENODE_TIMEOUT: Nanos = 20 * SECOND;
 
-/// What an operation waits for.
+/// The reply that an operation is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Stage {
-    /// An answer of the NameNode.
+    /// The NameNode's reply to a call.
     Called,
-    /// A new pipeline.
+    /// Confirmation that a new pipeline is set up.
     Opening,
-    /// A pipeline after a failure.
+    /// Confirmation that the pipeline is set up again after a failure.
     Reopening,
     /// Acknowledgements.
     Streaming,
-    /// Another DataNode in the place of one that failed, which gets what has been written so far.
+    /// Confirmation that this replacement DataNode has received the data written so far.
     Replacing(NodeId),
     /// A block's content.
     Reading,
 }
 
-/// An operation under way.
+/// An operation in progress.
 #[derive(Clone, Debug)]
 pub(super) struct Op {
     pub(super) request: Request,
     pub(super) until: Nanos,
     pub(super) stage: Stage,
-    /// The last call, and its number.
+    /// The latest call to the NameNode. `number` identifies the pending call or timeout.
     pub(super) call: Call,
     pub(super) number: u64,
     pub(super) block: Block,
     pub(super) nodes: Vec<NodeId>,
     pub(super) failed: Vec<NodeId>,
-    /// Packets that all DataNodes have.
+    /// The number of packets that the whole pipeline has acknowledged.
     pub(super) acked: u32,
-    /// The last packet was sent.
+    /// Whether the empty packet that ends the block has been sent.
     pub(super) closing: bool,
     pub(super) tries: u32,
-    /// How often the present call was answered "not yet".
+    /// The number of times that the NameNode has deferred the current call, for exponential backoff.
     pub(super) waits: u32,
 }
 
-/// The client's part.
+/// The HDFS library inside a client. It handles both reads and writes.
 #[derive(Clone, Debug)]
 pub struct Writer {
     pub(super) plan: Arc<Plan>,
-    /// The NameNode that it takes for the active one.
+    /// The index of the NameNode that the client believes is active.
     active: usize,
-    /// Runs from a call to that NameNode until its next answer.
+    /// The timeout that runs from a call to that NameNode until its next reply.
     unanswered: Option<TimerId>,
     pub(super) steps: u64,
     pub(super) open: Map<u64, Op>,
-    /// The block that the latest event saw acknowledged, and its pipeline.
+    /// The block whose write was acknowledged in the latest event, and its pipeline. Read by the invariant
+    /// checker.
     pub(super) written: Option<(Block, Vec<NodeId>)>,
 }
 
@@ -140,12 +141,12 @@ impl Writer {
         }
     }
 
-    /// The operation that waits for this number.
+    /// Finds the operation in `stage` that is waiting for the reply with this number.
     fn with(&self, number: u64, stage: Stage) -> Option<u64> {
         self.open.iter().find(|(_, op)| op.number == number && op.stage == stage).map(|(id, _)| *id)
     }
 
-    /// The operation that writes this generation of a block.
+    /// Finds the operation that is writing this generation of a block.
     pub(super) fn writes(&self, block: Block) -> Option<u64> {
         let streams = |stage: Stage| !matches!(stage, Stage::Called | Stage::Reading);
         self.open.iter().find(|(_, op)| op.block == block && streams(op.stage)).map(|(id, _)| *id)
@@ -166,7 +167,8 @@ impl Writer {
                 ctx.set_timer(PAUSE, Timer::Again(number));
             }
             (_, Return::NotYet | Return::SafeMode) => {
-                // dfs.client.block.write.locateFollowingBlock.initial.delay.ms, and twice as long each time.
+                // Exponential backoff, starting at
+                // dfs.client.block.write.locateFollowingBlock.initial.delay.ms.
                 ctx.set_timer(PAUSE << op.waits.min(7), Timer::Again(number));
                 op.waits += 1;
             }
@@ -215,7 +217,7 @@ impl Writer {
                 ctx.note(|| Text::new("hdfs-missing").with("block", op.block.id));
                 return self.end(id, Answer::Refused(Cause::Error), ctx);
             }
-            // The file may have another block by now.
+            // Look the file up again, because it may have been overwritten with a new block.
             let call = op.call.clone();
             return self.call(id, call, ctx);
         };
@@ -224,7 +226,7 @@ impl Writer {
         ctx.send(node, Envelope::Server(Hdfs::Read(self.steps, block)));
     }
 
-    /// The DataNode has not got the block, or does not answer.
+    /// Tries the next replica, because the current DataNode lacks the block or does not respond.
     fn elsewhere(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
         if let Some(op) = self.open.get_mut(&id) {
             op.nodes.remove(0);

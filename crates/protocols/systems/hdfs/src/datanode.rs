@@ -1,4 +1,5 @@
-//! A DataNode: it keeps replicas, passes packets on to the next one, and does what the NameNode says.
+//! The DataNode, which stores replicas, forwards packets along write pipelines and runs the NameNode's
+//! commands.
 
 use std::sync::Arc;
 
@@ -19,35 +20,35 @@ use netsplit_parts::host::Envelope;
 
 const BEAT: Purpose = Purpose::named("hdfs.beat");
 
-/// Its part in a pipeline.
+/// A DataNode's state in one write pipeline.
 #[derive(Clone, Debug)]
 pub(super) struct Relay {
     block: Block,
     value: u64,
-    /// Who sends to it.
+    /// The upstream node: the client or the previous DataNode.
     up: NodeId,
-    /// To whom it sends, and how many are behind that one.
+    /// The next DataNode, and the number of DataNodes after that one.
     next: Option<(NodeId, usize)>,
-    /// Packets that have come.
+    /// The highest packet number received.
     got: u32,
-    /// Those that it can acknowledge, as far as it is concerned.
+    /// The highest packet number that is stored locally and ready to acknowledge.
     own: u32,
-    /// Those that all behind it have.
+    /// The highest packet number acknowledged from downstream.
     down: u32,
-    /// Those that it has acknowledged.
+    /// The highest packet number acknowledged to upstream.
     told: u32,
-    /// All were there before: only the block's end is left.
+    /// Whether this is a recovered pipeline that only has to finalize the block.
     close: bool,
 }
 
-/// What waits for the disk.
+/// The step to take when a disk sync completes.
 #[derive(Clone, Copy, Debug)]
 enum Effect {
-    /// A block's packets can be acknowledged up to the last one.
+    /// Mark all of the block's packets as ready to acknowledge.
     Data(Block),
-    /// A replica is finalized.
+    /// Report the replica as finalized.
     Whole(Block),
-    /// Nobody waits.
+    /// Nothing, because the sync is a background write-back.
     Nothing,
 }
 
@@ -55,13 +56,13 @@ enum Effect {
 #[derive(Clone, Debug)]
 pub struct DataNode {
     plan: Arc<Plan>,
-    /// Its replicas.
+    /// The stored replicas, including writes that are not yet synced.
     pub held: Disk,
     disk: Durable<Effect, Write>,
     pub(super) relays: Map<u64, Relay>,
-    /// Parts of blocks that it copies to another DataNode: for which writer, and to whom.
+    /// Transfers to replacement DataNodes, by block ID: the client that asked, and the target.
     transfers: Map<u64, (NodeId, NodeId)>,
-    /// The highest epoch whose orders it took.
+    /// The highest NameNode epoch from which it has accepted commands.
     epoch: u64,
     /// The replica that the latest event deleted.
     pub(super) deleted: Option<Block>,
@@ -73,7 +74,7 @@ impl DataNode {
         Self { plan, held, disk, relays: Map::new(), transfers: Map::new(), epoch: 0, deleted: None }
     }
 
-    /// Its finalized replica of this generation of a block.
+    /// Returns the finalized replica of this generation of a block, if there is one.
     #[must_use]
     pub fn whole(&self, block: Block) -> Option<&Replica> {
         self.held.replicas.get(&block.id).filter(|replica| replica.whole && replica.stamp == block.stamp)
@@ -97,7 +98,7 @@ impl DataNode {
         Hdfs::Report(whole.map(|(id, replica)| Block { id: *id, stamp: replica.stamp }).collect())
     }
 
-    /// It is to be a part of a pipeline.
+    /// Joins a write pipeline at position `at`.
     fn join(&mut self, up: NodeId, pipe: &Arc<Pipe>, at: u32, ctx: &mut Ctx<'_, Member>) {
         let (block, value, from) = (pipe.block, pipe.value, pipe.from);
         let has = self.held.replicas.get(&block.id).map_or(0, |replica| replica.packets);
@@ -126,12 +127,12 @@ impl DataNode {
         }
     }
 
-    /// The empty packet at a block's end.
+    /// The number of the empty packet that ends a block.
     fn last(&self) -> u32 {
         self.plan.config.packets + 1
     }
 
-    /// Its part in the pipeline of this generation of a block.
+    /// Returns the pipeline state for this generation of a block.
     fn relay(&mut self, block: Block) -> Option<&mut Relay> {
         self.relays.get_mut(&block.id).filter(|relay| relay.block == block)
     }
@@ -156,7 +157,7 @@ impl DataNode {
         self.can(block, number, ctx);
     }
 
-    /// It can acknowledge all up to this packet.
+    /// Marks the packets up to `number` as ready to acknowledge.
     fn can(&mut self, block: Block, number: u32, ctx: &mut Ctx<'_, Member>) {
         if let Some(relay) = self.relay(block) {
             relay.own = number;
@@ -164,7 +165,8 @@ impl DataNode {
         }
     }
 
-    /// Acknowledges what is here and behind. With the last packet the replica is finalized first.
+    /// Acknowledges the packets that this DataNode and all those downstream have. Finalizes the replica
+    /// before it acknowledges the last packet.
     fn progress(&mut self, block: Block, ctx: &mut Ctx<'_, Member>) {
         let (last, packets) = (self.last(), self.plan.config.packets);
         let Some(relay) = self.relay(block) else { return };
@@ -188,7 +190,7 @@ impl DataNode {
         }
     }
 
-    /// A replica is finalized: the NameNodes hear of it, then the one before in the pipeline.
+    /// Reports a finalized replica to the NameNodes, and then acknowledges it upstream.
     fn whole_now(&mut self, block: Block, ctx: &mut Ctx<'_, Member>) {
         let last = self.last();
         let Some((up, close)) = self.relay(block).map(|relay| (relay.up, relay.close)) else { return };
@@ -213,7 +215,7 @@ impl DataNode {
         }
     }
 
-    /// Sends a replica on to the first of these, who sends it on.
+    /// Sends a replica to the first node in `to`, which forwards it to the rest.
     fn copy(block: Block, value: u64, to: &[NodeId], ctx: &mut Ctx<'_, Member>) {
         if let [first, others @ ..] = to {
             Self::say(*first, Hdfs::Copy(block, value, others.to_vec()), ctx);
@@ -238,7 +240,7 @@ impl DataNode {
     }
 }
 
-/// Who asks a DataNode for a file is told to ask its own part of HDFS.
+/// Redirects a client's request to the HDFS library in that same client.
 fn by_itself(request: &Request, ctx: &mut Ctx<'_, Member>) {
     let answer = Answer::Redirect(Some(request.client));
     let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
@@ -341,7 +343,7 @@ impl Role<Member> for DataNode {
                 ctx.set_timer(self.plan.config.heartbeat(), Timer::Beat);
             }
             Timer::WriteBack => {
-                // Nobody waits for it.
+                // This is a background write-back, so nothing waits for it.
                 let _ = self.disk.when_durable(Effect::Nothing, ctx);
                 ctx.set_timer(self.plan.config.write_back(), Timer::WriteBack);
             }

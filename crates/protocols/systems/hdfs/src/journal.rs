@@ -1,4 +1,5 @@
-//! A JournalNode: it writes down what the NameNode with the highest epoch says.
+//! The JournalNode, which stores the shared edit log. It rejects writes from epochs below the one that it has
+//! promised, which fences off a former active NameNode.
 
 use std::sync::Arc;
 
@@ -18,7 +19,7 @@ use netsplit_parts::host::Envelope;
 #[derive(Clone, Debug)]
 pub struct JournalNode {
     plan: Arc<Plan>,
-    /// What is on its disk, or on the way there.
+    /// The stored journal, including writes that are not yet synced.
     pub held: Disk,
     disk: Durable<(NodeId, Hdfs), Write>,
 }
@@ -33,7 +34,7 @@ impl JournalNode {
         self.disk.write(write, ctx);
     }
 
-    /// Says so once all that was written is durable.
+    /// Sends a reply once all earlier writes are durable.
     fn say(&mut self, to: NodeId, message: Hdfs, ctx: &mut Ctx<'_, Member>) {
         if let Some((to, message)) = self.disk.when_durable((to, message), ctx) {
             ctx.send(to, Envelope::Server(message));
@@ -89,7 +90,8 @@ impl Role<Member> for JournalNode {
             }
             Hdfs::Finalize(epoch) => self.say(from, Hdfs::Ready(epoch, false), ctx),
             Hdfs::Start(epoch, after) => {
-                // Who has missed the edits before gets them with the next one.
+                // An empty log starts in this epoch. A JournalNode that missed earlier edits catches up at
+                // the next edit.
                 if after == 0 && self.held.journal.edits.is_empty() {
                     self.write(Write::Edits(epoch, Vec::new()), ctx);
                 }
@@ -100,7 +102,7 @@ impl Role<Member> for JournalNode {
                 if number == has + 1 && epoch == self.held.journal.writer {
                     self.write(Write::Edit(epoch, edit), ctx);
                 }
-                // Where something is missing, the writer sees that by the number.
+                // The reply carries the edit count, from which the NameNode detects a gap.
                 let has =
                     if epoch == self.held.journal.writer { self.held.journal.edits.len() as u64 } else { 0 };
                 self.say(from, Hdfs::Journaled(epoch, has), ctx);

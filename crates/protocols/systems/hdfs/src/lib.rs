@@ -1,22 +1,26 @@
-//! HDFS: a NameNode knows which file is in which block and which DataNodes have that, and a writer streams each block through
-//! a pipeline of them.
+//! HDFS, the Hadoop Distributed File System. A NameNode maps files to blocks and blocks to DataNodes. A
+//! client writes each block through a pipeline of DataNodes.
 //!
-//! - A write (`client`, `pipeline`, `datanode`) is what `hdfs dfs -put -f` does: the client creates a file under another name, asks for a block
-//!   and its DataNodes, sets up the pipeline, sends packets (the last one, which is empty, when all others are acknowledged),
-//!   completes the file and renames it over the old one. A DataNode passes each packet on, and acknowledges it when those behind
-//!   have; at the end it finalizes its replica, tells the NameNodes, and acknowledges the last packet. With `hsync` a file is one
-//!   with `CreateFlag.SYNC_BLOCK`: the block's data, and then its finalization, are on disk before that.
-//! - When a DataNode fails on the way, the client takes it out of the pipeline; with `hsync`, or if half of the replicas or fewer are left, it has
-//!   another one take its place and copy what is there. It gets a new generation stamp, sets the pipeline up again, tells the
-//!   NameNode, and sends again what was not acknowledged; where only the end was missing, the DataNodes finalize by themselves.
-//!   Replicas with an older stamp are deleted.
-//! - A repair (`replicas`): the NameNode takes a DataNode for dead that was silent for 10 min 30 s when it looks, every 5 min. The
-//!   most urgent blocks come first; a DataNode is told what to copy with the answer to its heartbeat.
-//! - A failover (`takeover`): the old NameNode is asked to stand by, for 5 s. Then the other one claims an epoch at a majority of the
-//!   JournalNodes, has them agree on the journal, and goes on from there. A NameNode whose edits a majority refuses, or does not
-//!   answer for 20 s, ends its process: who asks it then is refused, and it has to be started again.
-//! - Disks: a DataNode reports a full disk in its heartbeats and gets no new blocks. A NameNode whose disk is full enters safe mode
-//!   within 5 s, and stays there until an operator ends it. It ends its process if a majority of the JournalNodes cannot write.
+//! - Writes (`client`, `pipeline`, `datanode`) work like `hdfs dfs -put -f`. The client creates a temporary
+//!   file, asks for a block and its DataNodes, sets up the pipeline and streams packets. Once they are all
+//!   acknowledged, it sends an empty last packet, completes the file and renames it over the old one. A
+//!   DataNode forwards each packet and acknowledges it after the downstream DataNodes do. Before it
+//!   acknowledges the last packet, it finalizes its replica and notifies the NameNodes. With `hsync`
+//!   (`CreateFlag.SYNC_BLOCK`), it first syncs the data and then the finalization to disk.
+//! - Pipeline recovery: the client removes a failed DataNode from the pipeline. With `hsync`, or if at most
+//!   half of the replicas remain, it adds a replacement, which receives the data written so far. The client
+//!   then gets a new generation stamp, rebuilds the pipeline, tells the NameNode and resends unacknowledged
+//!   packets. If only the last packet was outstanding, the DataNodes just finalize. Replicas with an older
+//!   stamp are deleted.
+//! - Re-replication (`replicas`): every 5 min, the NameNode marks DataNodes as dead if they have sent no
+//!   heartbeat for 10 min 30 s. It repairs the most urgent blocks first, and sends copy commands in its
+//!   heartbeat replies.
+//! - Failover (`takeover`): the old NameNode gets 5 s to become a standby. The new one then claims an epoch
+//!   from a majority of the JournalNodes, recovers the edit log and continues it. A NameNode aborts if a
+//!   majority rejects its edits or does not reply for 20 s. It then refuses all calls until it is restarted.
+//! - Full disks: a DataNode reports a full disk in its heartbeats and gets no new blocks. A NameNode whose
+//!   disk is full enters safe mode within 5 s, and stays there until an operator ends it. It aborts if a
+//!   majority of the JournalNodes cannot write.
 //! - There is no automatic failover, so `operator` names the step that the cluster is waiting for.
 //!
 //! The sources, assumptions and omissions are in `fidelity.json`.
@@ -60,7 +64,7 @@ use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, Setup};
 use netsplit_parts::{choices, parameters, roles};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&HDFS];
 
 /// HDFS.
@@ -95,7 +99,7 @@ pub static HDFS: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of all nodes.
+    /// The cluster's settings.
     pub struct Config {
         replication: u32 = count(3, 1, 10),
         packets: u32 = count(4, 1, 64),
@@ -112,16 +116,16 @@ parameters! {
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// A DataNode acknowledges a packet once it has it itself, whether those behind it do or not.
+        /// A DataNode acknowledges a packet without waiting for the DataNodes downstream.
         Early = "early",
     }
 }
 
-/// The product's long times, divided by `scale`.
+/// Hadoop's default intervals and timeouts, divided by `scale`.
 impl Config {
     fn scaled(&self, span: Nanos) -> Nanos {
         (span / self.scale.max(1)).max(1)
@@ -138,7 +142,8 @@ impl Config {
     fn recheck(&self) -> Nanos {
         self.scaled(300 * SECOND)
     }
-    /// Two of them and ten heartbeats.
+    /// The time without a heartbeat after which a DataNode is dead: two recheck intervals plus ten
+    /// heartbeats.
     fn dead(&self) -> Nanos {
         self.scaled(630 * SECOND)
     }
@@ -158,24 +163,24 @@ impl Config {
     fn resource_check(&self) -> Nanos {
         self.scaled(5 * SECOND)
     }
-    /// dfs.client.socket-timeout, and 5 s more for each DataNode behind.
+    /// dfs.client.socket-timeout, plus 5 s for each downstream DataNode.
     fn silence(&self, behind: usize) -> Nanos {
         self.scaled((60 + 5 * behind as u64) * SECOND)
     }
-    /// When Linux writes back what nobody has synced (vm.dirty_expire_centisecs).
+    /// The delay before Linux writes back unsynced pages (`vm.dirty_expire_centisecs`).
     fn write_back(&self) -> Nanos {
         self.scaled(30 * SECOND)
     }
 }
 
-/// Who is who, the same for all.
+/// The settings and cluster layout, shared by all nodes.
 #[derive(Debug)]
 pub struct Plan {
     /// Settings.
     pub config: Config,
     /// All DataNodes.
     pub datanodes: Vec<NodeId>,
-    /// The rack of each.
+    /// The rack of each DataNode.
     pub racks: Vec<u16>,
     /// All NameNodes.
     pub namenodes: Vec<NodeId>,
@@ -184,7 +189,7 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// The DataNode on a client's own machine.
+    /// The DataNode on the client's machine, if clients run on DataNodes.
     #[must_use]
     pub fn beside(&self, client: NodeId) -> Option<NodeId> {
         let others = self.datanodes.len() + self.namenodes.len() + self.journals.len();
@@ -200,36 +205,36 @@ pub enum Timer {
     Beat,
     /// The operating system writes back early, because `scale` shortens that time too.
     WriteBack,
-    /// The next DataNode has said nothing since this packet was acknowledged.
+    /// Checks whether the downstream DataNode has made progress since this packet was acknowledged.
     Relay(Block, u32),
     /// The NameNode looks for blocks that lack replicas.
     Monitor,
-    /// It looks for dead DataNodes.
+    /// The NameNode checks for dead DataNodes.
     Recheck,
-    /// Nothing came of this step on its way to being active.
+    /// The takeover step with this number has timed out.
     Claim(u64),
-    /// The JournalNodes should have written down an edit.
+    /// The deadline for a majority of the JournalNodes to acknowledge an edit.
     Quorum,
-    /// A call is made again.
+    /// The client retries the call with this number.
     Again(u64),
-    /// The first DataNode has said nothing since this step of an operation.
+    /// The client's timeout for the first DataNode: operation ID and step number.
     Silent(u64, u64),
     /// The NameNode checks its free disk space.
     Resources,
-    /// A client's NameNode has not answered for too long.
+    /// The client's timeout for a NameNode.
     Unanswered,
 }
 
 roles! {
     /// A node of HDFS.
     pub enum Member(message: Envelope<Hdfs>, timer: Timer, disk: Disk, watch: Watch) {
-        /// Has replicas.
+        /// Stores block replicas.
         datanode: DataNode(DataNode),
-        /// Knows the files.
+        /// Manages the namespace and the block locations.
         namenode: NameNode(NameNode) boxed,
-        /// Keeps the NameNode's journal.
+        /// Stores the shared edit log.
         journal: JournalNode(JournalNode),
-        /// A client's part.
+        /// The HDFS library inside a client.
         writer: Writer(Writer),
     }
 }
@@ -253,7 +258,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     ]
 }
 
-/// The cluster itself, for tests that look into nodes.
+/// Builds the cluster with its concrete type, so that tests can inspect the nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
@@ -288,7 +293,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     library_cluster(setup, nodes, clients, 3, || Member::Writer(Writer::new(Arc::clone(&plan))))
 }
 
-/// A few messages' time: pauses of clients that Hadoop counts in hundreds of milliseconds.
+/// The client's pause before it retries a call to a NameNode.
 const PAUSE: Nanos = 400 * MILLISECOND;
 
 #[cfg(test)]

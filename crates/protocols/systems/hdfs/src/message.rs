@@ -1,4 +1,4 @@
-//! What nodes say to each other, by Hadoop's own names.
+//! The messages between nodes, labeled with Hadoop's RPC names.
 
 use std::sync::Arc;
 
@@ -9,9 +9,9 @@ use netsplit_parts::messages;
 /// A block, with its generation stamp.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Block {
-    /// Its number.
+    /// The block ID.
     pub id: u64,
-    /// Rises whenever its pipeline is set up anew.
+    /// The generation stamp, which increases with every pipeline recovery.
     pub stamp: u64,
 }
 
@@ -20,37 +20,38 @@ pub struct Block {
 pub struct Pipe {
     /// The block.
     pub block: Block,
-    /// Who gets it.
+    /// The DataNodes, in pipeline order.
     pub nodes: Vec<NodeId>,
-    /// All of them have so many packets already.
+    /// The number of packets that all of the DataNodes already have.
     pub from: u32,
-    /// What the block holds.
+    /// The block's content.
     pub value: u64,
-    /// All packets were sent before a DataNode failed: the replicas are finalized at once.
+    /// Whether all packets were sent before a DataNode failed, so that the replicas can be finalized
+    /// immediately.
     pub close: bool,
 }
 
-/// A change of the namespace.
+/// An entry in the edit log: one change to the namespace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Edit {
-    /// A file begins, under a name of its own.
+    /// Creates a temporary file that will replace this one.
     Create(u64),
-    /// It gets a block.
+    /// Allocates a block.
     AddBlock,
-    /// A new generation stamp is given out.
+    /// Allocates a generation stamp.
     Stamp,
-    /// The block has it from now on.
+    /// Sets a block's generation stamp after pipeline recovery.
     Update(Block),
-    /// The file is complete.
+    /// Closes the file that has this block.
     Close(Block),
-    /// It takes the place of whatever had this name: name, block, content.
+    /// Renames a temporary file over its target: file name, block ID, content.
     Rename(u64, u64, u64),
 }
 
-/// What the NameNode has a DataNode do.
+/// A command from the NameNode to a DataNode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Order {
-    /// Say what you have.
+    /// Register and send a full block report.
     Register,
     /// Copy this block to these, through a pipeline.
     Copy(Block, Vec<NodeId>),
@@ -58,111 +59,112 @@ pub enum Order {
     Delete(Block),
 }
 
-/// What the NameNode answers a client.
+/// The NameNode's reply to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Return {
-    /// Done.
+    /// The call succeeded.
     Done,
-    /// No DataNode has said yet that it has the block.
+    /// No DataNode has reported the block yet.
     NotYet,
     /// A block and its DataNodes.
     Located(Block, Vec<NodeId>),
     /// There is no such file.
     Nothing,
-    /// Another NameNode is active.
+    /// This NameNode is not active.
     Standby,
-    /// Nothing changes in safe mode.
+    /// The NameNode is in safe mode, so the client has to retry.
     SafeMode,
 }
 
 messages! {
     /// A client's calls to the NameNode.
     pub enum Call {
-        /// A file that becomes this one.
+        /// Creates a temporary file that will replace this one.
         Create(u64): Client Circle "create",
-        /// A block for it, but not on these DataNodes.
+        /// Allocates a block, excluding these DataNodes.
         AddBlock(Vec<NodeId>): Client Diamond "addBlock",
-        /// Another DataNode for a block, beside these, and not one of those.
+        /// Asks for a replacement DataNode: the block, the remaining pipeline and the DataNodes to exclude.
         Another(Block, Vec<NodeId>, Vec<NodeId>): Client Pill "getAdditionalDatanode",
-        /// A new generation stamp for a block.
+        /// Asks for a new generation stamp for a block.
         NewStamp(Block): Client Hexagon "updateBlockForPipeline",
-        /// The block's new pipeline stands.
+        /// Reports that the block's pipeline has been rebuilt.
         Update(Block): Client Triangle "updatePipeline",
-        /// All packets are acknowledged.
+        /// Closes the file after all packets are acknowledged.
         Complete(Block): Client TickSquare "complete",
-        /// The file gets this name; with its content, for observers.
+        /// Renames the temporary file: block, file name and content. The content is only for checking the
+        /// run.
         Rename(Block, u64, u64): Client Square "rename",
-        /// Which block has this file, and who has that?
+        /// Looks up a file's block and the DataNodes that store it.
         Locate(u64): Client HollowTriangle "getBlockLocations",
     }
 }
 
 messages! {
-    /// Between all nodes.
+    /// A message between HDFS nodes.
     pub enum Hdfs {
-        /// To a NameNode, with a number.
+        /// A numbered call to a NameNode.
         Call(u64, Call): [Call],
-        /// Its answer.
+        /// The reply to the call with this number.
         Return(u64, Return): Client HollowCircle "Return",
-        /// To the DataNode at this place of a pipeline: take part.
+        /// Asks the DataNode at this position to join a pipeline.
         Write(Arc<Pipe>, u32): VoteRequest Diamond "writeBlock",
-        /// The pipeline stands from here on.
+        /// Confirms that the pipeline is set up from the sender downstream.
         Stands(Block): Vote Triangle "Pipeline stands",
-        /// Packet number so and so.
+        /// The packet with this sequence number.
         Packet(Block, u32): Append Square,
-        /// That is here, and behind.
+        /// Acknowledges that the sender and all DataNodes downstream have this packet.
         Ack(Block, u32): Append TickSquare,
-        /// This DataNode fails.
+        /// Reports that this DataNode in the pipeline has failed.
         Broken(Block, NodeId): Vote HollowTriangle "Error ack",
-        /// To a DataNode, with a number.
+        /// A numbered read request to a DataNode.
         Read(u64, Block): Data Hexagon "readBlock",
-        /// What the block holds, where it has it.
+        /// The block's content, or `None` if the DataNode lacks the block.
         Content(u64, Option<u64>): Data Pill "Block data",
         /// A DataNode is up.
         Heartbeat: Gossip HollowSquare,
-        /// What it has to do, with the epoch of the active NameNode.
+        /// The reply to a heartbeat: the NameNode's epoch (0 unless it is active) and its commands.
         Orders(u64, Vec<Order>): Gossip Square "Heartbeat answer",
-        /// All replicas of a DataNode.
+        /// A full block report, listing a DataNode's finalized replicas.
         Report(Vec<Block>): Gossip Hexagon "Block report",
-        /// One more replica.
+        /// An incremental block report for one new replica.
         Received(Block): Gossip TickSquare "blockReceived",
-        /// A replica, from one DataNode to another, and from there to these.
+        /// A replica being re-replicated: block, content and the DataNodes to forward it to.
         Copy(Block, u64, Vec<NodeId>): Data Square "Replica",
-        /// A writer has a DataNode copy there what it has of a block.
+        /// Asks a DataNode to copy its partial replica to this replacement DataNode.
         Transfer(Block, NodeId): Data Diamond "transferBlock",
-        /// That is so many packets.
+        /// A partial replica: block, content and number of packets.
         Part(Block, u64, u32): Data HollowSquare "Part of a replica",
-        /// They are there.
+        /// Acknowledges the transfer of a partial replica.
         Copied(Block): Data TickSquare "Transfer ack",
-        /// To the other NameNode: an operator wants you to be a standby.
+        /// Asks the other NameNode to become a standby during a failover.
         StepDown: VoteRequest HollowSquare "transitionToStandby",
-        /// It is one.
+        /// Confirms that the sender is no longer active.
         StandsBy: Vote TickSquare "Is a standby",
-        /// To a JournalNode: which epoch have you promised?
+        /// Asks a JournalNode for its promised epoch. Carries the attempt number.
         State(u64): VoteRequest Hexagon "getJournalState",
-        /// So much, in answer to that attempt.
+        /// The attempt number and the promised epoch.
         Promised(u64, u64): Vote Hexagon "Promised epoch",
-        /// To a JournalNode: listen to no lower epoch.
+        /// Asks a JournalNode to promise this epoch and reject lower ones.
         NewEpoch(u64): VoteRequest Triangle "newEpoch",
-        /// I will; and whether there is a journal.
+        /// The accepted epoch, and whether the JournalNode has any edits.
         Epoch(u64, bool): Vote Triangle "Epoch accepted",
-        /// To a JournalNode: what is in the journal that was not closed?
+        /// Asks a JournalNode for its unfinalized log segment.
         Prepare(u64): Append Hexagon "prepareRecovery",
-        /// The epoch that wrote last, and all edits.
+        /// The current epoch, the last writer's epoch and all edits.
         Prepared(u64, u64, Arc<[Edit]>): Append Square "Recovery prepared",
-        /// To a JournalNode: these are all edits.
+        /// Replaces a JournalNode's log with these edits.
         Recover(u64, Arc<[Edit]>): Append Pill "acceptRecovery",
-        /// To a JournalNode: that journal is closed.
+        /// Finalizes the recovered log segment.
         Finalize(u64): Append TickSquare "finalizeLogSegment",
-        /// To a JournalNode: another one begins, after so many edits.
+        /// Starts a new log segment: the epoch and the number of earlier edits.
         Start(u64, u64): Append Triangle "startLogSegment",
-        /// It is closed, or begun.
+        /// Confirms that a segment was started (`true`) or finalized (`false`) in this epoch.
         Ready(u64, bool): Append HollowTriangle "JournalNode reply",
-        /// To a JournalNode: one more edit, and its number.
+        /// Appends to the log: epoch, transaction ID and edit.
         Journal(u64, u64, Edit): Append Diamond "journal",
-        /// All up to this number is on my disk.
+        /// The epoch, and the number of edits that are durable on the JournalNode.
         Journaled(u64, u64): Append HollowCircle "Journaled",
-        /// I have promised a higher epoch, this one.
+        /// Rejects a request because the JournalNode has already promised this epoch.
         Fenced(u64): Vote HollowSquare "Epoch refused",
         /// A JournalNode could not write what the NameNode of this epoch sent.
         JournalFailed(u64): Append HollowSquare "Journal write failed",

@@ -1,4 +1,4 @@
-//! The NameNode: it has the namespace from its journal, and from the DataNodes who has which block.
+//! The NameNode. It builds the namespace from the edit log, and learns block locations from block reports.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -18,30 +18,30 @@ use netsplit_parts::chunked::Chunked;
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
-/// A DataNode, as the NameNode knows it.
+/// The NameNode's record of a DataNode.
 #[derive(Clone, Debug, Default)]
 pub struct Heard {
     /// Its last heartbeat (ns of elapsed time).
     pub at: Nanos,
-    /// It has said what it has, and is not taken for dead.
+    /// Whether it has sent a block report and is not marked as dead.
     pub known: bool,
     /// Its last heartbeat reported a full disk.
     pub(super) full: bool,
-    /// What it has to do.
+    /// The commands to send in the next heartbeat reply.
     pub(super) orders: Vec<Order>,
 }
 
-/// A client that waits until an edit is safe.
+/// A client call that is waiting for its edit to commit.
 #[derive(Clone, Debug)]
 pub(super) struct Waiting {
     pub(super) edit: u64,
     pub(super) to: NodeId,
     pub(super) call: u64,
-    /// Since when (ns of elapsed time).
+    /// The time at which the call arrived (ns of elapsed time).
     pub(super) since: Nanos,
-    /// For a block: not on these.
+    /// For `addBlock`, the DataNodes to exclude.
     not: Option<Vec<NodeId>>,
-    /// For a new generation: of this block.
+    /// For `updateBlockForPipeline`, the ID of the block that gets the new stamp.
     of: Option<u64>,
 }
 
@@ -49,33 +49,33 @@ pub(super) struct Waiting {
 #[derive(Clone, Debug)]
 pub struct NameNode {
     pub(super) plan: Arc<Plan>,
-    /// It takes over by itself when the cluster starts.
+    /// Whether it becomes active by itself when the cluster starts.
     first: bool,
-    /// What it is.
+    /// Its high-availability state.
     pub state: State,
-    /// Its epoch, where it is or was active.
+    /// The epoch that it last claimed.
     pub epoch: u64,
-    /// Steps that it has begun on its way there.
+    /// A counter of takeover steps, used to recognize stale replies and timers.
     pub(super) steps: u64,
     pub(super) answers: Answers,
-    /// JournalNodes that listen to another one.
+    /// JournalNodes that have rejected it because they promised a higher epoch.
     pub(super) refused: Set<NodeId>,
     /// JournalNodes whose latest write failed.
     pub(super) failing: Vec<NodeId>,
     /// Edits whose local copy is being synced, oldest first.
     pub(super) syncing: VecDeque<u64>,
-    /// A timer waits for the JournalNodes.
+    /// Whether the timer for the journal quorum is running.
     pub(super) expects: bool,
     pub(super) log: Chunked<Edit>,
     /// How many edits each JournalNode has.
     pub(super) journaled: Map<NodeId, u64>,
     pub(super) applied: u64,
     pub(super) waiting: VecDeque<Waiting>,
-    /// What those edits have made that a majority has.
+    /// The namespace that results from the committed edits.
     pub space: Space,
     /// The DataNodes.
     pub nodes: Map<NodeId, Heard>,
-    /// Who has finalized replicas of a block, with their generations.
+    /// For each block ID, the DataNodes with a finalized replica and that replica's generation stamp.
     pub holders: Map<u64, Vec<(NodeId, u64)>>,
     /// Blocks that a DataNode was told to copy.
     pub(super) copying: Map<u64, Copying>,
@@ -87,7 +87,7 @@ pub struct NameNode {
     pub(super) recalled_edits: u64,
     /// The latest check found its disk full.
     pub(super) disk_full: bool,
-    /// When a DataNode last said all that it has (ns of elapsed time).
+    /// The time of the latest full block report (ns of elapsed time).
     pub(super) reported: Nanos,
     pub(super) draws: u64,
 }
@@ -128,7 +128,7 @@ impl NameNode {
         matches!(self.state, State::Active)
     }
 
-    /// The finalized replicas of a block's present generation.
+    /// The DataNodes that have a finalized replica of this generation of a block.
     pub fn replicas(&self, block: Block) -> impl Iterator<Item = NodeId> + '_ {
         let all = self.holders.get(&block.id).into_iter().flatten();
         all.filter(move |(_, stamp)| *stamp == block.stamp).map(|(node, _)| *node)
@@ -195,7 +195,7 @@ impl NameNode {
                 Some(_) if self.replicas(block).next().is_none() => return say(Return::NotYet),
                 _ => Edit::Close(block),
             },
-            // Asked again, after the answer was lost.
+            // The client is retrying a rename that has already been applied.
             Call::Rename(block, ..) if self.space.blocks.get(&block.id).is_none_or(|known| known.named) => {
                 return say(Return::Done);
             }
@@ -245,7 +245,7 @@ impl Role<Member> for NameNode {
 
     fn receive(&mut self, from: NodeId, message: Envelope<Hdfs>, ctx: &mut Ctx<'_, Member>) {
         let Envelope::Server(message) = message else { return };
-        // Nobody answers there any more: whoever asks learns that at once.
+        // An aborted NameNode only refuses calls and confirms step-downs, which models a refused connection.
         if self.state == State::Ended && !matches!(message, Hdfs::Call(..) | Hdfs::StepDown) {
             return;
         }

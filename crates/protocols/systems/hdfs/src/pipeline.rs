@@ -1,4 +1,5 @@
-//! A writer's pipeline (`DataStreamer`): it sends packets through it, and mends it where a DataNode fails.
+//! The client's side of a write pipeline (`DataStreamer`): streaming packets, and recovery when a DataNode
+//! fails.
 
 use std::sync::Arc;
 
@@ -12,7 +13,7 @@ use super::{Member, Timer};
 use netsplit_parts::client::Answer;
 use netsplit_parts::host::Envelope;
 
-/// How many DataNodes it tries in the place of one that failed.
+/// The maximum number of replacements to try for a failed DataNode.
 const TRIES: u32 = 3;
 /// dfs.client.block.write.retries: how often it asks for another block after a pipeline could not be set up.
 const BLOCK_RETRIES: usize = 3;
@@ -28,7 +29,7 @@ impl Writer {
         self.watch_out(id, ctx);
     }
 
-    /// Waits for the first DataNode, for so long.
+    /// Starts the timeout for a reply from the first DataNode.
     pub(super) fn watch_out(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
         self.steps += 1;
         if let Some(op) = self.open.get_mut(&id) {
@@ -37,7 +38,7 @@ impl Writer {
         }
     }
 
-    /// Sends what is not acknowledged; the last, empty packet only when all others are.
+    /// Sends the unacknowledged packets, or the empty last packet once all others are acknowledged.
     pub(super) fn stream(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
         let packets = self.plan.config.packets;
         let Some(op) = self.open.get_mut(&id) else { return };
@@ -64,13 +65,13 @@ impl Writer {
         }
     }
 
-    /// A DataNode fails: the pipeline goes on without it, or with another one in its place. Where it never stood, another block is
-    /// asked for.
+    /// Handles a failed DataNode by removing or replacing it. If the pipeline was never set up, the client
+    /// asks for a new block instead.
     pub(super) fn fails(&mut self, id: u64, bad: NodeId, ctx: &mut Ctx<'_, Member>) {
         let (replication, flushed) = (self.plan.config.replication as usize, self.plan.config.hsync);
         let Some(op) = self.open.get_mut(&id) else { return };
         if op.stage == Stage::Replacing(bad) {
-            // What took the place of another one fails.
+            // The replacement has failed too.
             op.failed.push(bad);
             op.tries += 1;
             return if op.tries == TRIES { self.give_up(id, ctx) } else { self.replace(id, ctx) };
@@ -121,7 +122,7 @@ impl Writer {
         }
     }
 
-    /// Has a DataNode of the pipeline copy there what it has.
+    /// Asks a DataNode in the pipeline to copy its partial replica to the replacement `to`.
     pub(super) fn transfer(&mut self, id: u64, to: NodeId, ctx: &mut Ctx<'_, Member>) {
         let Some(op) = self.open.get_mut(&id) else { return };
         op.stage = Stage::Replacing(to);
@@ -130,7 +131,7 @@ impl Writer {
         ctx.send(from, Envelope::Server(Hdfs::Transfer(block, to)));
     }
 
-    /// The other one has it.
+    /// Adds the replacement DataNode to the pipeline once it has the partial replica.
     pub(super) fn copied(&mut self, block: Block, ctx: &mut Ctx<'_, Member>) {
         let Some(id) = self.writes(block) else { return };
         let Some(op) = self.open.get_mut(&id) else { return };

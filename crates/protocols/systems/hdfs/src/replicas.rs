@@ -1,4 +1,4 @@
-//! What the NameNode knows of DataNodes, and what it has them do: where blocks go, which replicas are old, which are missing.
+//! The NameNode's block management: DataNode liveness, replica placement, re-replication and deletion.
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::{Ctx, NodeId};
@@ -13,14 +13,14 @@ use netsplit_parts::host::Envelope;
 
 const WHERE: Purpose = Purpose::named("hdfs.where");
 
-/// A block on its way to more DataNodes.
+/// A re-replication in progress.
 #[derive(Clone, Debug)]
 pub struct Copying {
-    /// From whom.
+    /// The DataNode that sends the replica.
     source: NodeId,
-    /// Who has not said yet that he has it.
+    /// The targets that have not yet reported the block.
     to: Vec<NodeId>,
-    /// Until when that may take (ns of elapsed time).
+    /// The time at which the copy times out (ns of elapsed time).
     until: Nanos,
 }
 
@@ -41,7 +41,7 @@ impl NameNode {
         racks.len()
     }
 
-    /// How many of so many replicas one rack may have (`getMaxNodesPerRack`).
+    /// The maximum number of replicas in one rack, out of `total` (`getMaxNodesPerRack`).
     fn per_rack(&self, total: usize) -> usize {
         let (total, racks) = (total.min(self.live().count()), self.racks());
         if racks <= 1 || total <= 1 {
@@ -51,9 +51,11 @@ impl NameNode {
         if most == total { most - 1 } else { most }
     }
 
-    /// Up to so many DataNodes for a block beside those that have it. Of a new one the first is the writer's own, the second in
-    /// another rack, the third in the second's rack; where some have it already, the third is in the rack of `beside`, from whom
-    /// it comes. All others are anywhere.
+    /// Chooses up to `count` more DataNodes for a block, excluding those in `have` and `not`.
+    ///
+    /// For a new block, the first replica goes on the writer's machine (`beside`), the second in another
+    /// rack, and the third in the same rack as the second. For an existing block, the third goes in the rack
+    /// of `beside`, which is the source. Further replicas are placed at random.
     pub(super) fn place(
         &mut self,
         have: &[NodeId],
@@ -126,7 +128,8 @@ impl NameNode {
         ctx.send(from, Envelope::Server(Hdfs::Orders(epoch, orders)));
     }
 
-    /// Looks for DataNodes that are dead: that takes the silence, and up to one such look more. Not in safe mode.
+    /// Marks DataNodes without recent heartbeats as dead, except in safe mode. Detection takes the timeout
+    /// plus up to one recheck interval.
     pub(super) fn recheck(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, dead) = (ctx.elapsed(), self.plan.config.dead());
         let looks = !self.safe;
@@ -158,7 +161,8 @@ impl NameNode {
         !self.ran_out_of_space && (self.block_threshold() == 0 || extended && self.has_enough_blocks())
     }
 
-    /// Looks for replicas that are old, and blocks that lack some.
+    /// Runs the periodic checks for leaving safe mode, obsolete replicas, under-replicated blocks and lagging
+    /// JournalNodes.
     pub(super) fn monitor(&mut self, ctx: &mut Ctx<'_, Member>) {
         if self.is_active() {
             let files = self.space.files.values().filter_map(|id| self.space.block(*id));
@@ -184,7 +188,7 @@ impl NameNode {
         ctx.set_timer(self.plan.config.redundancy(), Timer::Monitor);
     }
 
-    /// How soon something is to be done about a block's replicas, the most urgent first (`LowRedundancyBlocks`).
+    /// A block's repair priority, where 0 is the most urgent (`LowRedundancyBlocks`).
     fn urgency(&self, block: Block) -> Option<u64> {
         let have: Vec<NodeId> = self.replicas(block).collect();
         let crowded = self.crowded(&have).len() == have.len();
@@ -193,13 +197,14 @@ impl NameNode {
             1 if self.goal() > 1 => Some(0),
             few if few * 3 < self.goal() => Some(1),
             few if few < self.goal() => Some(2),
-            // All of them are in one rack, and there are others.
+            // There are enough replicas, but the block needs repair if they share a rack and another rack is
+            // available.
             few if few == self.goal() => (few > 1 && crowded && self.per_rack(few) < few).then_some(3),
             _ => Some(4),
         }
     }
 
-    /// Those in the rack that has the most of them.
+    /// Returns the replicas in the rack that holds the most.
     fn crowded(&self, have: &[NodeId]) -> Vec<NodeId> {
         let beside =
             |node: NodeId| have.iter().copied().filter(move |other| self.rack(*other) == self.rack(node));
@@ -213,7 +218,7 @@ impl NameNode {
         }
     }
 
-    /// Has replicas deleted whose block is gone, or has a newer generation.
+    /// Orders the deletion of replicas whose block was deleted or has a newer generation stamp.
     fn tidy(&mut self) {
         let mut old: Vec<(NodeId, Block)> = Vec::new();
         for (id, holders) in self.holders.iter_mut() {
@@ -227,7 +232,7 @@ impl NameNode {
         old.into_iter().for_each(|(node, block)| self.order(node, Order::Delete(block)));
     }
 
-    /// Has blocks copied that lack replicas, and replicas deleted where there are too many.
+    /// Re-replicates under-replicated blocks and deletes excess replicas.
     fn repair(&mut self, blocks: Vec<Block>, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         self.copying.retain(|_, copying| copying.until > now);
@@ -236,7 +241,7 @@ impl NameNode {
         for block in blocks {
             let mut have: Vec<NodeId> = self.replicas(block).collect();
             while have.len() > self.goal() {
-                // Where racks have the same number of them any one goes, else one of the rack that has the most.
+                // Delete from the rack with the most replicas. In a tie, any of those racks will do.
                 let Some(last) = self.crowded(&have).pop() else { break };
                 self.order(last, Order::Delete(block));
                 self.holders.get_or_insert_with(block.id, Vec::new).retain(|(node, _)| *node != last);
@@ -246,7 +251,8 @@ impl NameNode {
             if lacking == 0 || work == 0 || self.copying.contains_key(&block.id) {
                 continue;
             }
-            // dfs.namenode.replication.max-streams-hard-limit is twice as many, for the last replica.
+            // A block with only one replica gets twice the limit
+            // (dfs.namenode.replication.max-streams-hard-limit).
             let streams = self.plan.config.streams as usize * if have.len() == 1 { 2 } else { 1 };
             let busy =
                 |node: &NodeId| self.copying.values().filter(|copying| copying.source == *node).count();

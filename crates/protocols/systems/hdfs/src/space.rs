@@ -1,4 +1,4 @@
-//! What is kept: the namespace, a DataNode's replicas, a JournalNode's edits.
+//! Stored state: the namespace, a DataNode's replicas and a JournalNode's edit log.
 
 use netsplit_sim::node::Storage;
 use netsplit_sim::small::Map;
@@ -6,32 +6,32 @@ use netsplit_sim::small::Map;
 use super::message::{Block, Edit};
 use netsplit_parts::chunked::Chunked;
 
-/// A block, as the NameNode knows it.
+/// The NameNode's record of a block.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Known {
-    /// Its generation.
+    /// The current generation stamp.
     pub stamp: u64,
-    /// Its file is complete.
+    /// Whether its file is complete.
     pub closed: bool,
-    /// Its file has its name.
+    /// Whether its file has been renamed to its final name.
     pub named: bool,
 }
 
-/// The files, and their blocks.
+/// The namespace: all files and their blocks.
 #[derive(Clone, Debug, Default)]
 pub struct Space {
     /// The block of each file.
     pub files: Map<u64, u64>,
-    /// The blocks that there are.
+    /// All blocks, by ID.
     pub blocks: Map<u64, Known>,
-    /// The last number and generation stamp.
+    /// The most recently allocated block ID and generation stamp.
     last: Block,
-    /// All contents that files ever had, for observers: file, content, block.
+    /// Every version of every file, as file, content and block ID. Used only to check the run.
     pub history: Chunked<(u64, u64, u64)>,
 }
 
 impl Space {
-    /// Applies an edit; the block that it is about.
+    /// Applies an edit and returns the affected block.
     pub fn apply(&mut self, edit: Edit) -> Block {
         match edit {
             Edit::Create(_) => Block::default(),
@@ -64,13 +64,13 @@ impl Space {
                 self.history.push((file, value, id));
                 let old = self.files.insert(file, id).unwrap_or_default();
                 self.blocks.remove(&old);
-                // The one that is deleted.
+                // Return the overwritten file's block, which is now deleted.
                 Block { id: old, stamp: 0 }
             }
         }
     }
 
-    /// The block with this number, as it has to be now.
+    /// Returns the block with this ID and its current generation stamp.
     #[must_use]
     pub fn block(&self, id: u64) -> Option<Block> {
         self.blocks.get(&id).map(|known| Block { id, stamp: known.stamp })
@@ -80,22 +80,22 @@ impl Space {
 /// A replica on a DataNode.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Replica {
-    /// Its generation.
+    /// The generation stamp.
     pub stamp: u64,
-    /// So many packets are there.
+    /// The number of packets stored.
     pub packets: u32,
-    /// It is finalized.
+    /// Whether the replica is finalized.
     pub whole: bool,
-    /// What the block holds.
+    /// The block's content.
     pub value: u64,
 }
 
 /// A JournalNode's edits.
 #[derive(Clone, Debug, Default)]
 pub struct Journal {
-    /// It listens to no lower epoch.
+    /// The promised epoch. Requests from lower epochs are rejected.
     pub promised: u64,
-    /// Who wrote last.
+    /// The epoch of the last writer.
     pub writer: u64,
     /// The edits.
     pub edits: Chunked<Edit>,
@@ -104,26 +104,26 @@ pub struct Journal {
 /// A node's disk.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    /// Of a DataNode.
+    /// A DataNode's replicas, by block ID.
     pub replicas: Map<u64, Replica>,
-    /// Of a JournalNode.
+    /// A JournalNode's edit log.
     pub journal: Journal,
     /// The number of edits in a NameNode's local copy of the journal.
     pub local_edits: u64,
 }
 
-/// What is written there.
+/// A write to a node's disk.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// A replica has changed.
+    /// Stores the replica of the block with this ID.
     Replica(u64, Replica),
-    /// A replica is deleted.
+    /// Deletes the replica of the block with this ID.
     Delete(u64),
-    /// Another epoch is promised.
+    /// Records the promised epoch.
     Promise(u64),
-    /// One more edit by this epoch.
+    /// Appends an edit from this epoch.
     Edit(u64, Edit),
-    /// All edits, by this epoch.
+    /// Replaces the whole log with edits from this epoch.
     Edits(u64, Vec<Edit>),
     /// A NameNode's local copy of an edit. It is never read back, because a takeover reads the JournalNodes.
     LocalEdit,

@@ -1,4 +1,6 @@
-//! How a NameNode becomes the active one, step by step at a majority of the JournalNodes (`QuorumJournalManager`), and how it ends.
+//! NameNode failover and the quorum journal (`QuorumJournalManager`). To become active, a NameNode claims a
+//! new epoch, recovers the edit log and starts a new segment. Each step needs a majority of the JournalNodes,
+//! and an active NameNode that loses its majority aborts.
 
 use std::sync::Arc;
 
@@ -18,38 +20,39 @@ use netsplit_parts::host::Envelope;
 const GRACE: Nanos = 5 * SECOND;
 /// dfs.qjournal.write-txns.timeout.ms.
 const QUORUM: Nanos = 20 * SECOND;
-/// It begins anew where a step has no majority for so long. Hadoop's command fails, and the operator repeats it.
+/// The time after which a takeover restarts if a step has no majority. In Hadoop, the command fails and the
+/// operator repeats it.
 const STEP: Nanos = 2 * SECOND;
 
 /// A step that a majority of the JournalNodes has to answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// Which epoch was promised?
+    /// Read the promised epochs.
     Promised,
-    /// A higher one is claimed.
+    /// Claim a higher epoch.
     Epoch,
-    /// What is in the unfinished journal?
+    /// Read the unfinalized log segment.
     Prepared,
-    /// This is in it from now on.
+    /// Write the best copy of the segment to the JournalNodes.
     Accepted,
-    /// It is closed.
+    /// Finalize the recovered segment.
     Finalized,
-    /// Another one is begun.
+    /// Start a new segment.
     Started,
 }
 
-/// What a NameNode is.
+/// A NameNode's high-availability state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum State {
-    /// It stands by.
+    /// Ready to take over, but not serving clients.
     Standby,
-    /// It is to be the active one, once these are standbys.
+    /// Waiting for these NameNodes to become standbys.
     Fencing(Vec<NodeId>),
-    /// It is on its way there.
+    /// Taking over the journal, at this step.
     Claiming(Step),
-    /// It answers clients.
+    /// Serving clients.
     Active,
-    /// Its process has ended.
+    /// Aborted, until an operator restarts it.
     Ended,
 }
 
@@ -59,9 +62,9 @@ pub struct Answers {
     heard: Vec<NodeId>,
     /// The highest epoch that was promised.
     promised: u64,
-    /// Somebody has a journal.
+    /// Whether any JournalNode has edits.
     any: bool,
-    /// The best journal: its writer, and the edits.
+    /// The last writer's epoch in the most up-to-date log so far, whose entries are in `edits`.
     writer: u64,
     edits: Arc<[Edit]>,
 }
@@ -75,7 +78,7 @@ impl NameNode {
         ctx.send_all(self.plan.journals.iter().copied(), &Envelope::Server(message.clone()));
     }
 
-    /// An operator wants it to be the active one: first the others are to be standbys.
+    /// Starts a failover to this NameNode by asking the others to become standbys.
     pub(super) fn take_over(&mut self, ctx: &mut Ctx<'_, Member>) {
         let me = ctx.me();
         let others: Vec<NodeId> = self.plan.namenodes.iter().copied().filter(|node| *node != me).collect();
@@ -86,7 +89,7 @@ impl NameNode {
         self.stands_by(me, ctx);
     }
 
-    /// That one is a standby, or is not there.
+    /// Records that `who` is a standby or is down.
     pub(super) fn stands_by(&mut self, who: NodeId, ctx: &mut Ctx<'_, Member>) {
         let State::Fencing(others) = &mut self.state else { return };
         others.retain(|node| *node != who);
@@ -102,7 +105,8 @@ impl NameNode {
         self.step(Step::Promised, &Hdfs::State(self.steps + 1), ctx);
     }
 
-    /// Too few have answered. Who does not say that it is a standby is fenced by the journal.
+    /// Starts the claim over after a timeout. A NameNode that has not stepped down will be fenced by the new
+    /// epoch.
     pub(super) fn claim_timer(&mut self, steps: u64, ctx: &mut Ctx<'_, Member>) {
         if steps == self.steps && matches!(self.state, State::Fencing(_) | State::Claiming(_)) {
             self.claim(ctx);
@@ -117,7 +121,7 @@ impl NameNode {
         ctx.set_timer(STEP, Timer::Claim(self.steps));
     }
 
-    /// A JournalNode says something.
+    /// Handles a reply from a JournalNode.
     pub(super) fn journal(&mut self, from: NodeId, message: Hdfs, ctx: &mut Ctx<'_, Member>) {
         let step = match self.state {
             State::Claiming(step) => Some(step),
@@ -157,7 +161,7 @@ impl NameNode {
         }
     }
 
-    /// A majority has answered.
+    /// Moves on after a majority has replied to `step`.
     fn next(&mut self, step: Step, ctx: &mut Ctx<'_, Member>) {
         match step {
             Step::Promised => {
@@ -191,12 +195,12 @@ impl NameNode {
         self.journaled = Map::new();
     }
 
-    /// So many edits are on a JournalNode's disk.
+    /// Records that a JournalNode has `has` edits on disk.
     fn journaled(&mut self, from: NodeId, has: u64, ctx: &mut Ctx<'_, Member>) {
         self.failing.retain(|node| *node != from);
         let before = self.journaled.insert(from, has);
         if before.is_some_and(|before| before >= has) && has < self.log.len() as u64 {
-            // It has missed something.
+            // The JournalNode has missed edits, so send it the whole log.
             self.recover(from, ctx);
         }
         self.commit(ctx);
@@ -227,7 +231,8 @@ impl NameNode {
         }
     }
 
-    /// A JournalNode listens to another NameNode. Without a majority this one cannot change anything any more.
+    /// Handles a rejection by a JournalNode that promised a higher epoch. Aborts once a majority is out of
+    /// reach.
     fn fenced(&mut self, from: NodeId, epoch: u64, ctx: &mut Ctx<'_, Member>) {
         self.refused.add(from);
         if self.plan.journals.len() - self.refused.len() < self.majority() {
@@ -249,7 +254,7 @@ impl NameNode {
         }
     }
 
-    /// Waits for a majority of the JournalNodes, and not for ever.
+    /// Starts the timeout for a majority of the JournalNodes, unless it is already running.
     pub(super) fn expect_quorum(&mut self, span: Nanos, ctx: &mut Ctx<'_, Member>) {
         if !std::mem::replace(&mut self.expects, true) {
             ctx.set_timer(span, Timer::Quorum);
@@ -274,7 +279,7 @@ impl NameNode {
         }
     }
 
-    /// It is the active one no more.
+    /// Leaves the active state and sends waiting clients to the other NameNode.
     pub(super) fn stop(&mut self, state: State, ctx: &mut Ctx<'_, Member>) {
         self.state = state;
         for waiting in std::mem::take(&mut self.waiting) {
@@ -284,7 +289,7 @@ impl NameNode {
 }
 
 impl State {
-    /// As a number, for digests.
+    /// Encodes the state as a number, for digests.
     pub(super) fn place(&self) -> u64 {
         match self {
             Self::Standby => 0,
@@ -296,5 +301,5 @@ impl State {
     }
 }
 
-/// How long an edit may wait for its majority.
+/// The timeout for an edit to reach a majority.
 pub(super) const PATIENCE: Nanos = QUORUM;

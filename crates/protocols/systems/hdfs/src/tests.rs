@@ -33,7 +33,7 @@ fn calm(read_share: f64) -> Workload {
     Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, keys: 2, ..Workload::default() }
 }
 
-/// How long operations took, and whether each was answered with success; notes that deserve a stop; and invariants that broke.
+/// Returns each operation's latency and success, the notable events and the violated invariants.
 fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<(Nanos, bool)>, Vec<&'static str>, Vec<&'static str>) {
     let (mut all, mut began, mut took) = (Vec::new(), Vec::new(), Vec::new());
     let (mut notes, mut breaches) = (Vec::new(), Vec::new());
@@ -55,7 +55,7 @@ fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<(Nanos, bool)>, Vec<&'static 
 
 #[test]
 fn a_write_takes_four_edits_and_three_ways_down_the_pipeline() {
-    // With hsync the last DataNode writes down the data, and each of them, one after the other, that the replica is whole.
+    // With hsync, the last DataNode syncs the data, and then each DataNode in turn syncs the finalization.
     for (hsync, more) in [(false, 0), (true, 4 * SYNC)] {
         let mut sim = engine::run_with_faults(
             cluster(&two_racks(6).params(&[("hsync", Value::Bool(hsync))]).workload(calm(0.0)).build()),
@@ -73,8 +73,8 @@ fn a_write_takes_four_edits_and_three_ways_down_the_pipeline() {
             |label: u8| label < first || !beats.contains(&Hdfs::KINDS[usize::from(label - first)].label);
         let arrived =
             sim.core().trace.iter().filter(|record| record.kind == Kind::Arrive && counts(record.label));
-        // The client's own request and answer, four edits, set-up, four packets and the last one, and six reports. Taking over
-        // takes three rounds with three JournalNodes at first.
+        // Count the client's request and reply, four edits, pipeline setup, four data packets, the last
+        // packet and six block reports. The initial takeover adds three rounds with three JournalNodes.
         let each = 2 + 4 * (2 + 6) + 6 * (1 + 4 + 1) + 6;
         assert_eq!(arrived.count(), took.len() * each + 3 * 6);
     }
@@ -135,7 +135,7 @@ fn a_pipeline_goes_on_without_a_datanode_that_fails() {
     assert!(recovered > 3 && replaced > 0, "{recovered} {replaced}");
 }
 
-/// Power goes everywhere just after an answer: how many acknowledged files are gone, of how many.
+/// Cuts power to all nodes just after a reply. Returns the number of acknowledged files lost, and the total.
 fn power_cut(hsync: bool) -> (usize, usize) {
     let workload = Workload { clients: 4, rate: 20.0, keys: 50, read_share: 0.0, ..Workload::default() };
     let faults = [faults::on_nodes(5 * SECOND, None, FaultKind::LoseUnsynced, &[0, 1, 2, 3, 4, 5])];
@@ -174,7 +174,8 @@ fn what_was_only_flushed_is_gone_when_all_lose_power() {
 
 #[test]
 fn an_old_namenode_is_fenced_by_the_journal() {
-    // nn1 cannot hear that it is to be a standby, and goes on until the JournalNodes refuse its next edit.
+    // nn1 never receives the step-down request, so it stays active until the JournalNodes reject its next
+    // edit.
     let (nn1, nn2) = (NodeId(6), NodeId(7));
     let workload = Workload { clients: 4, rate: 20.0, ..Workload::default() };
     let setup = two_racks(6).workload(workload).build();
@@ -208,7 +209,7 @@ fn a_failover_waits_until_the_old_namenode_stands_by() {
     let (took, notes, _) = seen(&mut sim);
     assert_eq!(notes, ["hdfs-active", "hdfs-steps-down", "hdfs-active"]);
     assert!(took.iter().filter(|(_, ok)| *ok).count() > 150, "{}", took.len());
-    // To the other one and back, then six rounds with the JournalNodes, of which two write something down.
+    // One round trip to the other NameNode, then six to the JournalNodes, two of which sync to disk.
     let trace = sim.core().trace.iter().filter(|record| record.kind == Kind::Arrive && record.node == nn2.0);
     let label = |name: &str| {
         let place = Hdfs::KINDS.iter().position(|kind| kind.label == name).expect("there");
@@ -231,8 +232,8 @@ fn a_namenode_without_its_journal_ends() {
     assert_eq!(notes, ["hdfs-active", "hdfs-no-quorum"]);
 }
 
-/// Crashes, cuts and pauses of DataNodes with a hundredth of the long times: no invariant breaks, and in the end every file has
-/// all of its replicas again. How many operations were answered.
+/// Runs random DataNode crashes, partitions and pauses with timeouts divided by 100. Checks that no invariant
+/// is violated and that every file ends up fully replicated. Returns the number of answered operations.
 fn storm(seed: u64, broken: &'static str) -> Result<usize, String> {
     let workload = Workload { clients: 4, rate: 40.0, keys: 8, stop: 11 * SECOND, ..Workload::default() };
     let said = [

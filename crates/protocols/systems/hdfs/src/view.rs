@@ -1,4 +1,4 @@
-//! What nodes show of themselves, and what is measured of all of them.
+//! Node views and cluster metrics for display.
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
@@ -9,17 +9,17 @@ use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
 use netsplit_parts::names;
 
-/// Blocks that fit into a picture.
+/// The maximum number of blocks drawn on a DataNode.
 const CELLS: usize = 12;
 
 measures! {
-    /// What the active NameNode counts.
+    /// Metrics from the active NameNode.
     pub struct Measured {
-        /// Files with fewer replicas than they should have.
+        /// Under-replicated files.
         lacking: gauge(),
         /// Files without any replica.
         missing: gauge(),
-        /// DataNodes that it takes for alive.
+        /// DataNodes that are not marked as dead.
         alive: gauge(),
     }
 }
@@ -99,7 +99,7 @@ pub(super) fn journal(me: &JournalNode, detail: Detail) -> NodeView {
     view
 }
 
-/// The NameNode that knows best what there is.
+/// The running, active NameNode with the highest epoch.
 fn newest<'a>(nodes: &'a [(usize, &'a Member)], up: &[bool]) -> Option<(usize, &'a NameNode)> {
     let all = nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(at, node)| Some((*at, node.namenode()?)));
     all.filter(|(_, node)| node.is_active()).max_by_key(|(_, node)| node.epoch)
@@ -126,7 +126,7 @@ impl Overview for Member {
         view
     }
 
-    /// The order of renames; without what no DataNode has any more.
+    /// The writes in rename order, except for current files whose block no DataNode has.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let Some((_, node)) = newest(nodes, up) else { return StoredData::default() };
         let held = |block: Block| {

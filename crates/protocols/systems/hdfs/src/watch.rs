@@ -1,4 +1,4 @@
-//! What must hold whatever fails, checked by an observer who sees every node.
+//! Invariants that must hold under any fault, checked with a global view of all nodes.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
@@ -8,22 +8,22 @@ use netsplit_sim::watch::Violation;
 use super::{DataNode, Member, NameNode};
 use netsplit_parts::host::AsServer;
 
-/// Watches the nodes, event by event.
+/// Checks the invariants after each event, and reports each one at most once.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     told: [bool; 2],
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
-    /// - `pipeline_full`: when a writer hears that its last packet is acknowledged, every DataNode of the pipeline has the whole
-    ///   block, unless it has failed since.
-    /// - `last_replica`: no DataNode is made to delete the only replica of a file's present generation. So a block is lost if and
-    ///   only if all of its replicas are lost before one of them is copied.
+    /// - `pipeline_full`: when a client receives the acknowledgment of its last packet, every DataNode in the
+    ///   pipeline has the whole block, unless it has failed since.
+    /// - `last_replica`: no DataNode is told to delete the only current replica of a file. A block is
+    ///   therefore lost only if all of its replicas are lost before one is copied.
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let datanode = |node: NodeId| nodes[node.index()].server().and_then(Member::datanode);
         let me = nodes[who.index()].server()?;
         if let Some((block, pipeline)) = me.writer().and_then(|writer| writer.written.as_ref()) {
-            // One that has started again may have lost it.
+            // A DataNode that has restarted may have lost the replica, which is not a violation.
             let lacks = |node: &&NodeId| {
                 let held = datanode(**node).and_then(|node| node.held.replicas.get(&block.id));
                 up[node.index()] && held.is_some_and(|held| held.stamp == block.stamp && !held.whole)

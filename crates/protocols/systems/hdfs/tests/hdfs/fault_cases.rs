@@ -17,7 +17,7 @@ fn writers(params: &Value, faults: &Value) -> Value {
     })
 }
 
-/// Takes the step that the cluster asks for, which must be this one, and continues the run for `seconds`.
+/// Checks that the suggested remedy is `action` on `node`, applies it and runs for another `seconds`.
 fn take_remedy(x: &mut Experiment, action: &str, node: &str, seconds: u64) {
     let remedy = x.remedy().expect("a remedy");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), (action, Some(node)));
