@@ -44,7 +44,7 @@ use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, REPLICATION, SH
 use netsplit_parts::truetime::TrueTime;
 use netsplit_parts::{choices, parameters};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&SPANNER];
 
 /// Spanner.
@@ -94,19 +94,19 @@ parameters! {
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
         /// None.
         Nothing = "none",
-        /// Leaders do not wait until a commit's time has come.
+        /// Leaders skip commit wait.
         NoWait = "no_wait",
-        /// The clock of n1 is half as sure as it says.
+        /// n1 reports only half of its clock uncertainty.
         Halved = "halved",
     }
 }
 
 impl Config {
-    /// The clock of a node. With that mistake it is only n1's that is wrong about itself.
+    /// A node's TrueTime settings. The `Halved` bug affects only n1.
     fn time(&self, node: NodeId) -> TrueTime {
         let halved = self.broken == Mistake::Halved && node == NodeId(0);
         TrueTime { poll: self.poll, drift: self.drift, master: self.master, halved }
@@ -129,7 +129,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     ]
 }
 
-/// The cluster itself, for tests that look into servers.
+/// Builds the concrete cluster, so that tests can inspect its servers.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
@@ -140,7 +140,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         (meta.workers, meta.sync) = (1, config.sync.clone());
         (meta, Member::Server(Server::new(config, *me, setup.nodes)))
     });
-    // A client reads at a server of its own zone, where there is one.
+    // A client reads from a server in its own zone, if there is one.
     let zone = |name: String| setup.zones.iter().find(|(node, _)| *node == name).map(|(_, zone)| *zone);
     let home = |client: u32| {
         let own = zone(format!("c{}", client + 1));

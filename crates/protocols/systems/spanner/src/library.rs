@@ -1,5 +1,5 @@
-//! What an application has of Spanner: it reads at leaders, keeps what is to be written, and drives the commit (4.2.1). Transactions
-//! that only read take no locks (4.2.2).
+//! The client library. A read-write transaction reads at the leaders, buffers its writes and drives two-phase
+//! commit (4.2.1). A read-only transaction takes no locks (4.2.2).
 
 use std::sync::Arc;
 
@@ -18,39 +18,39 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::truetime::{Daemon, TrueTime};
 
-/// How far a transaction is.
+/// A transaction's progress at the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Stage {
-    /// It only reads, at this instant (ns); without one the leader of its only group chooses it.
+    /// Read-only, at this timestamp (ns). With `None`, the leader of its only group chooses the timestamp.
     Snapshot(Option<Nanos>),
-    /// It has locks, or waits for them.
+    /// Acquiring read locks.
     Reading,
-    /// The groups have been told to commit.
+    /// The commit request has been sent to the groups.
     Committing,
-    /// Nobody has answered that, and the coordinator is asked what came of it.
+    /// The commit request timed out, so the client asks the coordinator for the outcome.
     Asking,
 }
 
-/// A transaction under way.
+/// A transaction in progress.
 #[derive(Clone, Debug)]
 pub struct Work {
     request: Request,
-    /// The replica that is asked where any will do.
+    /// The replica for reads that do not need the leader.
     home: NodeId,
-    /// Its name.
+    /// The id of the current attempt.
     pub txn: Txn,
     steps: Arc<[u64]>,
-    /// How far it is.
+    /// Its progress.
     pub stage: Stage,
-    /// What it has read.
+    /// The lists that it has read, by key.
     seen: Map<u64, Vec<u64>>,
-    /// Which locks it has got for that, by group.
+    /// The tickets that identify its read locks, by group.
     tickets: Map<u32, u64>,
     /// Groups that have not answered.
     pub missing: Vec<u32>,
-    /// Who was asked for locks of which group, or told to commit there, in this attempt.
+    /// The (node, group) pairs that this attempt has sent a locking read or a commit request.
     asked: Vec<(NodeId, u32)>,
-    /// How often nobody answered, and how often somebody said that another leads, since then.
+    /// The number of timeouts since a leader last replied, and (below) of redirects since the last timeout.
     silent: u32,
     redirects: u32,
 }
@@ -62,15 +62,15 @@ pub struct Library {
     time: TrueTime,
     daemon: Daemon,
     servers: u32,
-    /// Who leads each group, as far as it knows.
+    /// The last known leader of each group.
     leaders: Vec<NodeId>,
-    /// Transactions under way, by the client's number.
+    /// Transactions in progress, by operation number.
     pub works: Map<u64, Work>,
-    /// The server that each client asks where any will do.
+    /// Each client's server for reads that do not need the leader.
     homes: Arc<[NodeId]>,
 }
 
-/// The groups of these keys, each once.
+/// The distinct groups of these keys.
 fn groups_of(keys: impl Iterator<Item = u64>, groups: u32) -> Vec<u32> {
     let mut all: Vec<u32> = Vec::new();
     for group in keys.map(|key| group_of(key, groups)) {
@@ -86,7 +86,7 @@ impl Work {
         Step::decode(&self.steps)
     }
 
-    /// The keys of a group that it reads, each once.
+    /// The distinct keys that it reads in a group.
     fn reads(&self, group: u32, groups: u32) -> Vec<u64> {
         let reads = self.steps().filter(|step| step.append == 0).map(|step| step.key);
         let mut keys: Vec<u64> = reads.filter(|key| group_of(*key, groups) == group).collect();
@@ -95,12 +95,12 @@ impl Work {
         keys
     }
 
-    /// Groups in which it reads something, or writes.
+    /// The groups that it writes to if `writes` is set, otherwise those that it reads from.
     fn groups(&self, writes: bool, groups: u32) -> Vec<u32> {
         groups_of(self.steps().filter(|step| (step.append > 0) == writes).map(|step| step.key), groups)
     }
 
-    /// All groups that take part in the commit. The first one coordinates: that of the first step that writes.
+    /// All participant groups. The first one, the group of the first write, is the coordinator.
     fn parts(&self, groups: u32) -> Vec<u32> {
         let mut parts = self.groups(true, groups);
         for group in self.groups(false, groups) {
@@ -111,7 +111,8 @@ impl Work {
         parts
     }
 
-    /// What its reads saw, each with what the transaction itself had appended by then: leaders see that only with the commit.
+    /// The results of its reads. The client adds the transaction's own earlier appends, because leaders see
+    /// them only at commit.
     fn answer(&self) -> Vec<u64> {
         let mut lists = self.seen.clone();
         let mut reads: Vec<Vec<u64>> = Vec::new();
@@ -151,7 +152,7 @@ impl Library {
         ctx.send(request.client, ClientMessage::Reply(reply).into());
     }
 
-    /// The client wants something done.
+    /// Starts a transaction for a client request.
     fn begin(&mut self, request: Request, ctx: &mut Context<'_>) {
         let (number, steps) = (request.operation.number, ctx.list(request.operation.value));
         if request.operation.function != Function::Transact || steps.is_empty() {
@@ -202,11 +203,11 @@ impl Library {
         ctx.set_timer(self.config.patience, Timer::Again(number, attempt));
     }
 
-    /// Says to a group what it has not answered.
+    /// Sends a group the request for the current stage.
     fn ask(&mut self, number: u64, group: u32, ctx: &mut Context<'_>) {
         let (groups, servers) = (self.config.groups, self.servers);
         let Some(work) = self.works.get_mut(&number) else { return };
-        // Who was silent is not the only one that is asked.
+        // Each timeout moves on to the next server.
         let silent = work.silent;
         let other = |node: NodeId| NodeId((node.0 + silent) % servers);
         let leader = other(self.leaders[group as usize]);
@@ -240,7 +241,7 @@ impl Library {
         }
     }
 
-    /// All that it reads is there: now every group that takes part is told what to do.
+    /// Sends the commit request to every participant, once all reads are complete.
     fn commit(&mut self, number: u64, ctx: &mut Context<'_>) {
         let Some(work) = self.works.get_mut(&number) else { return };
         let parts = work.parts(self.config.groups);
@@ -251,7 +252,7 @@ impl Library {
         }
     }
 
-    /// It is done.
+    /// Finishes a transaction and replies to the client.
     fn end(&mut self, number: u64, ctx: &mut Context<'_>) {
         if let Some(work) = self.works.remove(&number) {
             let list = ctx.store_list(&work.answer());
@@ -259,7 +260,8 @@ impl Library {
         }
     }
 
-    /// It is not done, and lets its locks go where it may have some; then it is tried again, as old as before.
+    /// Retries a transaction that group `told` aborted, after releasing its read locks elsewhere. It keeps
+    /// its age, so it cannot starve under wound-wait.
     fn again(&mut self, number: u64, told: u32, ctx: &mut Context<'_>) {
         let Some(work) = self.works.get_mut(&number) else { return };
         let (txn, asked) = (work.txn, std::mem::take(&mut work.asked));
@@ -273,7 +275,7 @@ impl Library {
         self.attempt(number, ctx);
     }
 
-    /// A server says something.
+    /// Handles a message from a server.
     fn hear(&mut self, from: NodeId, talk: Talk, ctx: &mut Context<'_>) {
         let (Talk::Values(txn, group, ..)
         | Talk::NotLeader(txn, group, _)
@@ -292,7 +294,7 @@ impl Library {
         let Some(work) = self.works.get_mut(&number).filter(|work| work.txn == txn) else { return };
         let waits = work.missing.contains(&group);
         if !matches!((&talk, work.stage), (Talk::NotLeader(..), _) | (_, Stage::Snapshot(Some(_)))) {
-            // Only who leads says that.
+            // Only a leader sends these replies.
             (self.leaders[group as usize], work.silent) = (from, 0);
         }
         match talk {
@@ -313,7 +315,7 @@ impl Library {
                 work.silent = 0;
                 self.ask(number, group, ctx);
             }
-            // A leader is about to be there.
+            // The group has no leader yet, so retry soon.
             Talk::NotLeader(_, _, None) => {
                 let soon = Timer::Soon(number, txn.attempt, group);
                 ctx.set_timer(self.config.patience / 10, soon);
@@ -348,14 +350,14 @@ impl Role<Member> for Library {
                 }
                 let (txn, mut missing) = (work.txn, work.missing.clone());
                 if work.stage == Stage::Reading {
-                    // Who has answered keeps its locks.
+                    // Keep the locks alive in the groups that have already replied.
                     let answered = work.groups(false, self.config.groups).into_iter();
                     for group in answered.filter(|group| !missing.contains(group)) {
                         Self::say(self.leaders[group as usize], Talk::KeepAlive(txn, group), ctx);
                     }
                 }
                 if work.stage == Stage::Asking {
-                    // Perhaps another group has never heard of it.
+                    // A participant may never have received the commit request.
                     missing = work.parts(self.config.groups);
                 }
                 missing.into_iter().for_each(|group| self.ask(number, group, ctx));
@@ -369,11 +371,12 @@ impl Role<Member> for Library {
             Timer::Patience(number) => {
                 let Some(work) = self.works.remove(&number) else { return };
                 let coordinator = work.parts(self.config.groups).first().copied();
-                // Also whom its word has not reached yet, who would keep locks for somebody that is gone.
+                // Include groups that have not replied yet, or they would hold locks for a client that has
+                // left.
                 for (node, group) in work.asked {
                     match work.stage {
                         Stage::Reading => Self::say(node, Talk::Aborted(work.txn, group), ctx),
-                        // It may have been committed.
+                        // It may have committed already, so only the coordinator can abort it.
                         Stage::Committing | Stage::Asking if Some(group) == coordinator => {
                             Self::say(node, Talk::Refused(work.txn, group), ctx);
                         }

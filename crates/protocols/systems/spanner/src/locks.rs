@@ -1,32 +1,33 @@
-//! A leader's lock table: two-phase locking, where older transactions take what younger ones have (wound-wait: Rosenkrantz,
-//! Stearns and Lewis, "System Level Concurrency Control for Distributed Database Systems", ACM TODS 3(2), 1978). Nobody waits for a
-//! younger one but where that has all that it wants and is about to end.
+//! A leader's lock table: two-phase locking with wound-wait (Rosenkrantz, Stearns and Lewis, "System Level
+//! Concurrency Control for Distributed Database Systems", ACM TODS 3(2), 1978). An older transaction aborts
+//! ("wounds") a younger one that holds its lock, and a younger one waits for an older one. The exception is a
+//! younger transaction that holds all its locks and is about to finish: it is not wounded.
 
 use netsplit_sim::small;
 
 use super::message::Txn;
 
-/// A lock that somebody has or wants.
+/// A lock that is held or requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Lock {
-    /// On this key.
+    /// The locked key.
     pub key: u64,
-    /// For this transaction.
+    /// The transaction that holds or requests the lock.
     pub txn: Txn,
-    /// To write; others may read beside who reads.
+    /// Whether this is a write lock. Read locks are shared.
     pub exclusive: bool,
-    /// It has it, and does not wait for it.
+    /// Whether the lock has been granted.
     pub held: bool,
 }
 
-/// Why somebody does not get a lock, or loses it.
+/// A conflict in which an older transaction needs a younger one's lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Clash {
-    /// Who has it.
+    /// The younger transaction, which holds the lock.
     pub holder: Txn,
-    /// Who wants it, and is older.
+    /// The older transaction, which requests it.
     pub older: Txn,
-    /// Where.
+    /// The contended key.
     pub key: u64,
 }
 
@@ -35,7 +36,7 @@ pub struct Clash {
 pub struct Locks(pub Vec<Lock>);
 
 impl Locks {
-    /// A transaction wants a lock, unless it has, or waits for, one that is as good.
+    /// Requests a lock, unless the transaction already holds or has requested one that is at least as strong.
     pub fn want(&mut self, txn: Txn, key: u64, exclusive: bool) {
         let as_good = |lock: &Lock| lock.key == key && lock.txn == txn && lock.exclusive >= exclusive;
         if !self.0.iter().any(as_good) {
@@ -43,25 +44,25 @@ impl Locks {
         }
     }
 
-    /// Whether a transaction waits for nothing.
+    /// Whether a transaction holds every lock that it has requested.
     #[must_use]
     pub fn has_all(&self, txn: Txn) -> bool {
         self.0.iter().all(|lock| lock.txn != txn || lock.held)
     }
 
-    /// Whether a transaction has this key for reading, at least.
+    /// Whether a transaction holds at least a read lock on this key.
     #[must_use]
     pub fn has(&self, txn: Txn, key: u64) -> bool {
         self.0.iter().any(|lock| lock.txn == txn && lock.key == key && lock.held)
     }
 
-    /// Frees all that a transaction has or waits for.
+    /// Releases a transaction's locks and cancels its requests.
     pub fn free(&mut self, txn: Txn) {
         self.0.retain(|lock| lock.txn != txn);
     }
 
-    /// Gives locks to those who wait, the oldest first. Younger ones that are in their way lose theirs, and are in the first
-    /// list; those that are `firm` keep them, and are in the second.
+    /// Grants locks to waiting transactions, oldest first. Returns two lists of younger holders: those that
+    /// were wounded and lost their locks, and those that kept them because they are `firm`.
     pub fn settle(&mut self, firm: impl Fn(Txn) -> bool) -> (Vec<Clash>, Vec<Clash>) {
         let (mut wounded, mut pressed): (Vec<Clash>, Vec<Clash>) = (Vec::new(), Vec::new());
         let waiting = self.0.iter().enumerate().filter(|(_, lock)| !lock.held);
@@ -83,14 +84,14 @@ impl Locks {
                         pressed.push(clash);
                     }
                     (false, true) => wounded.push(clash),
-                    // Who is younger waits behind.
+                    // A younger waiter queues behind this one.
                     (false, false) => {}
                 }
             }
             for clash in &wounded {
                 self.free(clash.holder);
             }
-            // It may have been wounded itself.
+            // The requester may itself have been wounded.
             if let Some(lock) = self.0.iter_mut().find(|lock| **lock == wanted) {
                 lock.held = !waits;
             }
@@ -115,7 +116,7 @@ mod tests {
         locks.want(txn(7), 1, false);
         locks.settle(|_| false);
         assert!(locks.has(txn(5), 1) && !locks.has_all(txn(7)));
-        // Who has promised to commit keeps its lock all the same.
+        // A prepared transaction keeps its lock even against an older one.
         locks.want(txn(3), 1, true);
         let clash = Clash { holder: txn(5), older: txn(3), key: 1 };
         assert_eq!(locks.settle(|txn| txn.birth == 5), (vec![], vec![clash]));

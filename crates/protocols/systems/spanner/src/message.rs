@@ -1,4 +1,4 @@
-//! Transactions, and what nodes say to each other.
+//! Transaction ids and messages.
 
 use std::sync::Arc;
 
@@ -9,10 +9,10 @@ use netsplit_sim::time::Nanos;
 use netsplit_parts::messages;
 use netsplit_parts::paxos::Paxos;
 
-/// Most groups.
+/// The maximum number of groups.
 pub const GROUPS: usize = 8;
 
-/// An attempt at a transaction. Of two the lesser one is older, and stays so when it is tried again.
+/// One attempt at a transaction. Older transactions sort first, and a retry keeps its age.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Txn {
     /// When it began, by its client's clock (ns).
@@ -26,13 +26,13 @@ pub struct Txn {
 }
 
 impl Txn {
-    /// Its name for people: "c2:17" for the 17th of client 2.
+    /// The display name, such as "c2:17" for client 2's 17th transaction.
     #[must_use]
     pub fn name(self) -> String {
         format!("c{}:{}", self.client, (self.number & 0xff_ffff) + 1)
     }
 
-    /// Its client's node, where there are so many servers.
+    /// The node of its client, in a cluster with `servers` servers.
     #[must_use]
     pub fn node(self, servers: u32) -> NodeId {
         NodeId(servers + self.client - 1)
@@ -45,70 +45,74 @@ pub fn group_name(group: u32) -> String {
     char::from(b'A' + (group % 26) as u8).to_string()
 }
 
-/// The group that has a key.
+/// The group that owns a key.
 #[must_use]
 pub fn group_of(key: u64, groups: u32) -> u32 {
     (key % u64::from(groups.max(1))) as u32
 }
 
-/// What a client wants of a group when it commits.
+/// A client's commit request to one group.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Plan {
     /// The group that coordinates.
     pub coordinator: u32,
-    /// All groups that take part, the coordinator among them.
+    /// All participant groups, including the coordinator.
     pub parts: Arc<[u32]>,
-    /// Which locks it has there: what came with the values that it has read; 0 where it has read nothing.
+    /// The ticket that came with the values it read, which identifies its read locks. 0 if it read nothing
+    /// here.
     pub ticket: u64,
-    /// Keys of this group that the transaction has read, and has locked for that.
+    /// The keys in this group that the transaction has read and locked.
     pub reads: Vec<u64>,
-    /// What it puts behind the lists of this group: (key, element).
+    /// The appends to this group's lists, as (key, element).
     pub writes: Vec<(u64, u64)>,
 }
 
 messages! {
-    /// Between clients, leaders and other replicas. The number is that of the group that is spoken to, or for which a client is
-    /// answered.
+    /// Messages between clients, leaders and followers. The first `u32` is the destination group or, in a
+    /// reply to a client, the group that the reply is about.
     pub enum Talk {
-        /// Client to leader: lock these keys for reading, and say what they have.
+        /// Client to leader: take read locks on these keys and return their values.
         Read(Txn, u32, Arc<[u64]>): Client Circle "Locking read",
-        /// Client to replica: what had these keys at this instant? Without one the leader chooses it.
+        /// Client to replica: read these keys at this timestamp. With `None`, the leader chooses it.
         Snapshot(Txn, u32, Arc<[u64]>, Option<Nanos>): Client Circle "Snapshot read",
-        /// To a client: what keys have, and which locks it has got for that; 0 for none.
+        /// To a client: the ticket for its read locks (0 for none), and the values.
         Values(Txn, u32, u64, Arc<[(u64, Vec<u64>)]>): Client HollowCircle,
-        /// To a client: somebody else leads, perhaps this one.
+        /// To a client: this replica is not the leader. Names the leader, if known.
         NotLeader(Txn, u32, Option<NodeId>): Client HollowTriangle "Not the leader",
-        /// Client to leader: the transaction is still under way.
+        /// Client to leader: the transaction is still active.
         KeepAlive(Txn, u32): Client HollowSquare "Keep alive",
-        /// Client to the leader of each group that takes part: this is to be done.
+        /// Client to each participant's leader: commit this plan.
         Commit(Txn, u32, Arc<Plan>): VoteRequest Diamond,
-        /// To the coordinator: this group can do it, and not before this instant.
+        /// To the coordinator: this group has prepared, with this prepare timestamp.
         Prepared(Txn, u32, u32, Nanos): Vote Triangle,
-        /// To the coordinator: a group has lost its locks for this one, and cannot do it; or its client does not wait any more.
+        /// To the coordinator: abort, because a participant lost the transaction's locks or the client timed
+        /// out.
         Refused(Txn, u32): Vote HollowTriangle,
-        /// It is done, as of this instant.
+        /// The transaction committed at this timestamp.
         Committed(Txn, u32, Nanos): Append TickSquare,
-        /// It is not done.
+        /// The transaction aborted.
         Aborted(Txn, u32): Vote HollowTriangle,
-        /// To the coordinator: how did it end? Asked for this group, or by a client for itself.
+        /// To the coordinator: a participant group or the client asks for the outcome.
         Ask(Txn, u32, u32): Gossip Hexagon "Ask for the outcome",
-        /// To the coordinator, and from it to the other groups: an older one waits for this one, so it may wait for nobody.
+        /// To the coordinator, and from there to the participants: this transaction blocks an older one, so
+        /// it must abort rather than wait.
         Wound(Txn, u32): Gossip Triangle,
-        /// To a replica: vote for me. With the sender's clock when it sent that.
+        /// To a replica: a request for a lease vote, with the sender's time of sending.
         AskLease(u32, Nanos): VoteRequest Hexagon "Ask for a lease",
-        /// For a lease from that instant on.
+        /// A lease vote, which runs from the time in the request.
         LeaseVote(u32, Nanos): Vote Hexagon "Lease vote",
-        /// To a replica: its vote for me is not needed any more.
+        /// To a replica: the sender no longer needs its vote.
         Release(u32): Gossip HollowTriangle "Release the vote",
-        /// To a leader: somebody wants to read here at this instant.
+        /// To a leader: advance safe time to this timestamp, because a read is waiting.
         AskSafe(u32, Nanos): Gossip Circle "Ask for safe time",
-        /// To a replica: in this ballot slots up to here are decided, and nothing else comes until this instant.
+        /// To a replica: (group, ballot, slot, timestamp). The log is chosen up to the slot, and later
+        /// records will have higher timestamps.
         Safe(u32, u64, u64, Nanos): Append HollowSquare "Safe time",
     }
 }
 
 impl Talk {
-    /// The group that is spoken to.
+    /// The group that the message is for or about.
     #[must_use]
     pub fn group(&self) -> u32 {
         match self {
@@ -136,9 +140,9 @@ impl Talk {
 messages! {
     /// All messages.
     pub enum Spanner {
-        /// Of the protocol above Paxos.
+        /// A message of the transaction or lease protocol.
         Talk(Talk): [Talk],
-        /// Of a group's log.
+        /// A Paxos message for one group's log.
         Paxos(u32, Paxos): [Paxos],
     } by hand
 }

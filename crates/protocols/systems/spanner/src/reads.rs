@@ -1,5 +1,6 @@
-//! Reading as of an instant, at any replica, without locks (4.1.3, 4.1.4, 4.2.2). Nobody answers before its safe time has reached the
-//! instant: the least of what the log has reached and of what is prepared and not decided.
+//! Lock-free snapshot reads at any replica (4.1.3, 4.1.4, 4.2.2). A replica serves a read once its safe time
+//! has reached the read's timestamp. Safe time is the highest timestamp that the log has reached, but stays
+//! below that of any transaction that is prepared and undecided.
 
 use std::sync::Arc;
 
@@ -12,29 +13,29 @@ use super::replica::Replica;
 use super::server::Turn;
 use netsplit_parts::paxos::Paxos;
 
-/// Who waits.
+/// The node that waits for safe time to advance.
 #[derive(Clone, Debug)]
 pub enum Reader {
-    /// A client, for what these keys had.
+    /// A client that wants to read these keys.
     Client(Txn, NodeId, Arc<[u64]>),
-    /// Another replica, for a leader's promise that nothing else comes until then.
+    /// Another replica, which needs the leader's promise that later writes will have higher timestamps.
     Replica(NodeId),
 }
 
-/// Somebody who waits to read at an instant.
+/// A read that waits for safe time.
 #[derive(Clone, Debug)]
 pub struct Waiting {
-    /// The instant (ns).
+    /// The read timestamp (ns).
     pub at: Nanos,
-    /// Who.
+    /// The reader.
     pub who: Reader,
-    /// Something has been done about it, the last time then (ns of elapsed time).
+    /// When this replica last tried to advance safe time for this read (ns of elapsed time).
     pub asked: Option<Nanos>,
 }
 
 impl Replica {
-    /// A client wants to read. Without an instant the leader takes that of the last commit, or the present where some outcome is
-    /// not known.
+    /// Queues a snapshot read. If it has no timestamp, the leader uses that of the last commit, or the
+    /// current time if a transaction is in doubt.
     pub(super) fn snapshot(
         &mut self,
         client: NodeId,
@@ -46,10 +47,11 @@ impl Replica {
         let leads = self.leads(turn);
         let at = at.or_else(|| {
             let reign = self.reign.as_mut().filter(|_| leads)?;
-            // What has a timestamp and is not yet seen may be older than what others have already been told.
+            // A transaction that has a timestamp but is not visible yet may precede one that has already been
+            // acknowledged.
             let unknown = Stage::Preparing..=Stage::Committing;
             let unknown = reign.open.values().any(|open| unknown.contains(&open.stage));
-            // The last commit is the present, as long as nothing is dated back from now on.
+            // The last commit is up to date only if all later commits get timestamps after now.
             reign.last = reign.last.max(turn.now.latest);
             Some(if unknown { turn.now.latest } else { self.store.committed })
         });
@@ -59,7 +61,7 @@ impl Replica {
         }
     }
 
-    /// Replicas speak about safe time.
+    /// Handles a request for safe time, or the leader's reply.
     pub(super) fn safe_time(&mut self, from: NodeId, talk: &Talk, turn: &mut Turn<'_, '_>) {
         match *talk {
             Talk::AskSafe(_, at) if self.leads(turn) => {
@@ -75,14 +77,16 @@ impl Replica {
         }
     }
 
-    /// A leader tells all that nothing comes up to the present any more: an idle group has no writes that would say so (4.2.4).
+    /// Advances every follower's safe time to now, because an idle group has no writes that would do so
+    /// (4.2.4).
     pub(super) fn advance(&mut self, turn: &Turn<'_, '_>) {
         let peers = (0..self.nodes).map(NodeId).filter(|peer| *peer != self.me);
         let at = turn.now.latest;
         self.reads.extend(peers.map(|peer| Waiting { at, who: Reader::Replica(peer), asked: None }));
     }
 
-    /// Answers whom it can, and sees to it that it soon can answer the others. How long until there is something to do again (ns).
+    /// Serves the reads that are safe, and advances safe time for the rest. Returns the delay until it should
+    /// run again (ns).
     pub(super) fn serve(&mut self, turn: &mut Turn<'_, '_>) -> Option<Nanos> {
         let (leads, elapsed) = (self.leads(turn), turn.ctx.elapsed());
         let mut alarm: Option<Nanos> = None;
@@ -92,7 +96,7 @@ impl Replica {
                 continue;
             }
             match &mut self.reign {
-                // No promise goes beyond the present, or later writes would have to wait for it.
+                // Never promise a future timestamp, or later writes would have to wait for it.
                 Some(_) if leads && waiting.at > turn.now.latest => {
                     let delay = turn.time.wait_time(waiting.at - turn.now.latest);
                     alarm = Some(alarm.map_or(delay, |sooner| sooner.min(delay)));

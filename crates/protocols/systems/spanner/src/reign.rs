@@ -1,4 +1,5 @@
-//! What the leader of a group does with transactions (4.2.1): it locks, promises to commit or coordinates, and chooses timestamps.
+//! Read-write transactions at a group's leader (4.2.1). The leader grants locks, acts as a participant or the
+//! coordinator in two-phase commit, and assigns timestamps.
 
 use std::sync::Arc;
 
@@ -15,47 +16,49 @@ use super::server::Turn;
 use super::store::{Deed, Record};
 use netsplit_parts::paxos::Role;
 
-/// How far a transaction is. From `Gathering` on it has all that it wants of the group, and keeps that whatever others want.
+/// A transaction's progress at a leader. From `Gathering` on, it holds all its locks in this group and cannot
+/// be wounded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stage {
-    /// It reads, and its client decides how it goes on.
+    /// Reading; the client has not asked to commit yet.
     Reading,
-    /// It waits for its locks to write.
+    /// Waiting for write locks.
     Locking,
-    /// This group coordinates, and waits for the others' promises.
+    /// This group is the coordinator, and waits for the participants to prepare.
     Gathering,
-    /// The promise to commit is on its way through the log.
+    /// The prepare record is being replicated.
     Preparing,
-    /// The promise is in the log, and the coordinator decides.
+    /// Prepared, and waiting for the coordinator's decision.
     Prepared,
-    /// The outcome is on its way through the log.
+    /// The outcome record is being replicated.
     Learning,
-    /// The coordinator's decision to commit is on its way through the log, or waits until its time has come.
+    /// The coordinator's commit record is being replicated, or is in commit wait.
     Committing,
-    /// The decision to abort is on its way through the log.
+    /// The abort record is being replicated.
     Aborting,
 }
 
-/// A transaction that is under way at this leader.
+/// A transaction in progress at this leader.
 #[derive(Clone, Debug, Hash)]
 pub struct Open {
-    /// How far it is.
+    /// Its progress.
     pub stage: Stage,
-    /// Which locks it has got here for reading: others, if it loses these and asks once more. 0 for none.
+    /// Identifies its read locks (0 for none). It gets a new ticket if it loses them and reads again.
     pub(super) ticket: u64,
-    /// What its client wants to read, as long as that is not answered.
+    /// The keys of a read that has not been answered yet.
     pub(super) asks: Option<Arc<[u64]>>,
-    /// What is to be done, once the client has said so.
+    /// The commit request, once it has arrived.
     pub(super) plan: Option<Arc<Plan>>,
-    /// No timestamp below this one: it was the latest possible time when the client's word arrived (ns).
+    /// The lowest allowed commit timestamp: `TT.now().latest` when the commit request arrived (ns).
     least: Nanos,
-    /// The others' promises, each not before an instant.
+    /// The participants that have prepared, with their prepare timestamps.
     pub(super) votes: Vec<(u32, Nanos)>,
-    /// When anything was heard of it last (ns of elapsed time).
+    /// The time of its last activity (ns of elapsed time).
     heard: Nanos,
-    /// Who asked how it ended, and for which group.
+    /// The nodes that asked for the outcome, and for which group.
     askers: Vec<(NodeId, u32)>,
-    /// An older one waits for it, here or in another group: it may end, but wait for nobody.
+    /// Whether it blocks an older transaction in any group. If so, it may finish but must not wait for a
+    /// lock.
     pub(super) pressed: bool,
 }
 
@@ -74,26 +77,26 @@ impl Open {
         }
     }
 
-    /// The group that coordinates it, once that is known.
+    /// The coordinator group, once the commit request has arrived.
     pub(super) fn coordinator(&self) -> Option<u32> {
         self.plan.as_ref().map(|plan| plan.coordinator)
     }
 }
 
-/// What a leader knows in its time.
+/// A leader's volatile state, which lasts for one term of leadership.
 #[derive(Clone, Debug, Default)]
 pub struct Reign {
-    /// The highest timestamp that it has given or promised (ns).
+    /// The highest timestamp that it has assigned or promised not to assign (ns).
     pub last: Nanos,
-    /// Who has which lock.
+    /// The lock table.
     pub locks: Locks,
-    /// Transactions under way.
+    /// Transactions in progress.
     pub open: Map<Txn, Open>,
-    /// The timestamps of those that it commits, as long as nobody may see them: only to be shown (ns).
+    /// The timestamps of commits that are not visible yet (ns). Used only for display.
     pub dated: Map<Txn, Nanos>,
-    /// How many have got locks for reading.
+    /// The number of read lock tickets issued.
     tickets: u64,
-    /// When it told others last that nothing old comes any more (ns of elapsed time).
+    /// When it last advanced its followers' safe time (ns of elapsed time).
     advanced: Nanos,
 }
 
@@ -106,7 +109,7 @@ impl Reign {
             .end()
     }
 
-    /// The next timestamp from this one on.
+    /// Assigns the next timestamp, which is at least `least`.
     pub(super) fn stamp(&mut self, least: Nanos) -> Nanos {
         self.last = least.max(self.last + 1);
         self.last
@@ -114,7 +117,8 @@ impl Reign {
 }
 
 impl Replica {
-    /// It leads for the first time with all of the log in its state: what was promised is locked again before anything else.
+    /// Starts serving as leader once the whole log is applied. It first restores the locks of prepared
+    /// transactions.
     pub(super) fn take_over(&mut self, turn: &mut Turn<'_, '_>) {
         let there = self.decided.is_empty() && self.store.slot == self.core.proposed();
         if self.core.role != Role::Leading || self.reign.is_some() || !there {
@@ -127,7 +131,7 @@ impl Replica {
             let plan = &promised.plan;
             plan.reads.iter().for_each(|key| reign.locks.want(*txn, *key, false));
             plan.writes.iter().for_each(|(key, _)| reign.locks.want(*txn, *key, true));
-            // Nobody has heard of it for long: it is asked about at once.
+            // A last activity of 0 makes the leader ask for the outcome at once.
             let open = Open { stage: Stage::Prepared, plan: Some(Arc::clone(plan)), ..Open::new(0) };
             reign.open.insert(*txn, open);
         }
@@ -146,7 +150,7 @@ impl Replica {
         turn.say(client, Talk::NotLeader(txn, self.group, leader));
     }
 
-    /// How a transaction ended, where the group knows.
+    /// A transaction's outcome, if this group knows it: the commit timestamp, or `Some(None)` for an abort.
     fn outcome(&self, txn: Txn) -> Option<Option<Nanos>> {
         self.store.outcome(txn, &self.core.chosen)
     }
@@ -156,7 +160,7 @@ impl Replica {
         turn.say(to, said);
     }
 
-    /// Something is said about a transaction.
+    /// Handles a message about a transaction.
     pub(super) fn transact(&mut self, from: NodeId, talk: Talk, turn: &mut Turn<'_, '_>) {
         let elapsed = turn.ctx.elapsed();
         let client = matches!(talk, Talk::Read(..) | Talk::Commit(..) | Talk::Ask(..) | Talk::KeepAlive(..));
@@ -213,14 +217,14 @@ impl Replica {
                         open.askers.push((from, group));
                     }
                     if open.plan.is_none() && open.stage == Stage::Reading {
-                        // Whoever coordinated it is gone, or its client's word never came: now it is never done.
+                        // The previous coordinator is gone or the commit request never arrived, so abort.
                         self.abort(txn, "spanner-forgotten", turn);
                     }
                 }
             },
             Talk::Wound(txn, _) if self.outcome(txn).is_none() => {
                 let Some(reign) = &mut self.reign else { return };
-                // Its client's word may still be on the way here.
+                // The commit request may still be in flight.
                 let open = reign.open.get_or_insert_with(txn, || Open::new(elapsed));
                 if !std::mem::replace(&mut open.pressed, true) {
                     self.press_others(txn, turn);
@@ -253,12 +257,12 @@ impl Replica {
         if open.ticket == plan.ticket && plan.reads.iter().all(|key| reign.locks.has(txn, *key)) {
             plan.writes.iter().for_each(|(key, _)| reign.locks.want(txn, *key, true));
         } else {
-            // Its locks are gone: a younger one may have changed what it read.
+            // It lost its read locks, so a younger transaction may have changed what it read.
             self.give_up(txn, turn);
         }
     }
 
-    /// A transaction that has promised nothing loses its locks here, so it cannot commit any more.
+    /// Releases the locks of an unprepared transaction, which can then no longer commit.
     pub(super) fn give_up(&mut self, txn: Txn, turn: &mut Turn<'_, '_>) {
         let Some(reign) = &mut self.reign else { return };
         let Some(open) = reign.open.get(&txn) else { return };
@@ -275,7 +279,7 @@ impl Replica {
         }
     }
 
-    /// The coordinator decides against it.
+    /// Decides to abort, as the coordinator.
     fn abort(&mut self, txn: Txn, why: &'static str, turn: &mut Turn<'_, '_>) {
         let Some(reign) = &mut self.reign else { return };
         let Some(open) = reign.open.get_mut(&txn) else { return };
@@ -290,7 +294,7 @@ impl Replica {
         self.propose(&Record { txn, deed: Deed::Abort, at: 0, plan }, turn);
     }
 
-    /// Its coordinator says how it ended, or its client that it does not go on.
+    /// Handles the coordinator's decision, or an abort by the client.
     fn learn(&mut self, txn: Txn, outcome: Option<Nanos>, turn: &mut Turn<'_, '_>) {
         let group = self.group;
         let Some(reign) = &mut self.reign else { return };
@@ -312,7 +316,7 @@ impl Replica {
         }
     }
 
-    /// The coordinator commits once it has its own locks and all others' promises.
+    /// Commits, as the coordinator, once it holds its own locks and all participants have prepared.
     pub(super) fn gather(&mut self, txn: Txn, turn: &mut Turn<'_, '_>) {
         let end = self.lease.end(self.nodes);
         let Some(reign) = &mut self.reign else { return };
@@ -327,7 +331,7 @@ impl Replica {
         }
         let least = open.votes.iter().fold(open.least, |least, (_, at)| least.max(*at));
         if least.max(reign.last + 1) >= end {
-            // Timestamps are given within the lease only: it is tried again once that is extended.
+            // Timestamps must lie within the lease. Try again after the lease has been extended.
             return;
         }
         open.stage = Stage::Committing;
@@ -336,7 +340,7 @@ impl Replica {
         self.propose(&Record { txn, deed: Deed::Commit, at, plan }, turn);
     }
 
-    /// A promise to commit is in the log.
+    /// Tells the coordinator that the prepare record has been replicated.
     pub(super) fn promised(&mut self, record: &Record, turn: &mut Turn<'_, '_>) {
         let elapsed = turn.ctx.elapsed();
         let open = self.reign.as_mut().and_then(|reign| reign.open.get_mut(&record.txn));
@@ -348,7 +352,7 @@ impl Replica {
         }
     }
 
-    /// An outcome is in the state: locks go, and who waits for it is told.
+    /// Releases locks and announces the outcome, once the outcome has been applied.
     pub(super) fn ended(&mut self, record: &Record, turn: &mut Turn<'_, '_>) {
         let (txn, group) = (record.txn, self.group);
         let Some(reign) = self.reign.as_mut().filter(|_| record.deed != Deed::Prepare) else { return };
@@ -370,7 +374,7 @@ impl Replica {
         }
     }
 
-    /// Some time has passed: what was silent for long is given up, and who is in doubt asks.
+    /// Periodic work: expires idle transactions, asks about in-doubt ones, and advances safe time.
     pub(super) fn look_after(&mut self, turn: &mut Turn<'_, '_>) {
         if !self.leads(turn) {
             return;

@@ -1,5 +1,5 @@
-//! A replica of a group: its log, its votes for leaders, and what it makes of both. What only a leader does with transactions is in
-//! [`super::reign`], reading in [`super::reads`].
+//! One replica of a group: its Paxos log, its lease votes and its state machine. Read-write transactions at
+//! the leader are in [`super::reign`], and snapshot reads are in [`super::reads`].
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -21,49 +21,50 @@ use netsplit_parts::host::Envelope;
 use netsplit_parts::paxos;
 use netsplit_parts::paxos::{Paxos, PaxosCtx, Replica as Core, Role};
 
-/// What is decided and not yet in the state.
+/// A log entry that is chosen but not yet applied.
 #[derive(Clone, Debug)]
 pub struct Decided {
-    /// What it says; nothing for a no-op.
+    /// The record, or `None` for a no-op.
     pub record: Option<Record>,
-    /// It was decided while this replica led: so it is this one that waits until its time has come.
+    /// Whether it was chosen while this replica led, in which case this replica does the commit wait.
     pub own: bool,
 }
 
 /// A replica.
 #[derive(Clone, Debug)]
 pub struct Replica {
-    /// Which group.
+    /// The group that it belongs to.
     pub group: u32,
     pub(super) me: NodeId,
     pub(super) nodes: u32,
-    /// Its log.
+    /// The Paxos log.
     pub core: Core,
-    /// Its votes.
+    /// The lease state.
     pub lease: Lease,
-    /// The state.
+    /// The state machine.
     pub store: Store,
-    /// What it knows as a leader.
+    /// The leader state, while this replica leads.
     pub reign: Option<Reign>,
-    /// What is decided and not yet in the state, in order.
+    /// Entries that are chosen but not yet applied, in log order.
     pub decided: VecDeque<Decided>,
-    /// Who waits to read here.
+    /// Reads that wait for safe time.
     pub reads: Vec<Waiting>,
-    /// The greatest instant at which somebody has read here (ns).
+    /// The highest timestamp at which it has served a read (ns).
     pub read_at: Nanos,
     durable: Durable<(NodeId, Talk), Write>,
-    /// It votes for nobody before this instant has surely come: an earlier life may have led (ns).
+    /// It does not vote until this time has definitely passed, because it may have led before a restart (ns).
     quiet: Nanos,
-    /// An earlier life may have votes.
+    /// Whether it may still hold votes from before a restart.
     relics: bool,
-    /// Since when nobody has its vote (ns of elapsed time).
+    /// When its vote became free (ns of elapsed time).
     free: Option<Nanos>,
-    /// When it last heard a leader (ns of elapsed time).
+    /// When it last heard from a leader (ns of elapsed time).
     heard: Option<Nanos>,
-    /// When it last asked for a lease or for promises (ns of elapsed time), and how often in vain.
+    /// When it last requested a lease or ran Paxos phase 1 (ns of elapsed time), and (below) the number of
+    /// failed attempts.
     stood: Nanos,
     pub(super) vain: u32,
-    /// For when it has set an alarm (ns of elapsed time).
+    /// When its alarm is due (ns of elapsed time).
     alarm: Nanos,
 }
 
@@ -98,7 +99,7 @@ impl Replica {
         }
     }
 
-    /// Lets the log act.
+    /// Runs `act` on the Paxos log, tagging its messages, timers and writes with this group.
     pub(super) fn log<R>(
         &mut self,
         turn: &mut Turn<'_, '_>,
@@ -114,14 +115,14 @@ impl Replica {
         )
     }
 
-    /// A life begins.
+    /// Starts or restarts from the state on disk.
     pub(super) fn start(&mut self, disk: &Disk, turn: &mut Turn<'_, '_>) {
         let empty = paxos::Disk::default();
         self.lease.vote = disk.votes.get(&self.group).copied();
         let log = disk.logs.get(&self.group).unwrap_or(&empty);
         self.log(turn, |core, ctx| core.start(log, ctx));
         if turn.ctx.incarnation() > 0 {
-            // No timestamp that the life before can have given lies beyond.
+            // An upper bound on every timestamp that the previous incarnation could have assigned.
             self.quiet = turn.now.latest + 2 * turn.time.max_uncertainty();
             self.relics = true;
         }
@@ -143,7 +144,7 @@ impl Replica {
 
     // ---- leases ----
 
-    /// Asks those for their votes who have not given one since `since`.
+    /// Requests votes from the peers whose vote is missing or expires before `since`.
     fn canvass(&mut self, since: Nanos, turn: &mut Turn<'_, '_>) {
         self.lease.ask(self.me, turn.now, turn.config.lease);
         let me = self.me;
@@ -154,7 +155,7 @@ impl Replica {
         self.elected(turn);
     }
 
-    /// Gives up wanting a lease: nobody has relied on its votes.
+    /// Ends its candidacy and returns the votes. This is safe because it never used them.
     fn withdraw(&mut self, turn: &mut Turn<'_, '_>) {
         self.lease.drop();
         self.lease.vote = None;
@@ -167,7 +168,7 @@ impl Replica {
         }
     }
 
-    /// It may have a majority of votes now.
+    /// Starts the lease if a majority has voted for it.
     fn elected(&mut self, turn: &mut Turn<'_, '_>) {
         if self.lease.wants() && turn.now.before(self.lease.end(self.nodes)) {
             self.lease.start = Some(turn.now.latest);
@@ -175,19 +176,20 @@ impl Replica {
         }
     }
 
-    /// With a lease it asks for promises: the log's leader is who has the lease.
+    /// Runs Paxos phase 1. Only the lease holder tries to lead the log.
     fn stand(&mut self, turn: &mut Turn<'_, '_>) {
         self.stood = turn.ctx.elapsed();
         self.log(turn, Core::prepare);
     }
 
-    /// Its place among those who want a lease: after the last leader, or after the group's own number where there was none.
+    /// Its rank in the order of candidates. The order starts after the last leader or, if there was none, at
+    /// the group's number.
     fn place(&self) -> u64 {
         let before = self.lease.vote.map_or(self.group + self.nodes - 1, |vote| vote.to.0);
         u64::from((self.me.0 + 2 * self.nodes - before % self.nodes - 1) % self.nodes)
     }
 
-    /// Some time has passed.
+    /// Periodic work: renews, drops or requests the lease.
     pub(super) fn tick(&mut self, turn: &mut Turn<'_, '_>) {
         self.durable.retry(turn.ctx);
         if self.core.refused_writes() > 0 {
@@ -213,7 +215,7 @@ impl Replica {
             } else if end - now.latest < turn.config.lease / 5
                 && elapsed - self.stood >= turn.config.lease / 20
             {
-                // Near its end the lease is extended, also where nothing is written.
+                // Renew the lease shortly before it expires, even if there are no writes.
                 self.stood = elapsed;
                 self.canvass(Nanos::MAX, turn);
             }
@@ -230,7 +232,7 @@ impl Replica {
             }
         } else if self.lease.is_free_for(self.me, now) {
             let free = *self.free.get_or_insert(elapsed);
-            // After a vain attempt it lets others go first.
+            // After a failed attempt, let the others go first.
             let place = self.place() + u64::from(self.vain.min(3));
             let silent = self.heard.is_none_or(|heard| elapsed - heard >= turn.config.patience);
             if silent && elapsed - free >= place * turn.config.patience {
@@ -244,7 +246,7 @@ impl Replica {
         self.look_after(turn);
     }
 
-    /// Its lease is over.
+    /// Steps down because the lease has expired.
     fn fall(&mut self, turn: &mut Turn<'_, '_>) {
         self.lease.drop();
         self.log(turn, Core::step_down);
@@ -254,13 +256,13 @@ impl Replica {
         }
     }
 
-    /// Another node wants its vote: it has it where it is free, and for as long as a lease lasts.
+    /// Votes for `node` for one lease period, if its vote is free. Returns whether it voted.
     fn votes_for(&mut self, node: NodeId, turn: &mut Turn<'_, '_>) -> bool {
         if !turn.now.after(self.quiet) {
             return false;
         }
         if self.lease.wants() && node < self.me {
-            // Two who want the same: one of them gives way.
+            // Break the tie between two candidates in favor of the lower id.
             self.withdraw(turn);
         }
         let free = self.lease.is_free_for(node, turn.now);
@@ -271,7 +273,7 @@ impl Replica {
         free
     }
 
-    /// Leases are spoken about.
+    /// Handles a lease message.
     pub(super) fn canvassed(&mut self, from: NodeId, talk: &Talk, turn: &mut Turn<'_, '_>) {
         match talk {
             Talk::AskLease(group, asked) if self.votes_for(from, turn) => {
@@ -297,12 +299,13 @@ impl Replica {
         {
             self.heard = Some(turn.ctx.elapsed());
             if self.lease.wants() {
-                // There is a leader.
+                // The group already has a leader.
                 self.withdraw(turn);
             }
         }
         match message {
-            // To accept is to vote as well: who must not yet vote for this leader says nothing.
+            // Accepting is an implicit lease vote, so a replica that cannot vote for this leader yet stays
+            // silent.
             Paxos::Accept { ballot, .. } if ballot >= self.core.promised && !self.votes_for(from, turn) => {
                 return;
             }
@@ -321,18 +324,19 @@ impl Replica {
         self.log(turn, |core, ctx| core.synced(ticket, ctx));
     }
 
-    /// Proposes a record; where it does not lead nothing happens.
+    /// Proposes a record. Does nothing unless this replica leads.
     pub(super) fn propose(&mut self, record: &Record, turn: &mut Turn<'_, '_>) {
         let command = record.command(turn.ctx);
         self.log(turn, |core, ctx| core.propose(command, ctx));
     }
 
-    /// Whether it answers for the group now.
+    /// Whether it is serving as leader under a valid lease.
     pub(super) fn leads(&self, turn: &Turn<'_, '_>) -> bool {
         self.reign.is_some() && self.lease.holds(turn.now, self.nodes)
     }
 
-    /// After each event: what is decided goes into the state, and who waited for that goes on.
+    /// Runs after each event: applies chosen entries, and resumes the transactions and reads that waited for
+    /// them.
     pub(super) fn go_on(&mut self, turn: &mut Turn<'_, '_>) {
         if self.core.role == Role::Leading {
             if self.lease.has_proposed(self.core.proposed(), turn.now) {
@@ -354,7 +358,7 @@ impl Replica {
             let commit = next.record.as_ref().filter(|record| next.own && record.deed == Deed::Commit);
             let early = turn.config.broken == Mistake::NoWait;
             if let Some(record) = commit.filter(|record| !turn.now.after(record.at) && !early) {
-                // Commit wait: until then no replica lets anybody see it.
+                // Commit wait: no replica may expose the commit until its timestamp has passed.
                 let slot = self.store.slot + 1;
                 if std::mem::replace(&mut self.core.hushed, slot) != slot {
                     let (txn, time) = (record.txn.name(), Arg::Time(record.at));
@@ -389,7 +393,7 @@ impl Replica {
         }
     }
 
-    /// Until when a decided transaction waits for its time to come (ns), and whose it is.
+    /// The commit record that is in commit wait, if any.
     #[must_use]
     pub fn commit_wait(&self) -> Option<&Record> {
         let next = self.decided.front().filter(|next| next.own)?;

@@ -1,4 +1,4 @@
-//! A server: a replica of each group, and one clock.
+//! A spanserver, which has one replica of each group and one TrueTime clock.
 
 use std::sync::Arc;
 
@@ -23,45 +23,45 @@ use netsplit_parts::paxos;
 use netsplit_parts::truetime::{Daemon, Interval, TrueTime};
 use netsplit_parts::{measures, roles};
 
-/// What a node acts in.
+/// A node's simulation context.
 pub type Context<'a> = Ctx<'a, Member>;
 
 roles! {
-    /// A server, or what a client has in its own process.
+    /// A server, or the library in a client's process.
     pub enum Member(message: Envelope<Spanner>, timer: Timer, disk: Disk, watch: Watch) {
-        /// Has a copy of each group.
+        /// Has a replica of each group.
         spanserver: Server(Server),
         /// Carries out a client's transactions.
         library: Library(Library),
     }
 }
 
-/// How often it looks whether leases end and whether somebody has been silent for long (ns).
+/// How often a server checks its leases and timeouts (ns).
 const TICK: Nanos = 50 * MILLISECOND;
 
 /// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// Of a group's log.
+    /// A timer of a group's Paxos log.
     Paxos(u32, paxos::Timer),
-    /// Some time has passed.
+    /// The periodic tick.
     Tick,
-    /// An instant may have come for which this group waits.
+    /// A commit wait or a waiting read in this group may be due.
     Alarm(u32),
-    /// A client's: nothing may have come of this attempt at its operation of this number.
+    /// Client: the retry timeout of (operation number, attempt).
     Again(u64, u32),
-    /// A client's: a group that had no leader is asked once more.
+    /// Client: retry a group that had no leader, as (operation number, attempt, group).
     Soon(u64, u32, u32),
-    /// A client's: it does not wait for its operation of this number any more.
+    /// Client: this operation has timed out.
     Patience(u64),
 }
 
-/// One write.
+/// A disk write.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// To a group's log.
+    /// A write to a group's log.
     Log(u32, paxos::Write),
-    /// A vote for a group's leader, or that it is free.
+    /// A lease vote in a group, or `None` to release it.
     Vote(u32, Option<Vote>),
 }
 
@@ -88,15 +88,15 @@ impl Storage for Disk {
     }
 }
 
-/// What a replica has at hand while it handles an event.
+/// The context in which a replica handles one event.
 pub struct Turn<'a, 'b> {
-    /// What the server's clock says.
+    /// The current TrueTime interval.
     pub now: Interval,
-    /// How good clocks are.
+    /// The TrueTime settings.
     pub time: TrueTime,
     /// The settings.
     pub config: &'a Config,
-    /// Who leads each group, as far as the server knows.
+    /// The last known leader of each group.
     leaders: [Option<NodeId>; GROUPS],
     /// The server's context.
     pub ctx: &'a mut Context<'b>,
@@ -108,7 +108,8 @@ impl Turn<'_, '_> {
         self.ctx.send(to, Envelope::Server(Spanner::Talk(talk)));
     }
 
-    /// Sends a message to the leader of a group; where none is known, whoever waits for it asks again.
+    /// Sends a message to a group's leader. If none is known, the message is dropped and a timeout recovers
+    /// from that.
     pub fn tell_leader(&mut self, group: u32, talk: Talk) {
         if let Some(leader) = self.leaders.get(group as usize).copied().flatten() {
             self.say(leader, talk);
@@ -124,7 +125,7 @@ pub struct Server {
     daemon: Daemon,
     /// Its replicas, by group.
     pub replicas: Vec<Replica>,
-    /// What its clock said in the last event, and by how much that was off the machine's own (ns).
+    /// The TrueTime interval and the local clock reading at the last event (ns).
     pub(super) says: (Interval, Nanos),
 }
 
@@ -140,7 +141,7 @@ impl Server {
         }
     }
 
-    /// Lets replicas act: that of one group, or all.
+    /// Runs `act` on the replica of one group, or on all replicas.
     fn act(
         &mut self,
         group: Option<u32>,
@@ -182,7 +183,7 @@ impl Role<Member> for Server {
         let message = match message {
             Envelope::Server(message) => message,
             Envelope::Client(ClientMessage::Request(request)) => {
-                // What a client wants is for its own library to do.
+                // Client requests belong to the client's own library.
                 let (number, attempt) = (request.operation.number, request.attempt);
                 let answer = Answer::Redirect(Some(request.client));
                 let reply = Reply { number, attempt, answer, session: 0 };
@@ -245,19 +246,19 @@ impl Role<Member> for Server {
 }
 
 measures! {
-    /// What is measured of all servers that are up.
+    /// Metrics over all running servers.
     pub struct Measured {
-        /// Groups that somebody leads.
+        /// Groups that have a leader.
         leaders: gauge(),
-        /// Transactions that are decided and wait until their time has surely come.
+        /// Transactions in commit wait.
         commit_wait: gauge(),
-        /// Promises to commit whose outcome is open.
+        /// Prepared transactions whose outcome is unknown.
         prepared: gauge(),
         /// Transactions that wait for a lock.
         waiting: gauge(),
-        /// How wrong the least certain clock may be (ms).
+        /// The largest clock uncertainty (ms).
         uncertainty: gauge(),
-        /// For how long nobody could read at the copy that is furthest behind (s).
+        /// The largest lag of any replica's safe time (s).
         unsafe_for: gauge(),
     }
 }

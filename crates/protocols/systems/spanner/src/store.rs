@@ -1,4 +1,5 @@
-//! What a group's log says, and what each replica makes of it: versions of its keys, promises to commit, outcomes.
+//! A group's log records and the state machine that applies them: versioned keys, prepared transactions and
+//! outcomes.
 
 use std::sync::Arc;
 
@@ -13,19 +14,19 @@ use super::server::Context;
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::paxos::{Command, Value};
 
-/// How many outcomes a replica has at hand; older ones are in the log.
+/// The number of outcomes that a replica caches. Older ones are looked up in the log.
 const KEPT: usize = 256;
 
-/// What a record of the log does.
+/// The type of a log record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Deed {
-    /// The group promises to commit.
+    /// A participant prepares.
     Prepare,
-    /// The coordinator's group commits.
+    /// The coordinator commits.
     Commit,
-    /// Another group learns that.
+    /// A participant records the coordinator's commit.
     Outcome,
-    /// It was aborted.
+    /// The transaction aborts.
     Abort,
 }
 
@@ -39,20 +40,21 @@ impl Deed {
     }
 }
 
-/// A record of the log. Its timestamp, what it does and whose it is are in the value itself, the rest in a list that it names.
+/// A log record. Its timestamp, type and operation number are stored in the Paxos value, and the rest in a
+/// list that the value refers to.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Record {
     /// The transaction.
     pub txn: Txn,
-    /// What happens to it.
+    /// The record type.
     pub deed: Deed,
-    /// As of this instant.
+    /// The prepare or commit timestamp (ns).
     pub at: Nanos,
-    /// What the client wants of the group.
+    /// The client's commit request to this group.
     pub plan: Arc<Plan>,
 }
 
-/// What a value is about: the deed and the attempt at the transaction, its client and number; nothing for a no-op.
+/// A value's record type, client, operation number and attempt, or `None` for a no-op.
 #[must_use]
 pub fn about(value: &Value) -> Option<(Deed, NodeId, u64, u32)> {
     let Command::Client(client, operation) = value.command else { return None };
@@ -67,7 +69,7 @@ pub fn stamp(value: &Value) -> Nanos {
 }
 
 impl Record {
-    /// As a command of the log.
+    /// Encodes the record as a Paxos command.
     #[must_use]
     pub fn command(&self, ctx: &mut Context<'_>) -> Command {
         let plan = &self.plan;
@@ -92,7 +94,7 @@ impl Record {
         Command::Client(NodeId(self.txn.client), operation)
     }
 
-    /// Out of a value of the log; nothing for a no-op.
+    /// Decodes a Paxos value. Returns `None` for a no-op.
     #[must_use]
     pub fn of(value: &Value, ctx: &Context<'_>) -> Option<Self> {
         let Command::Client(_, operation) = value.command else { return None };
@@ -113,36 +115,36 @@ impl Record {
     }
 }
 
-/// A promise to commit.
+/// A prepared transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Promised {
-    /// Not before this instant (ns).
+    /// The prepare timestamp, a lower bound for the commit timestamp (ns).
     pub at: Nanos,
-    /// What is then to be done, and what is locked until then.
+    /// The writes to apply on commit, and the keys that stay locked until then.
     pub plan: Arc<Plan>,
 }
 
 /// The state of a replica.
 #[derive(Clone, Debug, Default)]
 pub struct Store {
-    /// Each key's list: its elements, and since when they are there (ns).
+    /// Each key's list, as (commit timestamp in ns, element).
     pub lists: Map<u64, Chunked<(Nanos, u64)>>,
-    /// Promises whose outcome is not in the log.
+    /// Prepared transactions whose outcome is not in the log.
     pub prepared: Map<Txn, Promised>,
-    /// How the last ones ended: as of an instant, or not at all.
+    /// Recent outcomes: the commit timestamp, or `None` for an abort.
     ended: Map<Txn, Option<Nanos>>,
-    /// Slots of the log up to this one are in here.
+    /// The last applied slot.
     pub slot: u64,
-    /// The highest timestamp of a record in here, or what a leader promised beyond that (ns).
+    /// Paxos safe time: the highest applied timestamp, or a higher one that a leader has promised (ns).
     pub written: Nanos,
     /// The timestamp of the last transaction that committed (ns).
     pub committed: Nanos,
-    /// Leaders' promises: once all up to the slot is in here, nothing else comes until the instant.
+    /// Pending safe time promises, as (slot, timestamp). Each takes effect once its slot is applied.
     promises: Vec<(u64, Nanos)>,
 }
 
 impl Store {
-    /// Takes in the next record, or a no-op.
+    /// Applies the next record, or a no-op.
     pub fn apply(&mut self, record: Option<&Record>) {
         self.slot += 1;
         if let Some(Record { txn, deed, at, plan }) = record {
@@ -169,7 +171,7 @@ impl Store {
         self.promise(0, 0);
     }
 
-    /// A leader's promise: nothing comes after this slot with a timestamp up to this one.
+    /// Records a leader's promise that all records after `slot` will have timestamps above `until`.
     pub fn promise(&mut self, slot: u64, until: Nanos) {
         if until > self.written {
             self.promises.push((slot, until));
@@ -183,21 +185,21 @@ impl Store {
         });
     }
 
-    /// Whoever reads at an instant up to this one reads the same for ever (4.1.3).
+    /// The safe time: the highest timestamp at which the result of a read can no longer change (4.1.3).
     #[must_use]
     pub fn safe(&self) -> Nanos {
         let least = self.prepared.values().map(|promised| promised.at).min();
         least.map_or(self.written, |least| self.written.min(least.saturating_sub(1)))
     }
 
-    /// What a key's list had at an instant.
+    /// A key's list at a timestamp.
     #[must_use]
     pub fn read(&self, key: u64, at: Nanos) -> Vec<u64> {
         let list = self.lists.get(&key).into_iter().flat_map(Chunked::iter);
         list.filter(|(since, _)| *since <= at).map(|(_, element)| *element).collect()
     }
 
-    /// How a transaction ended, where it did; what is no longer at hand is looked up in the log.
+    /// A transaction's outcome, if it has one. Searches the log if the outcome is no longer cached.
     #[must_use]
     pub fn outcome(&self, txn: Txn, log: &Chunked<Value>) -> Option<Option<Nanos>> {
         let known = self.ended.get(&txn).copied();
@@ -227,7 +229,7 @@ impl Store {
             .end()
     }
 
-    /// About how many bytes a copy takes.
+    /// The approximate size of a clone, in bytes.
     #[must_use]
     pub fn heap(&self) -> usize {
         let lists: usize = self.lists.values().map(|list| 64 + list.heap()).sum();

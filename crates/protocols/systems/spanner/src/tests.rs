@@ -30,14 +30,14 @@ fn quiet(uncertainty: Nanos, nodes: u32) -> Setup {
         .build()
 }
 
-/// A transaction by hand: (key, element), with 0 to read.
+/// A transaction with the steps (key, element), where element 0 means a read.
 fn transaction(client: u32, steps: &[(u64, u64)]) -> Action {
     let mut args = vec![Function::Transact as u64, 0, 0, 0, 0];
     args.extend(steps.iter().flat_map(|(key, element)| [*key, *element]));
     Action { id: "operation".to_owned(), node: Some(NodeId(client)), args }
 }
 
-/// What one transaction costs at 2 s: how long its client waits (ns), and which messages there are for it.
+/// The cost of one transaction at 2 s: its latency (ns) and its message counts by kind.
 fn cost(setup: &Setup, steps: &[(u64, u64)]) -> (Nanos, BTreeMap<&'static str, usize>) {
     let mut sim = cluster(setup);
     sim.schedule_action(2 * SECOND, transaction(setup.nodes, steps));
@@ -50,7 +50,7 @@ fn cost(setup: &Setup, steps: &[(u64, u64)]) -> (Nanos, BTreeMap<&'static str, u
     let mut messages = BTreeMap::new();
     for record in sim.core().trace.iter().skip(before).filter(|record| record.kind == Kind::Arrive) {
         if record.peer == record.node {
-            // A client speaks with its own library.
+            // Skip messages between a client and its own library.
             continue;
         }
         *messages.entry(SPANNER.messages[record.label as usize].label).or_insert(0) += 1;
@@ -58,13 +58,13 @@ fn cost(setup: &Setup, steps: &[(u64, u64)]) -> (Nanos, BTreeMap<&'static str, u
     (took, messages)
 }
 
-/// The messages of the protocol itself, in the order of their names.
+/// The counts of the protocol's own messages, sorted by name.
 fn counted(messages: &BTreeMap<&'static str, usize>) -> String {
     let counts = messages.iter().filter(|(name, _)| **name != "Heartbeat");
     counts.map(|(name, count)| format!("{count} {name}")).collect::<Vec<_>>().join(", ")
 }
 
-/// One way of a message, and one round of Paxos: there and back, and a write to disk.
+/// The one-way latency, and (below) one Paxos round: a round trip plus a disk write.
 const HOP: Nanos = 10 * MS;
 const ROUND: Nanos = 2 * HOP + MS;
 
@@ -75,14 +75,14 @@ fn one_group_takes_a_round_of_paxos_and_two_groups_take_two() {
         (took, counted(&messages).as_str()),
         (2 * HOP + ROUND, "2 Accept, 2 Accepted, 1 Commit, 1 Committed")
     );
-    // A promise, a commit, and later the outcome, each a round.
+    // The prepare, the commit and later the outcome each take one Paxos round.
     let (took, messages) = cost(&quiet(MS, 3), &[(0, 5), (1, 6)]);
     let expected = "6 Accept, 6 Accepted, 2 Commit, 2 Committed, 1 Prepared";
     assert_eq!((took, counted(&messages).as_str()), (3 * HOP + 2 * ROUND, expected));
-    // Who reads first waits for that as well.
+    // A read before the commit adds to the latency.
     let (took, messages) = cost(&quiet(MS, 3), &[(0, 0), (1, 6)]);
     assert_eq!((took, messages["Locking read"]), (5 * HOP + 2 * ROUND, 1));
-    // More replicas make more messages, and nobody waits longer.
+    // More replicas mean more messages, but the same latency.
     let (took, messages) = cost(&quiet(MS, 5), &[(0, 5)]);
     assert_eq!((took, messages["Accepted"]), (2 * HOP + ROUND, 4));
 }
@@ -102,7 +102,7 @@ fn commit_wait_is_twice_the_uncertainty_and_hides_behind_paxos() {
 fn reading_takes_no_locks_and_no_log() {
     let (took, messages) = cost(&quiet(MS, 3), &[(0, 0)]);
     assert_eq!((took, counted(&messages).as_str()), (2 * HOP, "1 Snapshot read, 1 Values"));
-    // n1 has copies of both groups, and asks the leader of the other one how far it is safe.
+    // n1 has replicas of both groups, and asks the other group's leader for its safe time.
     let (took, messages) = cost(&quiet(MS, 3), &[(0, 0), (1, 0)]);
     let expected = "1 Ask for safe time, 1 Safe time, 2 Snapshot read, 2 Values";
     assert_eq!((took, counted(&messages).as_str()), (4 * HOP, expected));
@@ -124,7 +124,7 @@ fn an_idle_group_is_safe_up_to_eight_seconds_ago_where_nobody_asks() {
     assert!((6 * SECOND..8 * SECOND).contains(&took), "{took}");
 }
 
-/// Who leads a group.
+/// A group's leader.
 fn leader(sim: &Cluster<Hosted<Member>>, group: usize) -> Option<usize> {
     let leads = |node: &Hosted<Member>| {
         node.server()
@@ -139,7 +139,7 @@ fn a_leader_that_is_cut_off_is_replaced_once_its_lease_has_ended() {
     let mut setup = quiet(MS, 3);
     setup.workload.timeout = 60 * SECOND;
     let mut sim = cluster(&setup);
-    // The last write before the cut extends the lease: it ends 10 s after that.
+    // The last write before the partition extends the lease to 10 s after that write.
     sim.schedule_action(5 * SECOND, transaction(3, &[(0, 5)]));
     sim.schedule_fault(faults::on_nodes(5 * SECOND + 100 * MS, 30 * SECOND, FaultKind::Cut, &[0]));
     sim.schedule_action(6 * SECOND, transaction(3, &[(0, 6)]));
@@ -167,7 +167,7 @@ fn a_leader_that_is_cut_off_is_replaced_once_its_lease_has_ended() {
     assert_eq!(done.count(), 2, "the client is cut off from n1 alone, and is answered by n2");
 }
 
-/// When requests were answered, and the notes meanwhile.
+/// The times of the replies, and the ids of the event notes.
 fn told(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str>) {
     let (mut seen, mut answers, mut notes) = (Vec::new(), Vec::new(), Vec::new());
     sim.drain(&mut seen);
@@ -201,7 +201,7 @@ fn who_gives_up_keeps_nobody_waiting() {
     setup.workload.timeout = SECOND;
     let mut sim = cluster(&setup);
     sim.listen(true);
-    // n2 coordinates, and never hears of n1.
+    // n2 coordinates, and never hears from n1.
     sim.schedule_fault(faults::on_nodes(2 * SECOND, 30 * SECOND, FaultKind::Cut, &[0]));
     sim.schedule_action(3 * SECOND, transaction(3, &[(1, 5), (0, 5)]));
     sim.schedule_action(5 * SECOND, transaction(3, &[(1, 6)]));
@@ -210,7 +210,8 @@ fn who_gives_up_keeps_nobody_waiting() {
     assert_eq!(answers, [5 * SECOND + 2 * HOP + ROUND], "{notes:?}");
 }
 
-/// Whatever happens but to clocks, nothing is broken, and once it is over nobody is in doubt and clients are answered.
+/// Under any faults except clock faults, no invariant is violated. Afterward no transaction is in doubt, and
+/// clients get replies.
 #[test]
 fn transactions_survive_storms() {
     let seeds = seeds(18, 60);

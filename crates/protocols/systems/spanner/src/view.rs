@@ -1,4 +1,4 @@
-//! What nodes show of themselves.
+//! How servers and clients are displayed.
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::view::{
@@ -14,9 +14,9 @@ use super::store::about;
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::names;
 
-/// Cells of the log shown.
+/// The number of log entries displayed.
 const CELLS: usize = 8;
-/// Elements of a list shown.
+/// The number of list elements displayed.
 const ELEMENTS: usize = 4;
 
 /// Formats a time or a duration in seconds, with four decimals and without the unit.
@@ -28,7 +28,7 @@ fn names<'a>(replicas: impl Iterator<Item = &'a Replica>) -> String {
     replicas.map(|replica| group_name(replica.group)).collect::<Vec<_>>().join(", ")
 }
 
-/// A server: what it leads, how sure it is of the time, and what waits.
+/// A server's view: the groups that it leads, its clock uncertainty and its waiting transactions.
 pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let led = || server.replicas.iter().filter(|replica| look.up && replica.reign.is_some());
     let first = led().next();
@@ -61,7 +61,7 @@ pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> Node
     view
 }
 
-/// How sure it is of the time, its leases, and what waits until its time has surely come.
+/// Adds the TrueTime interval, the leases and the commit waits.
 fn now(server: &Server, look: &NodeStatus, view: &mut NodeView) {
     let (says, clock) = server.says;
     let since = look.clock.saturating_sub(clock);
@@ -87,7 +87,7 @@ fn now(server: &Server, look: &NodeStatus, view: &mut NodeView) {
     leads().for_each(|replica| lasting(replica, view));
 }
 
-/// What a leader has for a time: its lease, locks on rows, and waits until a timestamp has surely passed.
+/// Adds a leader's timeline intervals: its lease, row locks and commit waits.
 fn lasting(replica: &Replica, view: &mut NodeView) {
     let Some(reign) = &replica.reign else { return };
     let hue = replica.group + 1;
@@ -96,7 +96,7 @@ fn lasting(replica: &Replica, view: &mut NodeView) {
     let leads = Text::new("spanner-leads-group").with("group", group_name(replica.group));
     push(IntervalStyle::Lease, leads, Some(replica.lease.end(replica.nodes)));
     for lock in reign.locks.0.iter().filter(|lock| lock.held) {
-        // Who read a row and then writes it has two locks there: the stronger one counts.
+        // A transaction that reads and then writes a row has two locks on it. Show only the write lock.
         let stronger = |other: &Lock| {
             (other.txn, other.key, other.held, other.exclusive) == (lock.txn, lock.key, true, true)
         };
@@ -167,7 +167,7 @@ fn last(list: &Chunked<(u64, u64)>) -> String {
     format!("{before}{}", shown.join(" "))
 }
 
-/// What a client's transactions wait for.
+/// A client's view: what its transactions are waiting for.
 pub(super) fn library(library: &Library, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Client, "role-client");
     let works = library.works.values().map(|work| {

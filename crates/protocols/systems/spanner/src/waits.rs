@@ -1,4 +1,4 @@
-//! Who gets locks at the leader of a group, who waits, and who gives way.
+//! Wound-wait at a group's leader: which transactions get their locks, wait or abort.
 
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
@@ -12,7 +12,7 @@ use super::store::{Deed, Record};
 use netsplit_parts::names;
 
 impl Replica {
-    /// Gives out locks, and lets those go on who have all of theirs.
+    /// Grants locks, and resumes the transactions that now hold all of theirs.
     pub(super) fn settle(&mut self, turn: &mut Turn<'_, '_>) {
         if !self.leads(turn) {
             return;
@@ -53,7 +53,8 @@ impl Replica {
         }
     }
 
-    /// An older one waits for this one, which ends soon unless it waits itself: all groups that may keep it waiting hear of that.
+    /// Marks a transaction that blocks an older one but cannot be wounded here. To avoid a deadlock, every
+    /// group in which it may be waiting is told to abort it instead.
     fn press(&mut self, txn: Txn, turn: &mut Turn<'_, '_>) {
         let Some(open) = self.reign.as_mut().and_then(|reign| reign.open.get_mut(&txn)) else { return };
         if std::mem::replace(&mut open.pressed, true) {
@@ -65,7 +66,8 @@ impl Replica {
         }
     }
 
-    /// The coordinator has its own locks, and tells those who have promised nothing yet.
+    /// Forwards a wound from the coordinator, once it holds its own locks, to the participants that have not
+    /// prepared.
     pub(super) fn press_others(&self, txn: Txn, turn: &mut Turn<'_, '_>) {
         let Some(open) = self.reign.as_ref().and_then(|reign| reign.open.get(&txn)) else { return };
         let Some(plan) = open.plan.as_ref().filter(|_| open.pressed && open.stage == Stage::Gathering) else {
@@ -78,7 +80,7 @@ impl Replica {
         }
     }
 
-    /// A transaction has all locks that it wants.
+    /// Resumes a transaction that holds all the locks it requested.
     fn locked(&mut self, txn: Txn, turn: &mut Turn<'_, '_>) {
         let Some(reign) = &mut self.reign else { return };
         let Some(open) = reign.open.get_mut(&txn) else { return };

@@ -1,4 +1,4 @@
-//! What always holds as long as clocks are no more wrong than they say, seen in what the groups decide.
+//! Invariants over the groups' logs. They hold as long as clocks stay within their uncertainty.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Set;
@@ -13,32 +13,32 @@ use super::store::{Deed, about, stamp};
 use netsplit_parts::host::AsServer;
 use netsplit_parts::paxos;
 
-/// Outcomes that are remembered, to be compared with those of other groups.
+/// The number of recent outcomes that are kept for comparison between groups.
 const KEPT: usize = 512;
 
-/// What is known of a group.
+/// The monitor's state for one group.
 #[derive(Clone, Debug, Default)]
 struct Group {
     log: paxos::Watch,
-    /// Slots up to here have been looked at.
+    /// The number of slots checked so far.
     slot: usize,
     /// The highest timestamp so far (ns).
     last: Nanos,
-    /// Somebody has read as of this instant (ns).
+    /// The highest timestamp at which a read has been served (ns).
     read_at: Nanos,
 }
 
-/// Watches the groups, event by event.
+/// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     groups: Vec<Group>,
-    /// How the last transactions ended: client, number, attempt, and whether they committed.
+    /// Recent outcomes, as (client, operation number, attempt, committed).
     ended: Vec<(u32, u64, u32, bool)>,
     told: Set<&'static str>,
 }
 
 impl Watch {
-    /// How another group ended the same transaction, where that was otherwise.
+    /// Records an outcome. Returns whether another group reached the opposite one.
     fn contradicts(&mut self, end: (u32, u64, u32, bool)) -> bool {
         let (client, number, attempt, done) = end;
         let same = |known: &&(u32, u64, u32, bool)| (known.0, known.1, known.2) == (client, number, attempt);
@@ -56,11 +56,11 @@ impl Watch {
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
-    /// What [`paxos::Watch::look`] checks of each group's log, and
+    /// Checks each group's log with [`paxos::Watch::check`], and also:
     ///
-    /// - `timestamps_rise`: promises and commits of a group have rising timestamps, whoever leads.
-    /// - `snapshot_final`: nothing is written as of an instant at which somebody has already read there.
-    /// - `same_outcome`: no transaction commits in one group and is aborted in another.
+    /// - `timestamps_rise`: a group's prepare and commit timestamps increase, even across leaders.
+    /// - `snapshot_final`: no write commits at or before a timestamp at which the group has served a read.
+    /// - `same_outcome`: no transaction commits in one group and aborts in another.
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let spanserver = |node: usize| nodes[node].server().filter(|_| up[node]).and_then(Member::spanserver);
         let server: &Server = spanserver(who.index())?;

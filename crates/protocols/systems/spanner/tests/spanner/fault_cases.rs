@@ -1,4 +1,4 @@
-//! Spanner: disks and clocks.
+//! Tests Spanner under disk and clock faults.
 
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::results::Completed;

@@ -4,7 +4,7 @@ use netsplit_lab::scenario::{Distribution, Duration, Fault, Mode, Scenario, Seed
 use netsplit_lab::{Experiment, Grade};
 use netsplit_testkit::stories::{run_until, story};
 
-/// A storm of crashes, cuts and delays on transactions over a few keys.
+/// Random crashes, partitions and delays, with transactions on a few keys.
 fn storm(seed: u64) -> Scenario {
     let mut scenario = Scenario::new("replication", "spanner");
     scenario.seed = Seed::Number(seed);
@@ -66,7 +66,7 @@ fn a_lying_clock_is_told_as_a_cycle() {
     assert_eq!((found.grade, found.violations), (Grade::AssumptionBroken, 1));
     let why = x.checks().finding(0).expect("it is explained");
     println!("{}. {} {}", why.title, why.sentence, why.because);
-    // c1's write, c2's after it, and who saw only that one.
+    // c1's write, c2's later write, and the reader that saw only the later one.
     let clients: Vec<&str> = why.shown.iter().map(|op| op.client.as_str()).collect();
     let reasons: Vec<&str> = why.links.iter().map(|link| link.kind).collect();
     assert_eq!((clients, reasons), (vec!["c1", "c2", "c3"], vec!["realtime", "wr", "rw"]), "{why:?}");
@@ -76,7 +76,7 @@ fn a_lying_clock_is_told_as_a_cycle() {
     assert_eq!(models.map(kept), [Some(false), Some(false), Some(true), Some(true)]);
 }
 
-/// More transactions than six keys have room for, where messages take their time: locks are lost, and asked for once more.
+/// Heavy contention on six keys over a slow network, so transactions lose their locks and request them again.
 #[test]
 fn transactions_that_fight_for_locks_are_strictly_serializable() {
     let mut answered = 0;
