@@ -1,4 +1,4 @@
-//! A broker: its replicas, what it knows of the cluster, and how it tells the controllers that it lives.
+//! A broker: its replicas, its view of the cluster metadata, and its heartbeats to the active controller.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -31,15 +31,15 @@ const SOON: Nanos = 10 * MILLISECOND;
 /// A partition's replica on a broker.
 #[derive(Clone, Debug, Default)]
 pub struct Replica {
-    /// Its records, in memory.
+    /// The replica's log, in memory.
     pub log: Log,
-    /// Who leads, as far as this broker knows.
+    /// The partition's leader, as far as this broker knows.
     pub leader: Option<u32>,
-    /// That leader's epoch.
+    /// The leader epoch.
     pub epoch: u32,
-    /// What it takes to lead, where it does.
+    /// The leader state, if this broker leads the partition.
     pub lead: Option<Box<Lead>>,
-    /// It asks for nothing before this instant (ns of elapsed time).
+    /// The end of the fetch backoff (ns of elapsed time).
     pub(super) rests: Nanos,
 }
 
@@ -48,55 +48,56 @@ pub struct Replica {
 pub struct Broker {
     pub(super) plan: Arc<Plan>,
     pub(super) me: u32,
-    /// What it knows of the cluster.
+    /// The broker's copy of the committed cluster metadata.
     pub image: Image,
-    /// Records of the metadata log that it has and does not know to be committed.
+    /// Fetched metadata records that are not yet known to be committed.
     pub(super) tail: VecDeque<Entry>,
-    /// The epoch of the last record before those.
+    /// The epoch of the last metadata record before `tail`.
     pub(super) last: u32,
-    /// The epoch of the controller that it knows, and whom it takes for it.
+    /// The latest controller epoch that the broker knows.
     pub(super) quorum: u32,
     pub(super) controller: NodeId,
     pub(super) heard: Nanos,
-    /// Its registration's epoch; nothing until it has registered.
+    /// The broker epoch, or `None` until the broker has registered.
     pub registration: Option<u64>,
-    /// It acts by what it knows: it has caught up since it started.
+    /// Whether the broker has caught up with the metadata log since it started, and so acts on it.
     pub works: bool,
-    /// What a controller says of it.
+    /// Whether the broker is fenced, according to the last heartbeat response. A restarted broker starts
+    /// fenced.
     pub fenced: bool,
     beats: u64,
-    /// Its replicas, by partition.
+    /// The broker's replicas, by partition.
     pub replicas: Map<u32, Replica>,
     /// Partitions that changed in the latest event.
     pub touched: Vec<u32>,
     pub(super) fetchers: Map<u32, Fetcher>,
     pub(super) parked: Vec<Parked>,
     pub(super) delayed: Map<u64, Delayed>,
-    /// Of requests, its own and others'.
+    /// The last id given to an outgoing request or to a waiting incoming one.
     pub(super) numbers: u64,
-    /// The request for other ISRs that is under way.
+    /// The id of the `AlterPartition` request in flight.
     pub(super) altering: Option<u64>,
     /// When that request was sent (ns of elapsed time).
     pub(super) altering_since: Nanos,
-    /// The group, where it coordinates that.
+    /// The consumer group, if this broker is its coordinator.
     pub group: Group,
-    /// Offsets that the latest event set back: partition, from, to.
+    /// A committed offset that moved backward in the latest event: partition, old offset, new offset.
     pub back: Option<(u32, u64, u64)>,
-    /// Where it coordinates the group: up to where that is done with each partition.
+    /// The group's committed offsets by partition, if this broker is its coordinator.
     pub offsets: Map<u32, u64>,
-    /// Offsets that count once a producer's transaction of this epoch is committed.
+    /// Offsets that take effect when their transaction commits, by producer id and with the producer epoch.
     pub(super) pending: Map<u64, (u32, Vec<(u32, u64)>)>,
-    /// Where it coordinates transactions: by producer.
+    /// The state of each producer's transaction, if this broker is the transaction coordinator.
     pub transactions: Map<u64, Transaction>,
-    /// Epochs of producers whose transactions are known to write to a partition that it leads: by partition and producer.
+    /// The producer epoch that the transaction coordinator has verified, by partition and producer id.
     pub(super) granted: Map<(u32, u64), u32>,
-    /// Requests that wait until it is known.
+    /// Transactional writes that are waiting for that verification.
     pub(super) held: Map<u64, Held>,
-    /// Requests of clients that it served.
+    /// The number of produce and fetch requests received from clients.
     pub served: u64,
-    /// It has started with a new disk.
+    /// Whether the broker restarted with an empty disk.
     blank: bool,
-    /// It has finished log recovery, and may register.
+    /// Whether the broker has finished log recovery and may register.
     pub(super) recovered: bool,
     /// A write has failed, so the process ends after the current event.
     pub(super) exiting: bool,
@@ -106,7 +107,7 @@ pub struct Broker {
     pub(super) watches_sessions: bool,
     /// The timer that sends transaction markers again is running.
     pub(super) retries_markers: bool,
-    /// Records that it gave up because its leader had others.
+    /// The number of records truncated because they diverged from the leader's log.
     pub truncated: u64,
 }
 
@@ -151,13 +152,13 @@ impl Broker {
         }
     }
 
-    /// A new number for a request.
+    /// Allocates a request id.
     pub(super) fn number(&mut self) -> u64 {
         self.numbers += 1;
         self.numbers
     }
 
-    /// Whether it leads a partition.
+    /// Whether this broker leads the partition.
     #[must_use]
     pub fn leads(&self, partition: u32) -> bool {
         self.replicas.get(&partition).is_some_and(|replica| replica.lead.is_some())
@@ -169,7 +170,7 @@ impl Broker {
         }
     }
 
-    /// Says that it lives.
+    /// Sends a heartbeat, or a registration if the broker has none yet.
     pub(super) fn beat(&mut self, ctx: &mut Ctx<'_, Member>) {
         match self.registration {
             Some(epoch) => ctx.send(self.controller, say(Kafka::Beat(epoch, self.image.next))),
@@ -183,7 +184,8 @@ impl Broker {
         ctx.set_timer(span, Timer::Beat(self.beats));
     }
 
-    /// Takes records or offsets; the first ones of a transaction wait until its coordinator knows of them.
+    /// Handles a `Produce` or `TxnOffsetCommit` request. A transaction's first write to a partition waits
+    /// until the coordinator has added the partition.
     pub(super) fn serve(&mut self, from: NodeId, request: Kafka, ctx: &mut Ctx<'_, Member>) {
         match &request {
             Kafka::Produce(number, piles) => {
@@ -210,7 +212,7 @@ impl Role<Member> for Broker {
         self.recall(disk);
         self.numbers = first_request_number(ctx);
         if ctx.incarnation() == 0 {
-            // The cluster was set up before.
+            // A run starts with a cluster that is already set up.
             (self.registration, self.works) = (Some(0), true);
             (0..self.image.partitions.len() as u32).for_each(|partition| self.take_part(partition, ctx));
         } else {
@@ -376,7 +378,7 @@ impl Role<Member> for Broker {
     }
 
     fn heap(&self) -> usize {
-        // Each log is there twice: in memory and on the disk.
+        // Each log is stored twice: in memory and on disk.
         let replicas: usize = self.replicas.values().map(|replica| 256 + 2 * replica.log.heap()).sum();
         replicas + 8 * self.image.partitions.len() + 96 * self.parked.len() + 128 * self.delayed.len() + 1_024
     }

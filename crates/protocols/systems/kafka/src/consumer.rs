@@ -1,4 +1,4 @@
-//! A consumer: it polls, processes what it got, and notes up to where it is done (`KafkaConsumer`).
+//! A consumer, which polls for records, processes them and commits its offsets (`KafkaConsumer`).
 
 use std::sync::Arc;
 
@@ -23,29 +23,29 @@ use netsplit_parts::names;
 /// auto.commit.interval.ms.
 const AUTO: Nanos = 5 * SECOND;
 
-/// A partition that it reads.
+/// The consumer's position in one assigned partition.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Line {
-    /// The offset that it processes next; nothing until it knows.
+    /// The next offset that a poll returns, or `None` until the starting offset is known.
     pub next: Option<u64>,
-    /// It has the records before this one.
+    /// The offset after the last fetched record.
     pub until: u64,
-    /// The epoch of the last of them.
+    /// The leader epoch of the last fetched record.
     last: Option<u32>,
 }
 
-/// What it does.
+/// The current step of the poll loop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
-    /// It waits for records.
+    /// Waiting for records.
     Idle,
-    /// It processes some.
+    /// Processing records.
     Works,
-    /// It waits until its offsets are noted, before it processes records or after, and until its results are written.
+    /// Waiting for an offset commit (before or after processing), or for results to be written.
     Commits,
 }
 
-/// What may differ from one consumer to the other.
+/// Settings that can differ between consumers.
 #[derive(Clone, Copy, Debug)]
 struct Own {
     processing: Nanos,
@@ -57,34 +57,34 @@ struct Own {
 #[derive(Clone, Debug)]
 pub struct Consumer {
     pub(super) plan: Arc<Plan>,
-    /// Its own settings.
+    /// This consumer's own settings.
     own: Own,
-    /// Its place in the group, where it is in one.
+    /// Its group membership, unless partitions are assigned manually.
     pub seat: Option<Box<Seat>>,
-    /// What it writes, where it writes results.
+    /// Its producer, if it writes results.
     pub writer: Option<Box<Writer>>,
     pub(super) known: Known,
-    /// What it reads.
+    /// Its position in each assigned partition.
     pub lines: Map<u32, Line>,
-    /// What it does.
+    /// The current step of the poll loop.
     pub phase: Phase,
-    /// Records in work: partition, from, to.
+    /// The records being processed: partition, first offset, end offset.
     pub batch: Vec<(u32, u64, u64)>,
-    /// Its requests for records that are under way, by broker.
+    /// The ids of the fetch requests in flight, by broker.
     asked: Map<u32, u64>,
     numbers: u64,
-    /// Its latest request for stable offsets.
+    /// The id of the latest `StableOffsetFetch` request.
     settles: u64,
-    /// Operations in the history, and the open one.
+    /// The number of operations recorded in the history, which also identifies the current one.
     operations: u64,
-    /// A commit that it waits for, and when it last made one.
+    /// The id of the offset commit in flight.
     commit: Option<u64>,
     committed: Nanos,
-    /// All that it has processed, as its disk has it.
+    /// The offset ranges that the consumer has processed, as stored on its disk.
     pub done: Spans,
-    /// Partitions of which it got records in the latest event: up to where, and the epoch of the last one.
+    /// The fetches received in the latest event: partition, end offset, leader epoch of the last record.
     pub read: Vec<(u32, u64, u32)>,
-    /// Records that it had read, and that were gone when it wanted to go on.
+    /// The number of fetched records that later disappeared from the leader's log.
     pub vanished: u64,
 }
 
@@ -121,7 +121,7 @@ impl Consumer {
         self.numbers
     }
 
-    /// Finds out where to begin.
+    /// Fetches the group's committed offsets if any partition has no position yet.
     pub(super) fn settle(&mut self, ctx: &mut Ctx<'_, Member>) {
         if self.lines.values().all(|line| line.next.is_some()) || !self.may_write() {
             return;
@@ -138,7 +138,8 @@ impl Consumer {
         ctx.set_timer(BACKOFF * 5, Timer::Settle);
     }
 
-    /// The group's offsets; what it never read begins at its end, and with transactions at its start (auto.offset.reset).
+    /// Starts from the group's committed offsets. A partition without one starts at its end, or at its
+    /// beginning if transactions are used (auto.offset.reset).
     fn begin(&mut self, offsets: &[(u32, u64)], ctx: &mut Ctx<'_, Member>) {
         let mut unknown: Map<u32, Vec<u32>> = Map::new();
         for (partition, line) in self.lines.iter_mut().filter(|(_, line)| line.next.is_none()) {
@@ -156,7 +157,7 @@ impl Consumer {
         self.go_on(ctx);
     }
 
-    /// Asks for records of the partitions of which it has none left.
+    /// Fetches from the partitions that have no buffered records left.
     fn fetch(&mut self, ctx: &mut Ctx<'_, Member>) {
         for broker in 0..self.plan.brokers {
             if self.asked.contains_key(&broker) {
@@ -176,7 +177,7 @@ impl Consumer {
         }
     }
 
-    /// Polls where it does nothing else.
+    /// Polls, unless the consumer is busy.
     pub(super) fn go_on(&mut self, ctx: &mut Ctx<'_, Member>) {
         if self.phase != Phase::Idle || !self.may_write() || !self.attend(ctx) {
             return;
@@ -251,10 +252,10 @@ impl Consumer {
         }
     }
 
-    /// Has the coordinator note up to where it is done.
+    /// Commits the current positions to the group coordinator.
     pub(super) fn note_offsets(&mut self, ctx: &mut Ctx<'_, Member>) {
         if self.plan.config.transactional() {
-            // Its transactions have done so.
+            // The transactions have already committed the offsets.
             return;
         }
         let offsets = self.offsets();

@@ -1,4 +1,5 @@
-//! A controller. The active one decides who leads each partition (`QuorumController`, `ReplicationControlManager`).
+//! A `KRaft` controller. The active controller tracks broker sessions and elects each partition's leader
+//! (`QuorumController`, `ReplicationControlManager`).
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -20,33 +21,33 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
-/// What a controller is.
+/// A controller's Raft state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
-    /// It follows, or waits for somebody to follow.
+    /// Follows the active controller, or waits for one to be elected.
     Follower,
-    /// It asks whether it would be elected.
+    /// Requests pre-votes.
     Prospective,
-    /// It asks for votes.
+    /// Requests votes.
     Candidate,
-    /// It decides.
+    /// Leads the quorum and makes all metadata changes.
     Active,
 }
 
-/// What waits for the disk.
+/// An action that waits until earlier writes are durable.
 #[derive(Clone, Copy, Debug)]
 pub enum Effect {
-    /// Ask for votes in this epoch.
+    /// Request votes for this epoch.
     Stand(u32),
-    /// Answer somebody who asked for one.
+    /// Answer a vote request: candidate, epoch, and whether the vote is granted.
     Vote(NodeId, u32, bool),
-    /// In this epoch: so many records are on the active controller's own disk.
+    /// Record that the active controller of this epoch has this many records on its own disk.
     Own(u32, u64),
-    /// Ask the controller of this epoch for more.
+    /// Fetch more records from the active controller of this epoch.
     Next(u32),
 }
 
-/// Who waits for records.
+/// A metadata fetch that is waiting for new records.
 #[derive(Clone, Debug)]
 pub(super) struct Parked {
     pub(super) from: NodeId,
@@ -60,34 +61,34 @@ pub(super) struct Parked {
 pub struct Controller {
     pub(super) plan: Arc<Plan>,
     pub(super) me: NodeId,
-    /// What it is.
+    /// The Raft state.
     pub state: State,
-    /// Its epoch.
+    /// The current Raft epoch.
     pub epoch: u32,
     pub(super) voted: Option<NodeId>,
-    /// Whom it takes for the active one.
+    /// The active controller, if known.
     pub leader: Option<NodeId>,
     pub(super) votes: Votes,
     /// The metadata log.
     pub log: Vec<Entry>,
-    /// How many of the records are committed.
+    /// The high watermark: the number of committed records.
     pub high: u64,
-    /// How many of them the active one has on its own disk.
+    /// The number of records on this controller's disk. Tracked only while it is active.
     pub(super) durable: u64,
-    /// How many the others have, and when they last asked (ns of elapsed time).
+    /// Each other voter's log end offset and the time of its last fetch (ns of elapsed time).
     pub(super) heard: Map<NodeId, (u64, Nanos)>,
     pub(super) parked: Vec<Parked>,
     pub(super) timer: Option<TimerId>,
     pub(super) disk: Durable<Effect, Write>,
     pub(super) thread: RaftThread,
     pub(super) draws: u64,
-    /// What is committed.
+    /// The committed metadata.
     pub image: Image,
-    /// The same with what is not yet, at the active one.
+    /// The metadata including uncommitted records. Maintained only by the active controller.
     pub(super) latest: Image,
     /// When each broker last sent a heartbeat (ns of elapsed time).
     pub(super) contact: Vec<Nanos>,
-    /// Answers that wait until so many records are committed.
+    /// Pending responses, each with the high watermark that it waits for.
     pub(super) answers: VecDeque<(u64, NodeId, Kafka)>,
 }
 
@@ -117,7 +118,7 @@ impl Controller {
         }
     }
 
-    /// Takes in what is committed, and answers those who waited for it.
+    /// Applies newly committed records and sends the responses that waited for them.
     pub(super) fn commit(&mut self, ctx: &mut Ctx<'_, Member>) {
         while self.image.next < self.high {
             let Some(entry) = self.log.get(self.image.next as usize) else { return };
@@ -130,7 +131,7 @@ impl Controller {
         }
     }
 
-    /// Answers once all records so far are committed.
+    /// Sends a response once every record appended so far is committed.
     fn answer(&mut self, to: NodeId, answer: Kafka, ctx: &mut Ctx<'_, Member>) {
         self.answers.push_back((self.log.len() as u64, to, answer));
         self.commit(ctx);
@@ -140,7 +141,7 @@ impl Controller {
         !self.latest.brokers[broker as usize].fenced
     }
 
-    /// What becomes of those partitions for which `target` has an ISR.
+    /// Builds the change records for the partitions to which `target` gives a new ISR.
     fn changes(
         &self,
         crashed: Option<u32>,
@@ -212,7 +213,7 @@ impl Controller {
         self.answer(from, Kafka::Beaten(fenced), ctx);
     }
 
-    /// Takes brokers for dead that were silent for too long.
+    /// Fences the brokers whose sessions have expired.
     fn sessions(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, session) = (ctx.elapsed(), self.plan.config.session);
         for broker in 0..self.contact.len() as u32 {
@@ -234,7 +235,7 @@ impl Controller {
         ctx.set_timer(next.saturating_sub(now) + 1, Timer::Session(self.epoch));
     }
 
-    /// A leader wants other ISRs.
+    /// Handles a leader's `AlterPartition` request to change ISRs.
     fn alter(&mut self, from: NodeId, number: u64, epoch: u64, wishes: &[Wish], ctx: &mut Ctx<'_, Member>) {
         let known = self.latest.brokers[from.index()].epoch == epoch;
         let mut answers = Vec::new();

@@ -1,5 +1,6 @@
-//! The coordinator of transactions: the broker that leads the partition of its notes (`TransactionCoordinator`). Each change of a
-//! transaction is a record there, and counts once that is committed.
+//! The transaction coordinator, which is the broker that leads the transaction log
+//! (`TransactionCoordinator`). Every change to a transaction is appended to that log, and takes effect once
+//! the record is committed.
 
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Map;
@@ -16,45 +17,45 @@ use super::{Member, Timer, say};
 /// transaction.abort.timed.out.transaction.cleanup.interval.ms.
 pub(super) const LOOK: Nanos = 10 * SECOND;
 
-/// The id of the producer that writes a consumer's transactions.
+/// The producer id that a consumer uses for its transactions.
 #[must_use]
 pub fn producer_of(node: NodeId) -> u64 {
     TRANSACTIONAL | u64::from(node.0)
 }
 
-/// Whose transactions a producer writes.
+/// The consumer that owns a transactional producer id.
 #[must_use]
 pub fn node_of(producer: u64) -> NodeId {
     NodeId((producer & !TRANSACTIONAL) as u32)
 }
 
-/// How a producer's transaction stands.
+/// The state of a producer's transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stands {
-    /// It has none.
+    /// No transaction is open.
     #[default]
     Idle,
-    /// It has written something.
+    /// The transaction has added at least one partition.
     Open,
-    /// It is decided whether the transaction is committed, and not all partitions have the marker yet.
+    /// The outcome is decided (`true` for commit), but some partitions still lack the marker.
     Ends(bool),
 }
 
-/// A change of a producer's transaction.
+/// A record of the transaction log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// A new epoch of the producer begins, without a transaction.
+    /// The producer starts this epoch, with no open transaction.
     Begins(u32),
-    /// The transaction writes to this partition.
+    /// The transaction adds this partition.
     Adds(u32),
-    /// It is committed or aborted, and a new epoch begins.
+    /// The transaction commits (`true`) or aborts, and the producer moves to this epoch.
     Ends(u32, bool),
     /// All partitions have the marker.
     Done,
 }
 
 impl Change {
-    /// As a record's content.
+    /// Encodes the change as a record value.
     fn value(self) -> u64 {
         match self {
             Self::Begins(epoch) => u64::from(epoch) << 8,
@@ -75,20 +76,20 @@ impl Change {
     }
 }
 
-/// What the coordinator knows of a producer.
+/// The coordinator's state for one transactional producer.
 #[derive(Clone, Debug, Default)]
 pub struct Transaction {
     /// The producer's epoch.
     pub epoch: u32,
-    /// How its transaction stands.
+    /// The state of the current transaction.
     pub stands: Stands,
-    /// The partitions that it wrote to; while it ends, those without a marker.
+    /// The partitions in the transaction. Once it is decided, only those that still lack a marker.
     pub partitions: Vec<u32>,
-    /// When it wrote first (ns of elapsed time).
+    /// When the transaction added its first partition (ns of elapsed time).
     since: Nanos,
-    /// Whether the one before was committed.
+    /// Whether the previous transaction committed.
     last: Option<bool>,
-    /// A change is not committed yet.
+    /// Whether a change is waiting to be committed in the transaction log.
     changes: bool,
 }
 
@@ -115,7 +116,7 @@ impl Transaction {
 }
 
 impl Broker {
-    /// It coordinates transactions from now on, by what its predecessors have noted.
+    /// Takes over as transaction coordinator by replaying the transaction log.
     pub(super) fn load_transactions(&mut self, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         let mut all: Map<u64, Transaction> = Map::new();
@@ -127,7 +128,7 @@ impl Broker {
         self.send_markers(ctx);
     }
 
-    /// Notes a change; whoever asked for it is answered once that is committed.
+    /// Appends a change to the transaction log, and answers `asker` once it is committed.
     fn change(&mut self, asker: (NodeId, u64), producer: u64, change: Change, ctx: &mut Ctx<'_, Member>) {
         let batch = Batch { count: 1, key: producer, value: change.value(), ..Batch::default() };
         let pile = Pile { partition: self.plan.transactions(), batches: [batch].into() };
@@ -143,7 +144,8 @@ impl Broker {
         }
     }
 
-    /// What became of a change. Its own ones have number 0.
+    /// Handles the outcome of appending a change. Changes that the coordinator started itself have request
+    /// number 0.
     pub(super) fn changed(
         &mut self,
         (to, number): (NodeId, u64),
@@ -172,7 +174,8 @@ impl Broker {
         }
     }
 
-    /// Has the leaders of all partitions of a transaction write its marker, or notes that they have.
+    /// Asks the partition leaders to write the transaction's markers, or logs its completion if none is
+    /// missing.
     fn mark(&mut self, producer: u64, ctx: &mut Ctx<'_, Member>) {
         let Some(transaction) = self.transactions.get(&producer).filter(|it| !it.changes) else { return };
         let (Stands::Ends(commit), epoch) = (transaction.stands, transaction.epoch) else { return };
@@ -202,7 +205,7 @@ impl Broker {
         }
     }
 
-    /// Goes on with all transactions that are decided.
+    /// Sends the missing markers of all decided transactions.
     pub(super) fn send_markers(&mut self, ctx: &mut Ctx<'_, Member>) {
         let ends = self.transactions.iter().filter(|(_, it)| matches!(it.stands, Stands::Ends(_)));
         for producer in ends.map(|(producer, _)| *producer).collect::<Vec<_>>() {
@@ -210,7 +213,7 @@ impl Broker {
         }
     }
 
-    /// What a leader says of its markers.
+    /// Handles a leader's response to `WriteTxnMarkers`.
     pub(super) fn marked(
         &mut self,
         producer: u64,
@@ -240,7 +243,7 @@ impl Broker {
         ctx.set_timer(LOOK, Timer::Transactions);
     }
 
-    /// A producer begins anew: its last transaction is over, or is aborted first.
+    /// Handles `InitProducerId`: bumps the producer epoch, after aborting any open transaction.
     pub(super) fn begin_producer(
         &mut self,
         from: NodeId,
@@ -257,13 +260,14 @@ impl Broker {
             return self.change((from, number), producer, Change::Begins(epoch + 1), ctx);
         }
         if stands == Stands::Open && !changes {
-            // Two epochs further: who was fenced could take the next one for the answer to its own request.
+            // Skip an epoch, because the fenced producer would mistake the next one for the result of its own
+            // `EndTxn`.
             self.change((ctx.me(), 0), producer, Change::Ends(epoch + 2, false), ctx);
         }
         ctx.send(from, say(Kafka::Transacted(number, Code::Concurrent, epoch)));
     }
 
-    /// A leader wants to take a producer's records for a partition.
+    /// Handles a leader's request to add a partition to a producer's transaction.
     pub(super) fn add_partition(
         &mut self,
         (from, number): (NodeId, u64),
@@ -287,7 +291,7 @@ impl Broker {
         ctx.send(from, say(Kafka::Added(number, code)));
     }
 
-    /// A producer commits its transaction, or aborts it.
+    /// Handles a producer's request to commit or abort its transaction.
     pub(super) fn end_transaction(
         &mut self,
         (from, number): (NodeId, u64),
@@ -298,7 +302,7 @@ impl Broker {
     ) {
         let (code, now) = match self.transactions.get(&producer) {
             _ if !self.leads(self.plan.transactions()) => (Code::NotLeader, 0),
-            // It asks again, for it had no answer.
+            // The producer is retrying because it got no response.
             Some(known) if known.epoch == epoch + 1 => match known.stands {
                 Stands::Ends(same) if same == commit => (Code::Concurrent, known.epoch),
                 Stands::Idle if known.last == Some(commit) => (Code::Done, known.epoch),

@@ -1,4 +1,4 @@
-//! What nodes keep on their disks.
+//! The on-disk state of brokers, controllers and consumers.
 
 use std::sync::Arc;
 
@@ -8,49 +8,49 @@ use netsplit_sim::small::Map;
 use super::log::{Batch, Log};
 use super::metadata::Entry;
 
-/// Offsets of each partition that were processed: from, to. What was processed twice is there twice.
+/// Processed offset ranges (start, end) by partition. A range that was processed twice appears twice.
 pub type Spans = Map<u32, Vec<(u64, u64)>>;
 
 /// A node's files.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    /// A broker has begun to use it.
+    /// Whether a broker has initialized the log directory.
     pub formatted: bool,
-    /// Its logs.
+    /// A broker's logs, by partition.
     pub logs: Map<u32, Log>,
-    /// Its high watermarks (`replication-offset-checkpoint`).
+    /// A broker's checkpointed high watermarks (`replication-offset-checkpoint`).
     pub highs: Vec<(u32, u64)>,
-    /// A controller's epoch, and whom it voted for (`quorum-state`).
+    /// A controller's epoch and vote (`quorum-state`).
     pub vote: (u32, Option<NodeId>),
     /// The metadata log.
     pub entries: Vec<Entry>,
-    /// What a consumer has done with records: its effects elsewhere.
+    /// The records that a consumer has processed. This stands for the application's external side effects.
     pub done: Spans,
 }
 
-/// A write.
+/// A write to a node's disk.
 #[derive(Clone, Debug)]
 pub enum Write {
     /// A broker opens its log directory.
     Format,
-    /// Batches at the end of a partition's log.
+    /// Appends batches to a partition's log.
     Append(u32, Arc<[Batch]>),
-    /// A partition's whole log after a truncation.
+    /// Replaces a partition's log after a truncation.
     Log(u32, Box<Log>),
-    /// High watermarks.
+    /// Checkpoints the high watermarks.
     Highs(Vec<(u32, u64)>),
-    /// An epoch, and a vote in it.
+    /// Stores a controller's epoch and vote.
     Vote(u32, Option<NodeId>),
-    /// A record of the metadata log.
+    /// Appends a record to the metadata log.
     Entry(Entry),
-    /// Only so many of them are left.
+    /// Truncates the metadata log to this length.
     Cut(usize),
     /// A controller's write that changes nothing. It stands for the no-op records that an idle quorum appends
     /// (metadata.max.idle.interval.ms), so a bad disk is noticed at once.
     NoOp,
-    /// Records of this partition were processed: from, to.
+    /// Records a processed range: partition, start, end.
     Done(u32, u64, u64),
-    /// Its records from this offset on are others now.
+    /// Discards a partition's processed ranges from this offset on, because those records were truncated.
     Forget(u32, u64),
 }
 
@@ -63,7 +63,7 @@ pub fn extend(spans: &mut Spans, partition: u32, from: u64, to: u64) {
     }
 }
 
-/// Forgets what was processed from an offset on.
+/// Discards the processed ranges from an offset on.
 pub fn forget(spans: &mut Spans, partition: u32, from: u64) {
     let all = spans.get_or_insert_with(partition, Vec::new);
     all.iter_mut().for_each(|span| span.1 = span.1.min(from));

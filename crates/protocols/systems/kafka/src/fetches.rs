@@ -1,4 +1,5 @@
-//! What a leader gives to those who ask for records: followers, consumers, and readers of committed transactions (`DelayedFetch`).
+//! How a leader serves fetches from followers and consumers. A fetch with nothing to return waits for new
+//! records or a timeout (`DelayedFetch`).
 
 use std::sync::Arc;
 
@@ -10,7 +11,7 @@ use super::message::{Code, Kafka, Piece, Place};
 use super::quorum::WAIT;
 use super::{Member, Timer, say};
 
-/// Batches that one answer to a fetch has of a partition at most (for replica.fetch.max.bytes).
+/// The maximum number of batches per partition in a fetch response. Stands in for replica.fetch.max.bytes.
 const MOST: usize = 1_000;
 
 /// A fetch that waits for records.
@@ -23,14 +24,14 @@ pub struct Parked {
     whose: Whose,
 }
 
-/// Who asks for records, and so how far it gets them.
+/// The kind of fetcher, which determines how far it may read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Whose {
-    /// A follower: to the end.
+    /// A follower reads up to the log end offset.
     Follower,
-    /// A consumer: up to the high watermark.
+    /// A consumer reads up to the high watermark.
     Consumer,
-    /// One that wants committed records: up to the last stable offset.
+    /// A `read_committed` consumer reads up to the last stable offset.
     Committed,
 }
 
@@ -45,7 +46,7 @@ impl Whose {
 }
 
 impl Broker {
-    /// Whether there is something to say to who is at this place.
+    /// Whether a fetch at this position gets an immediate response: records, a divergence or an error.
     fn news(&self, place: &Place, whose: Whose) -> bool {
         let Some(replica) = self.replicas.get(&place.partition) else { return true };
         let leads = replica.lead.is_some() && replica.epoch == place.epoch;
@@ -77,7 +78,7 @@ impl Broker {
         places.iter().map(piece).collect()
     }
 
-    /// A follower has all before these places.
+    /// Handles a follower's fetch, whose offsets also acknowledge all earlier records.
     pub(super) fn fetch(
         &mut self,
         from: NodeId,
@@ -86,7 +87,8 @@ impl Broker {
         places: Arc<[Place]>,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        // It hears of the high watermark as it was before this: that it has these records, it learns with its next fetch.
+        // The response carries the high watermark from before this fetch, so the follower sees an increase
+        // one fetch later.
         let follower = Whose::Follower;
         let news = places.iter().any(|place| self.news(place, follower));
         let news = news.then(|| self.pieces(&places, follower));
@@ -99,7 +101,7 @@ impl Broker {
         }
     }
 
-    /// A consumer reads what is committed.
+    /// Handles a consumer's fetch.
     pub(super) fn consume(
         &mut self,
         from: NodeId,
@@ -116,7 +118,7 @@ impl Broker {
         }
     }
 
-    /// Where partitions end for readers.
+    /// Answers `ListOffsets` with the high watermarks of the partitions that this broker leads.
     pub(super) fn list(&mut self, from: NodeId, partitions: &[u32], ctx: &mut Ctx<'_, Member>) {
         let led = partitions.iter().filter(|partition| self.leads(**partition));
         let end = |partition: &u32| Some((*partition, self.replicas.get(partition)?.log.high));
@@ -136,7 +138,7 @@ impl Broker {
         ctx.set_timer(WAIT, Timer::Park(id));
     }
 
-    /// A fetch has waited for long enough.
+    /// Answers a waiting fetch whose maximum wait has passed.
     pub(super) fn unpark(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
         if let Some(at) = self.parked.iter().position(|parked| parked.id == id) {
             let parked = self.parked.remove(at);
@@ -159,7 +161,7 @@ impl Broker {
         );
     }
 
-    /// The aborted transactions that have records among these.
+    /// The aborted transactions that overlap the fetched records: partition, producer id, first offset.
     fn aborted(&self, pieces: &[Piece]) -> Arc<[(u32, u64, u64)]> {
         let of = |piece: &Piece| {
             let (partition, until) = (piece.partition, piece.batches.last().map_or(0, Batch::end));
@@ -171,7 +173,7 @@ impl Broker {
         pieces.iter().flat_map(of).collect()
     }
 
-    /// Answers the fetches for which there is something of this partition.
+    /// Answers the waiting fetches that now have something to return for this partition.
     pub(super) fn wake(&mut self, partition: u32, ctx: &mut Ctx<'_, Member>) {
         let mut at = 0;
         while let Some(parked) = self.parked.get(at) {
@@ -186,7 +188,8 @@ impl Broker {
     }
 }
 
-/// Where the logs of a leader and of who is at this place part: the leader's last epoch up to that of the other, and its end.
+/// Checks whether the fetcher's log diverges from the leader's. If so, returns the leader's latest epoch that
+/// is not newer than the fetcher's, and the end offset of that epoch.
 pub(super) fn parts(replica: &Replica, place: &Place) -> Option<(u32, u64)> {
     let last = place.last?;
     let (own, end) = replica.log.end_of(last);

@@ -1,5 +1,5 @@
-//! What a follower does: it asks each leader for all that it follows there, in one request after the other
-//! (`AbstractFetcherThread`).
+//! Replication on the follower's side. A broker keeps one fetch in flight to each leader, which covers all
+//! the partitions that it follows there (`AbstractFetcherThread`).
 
 use std::sync::Arc;
 
@@ -15,21 +15,21 @@ use super::{Member, REQUEST, Timer, say};
 /// replica.fetch.backoff.ms.
 const BACKOFF: Nanos = SECOND;
 
-/// The requests to one leader.
+/// The state of fetching from one leader.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Fetcher {
-    /// The one under way.
+    /// The id of the request in flight.
     asked: Option<u64>,
     /// When it was sent (ns of elapsed time).
     since: Nanos,
-    /// It pauses.
+    /// Whether the fetcher is backing off.
     rests: bool,
-    /// It waits for the leader epoch checkpoint to be synced.
+    /// Whether the fetcher is waiting for the leader epoch checkpoint to be synced.
     syncs: bool,
 }
 
 impl Broker {
-    /// Asks a leader for more, where it is not asked already.
+    /// Sends the next fetch to a leader, unless one is in flight.
     pub(super) fn fetch_from(&mut self, leader: u32, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         let fetcher = self.fetchers.get_or_insert_with(leader, Fetcher::default);
@@ -55,7 +55,7 @@ impl Broker {
         }
     }
 
-    /// The connection to a leader broke.
+    /// Backs off after the connection to a leader has failed.
     pub(super) fn fetch_broke(&mut self, leader: u32, ctx: &mut Ctx<'_, Member>) {
         if let Some(fetcher) = self.fetchers.get_mut(&leader).filter(|fetcher| fetcher.asked.is_some()) {
             *fetcher = Fetcher { rests: true, ..Fetcher::default() };
@@ -63,7 +63,7 @@ impl Broker {
         }
     }
 
-    /// Gives up fetches that have had no response within replica.socket.timeout.ms.
+    /// Abandons fetches that have had no response within replica.socket.timeout.ms.
     pub(super) fn expire_fetches(&mut self, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         let overdue = self.fetchers.iter().filter(|(_, fetcher)| now - fetcher.since >= REQUEST);
@@ -72,7 +72,7 @@ impl Broker {
         }
     }
 
-    /// A leader's answer.
+    /// Handles a leader's fetch response.
     pub(super) fn fetched(&mut self, from: NodeId, number: u64, pieces: &[Piece], ctx: &mut Ctx<'_, Member>) {
         let Some(fetcher) = self.fetchers.get_mut(&from.0).filter(|it| it.asked == Some(number)) else {
             return;

@@ -1,8 +1,9 @@
-//! The coordinator of a group: the broker that leads the partition of its offsets (`GroupMetadataManager`).
+//! The group coordinator, which is the broker that leads the offsets partition (`GroupMetadataManager`).
 //!
-//! With the classic protocol the members share the partitions out themselves: whoever joins or leaves has all others join again,
-//! which they do when they poll next, and nobody gets anything before all have. With the newer one (`Sharing::Server`) the
-//! coordinator says with each heartbeat what a member is to have, and gives nothing away that another still has.
+//! In the classic protocol, one of the members computes the assignment. Whenever a member joins or leaves,
+//! all others must rejoin at their next poll, and no assignment goes out until they have. In the consumer
+//! protocol (`Sharing::Server`), the coordinator returns a member's assignment with each heartbeat, and
+//! reassigns a partition only after its owner has released it.
 
 use std::sync::Arc;
 
@@ -18,28 +19,28 @@ use super::{Member, Mistake, Sharing, Timer, say};
 /// group.initial.rebalance.delay.ms.
 const INITIAL: Nanos = 3 * SECOND;
 
-/// What a group is at.
+/// The state of a group in the classic protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stage {
-    /// Nobody is in it.
+    /// The group has no members.
     #[default]
     Empty,
-    /// It waits until all members have joined again.
+    /// Waiting for all members to rejoin (`PreparingRebalance`).
     Prepares,
-    /// One member shares the partitions out.
+    /// Waiting for the group leader's assignment (`CompletingRebalance`).
     Completes,
-    /// Everybody knows what to read.
+    /// The assignment is settled.
     Stable,
 }
 
-/// A member, as the coordinator knows it.
+/// The coordinator's state for one member.
 #[derive(Clone, Debug, Default)]
 pub struct Seated {
-    /// What it has.
+    /// The partitions that the member owns.
     pub has: Arc<[u32]>,
-    /// What it gets.
+    /// The partitions assigned to the member.
     pub(super) gets: Arc<[u32]>,
-    /// It has joined this time, or waits for its share.
+    /// Whether the member is waiting for a `JoinGroup` or `SyncGroup` response.
     pub waits: bool,
     heard: Nanos,
 }
@@ -51,16 +52,16 @@ impl Seated {
     }
 }
 
-/// A group.
+/// A consumer group.
 #[derive(Clone, Debug, Default)]
 pub struct Group {
-    /// Rises with each way of sharing.
+    /// The generation, which increases with every rebalance.
     pub generation: u32,
-    /// What it is at.
+    /// The rebalance state.
     pub stage: Stage,
-    /// Its members.
+    /// The current members.
     pub members: Map<NodeId, Seated>,
-    /// Names the timer that counts.
+    /// The id of the current rebalance timer. Older timers are ignored.
     steps: u64,
     /// Members whose process has restarted. The coordinator cannot know that, so it waits for their sessions to expire.
     pub(super) dead: Vec<(NodeId, Seated)>,
@@ -70,7 +71,7 @@ pub struct Group {
     pub(super) stored_until: u64,
 }
 
-/// Partitions in ranges, as equal as can be (`RangeAssignor`).
+/// Assigns contiguous ranges of partitions, as evenly as possible (`RangeAssignor`).
 #[must_use]
 pub fn ranges(members: &[Owned], partitions: u32) -> Vec<Owned> {
     let count = members.len().max(1) as u32;
@@ -78,7 +79,8 @@ pub fn ranges(members: &[Owned], partitions: u32) -> Vec<Owned> {
     (0..).zip(members).map(|(at, (node, _))| (*node, (begin(at)..begin(at + 1)).collect())).collect()
 }
 
-/// Everybody keeps as much as is fair, and what is left goes to who has least. What somebody else still has is given to nobody
+/// Lets each member keep its partitions up to a fair share, and gives the rest to the members with the
+/// fewest. A partition that another member still owns stays unassigned in this round
 /// (`CooperativeStickyAssignor`).
 #[must_use]
 pub fn sticky(members: &[Owned], partitions: u32) -> Vec<Owned> {
@@ -129,7 +131,7 @@ impl Broker {
         ctx.send(to, say(Kafka::Stands(self.group.generation, standing)));
     }
 
-    /// It does not coordinate the group any more: who waits for it looks for another broker.
+    /// Resigns as coordinator, and tells the waiting members to find the new one.
     pub(super) fn disband(&mut self, ctx: &mut Ctx<'_, Member>) {
         let group = std::mem::take(&mut self.group);
         let waiting = group.members.iter().filter(|(_, member)| member.waits);
@@ -139,7 +141,7 @@ impl Broker {
         );
     }
 
-    /// A message of a member, or of somebody who wants to be one.
+    /// Handles a group request from a current or prospective member.
     pub(super) fn attend(&mut self, from: NodeId, message: Kafka, ctx: &mut Ctx<'_, Member>) {
         if !self.leads(self.plan.offsets()) {
             return self.stand(from, Standing::Elsewhere, ctx);
@@ -181,7 +183,7 @@ impl Broker {
             Stage::Completes | Stage::Stable => {
                 ctx.notable(|| Text::new("kafka-rebalances").with("node", from));
                 self.prepare(self.plan.config.poll_interval, ctx);
-                // Only who has asked waits already.
+                // Only the member that triggered the rebalance has joined so far.
                 self.group.members.iter_mut().for_each(|(_, member)| member.waits = false);
                 self.group.members.insert(from, joins);
             }
@@ -189,11 +191,11 @@ impl Broker {
         self.all_joined(ctx);
     }
 
-    /// Waits for all members to join again, but no longer than this.
+    /// Starts a rebalance, which waits at most `most` for the members to rejoin.
     fn prepare(&mut self, most: Nanos, ctx: &mut Ctx<'_, Member>) {
         self.watch_sessions(ctx);
         if self.group.stage == Stage::Completes {
-            // Nobody gets a share of this generation any more.
+            // This generation will never get its assignment, so the waiting members must rejoin.
             let waiting = self.group.members.iter().filter(|(_, member)| member.waits);
             ctx.send_all(
                 waiting.map(|(node, _)| *node),
@@ -213,7 +215,7 @@ impl Broker {
         }
     }
 
-    /// A new generation begins, with all who have joined.
+    /// Starts a new generation with the members that have rejoined.
     pub(super) fn form(&mut self, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         let group = &mut self.group;
@@ -233,7 +235,7 @@ impl Broker {
         }
     }
 
-    /// The timer of a generation that is being formed.
+    /// Handles the rebalance timeout.
     pub(super) fn late(&mut self, steps: u64, ctx: &mut Ctx<'_, Member>) {
         if self.group.stage == Stage::Prepares && self.group.steps == steps {
             self.form(ctx);
@@ -288,7 +290,8 @@ impl Broker {
         self.all_joined(ctx);
     }
 
-    /// Looks for members that were silent for too long. Who waits for the coordinator is not expected to say anything.
+    /// Removes members whose sessions have expired. A member that is waiting for a response need not send
+    /// heartbeats.
     pub(super) fn look_for_members(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, session) = (ctx.elapsed(), self.plan.config.member_session);
         let silent = |member: &Seated| !member.waits && member.heard + session < now;
@@ -308,12 +311,12 @@ impl Broker {
         ctx.set_timer(SECOND, Timer::Members);
     }
 
-    /// The coordinator itself shares out.
+    /// Handles a heartbeat in the consumer protocol, where the coordinator computes the assignment.
     fn give(&mut self, from: NodeId, has: Arc<[u32]>, ctx: &mut Ctx<'_, Member>) {
         self.watch_sessions(ctx);
         let stored = self.group.members.get(&from).map(|member| Arc::clone(&member.gets));
         if stored.is_none() {
-            // What it has may be somebody else's by now.
+            // The partitions of an unknown member may have been reassigned.
             if !has.is_empty() {
                 return self.stand(from, Standing::Unknown, ctx);
             }
@@ -328,7 +331,7 @@ impl Broker {
         let partitions = self.plan.config.partitions;
         let share = sticky(&all, partitions).into_iter().find(|(node, _)| *node == from);
         let share = share.map(|(_, share)| share).unwrap_or_default();
-        // Until it says that it has less, nobody else gets it.
+        // A revoked partition is not reassigned until the member reports that it has released it.
         let owned: Arc<[u32]> = (0..partitions)
             .filter(|partition| has.contains(partition) || share.contains(partition))
             .collect();
@@ -340,7 +343,7 @@ impl Broker {
         self.send_assignment((from, share), ctx);
     }
 
-    /// Whether a member of this generation may note offsets.
+    /// Checks whether a member of this generation may commit offsets.
     pub(super) fn may_commit(&self, from: NodeId, generation: u32) -> Result<(), Code> {
         if !self.leads(self.plan.offsets()) {
             return Err(Code::NotLeader);
@@ -371,7 +374,7 @@ mod tests {
             [vec![0, 1, 2], vec![3, 4, 5], vec![6, 7]]
         );
         assert_eq!(shares(&ranges(&members(&[&[], &[]]), 1)), [vec![0], vec![]]);
-        // The third one gets p3 once the first one has given it up.
+        // The third member gets p3 only after the second has released it.
         let first = sticky(&members(&[&[0, 1], &[2, 3], &[]]), 4);
         assert_eq!(shares(&first), [vec![0, 1], vec![2], vec![]]);
         let second = sticky(&members(&[&[0, 1], &[2], &[]]), 4);

@@ -1,5 +1,5 @@
-//! Who is in sync: a leader asks the controllers for another set, and goes by the larger one until it is answered
-//! (`AlterPartitionManager`).
+//! Changes to the in-sync replicas (ISR). A leader proposes a new ISR to the active controller, and waits for
+//! the larger of the old and new sets until the response arrives (`AlterPartitionManager`).
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use super::message::{Kafka, Verdict, Wish};
 use super::{Member, Mistake, REQUEST, Timer, say};
 
 impl Broker {
-    /// Looks for members of ISRs that have been behind for too long.
+    /// Proposes removing the followers that have lagged for longer than replica.lag.time.max.ms.
     pub(super) fn shrink(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, lag, me) = (ctx.elapsed(), self.plan.config.lag, self.me);
         let mut early = Vec::new();
@@ -39,7 +39,7 @@ impl Broker {
         ctx.set_timer(lag / 2, Timer::Isr);
     }
 
-    /// Asks the controller for the ISRs that it wants, one request at a time.
+    /// Sends the proposed ISRs to the controller, with at most one request in flight.
     pub(super) fn alter(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (None, Some(epoch)) = (self.altering, self.registration) else { return };
         let wish = |(partition, replica): (&u32, &mut Replica)| {
@@ -56,7 +56,7 @@ impl Broker {
         }
     }
 
-    /// Repeats an AlterPartition request that has had no response within the request timeout.
+    /// Repeats an `AlterPartition` request that has had no response within the request timeout.
     pub(super) fn expire_alter(&mut self, ctx: &mut Ctx<'_, Member>) {
         if self.altering.is_some() && ctx.elapsed() - self.altering_since >= REQUEST {
             self.altering = None;
@@ -78,8 +78,8 @@ impl Broker {
                     (lead.epoch, lead.isr, lead.wish) = (said.epoch, said.isr.clone(), None);
                 }
                 Verdict::Granted(_) | Verdict::Ineligible => lead.wish = None,
-                // An earlier request may have been granted: until it knows, whom it wished for counts.
-                // The newer state may already have arrived through the metadata log.
+                // An earlier request may have succeeded, so the proposed members still count until the newer
+                // state is known. That state may already have arrived through the metadata log.
                 Verdict::Stale => lead.stale = lead.asked_in == Some(lead.epoch),
             }
             self.risen(*partition, ctx);

@@ -1,4 +1,5 @@
-//! What producers and consumers know of the cluster: who leads each partition. They ask again when that proves wrong.
+//! A client's metadata cache, which holds the leader of each partition. The client refreshes it when it turns
+//! out to be stale.
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Ctx, NodeId};
@@ -8,17 +9,18 @@ use super::message::Kafka;
 use super::producer::BACKOFF;
 use super::{Member, Plan, REQUEST, Timer, say};
 
-/// socket.connection.setup.timeout.ms: a broker that is silent for so long is given up for another one.
+/// socket.connection.setup.timeout.ms: how long a metadata request waits before the client tries another
+/// broker.
 const SILENT: Nanos = 10 * SECOND;
 
 /// How often consumers and readers check for requests that have timed out.
 pub(super) const TIMEOUT_CHECK: Nanos = 5 * SECOND;
 
-/// The leaders, with their epochs.
+/// The cached leader and leader epoch of each partition.
 #[derive(Clone, Debug)]
 pub struct Known {
     leaders: Vec<(Option<u32>, u32)>,
-    /// The broker that is asked now.
+    /// The broker to which a metadata request is in flight.
     asked: Option<u32>,
     whom: u32,
     number: u32,
@@ -41,17 +43,17 @@ impl Known {
         }
     }
 
-    /// Who leads a partition.
+    /// The cached leader of a partition.
     pub(super) fn leader(&self, partition: u32) -> Option<u32> {
         self.leaders[partition as usize].0
     }
 
-    /// In which epoch.
+    /// The cached leader epoch of a partition.
     pub(super) fn epoch(&self, partition: u32) -> u32 {
         self.leaders[partition as usize].1
     }
 
-    /// Asks a broker, unless one is asked already.
+    /// Requests metadata from the next broker, unless a request is in flight.
     pub(super) fn refresh(&mut self, plan: &Plan, ctx: &mut Ctx<'_, Member>) {
         if self.asked.is_none() {
             self.whom = (self.whom + 1) % plan.brokers;
@@ -61,14 +63,14 @@ impl Known {
         }
     }
 
-    /// Asks again in a while where nobody leads one of these partitions.
+    /// Schedules another refresh if any of these partitions has no leader.
     pub(super) fn look<'a>(&self, mut partitions: impl Iterator<Item = &'a u32>, ctx: &mut Ctx<'_, Member>) {
         if partitions.any(|partition| self.leader(*partition).is_none()) {
             ctx.set_timer(BACKOFF, Timer::Leaderless);
         }
     }
 
-    /// A broker's answer; what is older than what is known counts for nothing.
+    /// Applies a metadata response, ignoring entries with an older leader epoch.
     pub(super) fn learn(&mut self, from: NodeId, leaders: &[(Option<u32>, u32)]) {
         if self.asked == Some(from.0) {
             self.asked = None;
@@ -116,7 +118,7 @@ impl Known {
         pending.filter(|(_, number)| *number <= overdue).map(|(broker, _)| NodeId(broker)).collect()
     }
 
-    /// The connection to a broker broke; whoever still needs to know asks another one.
+    /// Drops the metadata request to a disconnected broker, so that the next refresh asks another one.
     pub(super) fn broke(&mut self, peer: NodeId) {
         self.asked = self.asked.filter(|asked| *asked != peer.0);
     }

@@ -1,5 +1,5 @@
-//! What a partition's leader does: it appends, knows from the followers' fetches what they have, and says who is in sync
-//! (`Partition`, `ReplicaManager`).
+//! A partition's leader. It appends records, tracks its followers' progress from their fetches, and advances
+//! the high watermark (`Partition`, `ReplicaManager`).
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -16,55 +16,55 @@ use super::message::{Code, Kafka, Pile, Place, Standing};
 use super::metadata::{Image, Partition};
 use super::{Acks, Member, Mistake, say};
 
-/// A follower, as its leader knows it.
+/// The leader's view of one follower.
 #[derive(Clone, Debug)]
 pub struct Remote {
-    /// The broker.
+    /// The follower's broker index.
     pub node: u32,
-    /// It has all before this offset.
+    /// The follower's log end offset.
     pub end: u64,
-    /// When it last had everything (ns of elapsed time).
+    /// When the follower was last caught up (ns of elapsed time).
     caught: Option<Nanos>,
-    /// When it last asked, and where the log ended then.
+    /// The time of its last fetch, and the leader's log end offset at that time.
     fetched: (Nanos, u64),
     /// Its broker epoch.
     epoch: u64,
 }
 
-/// What it takes to lead.
+/// The state that only a partition's leader keeps.
 #[derive(Clone, Debug)]
 pub struct Lead {
-    /// Where its epoch begins.
+    /// The offset at which this leader epoch starts.
     start: u64,
-    /// The ISR, as the controllers have it.
+    /// The ISR as confirmed by the controller.
     pub isr: Vec<u32>,
-    /// The one that it has asked for.
+    /// The proposed ISR, while a change is pending.
     pub wish: Option<Vec<u32>>,
-    /// The partition's epoch, and whether there is a newer one of which it has not heard yet.
+    /// The partition epoch. `stale` is set if the controller has a newer one that has not arrived yet.
     pub(super) epoch: u32,
     pub(super) stale: bool,
-    /// The partition epoch in its latest AlterPartition request.
+    /// The partition epoch in the latest `AlterPartition` request.
     pub(super) asked_in: Option<u32>,
     /// The followers.
     pub remotes: Vec<Remote>,
-    /// Requests that wait until what comes before an offset is committed.
+    /// Delayed requests, ordered by the high watermark that they need: offset and request id.
     waiting: VecDeque<(u64, u64)>,
 }
 
-/// What happens once all that a request wrote is committed.
+/// The action to take once a request's records are committed.
 #[derive(Clone, Debug)]
 pub enum Then {
-    /// A producer is told.
+    /// Acknowledge the produce request.
     Produced,
-    /// A group's offsets count.
+    /// Apply these committed offsets.
     Offsets(Arc<[(u32, u64)]>),
-    /// They will, if their transaction is committed.
+    /// Acknowledge offsets that take effect when their transaction commits.
     Pending,
-    /// A producer's transaction has changed.
+    /// Apply a change to this producer's transaction.
     Changes(u64, Change),
-    /// A producer's transaction has ended here: its epoch, and whether it was committed.
+    /// Acknowledge transaction markers: producer id, epoch, and whether they commit.
     Marks(u64, u32, bool),
-    /// A group member receives this assignment.
+    /// Send this assignment to a group member.
     Assigns(Kafka),
 }
 
@@ -73,7 +73,7 @@ pub enum Then {
 pub struct Delayed {
     to: NodeId,
     number: u64,
-    /// For so many partitions.
+    /// The number of partitions that the request is still waiting for.
     left: usize,
     codes: Vec<(u32, Code)>,
     then: Then,
@@ -86,14 +86,14 @@ impl Remote {
 }
 
 impl Lead {
-    /// Whether a follower counts for the high watermark: it is in sync, or about to be.
+    /// Whether a follower is in the current or the proposed ISR, so that the high watermark waits for it.
     fn counts(&self, node: u32) -> bool {
         self.isr.contains(&node) || self.wish.as_ref().is_some_and(|wish| wish.contains(&node))
     }
 }
 
 impl Replica {
-    /// Raises the high watermark as far as it goes; whether it did.
+    /// Advances the high watermark as far as possible, and returns whether it moved.
     fn raise(&mut self, partition: u32, plan: &super::Plan, image: &Image, now: Nanos) -> bool {
         let Some(lead) = &self.lead else { return false };
         if lead.isr.len() < plan.minimum_of(partition) {
@@ -120,7 +120,7 @@ impl Replica {
 }
 
 impl Broker {
-    /// The controllers have it lead, or have another ISR for what it leads.
+    /// Becomes the partition's leader, or updates the ISR if the broker already leads in this epoch.
     pub(super) fn take_lead(&mut self, partition: u32, said: &Partition, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         let Some(replica) = self.replicas.get_mut(&partition) else { return };
@@ -171,7 +171,7 @@ impl Broker {
         self.risen(partition, ctx);
     }
 
-    /// It leads no more: whoever waits for it is told.
+    /// Steps down as leader, and fails the requests that are waiting on the partition.
     pub(super) fn let_go(&mut self, partition: u32, led: Lead, ctx: &mut Ctx<'_, Member>) {
         for (_, id) in led.waiting {
             self.settle(id, partition, Code::NotLeader, ctx);
@@ -185,7 +185,7 @@ impl Broker {
         self.wake(partition, ctx);
     }
 
-    /// Raises the high watermark, and answers those who waited for that.
+    /// Advances the high watermark, and completes the requests that waited for it.
     pub(super) fn risen(&mut self, partition: u32, ctx: &mut Ctx<'_, Member>) {
         let (plan, image) = (&self.plan, &self.image);
         let Some(replica) = self.replicas.get_mut(&partition) else { return };
@@ -206,7 +206,7 @@ impl Broker {
         self.wake(partition, ctx);
     }
 
-    /// A request need not wait for this partition any more.
+    /// Records one partition's outcome for a delayed request, and completes the request after the last one.
     fn settle(&mut self, id: u64, partition: u32, code: Code, ctx: &mut Ctx<'_, Member>) {
         let Some(delayed) = self.delayed.get_mut(&id) else { return };
         delayed.codes.push((partition, code));
@@ -236,11 +236,11 @@ impl Broker {
         }
     }
 
-    /// A producer's records.
+    /// Handles a produce request.
     pub(super) fn produce(&mut self, from: NodeId, number: u64, piles: &[Pile], ctx: &mut Ctx<'_, Member>) {
         self.served += 1;
         let (mut codes, mut waits) = (Vec::new(), Vec::new());
-        // Consumers always wait for all.
+        // Consumers always write their results with acks=all.
         let results = piles.iter().any(|pile| self.plan.source(pile.partition).is_some());
         let acks = if results { Acks::All } else { self.plan.config.acks };
         for pile in piles {
@@ -260,7 +260,7 @@ impl Broker {
         }
     }
 
-    /// Answers once records are committed.
+    /// Delays a response until the records are committed.
     pub(super) fn delay(
         &mut self,
         (to, number): (NodeId, u64),
@@ -285,8 +285,8 @@ impl Broker {
         }
     }
 
-    /// Puts records behind all others; gives the offset before which all must be committed. Who waits for `all` of the ISR is
-    /// refused where that is too small.
+    /// Appends records to the log, and returns the high watermark at which they are committed. With `all`
+    /// (acks=all), the write is refused if the ISR is below the minimum.
     pub(super) fn append(&mut self, pile: &Pile, all: bool, ctx: &mut Ctx<'_, Member>) -> Result<u64, Code> {
         let config = &self.plan.config;
         let replica = self.replicas.get_mut(&pile.partition).ok_or(Code::NotLeader)?;
@@ -310,7 +310,8 @@ impl Broker {
         };
         let batches: Arc<[Batch]> = pile.batches.iter().map(place).collect();
         if !self.append_to_log(pile.partition, &batches, ctx) {
-            // Clients treat KAFKA_STORAGE_ERROR like a lost leadership: they refresh their metadata and retry.
+            // Clients treat `KAFKA_STORAGE_ERROR` like a leader change: they refresh their metadata and
+            // retry.
             return Err(Code::NotLeader);
         }
         self.touched.push(pile.partition);
@@ -319,7 +320,7 @@ impl Broker {
         Ok(end)
     }
 
-    /// A follower has all before this place.
+    /// Records a follower's fetch position, and proposes adding the follower to the ISR if it has caught up.
     pub(super) fn follows(&mut self, node: u32, epoch: u64, place: &Place, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         let Some(replica) = self.replicas.get_mut(&place.partition) else { return };

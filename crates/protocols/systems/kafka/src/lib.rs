@@ -89,10 +89,10 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Leader, SHARDING, Setup};
 use netsplit_parts::roles;
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&KAFKA];
 
-/// Kafka.
+/// Kafka's parameters, roles, messages and promises.
 pub static KAFKA: Algorithm = Algorithm {
     id: "kafka",
     semantics: 4,
@@ -129,48 +129,48 @@ pub static KAFKA: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
-/// Who has waited for an answer for so long closes the connection (request.timeout.ms, replica.socket.timeout.ms).
+/// The request timeout, after which the connection is closed (request.timeout.ms, replica.socket.timeout.ms).
 const REQUEST: Nanos = 30 * SECOND;
 
-/// Keys whose partitions are computed beforehand.
+/// The number of keys whose partitions are precomputed.
 const KEYS: u64 = 65_536;
 
-/// Who is who, the same for all.
+/// The cluster's fixed layout and settings, shared by all nodes.
 #[derive(Debug)]
 pub struct Plan {
-    /// Settings.
+    /// The cluster-wide settings.
     pub config: Config,
-    /// How many brokers there are: they are the first nodes.
+    /// The number of brokers, which have the lowest node ids.
     pub brokers: u32,
     /// All controllers.
     pub controllers: Vec<NodeId>,
-    /// The cluster as it was set up.
+    /// The metadata at the start of the run.
     pub image: Image,
-    /// Partitions of the first keys, and how many of these each partition has.
+    /// The precomputed partition of each key. `keys` counts these keys per partition.
     partitions: Vec<u32>,
     keys: Vec<u64>,
 }
 
 impl Plan {
-    /// The partition of the group's offsets.
+    /// The partition that stores the group's offsets (`__consumer_offsets`).
     #[must_use]
     pub fn offsets(&self) -> u32 {
         self.config.partitions
     }
 
-    /// The partition of the notes on transactions, where there are results.
+    /// The partition of the transaction log, which exists only if consumers write results.
     #[must_use]
     pub fn transactions(&self) -> u32 {
         self.config.partitions + 1
     }
 
-    /// The partition with the results of a partition's records.
+    /// The output partition for the results of an input partition.
     #[must_use]
     pub fn results(&self, source: u32) -> u32 {
         self.config.partitions + 2 + source
     }
 
-    /// The partition whose results are in this one.
+    /// The input partition of an output partition, or `None` for any other partition.
     #[must_use]
     pub fn source(&self, partition: u32) -> Option<u32> {
         partition.checked_sub(self.config.partitions + 2)
@@ -183,7 +183,7 @@ impl Plan {
         known.unwrap_or_else(|| kafka_partition(names::format_key(key).as_bytes(), self.config.partitions))
     }
 
-    /// What a partition is called.
+    /// A partition's display name.
     #[must_use]
     pub fn name(&self, partition: u32) -> String {
         match partition.checked_sub(self.config.partitions) {
@@ -194,20 +194,20 @@ impl Plan {
         }
     }
 
-    /// By which partitions change.
+    /// The election rules of the main topic.
     #[must_use]
     pub fn rules(&self) -> Rules {
         Rules { min: self.minimum(), elr: self.config.elr, unclean: self.config.unclean }
     }
 
-    /// The least ISR with which acks=all is answered.
+    /// The main topic's min.insync.replicas, capped at its number of replicas.
     #[must_use]
     pub fn minimum(&self) -> usize {
         self.config.min_insync.min(self.config.replication).min(self.brokers) as usize
     }
 
-    /// The same for any partition. The internal topics have their own replication factor, and the transaction log has its own
-    /// minimum (transaction.state.log.min.isr).
+    /// The minimum ISR size of any partition. The internal topics have their own replication factor, and the
+    /// transaction log has its own minimum (transaction.state.log.min.isr).
     fn minimum_of(&self, partition: u32) -> usize {
         let is_transaction_log = partition == self.transactions();
         let wanted =
@@ -221,7 +221,7 @@ impl Plan {
     }
 }
 
-/// Brokers by their names.
+/// Formats a list of brokers, such as "b1 b3".
 fn names(brokers: &[u32]) -> String {
     brokers.iter().map(|broker| format!("b{}", broker + 1)).collect::<Vec<_>>().join(" ")
 }
@@ -232,91 +232,91 @@ fn first_request_number(ctx: &Ctx<'_, Member>) -> u64 {
     u64::from(ctx.incarnation()) << 40
 }
 
-/// A message between nodes.
+/// Wraps a Kafka message in an envelope.
 fn say(message: Kafka) -> Envelope<Kafka> {
     Envelope::Server(message)
 }
 
-/// Timers.
+/// The timers of all roles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// A broker's heartbeat is due, if none was since this one.
+    /// A broker's heartbeat is due, unless a later timer has replaced this one.
     Beat(u64),
-    /// A broker looks whether it still hears a controller.
+    /// A broker checks whether the controller still responds, and expires overdue requests.
     Observe,
-    /// Records of the metadata log are asked for again.
+    /// Retry a metadata log fetch.
     Ask,
-    /// ISRs are asked for again.
+    /// Retry an `AlterPartition` request.
     Alter,
-    /// A leader looks for slow followers.
+    /// A leader checks for lagging followers.
     Isr,
-    /// A fetch has waited for long enough.
+    /// A waiting fetch has reached its maximum wait.
     Park(u64),
-    /// A leader is asked again.
+    /// The backoff for fetching from this leader has ended.
     Fetch(u32),
-    /// High watermarks go to disk.
+    /// Checkpoint the high watermarks.
     Checkpoint,
-    /// The operating system writes back.
+    /// The operating system flushes the page cache.
     WriteBack,
-    /// A controller has heard nothing, or its election has come to nothing.
+    /// A controller's fetch timeout or election timeout has expired.
     Election,
-    /// The controller of this epoch looks whether it is followed.
+    /// The active controller of this epoch checks that a majority still fetches from it.
     Lead(u32),
-    /// It looks for dead brokers.
+    /// The active controller of this epoch checks for expired broker sessions.
     Session(u32),
-    /// A producer has collected for long enough, or waited before it sends again.
+    /// A producer's linger time or retry backoff has ended.
     Linger,
     /// A client checks for requests that have timed out.
     Overdue,
-    /// A broker does not say who leads.
+    /// A metadata request has timed out.
     Metadata(u32),
-    /// Nobody led a partition, as far as was known.
+    /// Refresh the metadata, because a partition had no leader.
     Leaderless,
-    /// A consumer asks again where to begin.
+    /// A consumer requests its starting offsets again.
     Settle,
-    /// It goes on.
+    /// Fetch and poll again after a backoff.
     Poll,
-    /// It has processed its records.
+    /// A consumer has finished processing its records.
     Processed,
-    /// A commit was not answered.
+    /// Retry this offset commit.
     Commit(u64),
-    /// A consumer begins.
+    /// A consumer starts and joins its group.
     Join,
-    /// Its next heartbeat is due.
+    /// A group member's heartbeat is due.
     Seat,
-    /// A group has waited for its members for long enough.
+    /// A rebalance has timed out.
     Group(u64),
-    /// A coordinator looks for silent members.
+    /// The group coordinator checks for expired sessions.
     Members,
-    /// A leader asks again whether a record belongs to a transaction.
+    /// A leader retries adding a partition to a transaction.
     Verify(u64),
-    /// Markers are sent again.
+    /// Resend the missing transaction markers.
     Markers,
-    /// A coordinator looks for transactions that have been open for too long.
+    /// The transaction coordinator checks for transactions that have timed out.
     Transactions,
-    /// A consumer's request about its transaction was not answered.
+    /// A consumer retries this transaction request.
     Transact(u64),
-    /// It sends results again.
+    /// A consumer resends its results.
     Write,
 }
 
 roles! {
-    /// A node of Kafka.
+    /// A node in a Kafka cluster.
     pub enum Member(message: Envelope<Kafka>, timer: Timer, disk: Disk, watch: Watch) {
-        /// Keeps partitions.
+        /// Stores partition replicas.
         broker: Broker(Broker) boxed,
-        /// Says who leads them.
+        /// Manages the metadata and elects partition leaders.
         controller: Controller(Controller) boxed,
-        /// Reads.
+        /// Reads and processes records.
         consumer: Consumer(Consumer) boxed,
-        /// A client's part.
+        /// The producer library inside a client.
         producer: Producer(Producer) boxed,
-        /// Reads the results.
+        /// Reads the results that consumers write.
         reader: Reader(Reader) boxed,
     }
 }
 
-/// The cluster itself, for tests that look into nodes.
+/// Builds the cluster with its concrete type, so that tests can inspect the nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);

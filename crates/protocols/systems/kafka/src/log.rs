@@ -1,45 +1,45 @@
-//! A partition's log, as one replica has it.
+//! One replica's log of a partition, with its leader epochs and producer state.
 
 use netsplit_sim::small::Map;
 
 use super::stable::Transactions;
 use netsplit_parts::chunked::Chunked;
 
-/// In the ids of those who write in transactions.
+/// The bit that marks a producer id as transactional.
 pub const TRANSACTIONAL: u64 = 1 << 63;
-/// In the place of a sequence number: this is a marker, which commits its producer's transaction, or aborts it.
+/// Reserved sequence numbers that identify a commit marker and an abort marker.
 const COMMIT: u32 = u32::MAX;
 const ABORT: u32 = u32::MAX - 1;
 
-/// Records that a producer put into a partition by one call. They have consecutive offsets.
+/// The records of one client call, which have consecutive offsets.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Batch {
-    /// Offset of the first one.
+    /// The offset of the first record.
     pub base: u64,
-    /// How many there are.
+    /// The number of records.
     pub count: u32,
     /// Epoch of the leader that appended them.
     pub epoch: u32,
-    /// Who published them; 0 for a broker's own.
+    /// The producer id, or 0 for records that a broker wrote itself.
     pub producer: u64,
     /// The producer's epoch.
     pub life: u32,
-    /// Which of the producer's records in this partition and epoch the first one is.
+    /// The sequence number of the first record, counted per producer, partition and producer epoch.
     pub sequence: u32,
-    /// Their key.
+    /// The key of the records.
     pub key: u64,
-    /// Their content.
+    /// The value of the records.
     pub value: u64,
 }
 
 impl Batch {
-    /// The offset after the last one.
+    /// The offset after the last record.
     #[must_use]
     pub fn end(&self) -> u64 {
         self.base + u64::from(self.count)
     }
 
-    /// The marker that ends the transaction of a producer, of which this epoch begins.
+    /// A marker that commits or aborts a producer's transaction and starts the producer epoch `life`.
     #[must_use]
     pub fn marks(producer: u64, life: u32, commit: bool) -> Self {
         let sequence = if commit { COMMIT } else { ABORT };
@@ -52,7 +52,7 @@ impl Batch {
         self.producer & TRANSACTIONAL != 0
     }
 
-    /// Whether a marker commits; nothing where it is no marker.
+    /// `Some(true)` for a commit marker, `Some(false)` for an abort marker, and `None` for data.
     #[must_use]
     pub fn marker(&self) -> Option<bool> {
         match self.sequence {
@@ -63,46 +63,46 @@ impl Batch {
     }
 }
 
-/// What a log tells of a producer.
+/// A producer's state, derived from its last batch in the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Seen {
-    /// Its epoch.
+    /// The producer epoch.
     pub life: u32,
-    /// The sequence number that comes next.
+    /// The next expected sequence number.
     pub next: u32,
     /// The offset after its last record.
     pub end: u64,
 }
 
-/// How a batch fits what a log has of its producer.
+/// The result of checking a batch's producer epoch and sequence number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fits {
-    /// It comes next.
+    /// The batch is next in sequence.
     Next,
-    /// It is there, before this offset.
+    /// The batch is a duplicate. The producer's last batch ends at this offset.
     Again(u64),
-    /// One before it is missing.
+    /// The batch is out of sequence.
     Gap,
-    /// A newer epoch of its producer has begun.
+    /// The producer has been fenced by a newer epoch.
     Old,
 }
 
-/// A log.
+/// A replica's log.
 #[derive(Clone, Debug, Default)]
 pub struct Log {
     batches: Chunked<Batch>,
-    /// Where the records of each leader epoch begin.
+    /// Each leader epoch with its start offset.
     epochs: Vec<(u32, u64)>,
     producers: Map<u64, Seen>,
-    /// Transactions that have written here.
+    /// The transactions that have written to this log.
     pub transactions: Transactions,
     end: u64,
-    /// The high watermark: what is below is committed.
+    /// The high watermark. All records below it are committed.
     pub high: u64,
 }
 
 impl Log {
-    /// The offset of the next record.
+    /// The log end offset, which the next record will get.
     #[must_use]
     pub fn end(&self) -> u64 {
         self.end
@@ -127,7 +127,7 @@ impl Log {
         of.filter(|_| offset < self.end).map(|(epoch, _)| *epoch)
     }
 
-    /// The last epoch up to this one, and where its records end.
+    /// The latest epoch that is not newer than `epoch`, and its end offset.
     #[must_use]
     pub fn end_of(&self, epoch: u32) -> (Option<u32>, u64) {
         let after = self.epochs.partition_point(|(known, _)| *known <= epoch);
@@ -135,17 +135,17 @@ impl Log {
         (after.checked_sub(1).map(|at| self.epochs[at].0), end)
     }
 
-    /// A leader's records begin here.
+    /// Starts a leader epoch at the end of the log.
     pub fn assign(&mut self, epoch: u32) {
         if self.epochs.last().is_none_or(|(last, _)| *last < epoch) {
             self.epochs.push((epoch, self.end));
         }
     }
 
-    /// The place of the batch with the record at an offset.
+    /// The index of the batch that contains an offset.
     fn place(&self, offset: u64) -> usize {
         let (mut low, mut high) = (0, self.batches.len());
-        // Where each batch has one record, that is its place.
+        // If every batch has one record, the index equals the offset.
         if self.end == high as u64 {
             return high.min(offset as usize);
         }
@@ -160,7 +160,7 @@ impl Log {
         low
     }
 
-    /// Puts a batch behind all others, at the offset that it has.
+    /// Appends a batch that already has its offset.
     pub fn push(&mut self, batch: Batch) {
         // An epoch in which this replica led without appending anything gives way to older records from the next leader.
         while self.epochs.last().is_some_and(|(epoch, start)| *epoch > batch.epoch && *start == self.end) {
@@ -172,7 +172,7 @@ impl Log {
         self.batches.push(batch);
     }
 
-    /// Takes in what a batch tells of its producer.
+    /// Updates the producer and transaction state from a batch.
     fn learn(&mut self, batch: &Batch) {
         if batch.producer > 0 {
             let next = if batch.marker().is_some() { 0 } else { batch.sequence + batch.count };
@@ -183,7 +183,7 @@ impl Log {
         }
     }
 
-    /// Forgets how far each producer is.
+    /// Discards the producers' sequence numbers, for a planted bug.
     pub fn forget(&mut self) {
         self.producers.clear();
     }
@@ -194,7 +194,7 @@ impl Log {
         self.transactions.stable(self.high)
     }
 
-    /// How a batch fits.
+    /// Checks a batch against its producer's epoch and sequence number.
     #[must_use]
     pub fn fits(&self, batch: &Batch) -> Fits {
         match self.producers.get(&batch.producer) {
@@ -214,7 +214,7 @@ impl Log {
         }
     }
 
-    /// Forgets all records from an offset on.
+    /// Removes all records from an offset on, including the whole batch that contains it.
     pub fn truncate(&mut self, to: u64) {
         if to >= self.end {
             return;
@@ -225,7 +225,7 @@ impl Log {
         let end = self.end;
         self.epochs.retain(|(_, start)| *start < end);
         self.high = self.high.min(end);
-        // What is known of producers is what is left of them.
+        // Rebuild the producer and transaction state from the remaining batches.
         self.producers.clear();
         self.transactions = Transactions::default();
         let all = std::mem::take(&mut self.batches);
@@ -233,7 +233,7 @@ impl Log {
         self.batches = all;
     }
 
-    /// Batches from an offset on, up to another one, at most so many.
+    /// Up to `most` batches between the offsets `from` and `until`.
     pub fn read(&self, from: u64, until: u64, most: usize) -> impl Iterator<Item = &Batch> {
         let first = self.place(from);
         let some =
@@ -246,7 +246,7 @@ impl Log {
         self.batches.iter()
     }
 
-    /// About how many bytes a copy takes.
+    /// The approximate size of a clone, in bytes.
     #[must_use]
     pub fn heap(&self) -> usize {
         self.batches.heap() + 16 * self.epochs.len() + 32 * self.producers.len() + self.transactions.heap()

@@ -1,4 +1,4 @@
-//! What nodes say to each other, by Kafka's own names of its requests.
+//! The requests and responses between nodes, modeled on Kafka's protocol.
 
 use std::sync::Arc;
 
@@ -8,85 +8,86 @@ use super::log::Batch;
 use super::metadata::{Entry, Partition};
 use netsplit_parts::messages;
 
-/// How a broker answers for a partition.
+/// The error code in a broker's response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Code {
-    /// It is done.
+    /// Success.
     Done,
-    /// Another broker leads, or a newer epoch has begun.
+    /// The broker is not the leader or coordinator, or the leader epoch does not match.
     NotLeader,
     /// The ISR is below min.insync.replicas, and nothing was written.
     TooFew,
-    /// The same, but it was written.
+    /// The records were written, but the ISR then fell below min.insync.replicas.
     TooFewAfter,
-    /// A record of this producer is missing before these.
+    /// The sequence number is out of order.
     OutOfOrder,
-    /// The group goes on without this member.
+    /// The member is unknown, or its generation is outdated.
     OldGeneration,
-    /// A newer epoch of this producer has begun.
+    /// The producer has been fenced by a newer epoch.
     Fenced,
-    /// The producer's transaction is changing: later.
+    /// Another change to the transaction is in progress, so the request must be retried.
     Concurrent,
 }
 
-/// A member of a group, with partitions.
+/// A group member and its partitions.
 pub type Owned = (NodeId, Arc<[u32]>);
 
-/// What a group's coordinator says to a member.
+/// The status that the group coordinator reports to a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Standing {
-    /// It stays what it is.
+    /// The member is still in the group.
     Stays,
-    /// All have to join again.
+    /// A rebalance is in progress, so the member must rejoin.
     Rebalances,
-    /// The same, for who waits for its share.
+    /// Another rebalance began while the member was waiting for its assignment.
     Again,
-    /// It is not in the group, or has missed a generation.
+    /// The member is not in the group, or has missed a generation.
     Unknown,
     /// Another broker coordinates the group.
     Elsewhere,
 }
 
-/// What a producer has for a partition.
+/// The part of a produce request for one partition.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pile {
     /// The partition.
     pub partition: u32,
-    /// Records, in their order.
+    /// The batches, in order.
     pub batches: Arc<[Batch]>,
 }
 
-/// Where somebody goes on reading a partition. Of a follower it says as well that it has all before.
+/// A fetch position in one partition. From a follower, it also acknowledges all earlier records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Place {
     /// The partition.
     pub partition: u32,
-    /// The epoch of the leader that is asked.
+    /// The leader epoch that the fetcher expects.
     pub epoch: u32,
-    /// The offset.
+    /// The first offset to fetch.
     pub offset: u64,
-    /// The epoch of the record before.
+    /// The leader epoch of the last fetched record.
     pub last: Option<u32>,
 }
 
-/// What a leader has of a partition for somebody.
+/// The part of a fetch response for one partition.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Piece {
     /// The partition.
     pub partition: u32,
     /// The offset that was asked for.
     pub from: u64,
-    /// Whether it leads.
+    /// The error code.
     pub code: Code,
-    /// Their logs part: the leader's last epoch up to that of the asker, and where its records end.
+    /// Set if the logs diverge: the leader's latest epoch that is not newer than the fetcher's, and its end
+    /// offset.
     pub parts: Option<(u32, u64)>,
     /// The high watermark.
     pub high: u64,
-    /// Records.
+    /// The fetched batches.
     pub batches: Arc<[Batch]>,
 }
 
-/// An ISR that a leader wants to have.
+/// An ISR change that a leader proposes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Wish {
     /// The partition.
@@ -95,150 +96,157 @@ pub struct Wish {
     pub leader_epoch: u32,
     /// The partition's epoch, as the leader knows it.
     pub epoch: u32,
-    /// The ISR.
+    /// The proposed ISR.
     pub isr: Vec<u32>,
 }
 
-/// What a controller says to a leader's wish.
+/// The controller's response to a proposed ISR change.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Verdict {
-    /// The partition is like this now.
+    /// Accepted, with the partition's new state.
     Granted(Arc<Partition>),
-    /// Nothing has changed: a member is fenced.
+    /// Rejected, because a proposed member is fenced.
     Ineligible,
-    /// The leader does not know the newest state of the partition, and will hear of it.
+    /// Rejected, because the leader's state is outdated. The metadata log will update it.
     Stale,
 }
 
-/// What a controller has of the metadata log for somebody.
+/// A controller's response to a metadata log fetch.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Tale {
-    /// Records from this place on, and how many are committed.
+    /// The start offset, the records and the high watermark.
     Records(u64, Arc<[Entry]>, u64),
-    /// The logs part: the controller's last epoch up to that of the asker, and where its records end.
+    /// The logs diverge: the controller's latest epoch that is not newer than the fetcher's, and its end
+    /// offset.
     Parts(u32, u64),
-    /// Another one is active, or has a newer epoch.
+    /// The request went to the wrong controller or had an old epoch. Names the active controller, if known.
     Ask(Option<NodeId>),
 }
 
 messages! {
-    /// Between all nodes.
+    /// A message between Kafka nodes. Most requests and responses start with a request id.
     pub enum Kafka {
-        /// A producer's records for a leader.
+        /// Sends a producer's records to a leader.
         Produce(u64, Arc<[Pile]>): Client Square,
-        /// What became of them.
+        /// The error code for each partition of a produce request.
         Produced(u64, Arc<[(u32, Code)]>): Client TickSquare "Produce answer",
-        /// A follower has all before these places, and wants to go on. With its own epoch.
+        /// A follower's fetch: request id, broker epoch, positions.
         Fetch(u64, u64, Arc<[Place]>): Append TickSquare,
-        /// Records for it.
+        /// The response to a follower's fetch.
         Fetched(u64, Arc<[Piece]>): Append Square "Fetch answer",
-        /// A consumer wants to read on.
+        /// A consumer's fetch.
         Consume(u64, Arc<[Place]>): Client Circle "Consumer fetch",
-        /// Records for it.
+        /// The response to a consumer's fetch.
         Consumed(u64, Arc<[Piece]>): Client Pill "Consumer fetch answer",
-        /// Who leads the partitions?
+        /// Requests the partition leaders.
         Metadata: Client Diamond,
-        /// They do, with their epochs.
+        /// The leader and leader epoch of each partition.
         Leaders(Arc<[(Option<u32>, u32)]>): Client HollowCircle "Metadata answer",
-        /// Where does a partition end for readers?
+        /// Requests the latest readable offset of these partitions.
         ListOffsets(Arc<[u32]>): Client Hexagon,
-        /// There.
+        /// The high watermark of each requested partition that the broker leads.
         Offsets(Arc<[(u32, u64)]>): Client HollowCircle "ListOffsets answer",
-        /// Up to where is the group done?
+        /// Requests the group's committed offsets.
         OffsetFetch(u64): Client HollowTriangle,
-        /// Up to there; nothing where this broker does not coordinate the group.
+        /// The committed offsets, or `None` if the broker is not the coordinator or the offsets are not
+        /// stable yet.
         Committed(u64, Option<Arc<[(u32, u64)]>>): Client HollowCircle "OffsetFetch answer",
-        /// The group is done with what comes before these offsets.
+        /// Commits the offsets of a consumer with manually assigned partitions.
         OffsetCommit(u64, Arc<[(u32, u64)]>): Client Triangle,
-        /// That is noted, or not.
+        /// The outcome of an offset commit.
         CommitDone(u64, Code): Client HollowCircle "OffsetCommit answer",
-        /// A broker has started, in this life; whether its disk is a new one.
+        /// Registers a broker: its incarnation, and whether its disk is empty.
         Register(u32, bool): Vote Diamond "BrokerRegistration",
-        /// Its epoch.
+        /// Confirms a registration: incarnation and broker epoch.
         Registered(u32, u64): Vote HollowCircle "BrokerRegistration answer",
-        /// A broker of this epoch lives, and knows so many records of the metadata log.
+        /// A broker's heartbeat: its broker epoch, and the number of metadata records that it has applied.
         Beat(u64, u64): Vote HollowSquare "BrokerHeartbeat",
-        /// Whether it is fenced.
+        /// The heartbeat response, which says whether the broker is fenced.
         Beaten(bool): Vote HollowCircle "BrokerHeartbeat answer",
-        /// A leader of this epoch wants other ISRs.
+        /// Proposes ISR changes: request id, broker epoch, proposals.
         AlterPartition(u64, u64, Arc<[Wish]>): Vote Hexagon,
-        /// What became of that.
+        /// The outcome of each proposed ISR change.
         Altered(u64, Arc<[(u32, Verdict)]>): Vote TickSquare "AlterPartition answer",
-        /// Who has the metadata log up to a place wants to go on: epoch, place, epoch of the record before, records that it
-        /// knows to be committed.
+        /// Fetches the metadata log: controller epoch, offset, epoch of the previous record, and known high
+        /// watermark.
         FetchMetadata(u32, u64, u32, u64): Data TickSquare "Metadata log fetch",
-        /// With the controller's epoch.
+        /// The response to a metadata log fetch, or a redirect, with the controller's epoch.
         Told(u32, Tale): Data Square "Metadata log",
-        /// A vote for an epoch, or only whether there would be one; the last record's epoch, and how many there are.
+        /// Requests a vote or a pre-vote.
         Vote{
-            /// Only a question.
+            /// Whether this is a pre-vote.
             pre: bool,
-            /// The epoch.
+            /// The candidate's epoch.
             epoch: u32,
-            /// The last record.
+            /// The epoch of the candidate's last record, and the length of its log.
             last: (u32, u64)
         }: VoteRequest Diamond,
-        /// Granted or not.
+        /// The response to a vote request.
         Voted{
-            /// It was only a question.
+            /// Whether this answers a pre-vote.
             pre: bool,
             /// The voter's epoch.
             epoch: u32,
-            /// Granted.
+            /// Whether the vote is granted.
             granted: bool
         }: VoteRequest Triangle "Vote answer",
-        /// A controller leads in this epoch.
+        /// Announces that the sender is the active controller in this epoch.
         BeginQuorumEpoch(u32): VoteRequest HollowSquare,
-        /// A consumer wants to be in the group; it has these partitions.
+        /// Asks to join the group, and lists the partitions that the consumer owns.
         JoinGroup(Arc<[u32]>): Gossip Diamond,
-        /// The generation is formed. One of the members hears who is in it, and shares out.
+        /// Announces the new generation. The group leader also gets the member list, to compute the
+        /// assignment.
         Joined(u32, Option<Arc<[Owned]>>): Gossip HollowCircle "JoinGroup answer",
-        /// A member wants its share of this generation, or has them all.
+        /// Requests the member's assignment for this generation. The group leader includes the whole
+        /// assignment.
         SyncGroup(u32, Option<Arc<[Owned]>>): Gossip Triangle,
-        /// That is its share.
+        /// The generation and the member's assigned partitions.
         Synced(u32, Arc<[u32]>): Gossip Pill "Share of the partitions",
-        /// A member of this generation lives.
+        /// A member's heartbeat, with its generation.
         GroupBeat(u32): Gossip HollowSquare "Heartbeat",
-        /// How it stands with it.
+        /// The group's generation and the member's status.
         Stands(u32, Standing): Gossip HollowTriangle "Heartbeat answer",
-        /// It leaves.
+        /// Removes the sender from the group.
         LeaveGroup: Gossip Hexagon,
-        /// A member lives, and has these partitions: the coordinator says what it is to have.
+        /// A heartbeat in the consumer protocol, with the partitions that the member owns. The response is
+        /// its assignment.
         ServerBeat(Arc<[u32]>): Gossip Square "ConsumerGroupHeartbeat",
-        /// A member of this generation is done with what comes before these offsets.
+        /// A group member's offset commit: request id, generation, offsets.
         MemberCommit(u64, u32, Arc<[(u32, u64)]>): Client Triangle "OffsetCommit of a member",
-        /// Whoever wrote as this producer before does so no more, and its open transaction is aborted.
+        /// Fences earlier instances of this producer, and aborts their open transaction.
         InitProducerId(u64, u64): Vote Diamond,
-        /// What became of a request about a transaction, and the producer's epoch from now on.
+        /// The outcome of `InitProducerId` or `EndTxn`, with the new producer epoch.
         Transacted(u64, Code, u32): Vote HollowCircle "Transaction answer",
-        /// A producer of this epoch writes to this partition in its transaction.
+        /// Adds a partition to a transaction: request id, producer id, epoch, partition.
         AddPartitionsToTxn(u64, u64, u32, u32): Vote Hexagon,
-        /// Whether it may.
+        /// The outcome of adding the partition.
         Added(u64, Code): Vote TickSquare "AddPartitionsToTxn answer",
-        /// In a transaction: a member of this generation, if it is one, is done with what comes before these offsets.
+        /// Commits offsets as part of a transaction.
         TxnOffsetCommit{
-            /// Of the request.
+            /// The request id.
             number: u64,
-            /// The generation.
+            /// The generation, if the consumer is a group member.
             generation: Option<u32>,
-            /// The producer.
+            /// The producer id.
             producer: u64,
-            /// Its epoch.
+            /// The producer epoch.
             epoch: u32,
-            /// The offsets.
+            /// The offset for each partition.
             offsets: Arc<[(u32, u64)]>
         }: Client Triangle,
-        /// A producer of this epoch commits its transaction, or aborts it.
+        /// Ends a transaction: request id, producer id, epoch, and whether to commit.
         EndTxn(u64, u64, u32, bool): Vote Triangle,
-        /// The transaction of this producer is committed or aborted, and this epoch begins: for these partitions.
+        /// Asks a leader to write markers: producer id, new epoch, whether they commit, partitions.
         WriteTxnMarkers(u64, u32, bool, Arc<[u32]>): Append Pill,
-        /// In which of them the marker is.
+        /// The producer id, the epoch, and the outcome of writing each partition's marker.
         Marked(u64, u32, Arc<[(u32, Code)]>): Append HollowCircle "WriteTxnMarkers answer",
-        /// Up to where is the group done with these partitions, once no transaction that says so is open?
+        /// Requests the committed offsets, provided that no open transaction has pending offsets for these
+        /// partitions.
         StableOffsetFetch(u64, Arc<[u32]>): Client HollowTriangle "OffsetFetch, stable",
-        /// Somebody wants to read on, up to the first open transaction.
+        /// A `read_committed` fetch, which stops at the last stable offset.
         ConsumeCommitted(u64, Arc<[Place]>): Client Circle "Consumer fetch, read_committed",
-        /// Records up to there, and which of their transactions were aborted: partition, producer, first offset.
+        /// The fetched records, and the aborted transactions among them: partition, producer id, first
+        /// offset.
         ConsumedCommitted(u64, Arc<[Piece]>, Arc<[(u32, u64, u64)]>): Client Pill "Committed records",
         /// A registration is refused, because the session of the broker's previous incarnation has not expired.
         DuplicateRegistration: Vote HollowTriangle "BrokerRegistration refused",

@@ -1,4 +1,5 @@
-//! What the controllers decide: which brokers there are, who leads each partition, and who is in sync with it.
+//! The cluster metadata that the controllers maintain: broker registrations, and each partition's leader and
+//! ISR.
 
 use std::sync::Arc;
 
@@ -11,68 +12,69 @@ pub struct Partition {
     pub isr: Vec<u32>,
     /// Eligible leader replicas: they left the ISR when it fell below the minimum, and have all that is committed.
     pub elr: Vec<u32>,
-    /// Who led last, where nobody does.
+    /// The last known leader, while the partition has none.
     pub last: Option<u32>,
-    /// Who leads.
+    /// The current leader.
     pub leader: Option<u32>,
-    /// Rises with each leader.
+    /// The leader epoch, which increases whenever the leader changes.
     pub leader_epoch: u32,
-    /// Rises with each change.
+    /// The partition epoch, which increases with every change.
     pub epoch: u32,
-    /// How many leaders were appointed who may lack what was committed.
+    /// The number of unclean elections, whose winners may lack committed records.
     pub unclean: u32,
 }
 
 /// A broker's registration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Registration {
-    /// The place of the record that registered it.
+    /// The broker epoch, which is the offset of the registration record.
     pub epoch: u64,
-    /// Its life.
+    /// The incarnation of the broker's process.
     pub life: u32,
-    /// It gets no partition to lead.
+    /// Whether the broker is fenced, so that it cannot lead or join an ISR.
     pub fenced: bool,
-    /// It registered with an empty disk.
+    /// Whether the broker registered with an empty disk.
     pub blank: bool,
 }
 
 /// A record of the metadata log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
-    /// A controller is active from here on.
+    /// Marks the start of a new active controller's epoch.
     LeaderChange,
-    /// A broker has started, in this life; whether its disk is a new one.
+    /// Registers a broker: index, incarnation, and whether its disk is empty.
     Register(u32, u32, bool),
-    /// A broker is taken for dead.
+    /// Fences a broker whose session has expired.
     Fence(u32),
-    /// A broker works.
+    /// Unfences a broker that has caught up.
     Unfence(u32),
-    /// A partition is like this from now on.
+    /// Sets a partition's new state.
     Partition(u32, Arc<Partition>),
 }
 
 /// A record with the epoch of the controller that wrote it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// Epoch.
+    /// The controller epoch.
     pub epoch: u32,
-    /// Record.
+    /// The metadata change.
     pub record: Record,
 }
 
-/// All that the records up to some place come to.
+/// The metadata that results from applying a prefix of the log.
 #[derive(Clone, Debug, Default)]
 pub struct Image {
     /// The brokers.
     pub brokers: Vec<Registration>,
-    /// The partitions; the last one is that of the group's offsets.
+    /// The main topic's partitions, then the offsets partition, then any transaction log and result
+    /// partitions.
     pub partitions: Vec<Arc<Partition>>,
-    /// The place of the next record.
+    /// The offset of the next record to apply.
     pub next: u64,
 }
 
 impl Image {
-    /// A cluster as it was set up: partitions are striped over the brokers, `copies` of each.
+    /// The initial metadata, with `copies` replicas of each partition placed round-robin on the brokers.
     #[must_use]
     pub fn new(brokers: u32, partitions: u32, copies: u32) -> Self {
         let partition = |number: u32| {
@@ -87,7 +89,7 @@ impl Image {
         }
     }
 
-    /// Takes in the next record.
+    /// Applies the next record.
     pub fn apply(&mut self, record: &Record) {
         match record {
             Record::LeaderChange => {}
@@ -103,20 +105,22 @@ impl Image {
     }
 }
 
-/// What decides how a partition changes (`PartitionChangeBuilder`).
+/// The rules for changing a partition's leader and ISR (`PartitionChangeBuilder`).
 #[derive(Clone, Copy, Debug)]
 pub struct Rules {
     /// min.insync.replicas.
     pub min: usize,
-    /// Eligible leader replicas are kept.
+    /// Whether eligible leader replicas (ELR) are enabled.
     pub elr: bool,
     /// unclean.leader.election.enable.
     pub unclean: bool,
 }
 
 impl Rules {
-    /// What a partition becomes when this is to be its ISR, and only brokers that `may` can lead; nothing where nothing changes.
-    /// `crashed` has lost what was not on its disk. An unclean election considers only brokers that `may_lag`.
+    /// Computes a partition's new state for the ISR `target`, or `None` if nothing changes.
+    ///
+    /// Only brokers that satisfy `may` can lead, and an unclean election also requires `may_lag`. `crashed`
+    /// is a broker that may have lost unflushed records, so it leaves the ELR.
     #[must_use]
     pub fn change(
         &self,

@@ -1,5 +1,5 @@
-//! How a broker follows the controllers' log: it learns which partitions it leads, and whom it follows in the others
-//! (`BrokerMetadataPublisher`).
+//! A broker as an observer of the metadata log, from which it learns which partitions it leads and which it
+//! follows (`BrokerMetadataPublisher`).
 
 use std::sync::Arc;
 
@@ -21,7 +21,7 @@ impl Broker {
         ctx.send(self.controller, say(Kafka::FetchMetadata(self.quorum, end, last, self.image.next)));
     }
 
-    /// Another controller is asked from now on.
+    /// Switches to the given controller, or to the next one in turn.
     pub(super) fn turn(&mut self, to: Option<NodeId>, ctx: &mut Ctx<'_, Member>) {
         let all = &self.plan.controllers;
         let next = all.iter().position(|known| *known == self.controller).map_or(0, |at| at + 1);
@@ -63,7 +63,7 @@ impl Broker {
         }
     }
 
-    /// Takes in what is committed, and acts by it.
+    /// Applies the metadata records below `high`, and acts on the partitions that changed.
     pub(super) fn learn(&mut self, high: u64, ctx: &mut Ctx<'_, Member>) {
         let mut changed: Vec<u32> = Vec::new();
         while self.image.next < high {
@@ -109,7 +109,7 @@ impl Broker {
         self.verify_with_new_coordinator(ctx);
     }
 
-    /// Leads a partition or follows its leader, as the controllers have it.
+    /// Becomes the partition's leader or follower, according to the metadata.
     pub(super) fn take_part(&mut self, partition: u32, ctx: &mut Ctx<'_, Member>) {
         let said = Arc::clone(&self.image.partitions[partition as usize]);
         if !said.replicas.contains(&self.me) {

@@ -1,4 +1,5 @@
-//! Up to where a group is done with each partition: records of a partition of their own, whose leader coordinates the group.
+//! The group's committed offsets. They are stored as records in an internal partition, whose leader is the
+//! group coordinator.
 
 use std::sync::Arc;
 
@@ -12,7 +13,7 @@ use super::message::{Code, Kafka, Pile};
 use super::{Member, say};
 
 impl Broker {
-    /// It coordinates the group from now on, by what its predecessors have noted.
+    /// Rebuilds the committed and pending offsets from the log when this broker becomes the coordinator.
     pub(super) fn load_offsets(&mut self) {
         self.offsets.clear();
         self.pending.clear();
@@ -61,7 +62,7 @@ impl Broker {
         }
     }
 
-    /// From now on the group is done with what comes before these offsets.
+    /// Applies committed offsets, and records any that move backward.
     pub(super) fn count_offsets(&mut self, offsets: &[(u32, u64)]) {
         for (partition, offset) in offsets {
             let before = self.offsets.insert(*partition, *offset).unwrap_or(0);
@@ -71,7 +72,7 @@ impl Broker {
         }
     }
 
-    /// Notes offsets that count once a producer's transaction is committed.
+    /// Appends offsets that take effect only when the producer's transaction commits.
     pub(super) fn hold_offsets(
         &mut self,
         (from, number): (NodeId, u64),
@@ -104,9 +105,10 @@ impl Broker {
         }
     }
 
-    /// A producer's transaction has ended, and this epoch has begun: its offsets count, or are forgotten.
+    /// Applies or discards a transaction's pending offsets once its marker, which starts `epoch`, is
+    /// committed.
     pub(super) fn end_offsets(&mut self, producer: u64, epoch: u32, commit: bool) {
-        // The marker may have come twice, and the next transaction have begun.
+        // A duplicate marker can arrive after the next transaction has begun.
         if self.pending.get(&producer).is_none_or(|(known, _)| *known >= epoch) {
             return;
         }
@@ -115,7 +117,8 @@ impl Broker {
         }
     }
 
-    /// Up to where the group is done; nothing as long as a transaction may change that for one of these partitions.
+    /// Responds with the committed offsets, or with `None` while a transaction has pending offsets for any of
+    /// these partitions.
     pub(super) fn stable_offsets(
         &self,
         from: NodeId,
@@ -134,7 +137,7 @@ impl Broker {
 }
 
 impl Code {
-    /// Whether it was done.
+    /// Whether the request succeeded.
     #[must_use]
     pub fn is_done(self) -> bool {
         self == Self::Done

@@ -1,4 +1,4 @@
-//! What there is to set, and what is promised under which settings.
+//! Kafka's settings, and the promises that depend on them.
 
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
@@ -11,27 +11,27 @@ use netsplit_parts::record::Setup;
 use netsplit_parts::{choices, parameters};
 
 choices! {
-    /// For whom a producer waits.
+    /// The acknowledgment that a producer waits for (`acks`).
     pub enum Acks {
-        /// For all of the ISR.
+        /// All in-sync replicas have the record.
         All = "all",
-        /// For the leader's own log.
+        /// The leader has appended the record.
         Leader = "1",
-        /// For nobody.
+        /// The producer does not wait.
         None = "0",
     }
 }
 
 choices! {
-    /// When a consumer notes how far it is.
+    /// When a consumer commits its offsets.
     pub enum Commits {
-        /// Every 5 s, as it polls.
+        /// Automatically during a poll, every 5 s.
         Auto = "auto",
-        /// After it has processed what it got.
+        /// After processing the records of a poll.
         After = "after",
-        /// Before it processes that.
+        /// Before processing the records of a poll.
         Before = "before",
-        /// In one transaction with the results of what it processed.
+        /// In the same transaction as the results.
         Transaction = "transaction",
     }
 }
@@ -39,43 +39,43 @@ choices! {
 choices! {
     /// Which results readers get (isolation.level).
     pub enum Isolation {
-        /// All that are committed in the log.
+        /// All results below the high watermark, including those of open and aborted transactions.
         Uncommitted = "read_uncommitted",
-        /// Those of committed transactions, up to the first one that is open.
+        /// Only results of committed transactions, up to the first open one.
         Committed = "read_committed",
     }
 }
 
 choices! {
-    /// How consumers share partitions.
+    /// How partitions are assigned to consumers.
     pub enum Sharing {
-        /// Each reads its own ones from the start (`assign`).
+        /// Each consumer has fixed partitions (`assign`).
         Assigned = "assigned",
-        /// Everybody gives up everything, and joins again.
+        /// In a rebalance, every member releases all its partitions and rejoins.
         Eager = "eager",
-        /// Everybody keeps what does not move.
+        /// In a rebalance, members keep the partitions that do not move.
         Cooperative = "cooperative",
-        /// The coordinator shares out (group.protocol=consumer).
+        /// The coordinator computes the assignment (group.protocol=consumer).
         Server = "consumer",
     }
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// A follower of a new leader gives up all above its own high watermark.
+        /// After a leader change, a follower truncates to its own high watermark.
         Truncates = "truncates",
-        /// The high watermark is what a majority has.
+        /// The high watermark follows a majority of the replicas instead of the whole ISR.
         Majority = "majority",
-        /// A leader goes by a smaller ISR before the controller has granted it.
+        /// A leader shrinks its ISR before the controller has accepted the change.
         Shrinks = "shrinks",
-        /// A coordinator notes offsets of members that are not in the group any more.
+        /// The coordinator accepts offset commits from members that are no longer in the group.
         OldCommits = "old_commits",
-        /// A new leader does not know which records of a producer it has.
+        /// A new leader forgets the producers' sequence numbers.
         Forgets = "forgets",
-        /// A leader takes records of a producer whose next epoch has begun.
+        /// A leader accepts records from a fenced producer.
         Zombies = "zombies",
     }
 }
@@ -115,25 +115,26 @@ parameters! {
 }
 
 impl Config {
-    /// broker.heartbeat.interval.ms: 2 s, and less where a session is shorter than 9 s.
+    /// broker.heartbeat.interval.ms. It is 2 s for the default session of 9 s, and scales with the session
+    /// timeout.
     #[must_use]
     pub fn heartbeat(&self) -> Nanos {
         self.session * 2 / 9
     }
 
-    /// Whether leaders look at sequence numbers: that takes acks=all.
+    /// Whether leaders check sequence numbers, which requires acks=all.
     #[must_use]
     pub fn idempotent(&self) -> bool {
         self.idempotence && self.acks == Acks::All
     }
 
-    /// Whether consumers write a result of each record.
+    /// Whether consumers write a result for each record.
     #[must_use]
     pub fn results(&self) -> bool {
         self.readers > 0 || self.transactional()
     }
 
-    /// Whether they do so in transactions.
+    /// Whether consumers write their results in transactions.
     #[must_use]
     pub fn transactional(&self) -> bool {
         self.commits == Commits::Transaction
@@ -150,7 +151,7 @@ pub fn warnings(setup: &Setup) -> Vec<Text> {
     (config.min_insync > replicas).then(too_few).into_iter().collect()
 }
 
-/// What producers and consumers may rely on.
+/// The guarantees that these settings give to producers and consumers.
 pub fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     // Brokers acknowledge what is in their page caches, which only a power failure or a lost disk destroys ("Log Flush Policy"

@@ -1,5 +1,6 @@
-//! The producer in a client's process: it collects records, sends them to the leaders, and sends them again until they are
-//! acknowledged or the client has given up (`KafkaProducer`, `Sender`, `RecordAccumulator`, `TransactionManager`).
+//! The producer library in a client's process. It batches records, sends them to the partition leaders, and
+//! retries until they are acknowledged or the client times out (`KafkaProducer`, `Sender`,
+//! `RecordAccumulator`, `TransactionManager`).
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -21,7 +22,7 @@ use netsplit_parts::host::Envelope;
 
 /// retry.backoff.ms.
 pub(super) const BACKOFF: Nanos = 100 * MILLISECOND;
-/// delivery.timeout.ms, for a client that waits for ever.
+/// delivery.timeout.ms, which applies if the client has no timeout of its own.
 const DELIVERY: Nanos = 120 * SECOND;
 /// max.in.flight.requests.per.connection.
 const IN_FLIGHT: u32 = 5;
@@ -33,7 +34,7 @@ struct Call {
     attempt: u32,
     key: u64,
     value: u64,
-    /// It gives up then (ns of elapsed time).
+    /// The client's deadline (ns of elapsed time).
     until: Nanos,
 }
 
@@ -47,34 +48,35 @@ struct Pack {
     may_be_written: bool,
 }
 
-/// What there is for a partition.
+/// The producer's state for one partition.
 #[derive(Clone, Debug, Default)]
 struct Line {
-    /// The producer's epoch here, and the next sequence number.
+    /// The producer epoch for this partition. `next` is the next sequence number.
     life: u32,
     next: u32,
-    /// All before this one is acknowledged.
+    /// The sequence number after the last acknowledged record.
     acked: u32,
-    /// Calls that were not sent yet, since when.
+    /// Calls that have not been sent yet. `since` is when the oldest was queued.
     queue: VecDeque<Call>,
     since: Nanos,
-    /// What has to be sent again, in order, and not before this instant.
+    /// Packs to retry, in sequence order. `rests` is the end of their backoff.
     again: Vec<Pack>,
     rests: Nanos,
-    /// Packs under way.
+    /// The number of packs in flight.
     flying: u32,
-    /// Something was given up of which nobody knows whether it is in the log: a new epoch begins once nothing is under way.
+    /// Whether a pack was abandoned and may be missing from the log. If so, a new epoch starts once nothing
+    /// is in flight.
     unsure: bool,
     /// The leader has reported a gap in the sequence numbers since then, so nothing behind the gap is in its log.
     has_gap: bool,
 }
 
-/// A request under way.
+/// A produce request in flight.
 #[derive(Clone, Debug)]
 struct Flight {
     to: u32,
     packs: Vec<Pack>,
-    /// It is given up then (ns of elapsed time).
+    /// When the request times out (ns of elapsed time).
     until: Nanos,
 }
 
@@ -87,12 +89,12 @@ pub struct Producer {
     lines: Vec<Line>,
     flights: Map<u64, Flight>,
     numbers: u64,
-    /// When something has to be sent to each broker, worked out anew each time.
+    /// When the next request to each broker is due. This is a scratch buffer for `send`.
     dues: Vec<Option<Nanos>>,
     armed: Nanos,
-    /// A timer waits for the oldest request.
+    /// Whether the timeout timer for the oldest request is running.
     watched: bool,
-    /// Records acknowledged in this life.
+    /// The number of records acknowledged since this process started.
     pub acknowledged: u64,
 }
 
@@ -131,7 +133,7 @@ impl Producer {
         self.send(ctx);
     }
 
-    /// What there is to send of a partition now.
+    /// Takes the next pack that is ready to be sent to a partition.
     fn pack(&mut self, partition: u32, now: Nanos) -> Option<Pack> {
         let (config, line) = (&self.plan.config, &mut self.lines[partition as usize]);
         let ordered = config.idempotent();
@@ -143,7 +145,7 @@ impl Producer {
             line.renew();
         }
         if !line.again.is_empty() {
-            // One after the other, so that they keep their order.
+            // An idempotent producer retries one pack at a time, to preserve their order.
             let ready = line.rests <= now && !(ordered && line.flying > 0);
             if ready || ordered {
                 return ready.then(|| line.again.remove(0));
@@ -164,7 +166,7 @@ impl Producer {
         Some(Pack { partition, batches, calls, may_be_written: false })
     }
 
-    /// Whether something of a partition has waited for long enough, or when it will have.
+    /// When the partition's linger time or retry backoff ends, or `None` if it has nothing to send.
     fn due(&self, line: &Line) -> Option<Nanos> {
         match (line.again.is_empty(), line.queue.is_empty()) {
             (false, _) => Some(line.rests),
@@ -173,7 +175,8 @@ impl Producer {
         }
     }
 
-    /// Sends to each broker for which something has waited for long enough all that there is for it.
+    /// Sends a request to each broker that has a partition due, and includes all ready records for that
+    /// broker.
     fn send(&mut self, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         let mut next = Nanos::MAX;
@@ -213,7 +216,7 @@ impl Producer {
             self.known.refresh(&self.plan, ctx);
             next = next.min(now + BACKOFF);
         }
-        // What waits for an answer is gone on with when that comes.
+        // Records that are blocked by requests in flight need no timer, because the next response sends them.
         let armed = self.armed > now && self.armed <= next;
         if next < Nanos::MAX && !armed {
             self.armed = next;
@@ -258,7 +261,7 @@ impl Producer {
         self.send(ctx);
     }
 
-    /// A pack is not acknowledged: it is sent again, unless its clients will have given up by then.
+    /// Schedules a retry of a failed pack, unless its clients will have timed out by then.
     fn failed(&mut self, mut pack: Pack, code: Option<Code>, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         if matches!(code, None | Some(Code::NotLeader)) {
@@ -290,7 +293,7 @@ impl Producer {
         line.again.insert(at, pack);
     }
 
-    /// Nothing comes from a broker any more.
+    /// Fails all requests in flight to a broker after a disconnect or a timeout.
     fn broke(&mut self, broker: u32, ctx: &mut Ctx<'_, Member>) {
         let lost: Vec<u64> = self
             .flights
@@ -309,7 +312,8 @@ impl Producer {
 }
 
 impl Line {
-    /// A new epoch of the producer: sequence numbers begin again, also those of what is sent again.
+    /// Bumps the producer epoch and restarts the sequence numbers, which also renumbers the packs that await
+    /// a retry.
     fn renew(&mut self) {
         (self.life, self.next, self.acked, self.unsure) = (self.life + 1, 0, 0, false);
         self.has_gap = false;
@@ -331,7 +335,7 @@ fn reply(call: &Call, answer: Answer, ctx: &mut Ctx<'_, Member>) {
 
 impl Role<Member> for Producer {
     fn start(&mut self, _: &super::Disk, ctx: &mut Ctx<'_, Member>) {
-        // Each producer gets an id that nobody had before (InitProducerId).
+        // Every producer process gets a unique id (`InitProducerId`).
         self.id = (u64::from(ctx.me().0) + 1) << 32 | u64::from(ctx.incarnation());
         self.numbers = first_request_number(ctx);
     }

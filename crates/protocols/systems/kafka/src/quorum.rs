@@ -1,5 +1,5 @@
-//! The controllers' own log (KRaft, `KafkaRaftClient`): Raft, but whoever follows asks for records, and what it asks for says what
-//! it has. Brokers follow as well, without a vote.
+//! The controllers' metadata log (`KRaft`, `KafkaRaftClient`). It is a pull-based variant of Raft: followers
+//! fetch records, and a fetch offset acknowledges everything before it. Brokers fetch too, but do not vote.
 
 use std::sync::Arc;
 
@@ -18,11 +18,11 @@ use super::{Member, Timer, say};
 
 const ELECTION: Purpose = Purpose::named("kafka.election");
 
-/// controller.quorum.fetch.timeout.ms: who has got nothing from the active controller for so long stands for election.
+/// controller.quorum.fetch.timeout.ms: a follower that gets no response for this long starts an election.
 pub(super) const SILENCE: Nanos = 2 * SECOND;
-/// controller.quorum.election.timeout.ms: an election lasts so long, and up to twice as long.
+/// controller.quorum.election.timeout.ms: an election times out after one to two times this long.
 const ROUND: Nanos = SECOND;
-/// How long a request for records waits for them.
+/// The maximum time for which a fetch waits for new records.
 pub(super) const WAIT: Nanos = 500 * MILLISECOND;
 /// controller.quorum.retry.backoff.ms.
 pub(super) const RETRY: Nanos = 20 * MILLISECOND;
@@ -48,7 +48,7 @@ impl Controller {
         self.thread.backlog.retain(|event| !matches!(event, Event::Timer(Timer::Election)));
     }
 
-    /// Something has to come of it within this span.
+    /// Restarts the election timer with this timeout.
     pub(super) fn expect(&mut self, span: Nanos, ctx: &mut Ctx<'_, Member>) {
         self.cancel_election(ctx);
         self.timer = Some(ctx.set_timer(span, Timer::Election));
@@ -60,7 +60,7 @@ impl Controller {
         self.expect(ROUND + u64::from(more), ctx);
     }
 
-    /// Asks whether it would be elected.
+    /// Starts a pre-vote.
     pub(super) fn stand(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.leader = None;
         if self.plan.controllers.len() == 1 {
@@ -74,7 +74,7 @@ impl Controller {
         self.round(ctx);
     }
 
-    /// Begins an epoch, and votes for itself.
+    /// Starts a new epoch as a candidate, and votes for itself.
     pub(super) fn campaign(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.epoch += 1;
         (self.state, self.voted) = (State::Candidate, Some(self.me));
@@ -84,7 +84,7 @@ impl Controller {
         self.round(ctx);
     }
 
-    /// Another epoch has begun: it follows whoever leads there, once it knows.
+    /// Becomes a follower in `epoch`, without a known leader.
     fn adopt(&mut self, epoch: u32, ctx: &mut Ctx<'_, Member>) {
         if self.state == State::Active {
             self.answers.clear();
@@ -108,7 +108,7 @@ impl Controller {
     ) {
         let complete = last >= self.last();
         if pre {
-            // Who hears a leader wants no other.
+            // A controller that still has a leader refuses pre-votes.
             let granted = complete && epoch >= self.epoch && self.leader.is_none();
             return ctx.send(from, say(Kafka::Voted { pre, epoch: self.epoch, granted }));
         }
@@ -147,7 +147,7 @@ impl Controller {
         }
     }
 
-    /// It is the active controller now.
+    /// Becomes the active controller.
     fn lead(&mut self, ctx: &mut Ctx<'_, Member>) {
         ctx.notable(|| Text::new("kafka-active").with("epoch", self.epoch));
         (self.state, self.leader) = (State::Active, Some(self.me));
@@ -164,7 +164,7 @@ impl Controller {
         ctx.set_timer(self.plan.config.session, Timer::Session(self.epoch));
     }
 
-    /// Whether a majority still asks for records; who does not is told again who leads.
+    /// Steps down unless a majority has fetched recently, and resends `BeginQuorumEpoch` to silent voters.
     pub(super) fn check(&mut self, epoch: u32, ctx: &mut Ctx<'_, Member>) {
         if self.state != State::Active || self.epoch != epoch {
             return;
@@ -192,7 +192,7 @@ impl Controller {
         self.fetch(ctx);
     }
 
-    /// Asks for what comes after all that it has on its disk.
+    /// Fetches the records after the end of the local log.
     pub(super) fn fetch(&mut self, ctx: &mut Ctx<'_, Member>) {
         if let Some(leader) = self.leader.filter(|leader| *leader != self.me) {
             let (last, end) = self.last();
@@ -233,7 +233,8 @@ impl Controller {
         }
     }
 
-    /// Somebody asks for records from a place on: a voter has all before it on its disk.
+    /// Handles a metadata fetch. A voter's fetch offset acknowledges that all earlier records are on its
+    /// disk.
     pub(super) fn serve(
         &mut self,
         from: NodeId,
@@ -262,7 +263,7 @@ impl Controller {
         self.wake(ctx);
     }
 
-    /// Answers those for whom there is something, or who have waited for long enough.
+    /// Answers the waiting fetches that have new records or a new high watermark, or that have timed out.
     pub(super) fn wake(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (end, now) = (self.log.len() as u64, ctx.elapsed());
         for parked in std::mem::take(&mut self.parked) {
@@ -276,7 +277,7 @@ impl Controller {
         }
     }
 
-    /// Writes records behind all others.
+    /// Appends records to the metadata log.
     pub(super) fn append(&mut self, records: Vec<Record>, ctx: &mut Ctx<'_, Member>) {
         for record in records {
             self.latest.apply(&record);
@@ -288,7 +289,8 @@ impl Controller {
         self.wake(ctx);
     }
 
-    /// What a majority has is committed, once that includes something of this epoch.
+    /// Advances the high watermark to the offset that a majority has, provided that it covers a record of the
+    /// current epoch.
     pub(super) fn advance(&mut self, ctx: &mut Ctx<'_, Member>) {
         let mut ends: Vec<u64> = self.heard.values().map(|(end, _)| *end).collect();
         ends.push(self.durable);
@@ -323,5 +325,5 @@ impl Controller {
     }
 }
 
-/// Those who have voted for somebody.
+/// The controllers that have granted a vote.
 pub type Votes = Set<NodeId>;

@@ -11,7 +11,7 @@ use super::message::Kafka;
 use super::storage::exit_on_full_disk;
 use super::{Member, Timer};
 
-/// Something for the thread to handle.
+/// An event for the Raft thread to handle.
 #[derive(Clone, Debug)]
 pub(super) enum Event {
     Message(NodeId, Kafka),

@@ -1,5 +1,5 @@
-//! A reader of the results: it reads all of them from the start, and where it wants committed ones, it skips what was aborted
-//! (`KafkaConsumer` with isolation.level, `CompletedFetch`).
+//! A consumer of the results topic, which reads from the first offset. With `read_committed`, it skips the
+//! records of aborted transactions (`KafkaConsumer` with isolation.level, `CompletedFetch`).
 
 use std::sync::Arc;
 
@@ -16,15 +16,15 @@ use super::{Isolation, Member, Plan, Timer, first_request_number, say, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
-/// A partition of the results.
+/// The reader's position in one result partition.
 #[derive(Clone, Debug, Default)]
 struct Line {
-    /// It has all before this offset, and the epoch of the last record.
+    /// The next offset to fetch. `last` is the leader epoch of the record before it.
     until: u64,
     last: Option<u32>,
-    /// Producers whose next records were aborted.
+    /// Producers whose records are skipped until their abort marker.
     aborted: Set<u64>,
-    /// Of the partition whose results are here: it has got those of all records before this one.
+    /// The input offset after the furthest record whose result has been read.
     done: Option<u64>,
 }
 
@@ -32,18 +32,18 @@ struct Line {
 #[derive(Clone, Debug)]
 pub struct Reader {
     plan: Arc<Plan>,
-    /// Which results it wants.
+    /// The reader's isolation level.
     pub isolation: Isolation,
     known: Known,
     lines: Map<u32, Line>,
-    /// Its requests that are under way, by broker.
+    /// The ids of the fetch requests in flight, by broker.
     asked: Map<u32, u64>,
     numbers: u64,
-    /// Results that it got in this life.
+    /// The number of results read since this process started.
     pub got: u64,
-    /// Of those, second results of the same record.
+    /// How many of those results were duplicates for the same input record.
     pub again: u64,
-    /// What it got in the latest event: partition and results.
+    /// The batches read in the latest event, with their partitions.
     pub latest: Vec<(u32, Batch)>,
 }
 
@@ -69,7 +69,7 @@ impl Reader {
         self.lines.keys().copied()
     }
 
-    /// Asks each broker for more of what it leads, where it is not asked already.
+    /// Fetches from each leader that has no request in flight.
     fn fetch(&mut self, ctx: &mut Ctx<'_, Member>) {
         for broker in 0..self.plan.brokers {
             if self.asked.contains_key(&broker) {
@@ -119,7 +119,7 @@ impl Reader {
             return;
         };
         if let Some((_, end)) = piece.parts {
-            // What it had read is gone.
+            // The leader's log has lost records that were already read.
             *line = Line { until: end.min(line.until), done: line.done, ..Line::default() };
             return;
         }

@@ -1,4 +1,5 @@
-//! A consumer's place in its group: it joins when it polls, and heartbeats while it works (`ConsumerCoordinator`).
+//! The consumer's side of group membership. It joins during a poll, and sends heartbeats in the background
+//! while it processes records (`ConsumerCoordinator`).
 
 use std::sync::Arc;
 
@@ -12,34 +13,34 @@ use super::message::{Kafka, Owned, Standing};
 use super::producer::BACKOFF;
 use super::{Member, REQUEST, Sharing, Timer, say};
 
-/// A JoinGroup request times out this long after the longest possible rebalance, max.poll.interval.ms.
+/// A `JoinGroup` request times out this long after the longest possible rebalance, max.poll.interval.ms.
 const JOIN_GRACE: Nanos = 5 * SECOND;
 
-/// Whether it is in the group.
+/// A consumer's membership state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// It is not, and what it has counts for nothing.
+    /// Not a member, so any earlier assignment is void.
     Out,
-    /// It waits for its share.
+    /// Waiting for an assignment.
     Joins,
-    /// It is.
+    /// A member of the group.
     In,
 }
 
-/// A place in a group.
+/// A consumer's group membership.
 #[derive(Clone, Debug)]
 pub struct Seat {
-    /// The generation in which it got its share.
+    /// The latest generation that the consumer has joined.
     pub generation: u32,
     /// The generation of the partitions that it reads. It lags behind `generation` during a rebalance.
     pub(super) assigned_in: u32,
-    /// Whether it is in the group.
+    /// The membership state.
     pub place: Place,
-    /// It has to join when it polls next.
+    /// Whether the consumer must rejoin at its next poll.
     again: bool,
-    /// The broker that it last told something.
+    /// The broker that got the last group request.
     asked: NodeId,
-    /// What it gets when it polls next.
+    /// A new assignment, which takes effect at the next poll.
     given: Option<Arc<[u32]>>,
     /// When it last polled (ns of elapsed time).
     polled: Nanos,
@@ -75,7 +76,7 @@ impl Consumer {
         }
     }
 
-    /// The connection to a broker broke, from which it may have waited for its share.
+    /// Handles a lost connection to a broker, which may be the coordinator.
     pub(super) fn left_alone(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         if self.seat.as_ref().is_some_and(|seat| seat.asked == peer) {
             self.without(ctx);
@@ -86,7 +87,8 @@ impl Consumer {
         self.lines.keys().copied().collect()
     }
 
-    /// Does what its group wants of it before it polls; whether it may go on reading.
+    /// Applies a new assignment and rejoins if necessary, before a poll. Returns whether the consumer may
+    /// keep reading.
     pub(super) fn attend(&mut self, ctx: &mut Ctx<'_, Member>) -> bool {
         let now = ctx.elapsed();
         let Some(seat) = &mut self.seat else { return true };
@@ -108,7 +110,7 @@ impl Consumer {
             self.tell(Kafka::ServerBeat(self.has()), ctx);
             return self.reads();
         }
-        // Once all have joined, nobody may note offsets of this generation any more.
+        // Commit now, because this generation's commits are rejected once all members have rejoined.
         if !out && !self.lines.is_empty() {
             self.note_offsets(ctx);
         }
@@ -119,13 +121,13 @@ impl Consumer {
         self.reads()
     }
 
-    /// With the eager protocol nobody reads until all have joined.
+    /// Whether the consumer may read. In the eager protocol, it may not while it is rejoining.
     fn reads(&self) -> bool {
         let joins = self.seat.as_ref().is_some_and(|seat| seat.place == Place::Joins);
         !(joins && self.plan.config.sharing == Sharing::Eager)
     }
 
-    /// It has these partitions from now on.
+    /// Switches to a new assignment.
     fn get(&mut self, given: &[u32], ctx: &mut Ctx<'_, Member>) {
         let loses = self.lines.keys().any(|partition| !given.contains(partition));
         if loses {
@@ -139,14 +141,14 @@ impl Consumer {
         if new > 0 {
             self.settle(ctx);
         }
-        // What it gave up can go to somebody else once it has said so.
+        // Rejoin to report the revoked partitions, so that they can be reassigned.
         if let Some(seat) = self.seat.as_mut().filter(|_| loses && self.plan.config.sharing != Sharing::Eager)
         {
             seat.again = true;
         }
     }
 
-    /// What the coordinator says.
+    /// Handles a response from the group coordinator.
     pub(super) fn seated(&mut self, message: Kafka, ctx: &mut Ctx<'_, Member>) {
         let Some(seat) = &mut self.seat else { return };
         match message {
@@ -178,7 +180,7 @@ impl Consumer {
         }
     }
 
-    /// The group goes on without it: what it has belongs to others.
+    /// Handles being removed from the group: the assignment is void, and the consumer must rejoin.
     pub(super) fn expelled(&mut self, ctx: &mut Ctx<'_, Member>) {
         if let Some(seat) = &mut self.seat {
             (seat.place, seat.again, seat.given) = (Place::Out, true, None);
@@ -186,7 +188,7 @@ impl Consumer {
         }
     }
 
-    /// Its coordinator is gone, or is another one.
+    /// Looks up the coordinator again because it has failed or moved, and retries a pending join.
     pub(super) fn without(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.known.refresh(&self.plan, ctx);
         if let Some(seat) = self.seat.as_mut().filter(|seat| seat.place == Place::Joins) {
@@ -195,7 +197,8 @@ impl Consumer {
         }
     }
 
-    /// A heartbeat, which does not wait for the next poll. Who has not polled for too long leaves.
+    /// Sends a heartbeat, independently of polling. A consumer that has exceeded max.poll.interval.ms leaves
+    /// the group instead.
     pub(super) fn heartbeat(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, config) = (ctx.elapsed(), &self.plan.config);
         let server = config.sharing == Sharing::Server;
@@ -212,7 +215,7 @@ impl Consumer {
         if seat.place == Place::Joins
             && Some(seat.asked) != self.known.leader(self.plan.offsets()).map(NodeId)
         {
-            // Another broker coordinates the group by now.
+            // The coordinator has moved to another broker.
             return self.without(ctx);
         }
         if seat.place == Place::Joins && now - seat.joins_since > REQUEST.max(slow + JOIN_GRACE) {
@@ -225,7 +228,7 @@ impl Consumer {
         }
     }
 
-    /// Whom it asks about the group.
+    /// The group coordinator, according to the cached metadata.
     pub(super) fn coordinator(&self) -> Option<NodeId> {
         self.known.leader(self.plan.offsets()).map(NodeId)
     }

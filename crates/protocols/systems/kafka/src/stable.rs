@@ -1,19 +1,19 @@
-//! What a replica knows of the transactions in its log: which are open, how the others ended, and up to where all is decided
-//! (`ProducerStateManager`).
+//! A replica's index of the transactions in its log. It tracks open transactions and the outcomes of finished
+//! ones, which determine the last stable offset (`ProducerStateManager`).
 
 use netsplit_sim::small::Map;
 
 use super::log::Batch;
 use netsplit_parts::chunked::Chunked;
 
-/// A transaction that has ended, as one partition has it.
+/// A finished transaction in one partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ended {
-    /// Whose it was.
+    /// The producer id.
     pub producer: u64,
-    /// Where its first record is.
+    /// The offset of its first record.
     pub first: u64,
-    /// Where its marker is.
+    /// The offset of its marker.
     pub marker: u64,
     /// Whether it was committed.
     pub commit: bool,
@@ -22,14 +22,14 @@ pub struct Ended {
 /// The transactions of a log.
 #[derive(Clone, Debug, Default)]
 pub struct Transactions {
-    /// The open ones, by producer: where the first record is, and the producer's epoch.
+    /// The open transactions by producer id: first offset and producer epoch.
     pub open: Map<u64, (u64, u32)>,
-    /// The others, in the order of their markers.
+    /// The finished transactions, in the order of their markers.
     ended: Chunked<Ended>,
 }
 
 impl Transactions {
-    /// Takes in the next record or marker of a transaction.
+    /// Applies the next transactional batch or marker.
     pub(super) fn learn(&mut self, batch: &Batch) {
         let producer = batch.producer;
         let Some(commit) = batch.marker() else {
@@ -41,14 +41,15 @@ impl Transactions {
         }
     }
 
-    /// Up to where all is decided and committed, with this high watermark.
+    /// The last stable offset for this high watermark.
     pub(super) fn stable(&self, high: u64) -> u64 {
         let recent =
             self.ended.iter().rev().take_while(|ended| ended.marker >= high).map(|ended| ended.first);
         self.open.values().map(|(first, _)| *first).chain(recent).fold(high, u64::min)
     }
 
-    /// Whether a producer's transaction of this epoch has records here that readers of committed ones do not get yet.
+    /// Whether a producer's transaction of this epoch has records here that are still hidden from
+    /// `read_committed` readers.
     #[must_use]
     pub fn withholds(&self, producer: u64, epoch: u32, high: u64) -> bool {
         let mut recent = self.ended.iter().rev().take_while(|ended| ended.marker >= high);
@@ -56,12 +57,13 @@ impl Transactions {
             || recent.any(|ended| ended.producer == producer)
     }
 
-    /// Those that were aborted and have records or a marker from an offset on.
+    /// The aborted transactions whose markers are at or after an offset.
     pub fn aborted(&self, from: u64) -> impl Iterator<Item = &Ended> {
         self.ended.iter().rev().take_while(move |ended| ended.marker >= from).filter(|ended| !ended.commit)
     }
 
-    /// What became of a record: whether it was committed; nothing as long as that is open.
+    /// Whether a batch's transaction committed, or `None` while it is open. A batch outside any transaction
+    /// counts as committed.
     #[must_use]
     pub fn fate(&self, batch: &Batch) -> Option<bool> {
         if !batch.transactional() {
@@ -72,7 +74,7 @@ impl Transactions {
         own.map(|ended| ended.commit)
     }
 
-    /// About how many bytes a copy takes.
+    /// The approximate size of a clone, in bytes.
     pub(super) fn heap(&self) -> usize {
         self.ended.heap() + 32 * self.open.len()
     }
@@ -105,7 +107,7 @@ mod tests {
         let fates: Vec<_> = log.iter().map(|batch| log.transactions.fate(batch)).collect();
         assert_eq!((fates[0], fates[1], fates[3]), (Some(false), Some(true), Some(true)));
         assert!(log.transactions.aborted(0).map(|ended| (ended.producer, ended.first)).eq([(one, 0)]));
-        // Where the last marker is not committed yet, its transaction counts as open.
+        // A transaction counts as open until its marker is below the high watermark.
         log.high = 4;
         assert_eq!(log.stable(), 0);
         log.truncate(3);

@@ -1,15 +1,15 @@
-//! A partition as a strip: what a replica or a consumer has of it.
+//! Draws a replica's log or a consumer's position as a strip of offset ranges.
 
 use netsplit_sim::small;
 use netsplit_sim::view::KeyRange;
 
 use super::Log;
 
-/// So many offsets fit into a strip: the last ones.
+/// The number of most recent offsets that a strip shows.
 const WINDOW: u64 = 500;
 
-/// The last records of a log, cut where an epoch begins, at the high watermark, and at the offset before which the group is done,
-/// where that is known. What is not committed is dashed.
+/// The tail of a log, split at each leader epoch, at the high watermark, and at the group's committed offset
+/// `done` if that is known. Uncommitted records are dashed.
 #[must_use]
 pub fn replica(log: &Log, done: Option<u64>) -> Vec<KeyRange> {
     let (end, high) = (log.end(), log.high);
@@ -26,7 +26,8 @@ pub fn replica(log: &Log, done: Option<u64>) -> Vec<KeyRange> {
     cuts.windows(2).filter(|pair| pair[0] < pair[1] && pair[1] <= end).map(part).collect()
 }
 
-/// The last records that a consumer has, up to `until`. Those from `next` on it has not taken on yet: they are dashed.
+/// The latest records that a consumer has fetched, up to `until`. Those from `next` on have not been polled
+/// yet, and are dashed.
 #[must_use]
 pub fn read(next: u64, until: u64, hue: u32) -> Vec<KeyRange> {
     let from = until.saturating_sub(WINDOW).min(next);

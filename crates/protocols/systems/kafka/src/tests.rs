@@ -23,17 +23,19 @@ fn baseline() -> SetupBuilder {
 }
 
 fn calm() -> Workload {
-    // Longer than a fetch waits, and no multiple of it: a follower's next one is there when a record comes.
+    // Longer than a fetch's maximum wait and not a multiple of it, so that a follower's fetch is waiting when
+    // a record arrives.
     let think = Distribution::Constant(700 * MILLISECOND);
     Workload { clients: 1, arrivals: Arrivals::Closed, think, keys: 2, ..Workload::default() }
 }
 
-/// So many records a second.
+/// An open workload of `rate` records per second.
 fn steady(rate: f64) -> Workload {
     Workload { clients: 2, arrivals: Arrivals::Open, rate, timeout: 5 * SECOND, ..Workload::default() }
 }
 
-/// How long records took, and whether each was acknowledged; notes that deserve a stop; and invariants that broke.
+/// Each write's latency and whether it was acknowledged, the ids of notable events, and the violated
+/// invariants.
 fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<(Nanos, bool)>, Vec<&'static str>, Vec<&'static str>) {
     let (mut all, mut began, mut took) = (Vec::new(), Vec::new(), Vec::new());
     let (mut notes, mut breaches) = (Vec::new(), Vec::new());
@@ -69,7 +71,7 @@ fn a_write_costs_the_clients_hop_and_the_way_to_the_slowest_in_sync_replica() {
         println!("acks={acks}: {took:?}");
         assert!(took.len() > 5 && took.iter().all(|took| *took == (linger + trips * TRIP, true)), "{took:?}");
         assert!(breaches.is_empty());
-        // The record and its answer; the followers' fetches return with it and come again.
+        // Count the produce requests and responses, but not the two followers' fetches and responses.
         let first = REQUESTS.len() as u8;
         let label = |label: u8| label.checked_sub(first).map_or("", |at| Kafka::KINDS[usize::from(at)].label);
         let counted = ["Produce", "Produce answer"];
@@ -79,7 +81,7 @@ fn a_write_costs_the_clients_hop_and_the_way_to_the_slowest_in_sync_replica() {
         };
         assert_eq!(of(&counted), took.len() * (messages - 4), "acks={acks}");
     }
-    // A follower that is 200 ms further away holds up every write, and stays in sync.
+    // A follower with a round trip that is 200 ms longer delays every write, but stays in the ISR.
     let mut setup = baseline()
         .nodes(3)
         .params(&[("consumers", Value::Int(0)), ("partitions", Value::Int(1))])
@@ -95,7 +97,7 @@ fn a_write_costs_the_clients_hop_and_the_way_to_the_slowest_in_sync_replica() {
     let mut sim = engine::run_with_faults(cluster(&setup), &[], 60 * SECOND);
     let (took, ..) = seen(&mut sim);
     let slow = linger + 4 * TRIP + 200 * MILLISECOND;
-    // The first record comes before its first fetch.
+    // The first record arrives before that follower's first fetch.
     assert!(took.len() > 40 && took[1..].iter().all(|took| *took == (slow, true)), "{took:?}");
     assert!((engine::metric(&sim, "smallest_isr") - 3.0).abs() < 0.1);
 }
@@ -129,7 +131,8 @@ fn another_leader_stands_within_the_session_and_nothing_acknowledged_is_lost() {
     }
 }
 
-/// A group of three consumers on four partitions, which a fourth one joins at 10 s while the second one works on a record.
+/// A group of three consumers on four partitions. A fourth joins at 10 s, while the second is busy with a
+/// slow record.
 fn busy(sharing: &'static str) -> Setup {
     let params =
         [("sharing", Value::Choice(sharing)), ("partitions", Value::Int(4)), ("consumers", Value::Int(4))];
@@ -180,7 +183,7 @@ fn groups_stay_consistent_whatever_becomes_of_their_members() {
         setup.seed = seed;
         let kinds = &["crash", "pause", "cut", "latency"];
         let chaos = RandomFaults { kinds, rate: 0.7, max_at_once: 2, period: 4 * SECOND..25 * SECOND };
-        // Of all but the controllers.
+        // The faults affect brokers and consumers, but not controllers.
         let faults = chaos.generate(seed, (0..3).chain(6..10));
         let mut sim = engine::run_with_faults(cluster(&setup), &faults, 30 * SECOND);
         let before = engine::metric(&sim, "processed");
@@ -194,7 +197,7 @@ fn groups_stay_consistent_whatever_becomes_of_their_members() {
     }
 }
 
-/// What random faults lead to: records acknowledged, and invariants that broke.
+/// Runs random faults, and returns the number of acknowledged records and the violated invariants.
 fn storm(seed: u64, params: &[(&str, Value)]) -> (usize, Vec<&'static str>) {
     let all = [("lag", Value::Duration(2 * SECOND)), ("session", Value::Duration(2 * SECOND))];
     let params: Vec<(&str, Value)> = all.into_iter().chain(params.iter().cloned()).collect();

@@ -1,5 +1,6 @@
-//! What a leader does with records and offsets of a transaction: before the first of them it has the transaction's coordinator note
-//! the partition (`AddPartitionsToTxnManager`), and it writes the markers.
+//! A leader's part in transactions. Before it accepts a transaction's first write to a partition, it asks the
+//! coordinator to add that partition (`AddPartitionsToTxnManager`). It also writes the commit and abort
+//! markers.
 
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{MILLISECOND, Nanos};
@@ -26,7 +27,8 @@ pub struct Held {
 }
 
 impl Broker {
-    /// Whether the coordinator knows that this producer writes to a partition; until it does, the request is held.
+    /// Whether a transactional write can be handled now. If not, holds the request and asks the coordinator
+    /// to add the partition.
     pub(super) fn knows(
         &mut self,
         from: NodeId,
@@ -44,7 +46,7 @@ impl Broker {
         false
     }
 
-    /// Asks the coordinator for a request that is held.
+    /// Sends `AddPartitionsToTxn` for a held request.
     pub(super) fn verify(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
         let leader = self.image.partitions[self.plan.transactions() as usize].leader;
         let Some(held) = self.held.get_mut(&id) else { return };
@@ -68,7 +70,7 @@ impl Broker {
         }
     }
 
-    /// The coordinator's answer.
+    /// Handles the coordinator's response to `AddPartitionsToTxn`.
     pub(super) fn verified(&mut self, id: u64, code: Code, ctx: &mut Ctx<'_, Member>) {
         if matches!(code, Code::Concurrent | Code::NotLeader | Code::TooFew | Code::TooFewAfter) {
             ctx.set_timer(SOON, Timer::Verify(id));
@@ -90,7 +92,7 @@ impl Broker {
         ctx.send(from, say(answer));
     }
 
-    /// The connection to a broker broke, from which somebody may have waited for an answer.
+    /// Retries the verifications that were sent to a broker whose connection has failed.
     pub(super) fn unverified(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         for (id, _) in self.held.iter().filter(|(_, held)| held.asked == Some(peer.0)) {
             ctx.set_timer(SOON, Timer::Verify(*id));

@@ -1,4 +1,4 @@
-//! What nodes show of themselves, and what is measured of all of them.
+//! How Kafka's nodes are displayed, and the cluster-wide metrics.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::small;
@@ -19,17 +19,17 @@ use netsplit_parts::keyhash::kafka_murmur2;
 use netsplit_parts::measures;
 use netsplit_parts::names::{format_key, parse_key};
 
-/// Batches of a log that fit into a picture.
+/// The number of most recent batches drawn for a log.
 const CELLS: usize = 10;
-/// Partitions that brokers and consumers show as strips, by their labels.
+/// The labels of the partitions that brokers and consumers show as strips.
 const LOGS: [&str; 6] = ["kafka-p0", "kafka-p1", "kafka-p2", "kafka-p3", "kafka-p4", "kafka-p5"];
-/// So many partitions have bands on the time line.
+/// The number of partitions that get a band on the timeline.
 const BANDS: usize = 4;
 
 measures! {
-    /// What is measured of all nodes.
+    /// The cluster-wide metrics.
     pub struct Measured {
-        /// Records that the group has not noted as done.
+        /// Consumer lag: records after the group's committed offsets.
         lag: gauge(),
         /// Records above the high watermarks.
         uncommitted: gauge(),
@@ -41,15 +41,15 @@ measures! {
         acknowledged: total().in_chart("records"),
         /// Records processed.
         processed: total().in_chart("records"),
-        /// Records processed that had been processed before.
+        /// Records that were processed more than once.
         again: total(),
-        /// Records whose group has passed them by, and which nobody processed.
+        /// Records below the committed offset that no consumer processed.
         skipped: total(),
-        /// Results that readers got.
+        /// Results that readers have received.
         results: total(),
-        /// Of those, second ones of the same record.
+        /// Duplicate results that readers have received.
         results_again: total(),
-        /// Results that readers of committed ones do not get yet.
+        /// Results between the last stable offset and the high watermark.
         undecided: gauge(),
     }
 }
@@ -79,7 +79,7 @@ pub(super) fn broker(me: &Broker, look: &NodeStatus, detail: Detail) -> NodeView
         return view;
     }
     view.caption = localized("phrase-leads", &[("partitions", &leads)]);
-    // The stage has room for one log: the first.
+    // The stage has room for only one log, so show the first.
     if let Some((_, replica)) = me.replicas.iter().next().filter(|(first, _)| **first < me.plan.offsets()) {
         view.items.push(Item::Cells("kafka-log", cells(&replica.log)));
     }
@@ -232,7 +232,7 @@ pub(super) fn reader(me: &Reader, look: &NodeStatus, detail: Detail) -> NodeView
     view
 }
 
-/// All nodes, with what is known of the cluster.
+/// All nodes, with the newest metadata that any of them has.
 struct Seen<'a> {
     nodes: &'a [(usize, &'a Member)],
     up: &'a [bool],
@@ -251,7 +251,7 @@ impl<'a> Seen<'a> {
         self.nodes.iter().filter_map(|(_, member)| member.broker())
     }
 
-    /// Whether a partition has a leader that runs.
+    /// Whether a partition has a running leader.
     fn led(&self, partition: u32) -> bool {
         self.brokers().any(|broker| self.stands(broker, partition))
     }
@@ -261,7 +261,7 @@ impl<'a> Seen<'a> {
         leader == Some(broker.me) && self.up[broker.me as usize] && broker.stands(self.image)
     }
 
-    /// The records that a partition has: its leader's, or else those of whoever has most.
+    /// A partition's authoritative log: the leader's, or else the most up-to-date replica's.
     fn log(&self, partition: u32) -> Option<&'a Log> {
         let stands = |broker: &&Broker| self.stands(broker, partition);
         let of = |broker: &'a Broker| broker.replicas.get(&partition).map(|replica| &replica.log);
@@ -269,7 +269,7 @@ impl<'a> Seen<'a> {
         self.brokers().find(stands).and_then(of).or_else(all)
     }
 
-    /// Who coordinates the group.
+    /// The running group coordinator with the highest leader epoch.
     fn coordinator(&self) -> Option<&'a Broker> {
         let offsets = self.plan.offsets();
         let leads = |broker: &&Broker| self.up[broker.me as usize] && broker.leads(offsets);
@@ -277,7 +277,7 @@ impl<'a> Seen<'a> {
         self.brokers().filter(leads).max_by_key(epoch)
     }
 
-    /// Who reads what, and who waits for whom.
+    /// Adds the group's assignment to the view, and the members that a rebalance is waiting for.
     fn group(&self, view: &mut ClusterView) {
         let Some(group) = self.coordinator().map(|broker| &broker.group).filter(|group| group.generation > 0)
         else {
@@ -316,7 +316,7 @@ impl<'a> Seen<'a> {
         }
     }
 
-    /// What becomes of the results, where there are some.
+    /// Fills in the metrics about results, if consumers write any.
     fn results(&self, measured: &mut Measured) {
         if !self.plan.config.results() {
             return;
@@ -329,7 +329,8 @@ impl<'a> Seen<'a> {
         measured.undecided = logs.map(|log| (log.high - log.stable()) as f64).sum();
     }
 
-    /// Of a partition: records processed, processed again, and passed by before an offset.
+    /// Counts a partition's records that were processed, processed again, and skipped below the offset
+    /// `before`.
     fn processed(&self, partition: u32, before: u64) -> (u64, u64, u64) {
         let consumers = self.nodes.iter().filter_map(|(_, member)| member.consumer());
         let spans = consumers.filter_map(|consumer| consumer.done.get(&partition));
@@ -426,9 +427,9 @@ impl Overview for Member {
         })
     }
 
-    /// The records of each key, in the order of its partition. What a living broker has and its leader has not may be given up
-    /// yet: those keys' values are a replica of their own. While it has no leader and a broker is down, nothing
-    /// can be said: that one's disk may have more.
+    /// The records of each key, in partition order. If a running follower diverges from its leader, its last
+    /// record is reported as a separate replica, because it may still be truncated. Reports nothing while a
+    /// partition has no leader and a broker is down, because that broker's disk may hold more records.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let Some(seen) = Seen::new(nodes, up) else { return StoredData::default() };
         let down = seen.brokers().any(|broker| !up[broker.me as usize]);

@@ -1,4 +1,4 @@
-//! What must hold whatever fails, checked by an observer who sees every node.
+//! Kafka's invariants, checked by an observer that sees every node.
 
 use std::sync::Arc;
 
@@ -12,23 +12,25 @@ use super::seat::Place;
 use super::{Batch, Broker, Image, Log, Member, Partition, Reader, Replica, coordinator};
 use netsplit_parts::host::AsServer;
 
-/// Watches the nodes, event by event.
+/// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// Who led each partition in each epoch.
+    /// The leader of each partition and leader epoch.
     leaders: Map<(u32, u32), u32>,
-    /// Of each partition: consumers have got all before this offset, and the epoch of the last record.
+    /// By partition: the furthest offset that consumers have fetched, and the leader epoch of the last
+    /// record.
     read: Map<u32, (u64, u32)>,
-    /// Up to where each partition was looked through, the epoch of the last record, and what came next of each producer.
+    /// By partition: the offset up to which `once` has checked, and the last record's leader epoch. `next`
+    /// has each producer's expected epoch and sequence number.
     looked: Map<u32, (u64, u32)>,
     next: Map<(u32, u64), (u32, u32)>,
-    /// Up to where the results in each partition were looked through, the epoch of the last one, and the offset of the record whose
-    /// result comes next.
+    /// By result partition: the offset up to which `exactly_once` has checked, the last record's leader
+    /// epoch, and the input offset whose result is expected next.
     results: Map<u32, (u64, u32, Option<u64>)>,
     told: [bool; 9],
 }
 
-/// The newest state of the cluster that anybody knows.
+/// The newest metadata that any node has.
 pub(super) fn newest<'a>(members: impl Iterator<Item = &'a Member>) -> Option<&'a Image> {
     let image = |member: &'a Member| match member {
         Member::Broker(broker) => Some(&broker.image),
@@ -39,7 +41,7 @@ pub(super) fn newest<'a>(members: impl Iterator<Item = &'a Member>) -> Option<&'
 }
 
 impl Broker {
-    /// Whether what it has in memory is what it was registered with.
+    /// Whether this process has caught up and is the one registered in `image`.
     pub(super) fn stands(&self, image: &Image) -> bool {
         self.works && self.registration == Some(image.brokers[self.me as usize].epoch)
     }
@@ -50,7 +52,7 @@ fn same(a: &Log, b: &Log, until: u64) -> bool {
     a.end() >= until && last.is_none_or(|last| a.epoch_at(last) == b.epoch_at(last))
 }
 
-/// What the watch looks at: the leader of a partition, as the controllers have it.
+/// A partition's leader according to the newest metadata, with its replica.
 struct Led<'a> {
     partition: u32,
     said: &'a Arc<Partition>,
@@ -59,7 +61,7 @@ struct Led<'a> {
 }
 
 impl Watch {
-    /// `in_sync`: each member of the ISR that the controllers have recorded has all below the leader's high watermark.
+    /// `in_sync`: every member of the recorded ISR has all records below the leader's high watermark.
     fn in_sync<'a>(
         led: &Led<'_>,
         image: &Image,
@@ -79,7 +81,7 @@ impl Watch {
         Some(Violation::new("in_sync", &[led.node as usize, lacks as usize], text))
     }
 
-    /// `reads_stay`: a new leader has all that consumers have read.
+    /// `reads_stay`: a new leader has every record that consumers have read.
     fn reads_stay(&mut self, led: &Led<'_>) -> Option<Violation> {
         let (until, epoch) = *self.read.get(&led.partition)?;
         let log = &led.replica.log;
@@ -92,12 +94,12 @@ impl Watch {
         Some(Violation::new("reads_stay", &[led.node as usize], text))
     }
 
-    /// `once`: committed records of a producer are there once, in its order.
+    /// `once`: a producer's committed records appear once each, in sequence order.
     fn once(&mut self, led: &Led<'_>) -> Option<Violation> {
         let log = &led.replica.log;
         let (mut from, epoch) = self.looked.get(&led.partition).copied().unwrap_or_default();
         if from > 0 && log.epoch_at(from - 1) != Some(epoch) {
-            // Records are gone: it begins again.
+            // The log has lost records that were already checked, so start over.
             self.next.retain(|(partition, _), _| *partition != led.partition);
             from = 0;
         }
@@ -119,12 +121,12 @@ impl Watch {
         Some(Violation::new("once", &[led.node as usize], text))
     }
 
-    /// `exactly_once`: of the results that count, each record has one, in the records' order.
+    /// `exactly_once`: each input record has exactly one committed result, in input order.
     fn exactly_once(&mut self, led: &Led<'_>, source: u32) -> Option<Violation> {
         let (log, stable) = (&led.replica.log, led.replica.log.stable());
         let (mut from, epoch, mut next) = self.results.get(&led.partition).copied().unwrap_or_default();
         if from > 0 && log.epoch_at(from - 1) != Some(epoch) {
-            // Results are gone: it begins again.
+            // The log has lost results that were already checked, so start over.
             (from, next) = (0, None);
         }
         if stable <= from {
@@ -146,8 +148,8 @@ impl Watch {
         Some(Violation::new("exactly_once", &[led.node as usize], text))
     }
 
-    /// `read_committed`: nobody gets a result before its transaction is committed; and `all_at_once`: who gets one gets all others
-    /// of its transaction as well.
+    /// `read_committed`: no reader gets a result before its transaction commits. `all_at_once`: once a reader
+    /// gets one result, all other results of that transaction are readable too.
     fn whole<'a>(who: NodeId, me: &Reader, log: impl Fn(u32) -> Option<&'a Log>) -> [Option<Violation>; 2] {
         let (mut early, mut part) = (None, None);
         for (partition, batch) in me.latest.iter().filter(|(_, batch)| batch.transactional()) {
@@ -180,7 +182,7 @@ impl Watch {
         })
     }
 
-    /// `offsets_rise`: what the group has noted as done stays done.
+    /// `offsets_rise`: the group's committed offsets never move backward.
     fn offsets_rise(me: &Broker) -> Option<Violation> {
         let (partition, from, to) = me.back?;
         let text = Text::new("breach-kafka-back").with("partition", format!("p{partition}"));
@@ -205,7 +207,7 @@ impl Watch {
         Some(Violation::new("one_reader", &[who.index(), other], text.with("generation", seat.assigned_in)))
     }
 
-    /// Each is told once.
+    /// Reports only the first violation of each invariant.
     fn tell(&mut self, which: usize, breach: Option<Violation>) -> Option<Violation> {
         breach.filter(|_| !std::mem::replace(&mut self.told[which], true))
     }

@@ -1,5 +1,5 @@
-//! What a consumer writes: a result of each record that it processes; and with transactions all that it got by one poll counts with
-//! the offsets after it, or not at all (`TransactionManager`).
+//! The producer inside a consumer, which writes one result for each processed record. With transactions, the
+//! results of a poll and its offsets commit atomically (`TransactionManager`).
 
 use std::sync::Arc;
 
@@ -15,40 +15,40 @@ use super::message::{Code, Kafka, Pile};
 use super::producer::BACKOFF;
 use super::{Commits, Member, Timer, say};
 
-/// What a writer waits for, besides its results.
+/// The transaction request that a writer is waiting on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Step {
-    /// Nothing.
+    /// None, so the writer can send results.
     #[default]
     Writes,
-    /// An epoch of its own.
+    /// `InitProducerId`, which assigns a new producer epoch.
     Begins,
-    /// Its offsets are to be in the transaction.
+    /// `TxnOffsetCommit`, which adds the offsets to the transaction.
     Notes,
-    /// The transaction is to be committed, or aborted.
+    /// `EndTxn`, which commits (`true`) or aborts the transaction.
     Ends(bool),
 }
 
-/// The part of a consumer that writes.
+/// The producer with which a consumer writes its results.
 #[derive(Clone, Debug, Default)]
 pub struct Writer {
-    /// Its producer's id.
+    /// The producer id.
     producer: u64,
-    /// That one's epoch.
+    /// The producer epoch.
     pub epoch: u32,
-    /// What it waits for.
+    /// The pending transaction request.
     pub step: Step,
-    /// Its transaction has records.
+    /// Whether the current transaction has written any records.
     pub open: bool,
-    /// In each partition its epoch there, and the next sequence number.
+    /// The producer epoch and next sequence number for each partition.
     next: Map<u32, (u32, u32)>,
-    /// Results under way, by request: the broker, and what there is.
+    /// The results in flight by request id, with the broker that they were sent to.
     flights: Map<u64, (u32, Pile)>,
-    /// What has to be sent again.
+    /// The results that await a retry.
     again: Vec<Pile>,
-    /// The latest request about the transaction, and whom it asked.
+    /// The id of the latest transaction request, and the broker that it was sent to.
     asked: (u64, Option<u32>),
-    /// The transaction cannot be committed any more.
+    /// Whether a write has failed, so that the transaction must abort.
     spoilt: bool,
 }
 
@@ -69,7 +69,7 @@ impl Writer {
         self.flights.iter().map(|(number, (broker, _))| (*broker, *number))
     }
 
-    /// A new epoch: sequence numbers begin again.
+    /// Starts a new producer epoch, which resets the sequence numbers.
     fn renew(&mut self, epoch: u32) {
         (self.epoch, self.open, self.spoilt, self.step) = (epoch, false, false, Step::Writes);
         self.next.clear();
@@ -79,24 +79,25 @@ impl Writer {
 }
 
 impl Consumer {
-    /// It has an id under which it writes, or needs none.
+    /// Whether the producer is initialized, or the consumer needs none.
     pub(super) fn may_write(&self) -> bool {
         self.writer.as_ref().is_none_or(|writer| writer.step != Step::Begins)
     }
 
-    /// Up to where it is done.
+    /// The offsets to commit: the current position in each partition.
     pub(super) fn offsets(&self) -> Arc<[(u32, u64)]> {
         let offset = |(partition, line): (&u32, &Line)| Some((*partition, line.next?));
         self.lines.iter().filter_map(offset).collect()
     }
 
-    /// How many parts of a batch it works on at once: with results one, so that each partition's are written as soon as they
-    /// are there.
+    /// How many of a poll's partitions are processed in one step. A consumer that writes results takes one at
+    /// a time, so that it can send each partition's results as soon as they are ready.
     pub(super) fn at_once(&self) -> usize {
         if self.writer.is_some() { self.batch.len().min(1) } else { self.batch.len() }
     }
 
-    /// A life begins: whatever it wrote before in a transaction that is open is aborted (`initTransactions`).
+    /// Initializes the producer of a new process. With transactions, this aborts any that the previous
+    /// process left open (`initTransactions`).
     pub(super) fn begin_writing(&mut self, ctx: &mut Ctx<'_, Member>) {
         let transactional = self.plan.config.transactional();
         let Some(writer) = &mut self.writer else { return };
@@ -108,7 +109,7 @@ impl Consumer {
         }
     }
 
-    /// Asks for what it waits for.
+    /// Sends the transaction request for the current step.
     fn ask(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (number, offsets) = (self.number(), self.offsets());
         let generation = self.seat.as_ref().map(|seat| seat.generation);
@@ -132,14 +133,14 @@ impl Consumer {
         ctx.set_timer(BACKOFF * 50, Timer::Transact(number));
     }
 
-    /// It had no answer, or one that says: later.
+    /// Retries a transaction request after a timeout or a retriable error.
     pub(super) fn ask_again(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
         if self.writer.as_ref().is_some_and(|writer| writer.asked.0 == number) {
             self.ask(ctx);
         }
     }
 
-    /// A result of each record of a partition between two offsets.
+    /// Writes one result for each of a partition's records between two offsets.
     pub(super) fn write_result(&mut self, partition: u32, from: u64, to: u64, ctx: &mut Ctx<'_, Member>) {
         let into = self.plan.results(partition);
         let Some(writer) = self.writer.as_mut().filter(|writer| !writer.spoilt) else { return };
@@ -165,7 +166,7 @@ impl Consumer {
         }
     }
 
-    /// Sends a result again in a while.
+    /// Retries a result after a backoff.
     fn put_off(&mut self, pile: Pile, ctx: &mut Ctx<'_, Member>) {
         self.known.refresh(&self.plan, ctx);
         let Some(writer) = &mut self.writer else { return };
@@ -180,7 +181,7 @@ impl Consumer {
         again.into_iter().flatten().for_each(|pile| self.send_result(pile, ctx));
     }
 
-    /// What became of a result.
+    /// Handles the response to a write of results.
     pub(super) fn written(&mut self, number: u64, codes: &[(u32, Code)], ctx: &mut Ctx<'_, Member>) {
         let transactional = self.plan.config.transactional();
         let Some(writer) = &mut self.writer else { return };
@@ -189,7 +190,8 @@ impl Consumer {
             Code::Done => {}
             Code::Fenced | Code::OutOfOrder if transactional => writer.spoilt = true,
             Code::Fenced | Code::OutOfOrder => {
-                // Earlier results are gone there, with their sequence numbers: it goes on in a new epoch.
+                // The leader has lost earlier results and their sequence numbers, so continue in a new
+                // producer epoch.
                 let last = pile.batches[0];
                 let batch = Batch { life: last.life + 1, sequence: 0, ..last };
                 writer.next.insert(pile.partition, (batch.life, batch.count));
@@ -200,7 +202,7 @@ impl Consumer {
         self.results_done(ctx);
     }
 
-    /// Nothing comes from a broker any more.
+    /// Retries the requests that were in flight to a broker after a disconnect or a timeout.
     pub(super) fn writes_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         let Some(writer) = &mut self.writer else { return };
         let lost = writer.flights.iter().filter(|(_, (to, _))| *to == peer.0);
@@ -214,7 +216,7 @@ impl Consumer {
         lost.into_iter().for_each(|(_, pile)| self.put_off(pile, ctx));
     }
 
-    /// Goes on once all results of a poll are written.
+    /// Moves on to the commit or the next poll once all results of this poll are written.
     pub(super) fn results_done(&mut self, ctx: &mut Ctx<'_, Member>) {
         let Some(writer) = &mut self.writer else { return };
         let waits = !(writer.spoilt || writer.flights.is_empty() && writer.again.is_empty());
@@ -234,7 +236,7 @@ impl Consumer {
         }
     }
 
-    /// An answer about its transaction, with the epoch from now on.
+    /// Handles the response to a transaction request, which may carry a new producer epoch.
     pub(super) fn transacted(
         &mut self,
         number: u64,
@@ -264,7 +266,7 @@ impl Consumer {
                 self.expelled(ctx);
             }
             (Code::Fenced | Code::OutOfOrder, _) => {
-                // Its transaction was aborted, or is not its own any more: it begins anew.
+                // The transaction was aborted or the producer was fenced, so initialize it again.
                 ctx.notable(|| Text::new("kafka-fenced"));
                 writer.step = Step::Begins;
                 self.ask(ctx);
@@ -278,7 +280,7 @@ impl Consumer {
         }
     }
 
-    /// Goes back to where the group is done: what it has processed since does not count.
+    /// Rewinds to the committed offsets, so that uncommitted work is processed again.
     fn rewind(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.lines.iter_mut().for_each(|(_, line)| *line = Line::default());
         self.settle(ctx);

@@ -5,8 +5,8 @@ use netsplit_testkit::{engine, faults, seeds};
 
 use super::*;
 
-/// Who stands still when, of three brokers: either two, until the third one has lost its disk; or one, which is behind when the two
-/// others do.
+/// Faults for three brokers. With an even seed, two are paused while the third loses its disk. With an odd
+/// seed, one is paused and falls behind, and then the other two are paused.
 fn faults(seed: u64) -> Vec<Fault> {
     let [x, y, z] = [0, 1, 2].map(|at| ((seed / 2 + at) % 3) as u32);
     let later = |at: Nanos| at * SECOND + seed * 37 * MILLISECOND;
@@ -18,7 +18,7 @@ fn faults(seed: u64) -> Vec<Fault> {
     }
 }
 
-/// Records that were acknowledged, and how many of them are in no partition any more.
+/// The number of acknowledged records, and how many of them were lost.
 fn lost(seed: u64, params: &[(&'static str, Value)]) -> (usize, usize) {
     let strong = [
         ("partitions", Value::Int(1)),

@@ -5,7 +5,7 @@ use netsplit_testkit::{engine, faults, seeds};
 
 use super::*;
 
-/// Consumers that write results, and a reader of them.
+/// Consumers that write results, and one reader of those results.
 fn pipeline(params: &[(&'static str, Value)]) -> Setup {
     let all = [
         ("consumers", Value::Int(3)),
@@ -21,10 +21,11 @@ fn pipeline(params: &[(&'static str, Value)]) -> Setup {
     baseline().nodes(3).params(&params).workload(Workload { keys: 100, ..steady(60.0) }).build()
 }
 
-/// Three brokers, three controllers, and the consumers after them.
+/// The consumers' node ids, which follow three brokers and three controllers.
 const CONSUMERS: [u32; 3] = [6, 7, 8];
 
-/// Invariants that random faults break, and results read before the end, after it, and twice.
+/// Runs random faults. Returns the violated invariants, and the results read in the first 40 s, in the next
+/// 20 s, and twice.
 fn storm(seed: u64, commits: &'static str) -> (Vec<&'static str>, f64, f64, f64) {
     let mut setup = pipeline(&[("commits", Value::Choice(commits))]);
     setup.seed = seed;
@@ -111,7 +112,7 @@ fn a_reader_gets_committed_results_only_and_may_get_a_part_of_them_first() {
         let params: Vec<_> =
             params.iter().cloned().chain([("isolation", Value::Choice(isolation))]).collect();
         let mut setup = pipeline(&params);
-        // The coordinator is far from one of the leaders, whose marker comes late.
+        // The coordinator is far from one of the leaders, so that leader's marker arrives late.
         let far = Profile::new(Distribution::Constant(20 * TRIP), Transport::Stream);
         setup.network.profiles.push(far);
         for way in [(1, 2), (2, 1)] {

@@ -8,7 +8,7 @@ use netsplit_testkit::results::Completed;
 use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
 
-/// A case with other faults, and with these settings on top of its own.
+/// Loads a scenario, replaces its faults and overrides some of its settings.
 fn variation(name: &str, params: &Value, faults: Value) -> Value {
     let mut document = documents::with_params(documents::load("kafka", name), params);
     document["faults"] = faults;
@@ -215,14 +215,14 @@ fn a_hung_disk_stops_a_broker_only_at_a_new_epoch_or_a_restart() {
     }
 
     let x = run_with_faults(json!([hung("b3"), {"at": "5s", "for": "10s", "kind": "crash", "node": "b3"}]));
-    assert_eq!(notes(&x, "b3 for alive"), [(30, "q1".to_owned())]);
+    assert_eq!(notes(&x, "unfences b3"), [(30, "q1".to_owned())]);
 }
 
 #[test]
 fn the_active_controller_is_replaced_when_its_disk_is_full_or_hangs() {
     for kind in ["disk_full", "disk_stalled"] {
         let x = run_with_faults(json!([{"at": "5s", "for": "20s", "kind": kind, "node": "q1"}]));
-        let elections = notes(&x, "is the active controller now");
+        let elections = notes(&x, "becomes the active controller");
         assert!(matches!(&elections[..], [_, (6..=11, node)] if node != "q1"), "{kind}: {elections:?}");
         assert!(results::successes(&x, 5..25) > 900, "{kind}");
 
