@@ -1,7 +1,9 @@
-//! What a partition's leader sends on: each change to the index, and what its own region wrote to the same partition elsewhere.
+//! Asynchronous replication from a partition's leader. Every change goes to the index, and changes made in
+//! this region also go to the same partition in the other regions.
 //!
-//! Changes have places in the partition's stream, the same at all of its replicas. The receiving partition has in its log how far it
-//! has come. So a new leader on either side asks, and goes on from there.
+//! Each change has a position in the partition's stream, which is the same on all replicas. The receiving
+//! partition logs the position that it has reached, so after a failover on either side the sender asks for
+//! that position and resumes there.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos};
@@ -12,30 +14,30 @@ use super::replica::Replica;
 use super::server::Turn;
 use super::table::{self, Change, Record};
 
-/// Changes in a message.
+/// The maximum number of changes in a message.
 const BATCH: usize = 64;
-/// Whoever is silent for so long is asked again, or another one (ns).
+/// How long to wait for a reply before trying the receiver's next node (ns).
 const AGAIN: Nanos = 500 * MILLISECOND;
 
-/// Somebody who gets the changes.
+/// The sender's state for one receiver of the change stream.
 #[derive(Clone, Debug)]
 pub struct Link {
-    /// The partition, among those of all regions.
+    /// The receiving partition's global number.
     pub to: u32,
-    /// Which of its nodes is asked.
+    /// The index of the receiver's node that is being contacted.
     node: usize,
-    /// So many changes have been looked through; nothing as long as it is not known where to begin.
+    /// The stream position scanned so far, or `None` until the receiver has said where to resume.
     sent: Option<u64>,
-    /// The place of the last change that was sent.
+    /// The position of the last change sent.
     pub after: u64,
-    /// The place of the last one that is there.
+    /// The position of the last change that the receiver has confirmed.
     pub has: u64,
-    /// When it last said something, or was asked (ns of elapsed time).
+    /// When the receiver last replied or was probed (ns of elapsed time).
     moved: Option<Nanos>,
 }
 
 impl Link {
-    /// To all who get changes of a partition.
+    /// Creates a link to every receiver of a partition's changes.
     pub(super) fn all(plan: &Plan, region: u32, group: u32) -> Vec<Self> {
         if Some(group) == plan.index() {
             return Vec::new();
@@ -52,7 +54,7 @@ impl Link {
         home[self.node % home.len()]
     }
 
-    /// Whether a change is for it: other regions get what was written in this one.
+    /// Whether the receiver needs a change. Other regions get only the changes made in this one.
     #[must_use]
     pub fn wants(&self, change: &Change, plan: &Plan, region: u32) -> bool {
         plan.local(self.to).0 == region || table::region(change.stamp) == region
@@ -60,7 +62,7 @@ impl Link {
 }
 
 impl Replica {
-    /// Sends what has not been sent, and asks those who were silent for long.
+    /// Sends new changes, and probes receivers that have timed out.
     pub(super) fn copy(&mut self, turn: &mut Turn<'_, '_>) {
         let (now, plan, region) = (turn.now, turn.plan, self.region);
         if !self.leads(plan, now) {
@@ -97,7 +99,7 @@ impl Replica {
         }
     }
 
-    /// Another partition sends changes: `after` is the place of the last one before them.
+    /// Handles changes from another partition. `after` is the position of the change that precedes them.
     pub(super) fn changes(
         &mut self,
         from: NodeId,
@@ -115,7 +117,7 @@ impl Replica {
         let Some(reign) = &mut self.reign else { return };
         let known = reign.taken.get(&source).map_or(there, |(taken, _)| there.max(*taken));
         if changes.is_empty() || after > known {
-            // What is under way here may still be lost.
+            // Report the applied position, because proposals in flight may still be lost.
             return turn.say(from, Talk::Got(me, source, there, true));
         }
         let new: Vec<(u64, Change)> = changes.iter().copied().filter(|(place, _)| *place > known).collect();
@@ -129,7 +131,7 @@ impl Replica {
         }
     }
 
-    /// A receiver says how far it is.
+    /// Handles a receiver's position. With `again`, the sender resumes from there.
     pub(super) fn got(&mut self, to: u32, place: u64, again: bool, turn: &Turn<'_, '_>) {
         let links = self.reign.as_mut().map(|reign| &mut reign.links);
         let Some(link) = links.into_iter().flatten().find(|link| link.to == to) else { return };
@@ -140,7 +142,7 @@ impl Replica {
         }
     }
 
-    /// Somebody else leads the receiving partition: he is asked with the next event.
+    /// Handles a redirect. If it names the receiver's leader, that node is probed on the next event.
     pub(super) fn astray(&mut self, to: u32, leader: Option<NodeId>, turn: &Turn<'_, '_>) {
         let (region, group) = turn.plan.local(to);
         let links = self.reign.as_mut().map(|reign| &mut reign.links);

@@ -1,4 +1,4 @@
-//! What data there is, for the judges.
+//! Extracts the stored data for the durability and convergence checks.
 
 use netsplit_sim::small;
 use netsplit_sim::view::StoredData;
@@ -9,7 +9,8 @@ use super::table::{Record, Stamp, Table};
 use netsplit_parts::paxos::set_of;
 use netsplit_parts::paxos::views::slot_value;
 
-/// What the majority's logs of a partition have written for clients: stamp, key, value. Nothing where too few are up.
+/// The client writes in the logs of a partition's majority, as (stamp, key, value). `None` if no majority is
+/// up.
 fn written(region: u32, group: u32, live: &[(usize, &Server)]) -> Option<Vec<(Stamp, u64, u64)>> {
     let of = |(at, server): &(usize, &'_ Server)| (server.region == region).then_some(*at);
     let replicas: Vec<(usize, &Replica)> = live
@@ -30,7 +31,7 @@ fn written(region: u32, group: u32, live: &[(usize, &Server)]) -> Option<Vec<(St
     let slots = 1..=replicas.iter().map(|(_, replica)| last(replica)).max().unwrap_or(0);
     let (mut table, mut all) = (Table::new(region), Vec::new());
     for slot in slots {
-        // Of any majority, somebody has accepted what was chosen, by the highest ballot of all that they have.
+        // In any majority, the value with the highest ballot is the chosen one, if one was chosen.
         let known = replicas.iter().filter_map(|(_, replica)| slot_value(&replica.core, slot));
         let Some((_, value)) = known.max_by_key(|(ballot, _)| *ballot) else { continue };
         let Some(record) = Record::of(&value) else { continue };
@@ -40,7 +41,7 @@ fn written(region: u32, group: u32, live: &[(usize, &Server)]) -> Option<Vec<(St
     Some(all)
 }
 
-/// Versions in the order of their stamps, and what each copy of the table and of the index holds.
+/// All versions in timestamp order, and the contents of each replica of the table and the index.
 pub(super) fn data(nodes: &[(usize, &Member)], up: &[bool]) -> StoredData {
     let live = nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(at, node)| Some((*at, node.storage()?)));
     let live: Vec<(usize, &Server)> = live.collect();

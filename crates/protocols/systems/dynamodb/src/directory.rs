@@ -1,6 +1,8 @@
-//! What a region has for all of its routers: the partition map (MemDS, 6.6) and the global admission control (4.2).
+//! The services that a region's routers share: the partition map (MemDS, 6.6) and global admission control
+//! (4.2).
 //!
-//! All of it is in memory. Leaders tell their partitions again now and then, and routers go on with the tokens that they had.
+//! All state is in memory. After a crash, leaders report their partitions again, and in the meantime routers
+//! reuse their last token grant.
 
 use std::sync::Arc;
 
@@ -19,20 +21,20 @@ use netsplit_parts::client::ClientMessage;
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
-/// For how long capacity that nobody used is kept (Developer Guide, "Burst capacity"): seconds.
+/// How long unused capacity is kept, in seconds (Developer Guide, "Burst capacity").
 const BURST: u64 = 300;
 
 /// MemDS and the global admission control of a region.
 #[derive(Clone, Debug)]
 pub struct Directory {
     pub(super) plan: Arc<Plan>,
-    /// Who has each partition.
+    /// The leader and replicas of each partition.
     pub map: Map<u32, Entry>,
-    /// Units that the table may use: read units, write units, in halves.
+    /// The table's available capacity as [read, write], in half units.
     pub level: [u64; 2],
-    /// Up to when they are counted (ns of elapsed time).
+    /// When `level` was last refilled (ns of elapsed time).
     at: Nanos,
-    /// What each router wanted last.
+    /// Each router's most recent demand.
     wanted: Map<NodeId, [u64; 2]>,
 }
 
@@ -46,7 +48,7 @@ impl Directory {
         [2 * plan.config.read_units, 2 * plan.config.write_units]
     }
 
-    /// A router has used so much, and gets its share of what there is.
+    /// Deducts a router's usage, and returns its share of the remaining capacity.
     fn consumed(&mut self, router: NodeId, used: [u64; 2], wanted: [u64; 2], now: Nanos) -> [u64; 2] {
         let passed = (now - self.at) / (SECOND / 1000);
         self.at += passed * (SECOND / 1000);
@@ -55,7 +57,7 @@ impl Directory {
         for (kind, rate) in Self::rates(&self.plan).into_iter().enumerate() {
             let level = (self.level[kind] + rate * passed / 1000).min(rate * BURST);
             self.level[kind] = level.saturating_sub(used[kind]);
-            // Who wants nothing now may want something soon.
+            // An idle router still gets a small share, because it may receive requests soon.
             let least = rate / 100 + 1;
             let all: u64 = self.wanted.values().map(|wanted| wanted[kind] + least).sum();
             let share = u128::from(self.level[kind]) * u128::from(wanted[kind] + least) / u128::from(all);

@@ -1,22 +1,28 @@
-//! Amazon DynamoDB: partitions, each with a leader and copies in three zones; an index and other regions hear of writes afterwards.
+//! Amazon DynamoDB. Each partition has a leader and replicas in three zones. A global secondary index and
+//! other regions receive writes asynchronously.
 //!
-//! Sources, assumptions and omissions are in `fidelity.json`. Section numbers refer to the USENIX ATC 2022 paper listed there.
+//! Sources, assumptions and omissions are in `fidelity.json`. Section numbers refer to the USENIX ATC 2022
+//! paper listed there.
 //!
-//! - A write (3, `router`, `reign`): a request router takes tokens for it and sends it to the leader of the partition that has the
-//!   hash of its key. The leader sends the record to its peers, and answers once a quorum has it in its log on disk.
-//! - A read: a strongly consistent one is answered by the leader alone, without asking anybody, as long as its lease lasts; an
-//!   eventually consistent one, which is the default, by any replica from what it knows to be decided.
-//! - A failover (3 and 6.2, `replica`): a follower that hears no leader asks the others whether they do. Only where a majority hears
-//!   none does it stand for election, by Multi-Paxos. The new leader serves nobody before the earlier lease has ended.
-//! - A repair (5.1 and 6.1, `repair`): the leader has a log node copy the recent log, which takes seconds, and puts it in the place of
-//!   a replica that is silent. A full copy takes minutes, at the same node once that is back, or at another one of its zone; then it
-//!   takes the log replica's place.
-//! - The partition map (6.6, `router`, `directory`): routers have it from MemDS, and ask for each partition again whenever they use it.
-//!   Leaders tell MemDS who has a partition. Whoever is asked for one that he does not lead names the leader, if he knows it.
-//! - Throughput (4, `tokens`): routers have tokens from the global admission control, which counts for the whole table. Each partition
-//!   has its own limit besides: 1,000 write and 3,000 read units a second. What is over a limit is refused.
-//! - An index and other regions (`copy`): leaders send on what has changed, in order, and go on from where the receiver is. Of two
-//!   versions of an item the one with the later timestamp stays.
+//! - Writes (3, `router`, `reign`): a request router takes capacity tokens and forwards the write to the
+//!   leader of the partition that owns the key's hash. The leader replicates the record, and replies once a
+//!   quorum has synced it.
+//! - Reads: the leader serves strongly consistent reads locally while its lease is valid. Any replica serves
+//!   eventually consistent reads, the default, from the records that it knows to be committed.
+//! - Failover (3 and 6.2, `replica`): a follower that hears nothing from the leader asks the other replicas.
+//!   It starts a Multi-Paxos election only if a majority cannot hear the leader. The new leader waits for the
+//!   old lease to expire.
+//! - Repair (5.1 and 6.1, `repair`): the leader replaces an unresponsive replica with a log replica, which
+//!   takes seconds because it copies only the recent log. A full copy takes minutes, on the same node once it
+//!   is back or on another node in its zone, and then replaces the log replica.
+//! - The partition map (6.6, `router`, `directory`): leaders report their partitions to MemDS. Routers cache
+//!   the map and refresh an entry whenever they use it. A node that does not lead a partition names the
+//!   leader, if it knows it.
+//! - Throughput (4, `tokens`): routers get tokens from global admission control, which enforces the table's
+//!   capacity. Each partition is also limited to 1,000 write and 3,000 read units per second. Requests over a
+//!   limit are throttled.
+//! - The index and other regions (`copy`): leaders stream changes in order, and resume from the receiver's
+//!   position. Of two versions of an item, the one with the later timestamp wins.
 
 mod aliases;
 mod copy;
@@ -63,7 +69,7 @@ use netsplit_parts::record::{
 use netsplit_sim::declare::Value;
 use netsplit_sim::history::Function;
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&DYNAMODB];
 
 /// Amazon DynamoDB.
@@ -109,7 +115,7 @@ pub static DYNAMODB: Algorithm = Algorithm {
 /// How long a client retries while the service is unavailable, in place of an SDK's retries with backoff.
 const RETRY_PERIOD: Nanos = 25 * SECOND;
 
-/// The cluster itself, for tests that look into nodes.
+/// Builds the concrete cluster, so that tests can inspect its nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let plan = Arc::new(Plan::new(setup));
@@ -127,7 +133,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         };
         nodes.push((meta, node));
     }
-    // An application asks its own region, whose routers stand in for each other.
+    // An application uses its own region, whose routers are interchangeable.
     let route = if plan.regions.len() == 1 { Route::Leader } else { Route::Sticky };
     let mut clients = ClientConfig::new(setup.workload.clone(), plan.routers(), route);
     (clients.careful, clients.tells_patience) = (true, true);

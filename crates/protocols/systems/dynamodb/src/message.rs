@@ -1,4 +1,4 @@
-//! What nodes say to each other.
+//! Messages between nodes.
 
 use std::sync::Arc;
 
@@ -12,62 +12,63 @@ use netsplit_parts::client::Request;
 use netsplit_parts::messages;
 use netsplit_parts::paxos::{Ballot, Paxos};
 
-/// Who has a partition: an entry of the map.
+/// A partition's entry in the partition map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// The ballot in which its leader was elected, and how often it has changed since: the greater one is newer.
+    /// The leader's ballot, and the number of changes within that ballot. A greater version is newer.
     pub version: (Ballot, u32),
-    /// Answers writes and strong reads.
+    /// The leader, which serves writes and strong reads.
     pub leader: NodeId,
-    /// Can answer eventual reads, as a set.
+    /// The replicas that can serve eventual reads, as a bit set.
     pub copies: u32,
 }
 
-/// What a replica says when its leader extends the lease.
+/// A replica's reply to a heartbeat, which renews the leader's lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Held {
     /// The leader's ballot.
     pub ballot: Ballot,
-    /// The leader's clock when it asked (ns): until a lease after that nobody else serves.
+    /// When the leader sent the heartbeat, by its own clock (ns). The lease runs from then.
     pub asked: Nanos,
-    /// How much of the log it knows to be decided.
+    /// The number of slots that the replica knows to be decided.
     pub decided: u64,
-    /// Which life of the node this is.
+    /// The node's incarnation.
     pub life: u32,
-    /// What it is good for.
+    /// The replica's membership status.
     pub standing: Standing,
 }
 
 messages! {
-    /// All but the log's own messages. The first number is that of a partition.
+    /// All messages except those of Paxos. The first `u32` is a partition number.
     pub enum Talk {
-        /// Router to storage node: an operation, and whether only the leader may answer it.
+        /// Router to storage node: a request, and whether only the leader may serve it.
         Routed(Request, u32, bool): Client Square "Routed request",
-        /// To a router: somebody else has it, perhaps this one.
+        /// To a router: this node cannot serve the request with this number. Names the leader, if known.
         Elsewhere(u64, Option<NodeId>): Client HollowTriangle,
-        /// Router to MemDS: who has this partition?
+        /// Router to MemDS: look up a partition.
         Lookup(u32): Gossip Hexagon,
-        /// The answer.
+        /// The reply to `Lookup`.
         Found(u32, Option<Entry>): Gossip HollowCircle "Map entry",
-        /// Leader to MemDS: who has it now.
+        /// Leader to MemDS: the partition's current leader and replicas.
         Membership(u32, Entry): Gossip Square,
-        /// Router to the admission control: units used, and wanted, since the last time; reads, then writes.
+        /// Router to admission control: usage and demand since the last report, each as [read, write].
         Consumed([u64; 2], [u64; 2]): Gossip HollowSquare "Consumed units",
-        /// The answer: units for the next time.
+        /// The reply to `Consumed`: tokens for the next period.
         Tokens([u64; 2]): Gossip TickSquare,
-        /// To the leader: the lease is extended.
+        /// To the leader: its lease is renewed.
         Held(u32, Held): Append TickSquare "Lease extended",
-        /// Follower to the others: do you hear the leader?
+        /// A follower asks the other replicas whether they hear the leader.
         Doubt(u32): VoteRequest Hexagon "Do you hear the leader",
-        /// The answer.
+        /// The reply to `Doubt`.
         Hears(u32, bool): Vote Hexagon "Leader heard or not",
-        /// Leader to a new member: since this slot your votes count.
+        /// Leader to a new member: its votes count from this slot on.
         Welcome(u32, u64): Data TickSquare,
-        /// To another partition's leader: what has changed in this one after a place, each with its place. Nothing: how far are you?
+        /// To another partition's leader: (destination, source, preceding position, changes with their
+        /// positions). An empty list asks for the receiver's position.
         Changes(u32, u32, u64, Arc<[(u64, Change)]>): Data Pill,
-        /// The answer: so far; and whether to go on from there.
+        /// The reply to `Changes`: the receiver's position, and whether to resume from there.
         Got(u32, u32, u64, bool): Data TickSquare "Changes taken",
-        /// The answer of who does not lead that partition.
+        /// The reply to `Changes` from a node that does not lead the partition.
         Astray(u32, u32, Option<NodeId>): Data HollowTriangle "Not the leader",
     }
 }
@@ -75,9 +76,10 @@ messages! {
 messages! {
     /// All messages.
     pub enum Dynamo {
-        /// Of the service.
+        /// A message of the service itself.
         Talk(Talk): [Talk],
-        /// Of a partition's log. With a heartbeat comes the leader's clock (ns), with a promise how long an earlier lease may last.
+        /// A Paxos message for a partition's log. The time is the leader's clock in a heartbeat, and the
+        /// remaining time of the old lease in a promise (ns).
         Paxos(u32, Nanos, Paxos): [Paxos],
     } by hand
 }

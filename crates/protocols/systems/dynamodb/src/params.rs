@@ -1,4 +1,4 @@
-//! DynamoDB's settings, who is where, and what is promised.
+//! DynamoDB's settings, cluster layout and guarantees.
 
 use netsplit_sim::declare::{Aspect, Condition, DefaultDistribution, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
@@ -21,18 +21,18 @@ parameters! {
         index: bool = switch(false),
         regions: u32 = count(1, 1, 3),
         routers: u32 = count(2, 1, 10),
-        /// Write units a second of the whole table: what a new on-demand table has at once.
+        /// The table's write units per second. The default is a new on-demand table's initial throughput.
         write_units: u64 = count(4_000, 1, 1_000_000).in_group("capacity"),
-        /// Read units a second of the whole table.
+        /// The table's read units per second.
         read_units: u64 = count(12_000, 1, 1_000_000).in_group("capacity"),
-        /// KB.
+        /// The item size (KB).
         item: u64 = count(1, 1, 400).in_group("capacity"),
         lease: Nanos = duration(2 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("leaders"),
         heartbeat: Nanos = duration(250 * MILLISECOND, MILLISECOND, 600 * SECOND).in_group("leaders"),
         silence: Nanos = duration(SECOND, 5 * MILLISECOND, 3600 * SECOND).in_group("leaders"),
-        /// Whether a follower asks the others before it stands for election (6.2).
+        /// Whether a follower asks the other replicas before it starts an election (6.2).
         asks_first: bool = switch(true).in_group("leaders"),
-        /// By how much the clocks of two nodes may run apart (ppm).
+        /// The assumed maximum drift between two clocks (ppm).
         drift: u64 = count(1_000, 0, 100_000).in_group("leaders"),
         log_nodes: u32 = count(1, 0, 3).in_group("repair"),
         log_copy: Nanos = duration(3 * SECOND, MILLISECOND, 3600 * SECOND).in_group("repair"),
@@ -46,35 +46,35 @@ parameters! {
 choices! {
     /// How a client reads.
     pub enum Reads {
-        /// At any replica.
+        /// Eventually consistent, from any replica.
         Eventual = "eventual",
-        /// At the leader.
+        /// Strongly consistent, from the leader.
         Strong = "strong",
-        /// By the index.
+        /// From the global secondary index.
         Index = "index",
     }
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
         /// None.
         Nothing = "none",
-        /// Who was elected answers strong reads, whether its lease lasts or not.
+        /// An elected leader serves strong reads without checking its lease.
         NoLease = "no_lease",
-        /// Log replicas are asked for items as well.
+        /// Log replicas serve reads too.
         LogReads = "log_reads",
-        /// A write is answered before a quorum has it.
+        /// A write is acknowledged before a quorum has it.
         Early = "early",
     }
 }
 
-/// Units a second that a partition can serve: reads, writes (Developer Guide, "Quotas").
+/// A partition's limit in units per second, as [read, write] (Developer Guide, "Quotas").
 pub const PARTITION: [u64; 2] = [3_000, 1_000];
 
 impl Config {
-    /// What an operation costs, in halves of a unit: 4 KB are a strongly consistent read, and half as much an eventually
-    /// consistent one; 1 KB is a write.
+    /// An operation's cost in half units. A write takes one unit per KB, a strong read one unit per 4 KB, and
+    /// an eventual read half of that.
     #[must_use]
     pub fn cost(&self, changes: bool, strong: bool) -> u64 {
         match (changes, strong) {
@@ -84,7 +84,7 @@ impl Config {
         }
     }
 
-    /// For how long a leader relies on its lease, by its own clock (ns): clocks may differ.
+    /// How long a leader relies on its lease, by its own clock (ns). It subtracts a margin for clock drift.
     #[must_use]
     pub fn leads_for(&self) -> Nanos {
         self.lease - self.lease * (2 * self.drift) / 1_000_000
@@ -94,9 +94,9 @@ impl Config {
 /// The nodes of a region.
 #[derive(Clone, Debug, Default)]
 pub struct Region {
-    /// Those that have items.
+    /// Storage nodes, which hold items.
     pub storage: Vec<NodeId>,
-    /// Those that have logs alone.
+    /// Log nodes, which hold only logs.
     pub logs: Vec<NodeId>,
     /// Request routers.
     pub routers: Vec<NodeId>,
@@ -104,7 +104,7 @@ pub struct Region {
     pub directory: NodeId,
 }
 
-/// Who is who, the same for all.
+/// The cluster layout, shared by all nodes.
 #[derive(Debug)]
 pub struct Plan {
     /// Settings.
@@ -128,7 +128,7 @@ impl Plan {
             for at in 0..count as usize {
                 let node = NodeId(next);
                 next += 1;
-                // Storage nodes of a region follow one another.
+                // A region's storage nodes are numbered consecutively.
                 let place = if role == 0 { at * all / count as usize } else { at % all };
                 let region = &mut regions[place];
                 match role {
@@ -148,7 +148,7 @@ impl Plan {
         self.counts.iter().sum()
     }
 
-    /// A node's role, and its place among those who have it.
+    /// A node's role, and its index within that role.
     pub(super) fn role(&self, node: NodeId) -> (u8, u32) {
         let mut place = node.0;
         for (role, count) in (0u8..).zip(self.counts) {
@@ -181,7 +181,7 @@ impl Plan {
         self.regions.iter().position(has).unwrap_or(0) as u32
     }
 
-    /// The number of the index among a region's partitions, where there is one.
+    /// The index's partition number within a region, if there is an index.
     #[must_use]
     pub fn index(&self) -> Option<u32> {
         let has =
@@ -189,25 +189,25 @@ impl Plan {
         has.then_some(self.config.partitions)
     }
 
-    /// How many partitions a region has, the index among them.
+    /// The number of partitions in a region, including the index.
     #[must_use]
     pub fn groups(&self) -> u32 {
         self.config.partitions + u32::from(self.index().is_some())
     }
 
-    /// A partition's number among those of all regions.
+    /// A partition's global number, which is unique across regions.
     #[must_use]
     pub fn global(&self, region: u32, group: u32) -> u32 {
         region * self.groups() + group
     }
 
-    /// Of such a number: the region, and the partition there.
+    /// Splits a global partition number into (region, partition).
     #[must_use]
     pub fn local(&self, global: u32) -> (u32, u32) {
         (global / self.groups(), global % self.groups())
     }
 
-    /// The three storage nodes that have a partition, each of another zone. The first one leads at first.
+    /// A partition's three initial storage nodes, one per zone. The first is the initial leader.
     #[must_use]
     pub fn home(&self, region: u32, group: u32) -> Vec<NodeId> {
         let Some(region) = self.regions.get(region as usize) else { return Vec::new() };
@@ -219,20 +219,20 @@ impl Plan {
         (0..zones).map(|seat| of_zone((group as usize + seat) % zones)).collect()
     }
 
-    /// The zone of a storage node, among those of its region.
+    /// A storage node's zone within its region.
     #[must_use]
     pub fn zone(&self, node: NodeId) -> Option<usize> {
         let place = |region: &Region| region.storage.iter().position(|known| *known == node);
         self.regions.iter().find_map(place).map(|place| place % 3)
     }
 
-    /// The hash of a key, by its name.
+    /// The hash of a key's name.
     #[must_use]
     pub fn hash(key: u64) -> u64 {
         hashing::ring_position(&names::format_key(key))
     }
 
-    /// The partition of a key. Each has an equal part of the hashes.
+    /// The partition of a key. Each partition owns an equal range of hashes.
     #[must_use]
     pub fn partition(&self, key: u64) -> u32 {
         ((u128::from(Self::hash(key)) * u128::from(self.config.partitions)) >> 64) as u32

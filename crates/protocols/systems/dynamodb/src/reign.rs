@@ -1,5 +1,5 @@
-//! What the leader of a partition does: it waits for the earlier lease to end, answers writes and strong reads, and keeps the
-//! partition's limits (3, 4).
+//! A partition's leader. It waits for the previous lease to expire, serves writes and strong reads, and
+//! enforces the partition's throughput limits (3, 4).
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function, Operation};
@@ -17,41 +17,41 @@ use super::table::{Applied, Record, Stamp};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::paxos::{Ballot, Role, nodes_in, set_of};
 
-/// What another replica last said.
+/// Another replica's last heartbeat reply.
 #[derive(Clone, Copy, Debug)]
 pub struct Peer {
-    /// What it said.
+    /// The reply.
     pub said: Held,
-    /// When that came (ns of elapsed time).
+    /// When it arrived (ns of elapsed time).
     pub at: Nanos,
 }
 
-/// What a leader knows in its time.
+/// A leader's volatile state, which lasts for one ballot.
 #[derive(Clone, Debug)]
 pub struct Reign {
     /// Its ballot.
     pub ballot: Ballot,
-    /// When it was elected, or the members changed last (ns of elapsed time).
+    /// When it was elected or the membership last changed (ns of elapsed time).
     pub(super) since: Nanos,
-    /// Slots up to this one were open: before they are decided it does not know what is there.
+    /// The last slot that was open at its election. It cannot serve until it has applied this slot.
     first: u64,
-    /// It answers clients.
+    /// Whether it is serving clients.
     pub serves: bool,
-    /// Who waits for a write, by its stamp.
+    /// Writes that wait for a quorum, by timestamp.
     pending: Map<Stamp, Request>,
-    /// The latest stamp that it has given.
+    /// The latest timestamp that it has assigned.
     given: Stamp,
     /// The other replicas.
     pub peers: Map<NodeId, Peer>,
-    /// What MemDS was told last, and when (ns of elapsed time).
+    /// The last entry sent to MemDS, and when (ns of elapsed time).
     told: Option<(Entry, Nanos)>,
-    /// Whom the change of the members under way lets in, and in which of its lives.
+    /// The node that the pending membership change adds, and its incarnation.
     pub(super) enters: Option<(NodeId, u32)>,
-    /// Who was let in, in which life and by which slot.
+    /// The nodes that it has added, each with its incarnation and the slot of the change.
     pub(super) admitted: Map<NodeId, (u32, u64)>,
-    /// Who gets what changes here.
+    /// The receivers of this partition's change stream.
     pub links: Vec<Link>,
-    /// How far it has proposed what other partitions sent, and who sent that.
+    /// For each source partition, the last stream position proposed here and the node that sent it.
     pub(super) taken: Map<u32, (u64, NodeId)>,
 }
 
@@ -71,13 +71,13 @@ impl Reign {
 }
 
 impl Replica {
-    /// It has been elected, or does not lead any more.
+    /// Creates or drops the leader state after winning or losing leadership.
     pub(super) fn rise_or_fall(&mut self, turn: &mut Turn<'_, '_>) {
         let (ballot, leads) = (self.core.ballot, self.core.role == Role::Leading);
         if self.reign.as_ref().is_some_and(|reign| !leads || reign.ballot != ballot) {
             let Some(reign) = self.reign.take() else { return };
             for (_, request) in reign.pending.iter() {
-                // Whoever leads next may still find it in the logs.
+                // The next leader may still find the write in a log and commit it.
                 turn.reply(request, Answer::Unsure(Cause::Unavailable));
             }
             let (plan, group) = (turn.plan, self.group);
@@ -109,7 +109,8 @@ impl Replica {
         });
     }
 
-    /// Until when nobody else serves (ns of elapsed time): a majority has said so, and the lease counts from when it was asked.
+    /// When the lease that a majority has granted expires (ns of elapsed time). It runs from when the
+    /// heartbeat was sent.
     #[must_use]
     pub fn lease_end(&self, plan: &Plan) -> Nanos {
         let Some(reign) = &self.reign else { return 0 };
@@ -121,13 +122,13 @@ impl Replica {
         asked.iter().rev().nth(needed).map_or(0, |asked| asked + plan.config.leads_for())
     }
 
-    /// Whether it answers for the partition now.
+    /// Whether it is serving as leader under a valid lease.
     #[must_use]
     pub fn leads(&self, plan: &Plan, now: Nanos) -> bool {
         self.reign.as_ref().is_some_and(|reign| reign.serves) && now < self.lease_end(plan)
     }
 
-    /// Another replica extends the lease.
+    /// Handles a replica's lease renewal.
     pub(super) fn held(&mut self, from: NodeId, said: Held, turn: &mut Turn<'_, '_>) {
         let Some(reign) = self.reign.as_mut().filter(|reign| reign.ballot == said.ballot) else { return };
         reign.peers.insert(from, Peer { said, at: turn.now });
@@ -137,7 +138,8 @@ impl Replica {
         }
     }
 
-    /// It begins to serve once it may and knows what there is, and stops when its lease is over.
+    /// Starts serving once the old lease has expired and the log is applied, and stops when its own lease
+    /// expires.
     pub(super) fn serve(&mut self, turn: &mut Turn<'_, '_>) {
         let (now, lease) = (turn.now, self.lease_end(turn.plan));
         let ready = now >= self.wait && now < lease;
@@ -155,7 +157,7 @@ impl Replica {
         }
     }
 
-    /// Tells MemDS who has the partition, where that is news or was said long ago.
+    /// Reports the partition's membership to MemDS if it has changed, or once per lease period.
     pub(super) fn tell(&mut self, turn: &mut Turn<'_, '_>) {
         let (now, plan) = (turn.now, turn.plan);
         if !self.leads(plan, now) {
@@ -180,7 +182,7 @@ impl Replica {
         turn.say(directory, Talk::Membership(self.group, entry));
     }
 
-    /// Whether a replica has lately said that it is as it should be.
+    /// Whether a replica has recently reported that it is a voting member.
     pub(super) fn is_well(&self, node: NodeId, plan: &Plan, now: Nanos) -> bool {
         let Some(reign) = &self.reign else { return false };
         let well = |peer: &Peer| {
@@ -190,14 +192,14 @@ impl Replica {
         node == self.me || reign.peers.get(&node).is_some_and(well)
     }
 
-    /// A router sends an operation.
+    /// Handles a request from a router.
     pub(super) fn request(&mut self, request: &Request, strong: bool, turn: &mut Turn<'_, '_>) {
         let (now, plan, operation) = (turn.now, turn.plan, request.operation);
         let changes = operation.function.may_write();
         if !changes && !strong {
             return self.read(request, turn);
         }
-        // With that mistake whoever was elected answers, as long as it hears of nobody else.
+        // With this bug, a leader serves reads until it learns of a newer one.
         let careless = plan.config.broken == Mistake::NoLease
             && !changes
             && self.reign.as_ref().is_some_and(|reign| self.slot >= reign.first);
@@ -236,7 +238,7 @@ impl Replica {
         stamp
     }
 
-    /// Whether the partition's limit allows for it; otherwise the request is refused (4).
+    /// Takes tokens from one of the partition's buckets, or throttles the request and returns false (4).
     fn takes(
         &mut self,
         kind: usize,
@@ -260,7 +262,7 @@ impl Replica {
         enough
     }
 
-    /// An eventual read: from what it has.
+    /// Serves an eventual read from the local table.
     fn read(&mut self, request: &Request, turn: &mut Turn<'_, '_>) {
         let plan = turn.plan;
         let answers = !self.log_only || plan.config.broken == Mistake::LogReads;
@@ -286,7 +288,7 @@ impl Replica {
         turn.reply(request, Answer::Ok(self.table.read(key)));
     }
 
-    /// A record is in the table: who waits for it is told.
+    /// Replies to the sender of a record that has been applied.
     pub(super) fn answer(&mut self, record: Record, applied: Applied, turn: &mut Turn<'_, '_>) {
         let (group, slot) = (self.group, self.slot);
         let Some(reign) = &mut self.reign else { return };
@@ -311,7 +313,7 @@ impl Replica {
 }
 
 impl Turn<'_, '_> {
-    /// Answers the router that sent a request on.
+    /// Replies to the router that forwarded a request.
     pub(super) fn reply(&mut self, request: &Request, answer: Answer) {
         *self.answered += u64::from(matches!(answer, Answer::Ok(_)));
         let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };

@@ -1,5 +1,6 @@
-//! How a leader keeps the partition's quorum whole (5.1, 6.1): a log replica takes the place of a replica that is silent, and gives
-//! it to a full copy in the same zone. In the service `autoadmin` chooses where that is made (3).
+//! Replica repair (5.1, 6.1). The leader replaces an unresponsive replica with a log replica, and later
+//! replaces that with a full copy in the same zone. In the real service, `autoadmin` chooses the node for the
+//! copy (3).
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
@@ -8,11 +9,11 @@ use super::replica::{Replica, Standing};
 use super::server::Turn;
 use netsplit_parts::paxos::{nodes_in, set_of};
 
-/// A replica that lacks less of the log than this has as good as all.
+/// A replica that lags by fewer slots than this counts as caught up.
 const NEAR: u64 = 256;
 
 impl Replica {
-    /// Whether a replica has all that it needs to be a member.
+    /// Whether a replica has caught up enough to become a member.
     fn is_ready(&self, node: NodeId, turn: &Turn<'_, '_>) -> bool {
         let Some(peer) = self.reign.as_ref().and_then(|reign| reign.peers.get(&node)) else { return false };
         let config = &turn.plan.config;
@@ -21,7 +22,7 @@ impl Replica {
             && self.core.decided() < peer.said.decided + NEAR
     }
 
-    /// Some time has passed: it looks after the other replicas.
+    /// Checks the other replicas periodically, and replaces them as needed.
     pub(super) fn tend(&mut self, turn: &mut Turn<'_, '_>) {
         let (now, plan) = (turn.now, turn.plan);
         let Some(since) = self.reign.as_ref().map(|reign| reign.since) else { return };
@@ -32,11 +33,12 @@ impl Replica {
         let region = &plan.regions[self.region as usize];
         let has = |node: &NodeId| members & set_of([*node]) != 0;
         let said = |node: &NodeId| self.reign.as_ref().and_then(|reign| reign.peers.get(node));
-        // Whoever was just elected gives the others time to say something.
+        // A new leader gives the other replicas time to reply.
         let long = now >= since + plan.config.silence + plan.config.heartbeat;
         let sick = nodes_in(members).find(|node| long && !self.is_well(*node, plan, now));
         let stands_in = region.logs.iter().copied().find(has);
-        // A zone without a full copy gets one: at the node that had it, or at another one where that is silent.
+        // A zone without a full copy gets one on its original node or, if that is unresponsive, on another
+        // node.
         let lacks = |node: &NodeId| {
             let zone = plan.zone(*node);
             !has(node) && !nodes_in(members).any(|it| Some(it) != sick && plan.zone(it) == zone)
@@ -46,14 +48,14 @@ impl Replica {
         let returns = comes().find(|node| self.is_ready(*node, turn));
         let makes = comes().find(heard).or_else(|| comes().find(|node| !home.contains(node)));
         let recruit = region.logs.iter().copied().find(|node| !has(node)).filter(|_| sick.is_some());
-        // Those who are no members hear what is decided, so that they can become some. A log node that does not know yet that it
-        // is none any more hears it as well.
+        // Future members learn the log so that they can catch up. So does a log node that has not yet learned
+        // of its removal.
         let votes = |node: &NodeId| said(node).is_some_and(|peer| peer.said.standing == Standing::Votes);
         let full = region.storage.iter().filter(|node| home.contains(node) || Some(**node) == makes);
         let logs = region.logs.iter().filter(|node| Some(**node) == recruit || votes(node));
         let learners = full.chain(logs).copied().filter(|node| !has(node)).collect();
         let recruit = recruit.filter(|node| self.is_ready(*node, turn));
-        // One that has lost its disk has to be named again before its votes count.
+        // A replica that lost its disk must be added again before its votes count.
         let again = sick.filter(|node| self.is_ready(*node, turn) && !self.is_admitted(*node));
         let same_zone = |new: NodeId| nodes_in(members).find(|it| plan.zone(*it) == plan.zone(new));
         let returns = returns.and_then(|new| Some((new, same_zone(new).or(stands_in)?)));
@@ -75,7 +77,7 @@ impl Replica {
         reign.admitted.get(&node).is_some_and(|(admitted, _)| Some(*admitted) == life)
     }
 
-    /// Proposes a group with one member in the place of another.
+    /// Proposes a membership change that replaces `old` with `new`.
     fn replace(&mut self, old: NodeId, new: NodeId, id: &'static str, turn: &mut Turn<'_, '_>) {
         let members = self.core.members() & !set_of([old]) | set_of([new]);
         if !self.log(turn, |core, ctx| core.propose_members(members, ctx)) {
@@ -91,11 +93,11 @@ impl Replica {
         });
     }
 
-    /// The members have changed.
+    /// Handles a committed membership change.
     pub(super) fn joined(&mut self, members: u32, turn: &mut Turn<'_, '_>) {
         let slot = self.slot;
         if let Some(reign) = &mut self.reign {
-            // Whoever has come in gets time to say that it votes.
+            // Give the new member time to report that it votes.
             reign.since = turn.now;
             if let Some((node, life)) = reign.enters.take().filter(|(node, _)| members & set_of([*node]) != 0)
             {

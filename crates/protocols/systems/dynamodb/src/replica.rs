@@ -1,6 +1,7 @@
-//! A replica of a partition: its log, its items, and how it finds a leader (3, 6.2). A log replica has the log alone.
+//! One replica of a partition: its log, its items and leader election (3, 6.2). A log replica stores only the
+//! log.
 //!
-//! What only a leader does is in [`super::reign`], [`super::repair`] and [`super::copy`].
+//! The leader's duties are in [`super::reign`], [`super::repair`] and [`super::copy`].
 
 use std::sync::Arc;
 
@@ -20,54 +21,55 @@ use netsplit_parts::names;
 use netsplit_parts::paxos;
 use netsplit_parts::paxos::{Command, Paxos, PaxosCtx, Replica as Core, Role, Value, set_of};
 
-/// What a replica is good for.
+/// A replica's membership status.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Standing {
-    /// It copies what it lacks.
+    /// It has no complete copy yet.
     #[default]
     Copies,
-    /// It has all, and no vote.
+    /// It has a complete copy, but no vote.
     Ready,
-    /// Its votes count.
+    /// It is a voting member.
     Votes,
 }
 
 /// A replica.
 #[derive(Clone, Debug)]
 pub struct Replica {
-    /// Which partition of its region.
+    /// The partition's number within its region.
     pub group: u32,
     pub(super) me: NodeId,
     pub(super) region: u32,
-    /// It keeps no items.
+    /// Whether it is a log replica, which stores no items.
     pub log_only: bool,
     /// Its log.
     pub core: Core,
     /// Its items.
     pub table: Table,
-    /// Slots of the log up to this one are in the table.
+    /// The last slot applied to the table.
     pub slot: u64,
-    /// What it is good for.
+    /// Its membership status.
     pub standing: Standing,
     /// Whether the standing has yet to be written to disk.
     standing_unsaved: bool,
-    /// Since when it copies (ns of elapsed time).
+    /// When it started copying (ns of elapsed time).
     copying: Option<Nanos>,
-    /// This leader may count on it until then (ns of elapsed time): nobody else is to serve.
+    /// The leader to which it has granted a lease, and when that lease expires (ns of elapsed time).
     pub owed: (NodeId, Nanos),
-    /// Until then an earlier leader may serve: it does not serve before that itself (ns of elapsed time).
+    /// When the previous leader's lease expires. This replica does not serve before then (ns of elapsed
+    /// time).
     pub(super) wait: Nanos,
-    /// When it last heard a leader (ns of elapsed time).
+    /// When it last heard from a leader (ns of elapsed time).
     heard: Nanos,
-    /// Until then it gives others time to lead (ns of elapsed time).
+    /// It starts no election before this time, to give other candidates a chance (ns of elapsed time).
     rests: Nanos,
-    /// Since when it has asked the others whether they hear the leader, and who does not.
+    /// When it asked the others whether they hear the leader, and the bit set of those that do not.
     doubts: Option<(Nanos, u32)>,
-    /// What it knows as a leader.
+    /// The leader state, while this replica leads.
     pub reign: Option<Reign>,
-    /// Read units for strong reads, write units, and its part of those for eventual reads.
+    /// The token buckets for strong reads, writes, and this replica's share of eventual reads.
     pub(super) buckets: [Bucket; 3],
-    /// Write units, in halves.
+    /// The write capacity used, in half units.
     pub meter: Meter,
 }
 
@@ -106,7 +108,7 @@ impl Replica {
         }
     }
 
-    /// Lets the log act.
+    /// Runs `act` on the Paxos log, tagging its messages, timers and writes with this partition.
     pub(super) fn log<R>(
         &mut self,
         turn: &mut Turn<'_, '_>,
@@ -115,7 +117,7 @@ impl Replica {
         let (group, now, owed, core) = (self.group, turn.now, self.owed, &mut self.core);
         let time = |message: &Paxos| match message {
             Paxos::Heartbeat { .. } => now,
-            // Whoever is elected has to know how long somebody else may serve.
+            // The new leader must know how long the old lease may still last.
             Paxos::Promise { ballot, .. } if u64::from(owed.0.0) != ballot & 0xff => {
                 owed.1.saturating_sub(now)
             }
@@ -130,7 +132,7 @@ impl Replica {
         )
     }
 
-    /// From now on it is good for this, also after a crash.
+    /// Sets the membership status and persists it.
     pub(super) fn stands(&mut self, standing: Standing, turn: &mut Turn<'_, '_>) {
         self.standing = standing;
         self.standing_unsaved = true;
@@ -152,7 +154,7 @@ impl Replica {
         }
     }
 
-    /// A life begins.
+    /// Starts or restarts from the state on disk.
     pub(super) fn start(&mut self, disk: &Disk, turn: &mut Turn<'_, '_>) {
         let empty = paxos::Disk::default();
         let log = disk.logs.get(&self.group).unwrap_or(&empty);
@@ -162,7 +164,7 @@ impl Replica {
             }
         } else {
             self.standing = disk.standing.get(&self.group).copied().unwrap_or_default();
-            // It may have promised a lease just before it crashed, and does not know to whom.
+            // It may have granted a lease just before the crash, and does not know to which leader.
             self.owed = (NodeId(u32::MAX), turn.plan.config.lease);
         }
         self.log(turn, |core, ctx| core.start(log, ctx));
@@ -183,7 +185,7 @@ impl Replica {
 
     // ---- finding a leader (6.2) ----
 
-    /// It stands for election.
+    /// Starts an election.
     fn stand(&mut self, turn: &mut Turn<'_, '_>) {
         (self.doubts, self.rests) = (None, turn.now + turn.plan.config.silence);
         if self.owed.0 != self.me {
@@ -192,7 +194,7 @@ impl Replica {
         self.log(turn, Core::prepare);
     }
 
-    /// How many of the partition's storage nodes come before it, after the last leader.
+    /// Its rank among the partition's storage nodes, counting from the one after the last leader.
     fn place(&self, plan: &Plan) -> u64 {
         let home = plan.home(self.region, self.group);
         let seat = |node: NodeId| home.iter().position(|known| *known == node);
@@ -200,7 +202,7 @@ impl Replica {
         seat(self.me).map_or(home.len(), |seat| (seat + home.len() - after % home.len()) % home.len()) as u64
     }
 
-    /// Whoever hears no leader asks the others whether they do.
+    /// If the leader has timed out, asks the other replicas whether they still hear it.
     pub(super) fn doubt(&mut self, turn: &mut Turn<'_, '_>) {
         let (now, config) = (turn.now, &turn.plan.config);
         let may = !self.log_only && self.standing == Standing::Votes && self.core.is_member();
@@ -229,7 +231,7 @@ impl Replica {
         self.hears(None, turn);
     }
 
-    /// Somebody asks whether it hears the leader.
+    /// Tells another replica whether this one hears the leader.
     pub(super) fn doubted(&self, from: NodeId, turn: &mut Turn<'_, '_>) {
         let leads = self.reign.is_some() && turn.now < self.lease_end(turn.plan);
         let other = self.core.leader.is_some_and(|leader| leader != self.me && leader != from);
@@ -238,7 +240,8 @@ impl Replica {
         turn.say(from, Talk::Hears(self.group, hears));
     }
 
-    /// One of the others hears the leader, or none so far (`None`: nobody has answered yet).
+    /// Counts a reply to its question, and starts an election once a majority cannot hear the leader. `None`
+    /// checks for a majority before any reply.
     pub(super) fn hears(&mut self, answer: Option<(NodeId, bool)>, turn: &mut Turn<'_, '_>) {
         let Some((_, denied)) = &mut self.doubts else { return };
         if let Some((from, hears)) = answer {
@@ -263,10 +266,10 @@ impl Replica {
         let (now, promised) = (turn.now, self.core.promised);
         let mut extends = None;
         match &message {
-            // Without a vote it only learns.
+            // A replica without a vote only learns.
             Paxos::Prepare { .. } | Paxos::Accept { .. } if self.standing != Standing::Votes => return,
             Paxos::Heartbeat { ballot, .. } if *ballot >= promised => {
-                // Who was not told anything for long begins anew.
+                // After a long gap between heartbeats, the copy starts over.
                 let again = now > self.heard + 2 * turn.plan.config.lease + turn.plan.config.silence;
                 if again || self.copying.is_none() {
                     self.copying = Some(now);
@@ -292,7 +295,7 @@ impl Replica {
         }
     }
 
-    /// It may have copied for long enough.
+    /// Marks the copy as complete once the copy time has passed.
     pub(super) fn settle(&mut self, turn: &mut Turn<'_, '_>) {
         let config = &turn.plan.config;
         let takes = if self.log_only { config.log_copy } else { config.full_copy };
@@ -302,7 +305,7 @@ impl Replica {
         }
     }
 
-    /// For how long it still copies (ns), and how long that takes.
+    /// The remaining and the total time of a copy in progress (ns).
     #[must_use]
     pub fn copies(&self, plan: &Plan, now: Nanos) -> Option<(Nanos, Nanos)> {
         let takes = if self.log_only { plan.config.log_copy } else { plan.config.full_copy };
@@ -310,14 +313,14 @@ impl Replica {
         Some(((since + takes).saturating_sub(now), takes))
     }
 
-    /// Its leader counts its votes since a slot.
+    /// Becomes a voting member once it has learned the slot that added it.
     pub(super) fn welcomed(&mut self, slot: u64, turn: &mut Turn<'_, '_>) {
         if self.standing == Standing::Ready && self.core.decided() >= slot && self.core.is_member() {
             self.stands(Standing::Votes, turn);
         }
     }
 
-    /// After each event: what is decided goes into the table, and a leader does what follows.
+    /// Runs after each event: applies decided records, then does the leader's work.
     pub(super) fn go_on(&mut self, turn: &mut Turn<'_, '_>) {
         self.rise_or_fall(turn);
         while let Some(value) = self.core.next_decided() {
@@ -331,7 +334,7 @@ impl Replica {
     fn apply(&mut self, value: &Value, turn: &mut Turn<'_, '_>) {
         if let Command::Members(members) = value.command {
             if members & set_of([self.me]) == 0 && self.standing == Standing::Votes {
-                // What a log replica has is of no more use; a full copy goes on learning.
+                // A removed log replica's data is useless, but a full copy keeps learning.
                 let standing = if self.log_only { Standing::Copies } else { Standing::Ready };
                 self.copying = None;
                 self.stands(standing, turn);

@@ -1,4 +1,5 @@
-//! A request router: it takes tokens for a request, and sends it to who has the partition, as far as it knows (4.2, 6.6).
+//! A request router. It takes capacity tokens for each request, and forwards it according to its cached
+//! partition map (4.2, 6.6).
 
 use std::sync::Arc;
 
@@ -20,22 +21,22 @@ use netsplit_parts::host::Envelope;
 use netsplit_parts::paxos::nodes_in;
 
 const COPY: Purpose = Purpose::named("dynamodb.copy");
-/// A read without an answer is sent again after this (ns), and so is what nobody could take.
+/// The delay before retrying an unanswered read, or a request that could not be routed (ns).
 const AGAIN: Nanos = 250 * MILLISECOND;
-/// Who was sent elsewhere so often gives up.
+/// The number of redirects after which a request fails.
 const MISSES: u32 = 4;
-/// For how long tokens last (ns): "in the order of few seconds".
+/// How long a token grant lasts (ns): "in the order of few seconds".
 pub const PERIOD: Nanos = 2 * SECOND;
 
 #[derive(Clone, Debug)]
 struct Op {
     request: Request,
-    /// When its client gives it up (ns of elapsed time).
+    /// When the client times out (ns of elapsed time).
     until: Nanos,
     group: u32,
-    /// Any copy can answer it.
+    /// Whether any replica can serve it.
     anywhere: bool,
-    /// Who was asked; nobody while it waits for the map.
+    /// The node that it was sent to, or `None` while it waits for the map.
     asked: Option<NodeId>,
     tries: u32,
     misses: u32,
@@ -48,22 +49,22 @@ struct Op {
 pub struct Router {
     pub(super) plan: Arc<Plan>,
     region: usize,
-    /// The map, as far as it knows it.
+    /// The cached partition map.
     pub map: Map<u32, Entry>,
     next: u64,
     open: Map<u64, Op>,
-    /// Tokens left: read units, write units, in halves.
+    /// The remaining tokens as [read, write], in half units.
     pub tokens: [u64; 2],
     given: [u64; 2],
     used: [u64; 2],
     wanted: [u64; 2],
     /// Tokens of refused requests that are still to be deducted from what the router reports as used.
     refunded: [u64; 2],
-    /// When it asked for tokens last (ns of elapsed time).
+    /// When it last requested tokens (ns of elapsed time).
     asked: Nanos,
-    /// Requests that it refused because the table had no capacity left.
+    /// The number of requests throttled because the table had no capacity left.
     pub throttled: u64,
-    /// Requests that came to somebody who did not have the partition.
+    /// The number of requests sent to a node that could not serve the partition.
     pub astray: u64,
 }
 
@@ -71,7 +72,7 @@ impl Router {
     pub(super) fn new(plan: Arc<Plan>, me: NodeId) -> Self {
         let region = plan.region_of(me) as usize;
         let routers = plan.regions[region].routers.len().max(1) as u64;
-        // A fair share, until the admission control says more.
+        // Start with an equal share, until admission control replies.
         let share = |rate: u64| 2 * rate * (PERIOD / SECOND) / routers;
         let tokens = [share(plan.config.read_units), share(plan.config.write_units)];
         Self {
@@ -95,7 +96,7 @@ impl Router {
         ctx.send(self.plan.regions[self.region].directory, Envelope::Server(Dynamo::Talk(talk)));
     }
 
-    /// Tells what it used, and asks for tokens for the next time.
+    /// Reports its usage and requests tokens for the next period.
     fn ask(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.asked = ctx.elapsed();
         let (mut used, wanted) = (std::mem::take(&mut self.used), std::mem::take(&mut self.wanted));
@@ -133,12 +134,12 @@ impl Router {
             self.next,
             Op { request, until, group, anywhere, asked: None, tries: 0, misses: 0, cost },
         );
-        // Each use of the map asks for a newer entry, whether there is one or not: MemDS always has the same load.
+        // Refresh the entry even on a cache hit, so that the load on MemDS does not depend on the hit rate.
         self.say(Talk::Lookup(group), ctx);
         self.route(self.next, None, ctx);
     }
 
-    /// Sends a request to who has its partition, or to `hint`.
+    /// Forwards a request to `hint`, or to a replica from the map.
     fn route(&mut self, number: u64, hint: Option<NodeId>, ctx: &mut Ctx<'_, Member>) {
         let Some(op) = self.open.get_mut(&number) else { return };
         let Some(entry) = self.map.get(&op.group) else {
@@ -180,7 +181,7 @@ impl Router {
         }
     }
 
-    /// Who was asked does not have the partition, or not any more.
+    /// Handles a redirect from a node that does not serve the partition.
     fn elsewhere(&mut self, from: NodeId, number: u64, hint: Option<NodeId>, ctx: &mut Ctx<'_, Member>) {
         self.astray += 1;
         let (plan, now) = (Arc::clone(&self.plan), ctx.elapsed());
@@ -194,7 +195,7 @@ impl Router {
         if hint.is_some() {
             return self.route(number, hint, ctx);
         }
-        // It is sent again once MemDS has said more.
+        // Retry once MemDS has replied.
         op.asked = None;
         self.say(Talk::Lookup(group), ctx);
     }
@@ -245,7 +246,7 @@ impl Role<Member> for Router {
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         match timer {
             Timer::Tick => {
-                // Where the admission control is silent, a router goes on as before.
+                // If admission control does not reply, reuse the last grant.
                 self.tokens = self.given;
                 self.ask(ctx);
                 ctx.set_timer(PERIOD, Timer::Tick);
@@ -262,7 +263,7 @@ impl Role<Member> for Router {
         }
     }
 
-    /// What became of a write there nobody can say; a read is sent again.
+    /// Fails the writes on a lost connection with an unknown outcome. Reads are retried by their timers.
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         let lost = self.open.iter().filter(|(_, op)| op.asked == Some(peer));
         let writes = lost.filter(|(_, op)| op.request.operation.function.may_write());

@@ -1,4 +1,4 @@
-//! A storage node, which has replicas of partitions, or a log node, which has logs of some alone.
+//! A storage node, which holds partition replicas, or a log node, which holds only their logs.
 
 use std::sync::Arc;
 
@@ -26,46 +26,46 @@ use netsplit_parts::roles;
 roles! {
     /// A node of the service.
     pub enum Member(message: Envelope<Dynamo>, timer: Timer, disk: Disk, watch: Watch) {
-        /// Has replicas, or logs alone.
+        /// A storage node or a log node.
         storage: Server(Server) boxed,
-        /// Sends requests on.
+        /// Forwards client requests.
         router: Router(Router),
-        /// Has the map of a region, and counts its units.
+        /// Holds a region's partition map and tracks the table's capacity.
         directory: Directory(Directory),
     }
 }
 
-/// How often a node looks whether somebody has been silent for long (ns).
+/// How often a node checks its timeouts (ns).
 const TICK: Nanos = 50 * MILLISECOND;
 
 /// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// Of a partition's log.
+    /// A timer of a partition's Paxos log.
     Paxos(u32, paxos::Timer),
-    /// Some time has passed.
+    /// The periodic tick.
     Tick,
-    /// An earlier leader of this partition does not serve any more.
+    /// The previous leader's lease on this partition has expired.
     Alarm(u32),
-    /// A router's: nothing may have come of this attempt at a request.
+    /// Router: the retry timeout of (request number, attempt).
     Again(u64, u32),
 }
 
-/// One write.
+/// A disk write.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// To a partition's log.
+    /// A write to a partition's log.
     Log(u32, paxos::Write),
-    /// What the replica is good for.
+    /// A replica's membership status.
     Standing(u32, Standing),
 }
 
-/// What a node keeps on its disk, by partition. The items follow from the log.
+/// A node's disk, by partition. The items are rebuilt from the log.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// Logs.
     pub logs: Map<u32, paxos::Disk>,
-    /// What the replicas are good for.
+    /// Each replica's membership status.
     pub standing: Map<u32, Standing>,
 }
 
@@ -82,7 +82,7 @@ impl Storage for Disk {
     }
 }
 
-/// What a node did for clients in the last event, for who watches.
+/// A reply that a node sent in the last event, recorded for the invariant checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deed {
     /// It acknowledged the write in a slot.
@@ -102,25 +102,25 @@ pub enum Deed {
         group: u32,
         /// The item.
         key: u64,
-        /// The version that it found; 0 for none.
+        /// The version that it returned, or 0 for none.
         stamp: Stamp,
     },
     /// It answered an eventual read.
     Read {
         /// The partition.
         group: u32,
-        /// It has the log alone.
+        /// Whether the node is a log replica.
         log_only: bool,
     },
 }
 
-/// What a replica has at hand while it handles an event.
+/// The context in which a replica handles one event.
 pub struct Turn<'a, 'b> {
     /// The node's elapsed time (ns).
     pub now: Nanos,
-    /// Who is who.
+    /// The cluster layout.
     pub plan: &'a Plan,
-    /// What it does for clients.
+    /// The replies sent in this event.
     pub deeds: &'a mut Vec<Deed>,
     pub(super) answered: &'a mut u64,
     pub(super) throttled: &'a mut u64,
@@ -135,7 +135,7 @@ impl Turn<'_, '_> {
     }
 }
 
-/// Who is asked by a client itself names a router of its region.
+/// Redirects a client that contacted this node directly to a router in its region.
 pub(super) fn redirect(request: &Request, plan: &Plan, ctx: &mut Ctx<'_, Member>) {
     let router = plan.regions[plan.region_of(ctx.me()) as usize].routers.first().copied();
     let answer = Answer::Redirect(router.or_else(|| plan.routers().first().copied()));
@@ -149,15 +149,15 @@ pub struct Server {
     pub(super) plan: Arc<Plan>,
     /// Its region.
     pub region: u32,
-    /// It has no items.
+    /// Whether it is a log node, which stores no items.
     pub log_only: bool,
-    /// Its replicas, in the order of the partitions: those that it has, and those that it may be asked to copy.
+    /// One replica per partition, in order, including partitions that it is not a member of yet.
     pub replicas: Vec<Replica>,
-    /// What it did in the last event.
+    /// The replies sent in the last event.
     pub deeds: Vec<Deed>,
-    /// Operations that it answered in this life.
+    /// The number of operations served since it started.
     pub answered: u64,
-    /// Operations that it refused because a partition had reached its limit.
+    /// The number of operations throttled by a partition's limit.
     pub throttled: u64,
 }
 
@@ -175,7 +175,7 @@ impl Server {
         self.replicas.iter().find(|replica| replica.group == group)
     }
 
-    /// Lets replicas act: that of one partition, or all.
+    /// Runs `act` on the replica of one partition, or on all replicas.
     fn act(
         &mut self,
         group: Option<u32>,
@@ -282,7 +282,7 @@ impl Role<Member> for Server {
 }
 
 impl Talk {
-    /// The partition of the receiver's region that is spoken to.
+    /// The destination partition, numbered within the receiver's region.
     fn group(&self, plan: &Plan) -> Option<u32> {
         match self {
             Self::Routed(_, group, _)

@@ -1,4 +1,4 @@
-//! The items of a partition, as its log makes them.
+//! A partition's state machine: the items that result from applying its log.
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Function, Operation};
@@ -9,41 +9,41 @@ use netsplit_sim::time::Nanos;
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::paxos::{Command, Value};
 
-/// When a version was written by its leader's clock (ns), times 4, and in which region. The later one wins.
+/// A version's timestamp: the leader's clock (ns) times 4, plus the region. The higher one wins.
 pub type Stamp = u64;
 
-/// The stamp of an instant in a region.
+/// Combines a time and a region into a stamp.
 #[must_use]
 pub fn stamp(time: Nanos, region: u32) -> Stamp {
     time << 2 | u64::from(region & 3)
 }
 
-/// When that was (ns).
+/// A stamp's time (ns).
 #[must_use]
 pub fn time(stamp: Stamp) -> Nanos {
     stamp >> 2
 }
 
-/// Where that was.
+/// A stamp's region.
 #[must_use]
 pub fn region(stamp: Stamp) -> u32 {
     (stamp & 3) as u32
 }
 
-/// A new version of an item, as it travels.
+/// A new version of an item, as it appears in the change stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Change {
     /// The item.
     pub key: u64,
-    /// What it holds; nothing where it was deleted.
+    /// The value, or `None` for a deletion.
     pub value: Option<u64>,
     /// When and where it was written.
     pub stamp: Stamp,
-    /// The version that it replaced there; 0 for none.
+    /// The version that it replaced in its own region, or 0 for none.
     pub before: Stamp,
 }
 
-/// In a command's place for a client: what follows was copied from another partition.
+/// A flag in a command's client field, which marks a change replicated from another partition.
 const COPIED: u32 = 1 << 31;
 
 /// A record of the log.
@@ -51,12 +51,12 @@ const COPIED: u32 = 1 << 31;
 pub enum Record {
     /// A client's operation; its number is the stamp.
     Own(Operation),
-    /// A change of another partition, that partition, and the place that it has there.
+    /// A replicated change, as (source partition, stream position, change).
     Copied(u32, u64, Change),
 }
 
 impl Record {
-    /// As a command of the log.
+    /// Encodes the record as a Paxos command.
     #[must_use]
     pub fn command(self) -> Command {
         match self {
@@ -73,7 +73,7 @@ impl Record {
         }
     }
 
-    /// Out of a value of the log; nothing where that has no data.
+    /// Decodes a Paxos value. Returns `None` if it carries no data.
     #[must_use]
     pub fn of(value: &Value) -> Option<Self> {
         let Command::Client(from, operation) = value.command else { return None };
@@ -90,20 +90,20 @@ impl Record {
 /// A version of an item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Item {
-    /// What it holds; nothing where it was deleted.
+    /// The value, or `None` for a tombstone.
     pub value: Option<u64>,
     /// When and where it was written.
     pub stamp: Stamp,
 }
 
-/// What a record did.
+/// The result of applying a record.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Applied {
-    /// What its client is told.
+    /// The reply for the client.
     pub answer: Option<u64>,
-    /// The version that it made.
+    /// The version that it created.
     pub made: Option<Change>,
-    /// An acknowledged version of this region that gave way to it, though it had not seen that one.
+    /// An acknowledged version from this region that it overwrote without having seen it.
     pub dropped: Option<Item>,
 }
 
@@ -111,32 +111,32 @@ pub struct Applied {
 #[derive(Clone, Debug, Default)]
 pub struct Table {
     region: u32,
-    /// All of them, deleted ones too.
+    /// All items, including tombstones.
     pub items: Map<u64, Item>,
-    /// All versions that took effect, in order: what others get.
+    /// The change stream: every version that took effect, in order.
     pub stream: Chunked<Change>,
-    /// How far it has come in the streams of others.
+    /// The position reached in each source partition's stream.
     pub places: Map<u32, u64>,
     /// The latest stamp.
     pub last: Stamp,
-    /// Acknowledged writes of this region that gave way to others that had not seen them.
+    /// The number of acknowledged writes from this region that were lost to concurrent writes.
     pub dropped: u64,
 }
 
 impl Table {
-    /// An empty one.
+    /// Creates an empty table.
     #[must_use]
     pub fn new(region: u32) -> Self {
         Self { region, ..Self::default() }
     }
 
-    /// What a read gets.
+    /// A key's current value.
     #[must_use]
     pub fn read(&self, key: u64) -> Option<u64> {
         self.items.get(&key)?.value
     }
 
-    /// A stamp for a write at this instant: later than all that is here.
+    /// The stamp for a write at `now`. It is higher than `before` and than every stamp in the table.
     #[must_use]
     pub fn next(&self, now: Nanos, before: Stamp) -> Stamp {
         let last = self.last.max(before);
@@ -184,7 +184,7 @@ impl Table {
         self.stream.push(change);
     }
 
-    /// About how many bytes a copy takes.
+    /// The approximate size of a clone, in bytes.
     #[must_use]
     pub fn heap(&self) -> usize {
         32 * self.items.len() + self.stream.heap()

@@ -18,7 +18,7 @@ use netsplit_testkit::{SetupBuilder, engine, faults};
 use super::*;
 
 const MS: Nanos = MILLISECOND;
-/// One way of a message, and a write to disk.
+/// The one-way latency, and (below) the time of a disk write.
 const HOP: Nanos = 10 * MS;
 const SYNC: Nanos = 3 * MS;
 
@@ -50,10 +50,10 @@ fn operation(sim: &Cluster<Hosted<Member>>, function: Function) -> Action {
     }
 }
 
-/// What is sent now and then, whether anybody asks for anything or not.
+/// Periodic messages, which are sent even without requests.
 const REGULAR: [&str; 5] = ["Heartbeat", "Lease extended", "Membership", "Consumed units", "Tokens"];
 
-/// What an operation costs at 3 s: how long its client waits (ns), and which messages there are until a second later.
+/// The cost of an operation at 3 s: its latency (ns) and the messages sent within the next second.
 fn cost(setup: &Setup, function: Function, warm: bool) -> (Nanos, String) {
     let mut sim = cluster(setup);
     if warm {
@@ -85,7 +85,7 @@ fn a_write_takes_a_round_among_the_logs_and_a_read_takes_none() {
     assert_eq!(cost(&quiet(&[]), Function::Read, true), (4 * HOP, map.to_owned()));
     // A router that does not know the partition waits for MemDS.
     assert_eq!(cost(&quiet(&[strong()]), Function::Read, false).0, 6 * HOP);
-    // Two of three logs are enough: it does not matter how far away the third one is.
+    // Two of three logs are a quorum, so the third one's distance does not matter.
     let mut far = quiet(&[]);
     far.network.profiles.push(Profile::new(Distribution::Constant(90 * MS), Transport::Stream));
     for other in 0..2 {
@@ -93,7 +93,7 @@ fn a_write_takes_a_round_among_the_logs_and_a_read_takes_none() {
         far.network.by_link.insert((other, 2), 1);
     }
     assert_eq!(cost(&far, Function::Write, true), (6 * HOP + SYNC, write));
-    // The index hears of it, and has logs of its own.
+    // The write also reaches the index, which has its own logs.
     let (took, messages) = cost(&quiet(&[("index", Value::Bool(true))]), Function::Write, true);
     assert_eq!((took, messages.contains("4 Accept, 4 Accepted")), (6 * HOP + SYNC, true), "{messages}");
     assert!(messages.contains("1 Changes, 1 Changes taken"), "{messages}");
@@ -114,7 +114,7 @@ fn serves(sim: &Cluster<Hosted<Member>>) -> Option<usize> {
 
 const DEAD: FaultKind = FaultKind::Crash { host: true };
 
-/// What was noted, and when.
+/// The event notes and their times.
 fn notes(sim: &mut Cluster<Hosted<Member>>) -> Vec<(&'static str, Nanos)> {
     let seen = engine::observations(sim);
     let note = |seen: Observation| match seen.what {
@@ -140,7 +140,8 @@ fn a_new_leader_waits_for_the_earlier_lease() {
     let (doubts, waits) = (first(&notes, "dynamodb-doubts", 0), first(&notes, "dynamodb-waits", 0));
     let serves = first(&notes, "dynamodb-serves", 5 * SECOND);
     println!("n1 dies at 5 s: doubts at {doubts}, elected at {waits}, serves at {serves} ns");
-    // Doubts after a second of silence, a round of questions, and one for promises with a sync at both ends.
+    // After a second of silence: one round trip to ask the other replicas, and one for promises with a sync
+    // at each end.
     assert_eq!(waits - doubts, 4 * HOP + 2 * SYNC);
     // The last heartbeat that arrived was sent at most 250 ms before the crash: the lease lasts 2 s from its arrival.
     assert!((6 * SECOND + 750 * MS..=7 * SECOND + 2 * HOP).contains(&serves), "{serves}");
@@ -163,7 +164,7 @@ fn a_follower_that_alone_hears_no_leader_begins_no_election() {
 fn a_log_replica_keeps_the_quorum_whole_until_a_full_copy_is_back() {
     for (logs, writes) in [(1, true), (0, false)] {
         let mut sim = engine::monitored(cluster(&quiet(&[("log_nodes", Value::Int(logs))])));
-        // n3 dies, later n2 as well.
+        // n3 crashes, and later n2.
         sim.schedule_fault(faults::on_nodes(3 * SECOND, 17 * SECOND, DEAD, &[2]));
         sim.schedule_fault(faults::on_nodes(12 * SECOND, 4 * SECOND, DEAD, &[1]));
         sim.schedule_action(14 * SECOND, operation(&sim, Function::Write));
@@ -217,7 +218,7 @@ fn who_has_lost_its_disk_votes_again_after_a_full_copy() {
     assert_eq!((replica.standing, replica.table.items.len()), (Standing::Votes, 1));
 }
 
-/// How many of the requests of ten seconds are answered, at so many a second.
+/// The number of requests served in ten seconds, at `rate` requests per second.
 fn answered(setup: &mut Setup, rate: f64, read_share: f64) -> u64 {
     setup.workload = Workload {
         clients: 2,
@@ -235,13 +236,14 @@ fn answered(setup: &mut Setup, rate: f64, read_share: f64) -> u64 {
 
 #[test]
 fn a_partition_has_a_limit_whatever_the_table_has() {
-    // 100 KB are 100 write units or 25 read units, half as many for an eventual read: 10 writes a second, 120 reads, 240 reads.
+    // 100 KB costs 100 write units, or 25 read units (half for an eventual read). That allows 10 writes, 120
+    // strong reads or 240 eventual reads per second.
     let item = ("item", Value::Int(100));
     let (writes, reads) = (
         answered(&mut quiet(from_ref(&item)), 40.0, 0.0),
         answered(&mut quiet(&[strong(), item.clone()]), 300.0, 1.0),
     );
-    // The table has four times as many, of which a partition could use all.
+    // The table has four times the capacity that one partition can use.
     println!("of 400 writes {writes} are answered, of 3,000 strong reads {reads}");
     assert!((105..=112).contains(&writes) && (1_300..=1_330).contains(&reads), "{writes} {reads}");
     // Here the table is the limit.
@@ -250,7 +252,7 @@ fn a_partition_has_a_limit_whatever_the_table_has() {
     assert!((45..=70).contains(&table), "{table}");
 }
 
-/// What clients did: operation, when it began and ended, what it was answered.
+/// The client history: each operation with its start time, end time and result.
 type Story = Vec<(Operation, Nanos, Option<(Nanos, Option<u64>)>)>;
 
 fn told(seen: &[Observation]) -> Story {
@@ -273,7 +275,7 @@ fn told(seen: &[Observation]) -> Story {
     all
 }
 
-/// Reads that returned something which had been replaced before they began.
+/// The number of reads that returned a value that was overwritten before they began.
 fn stale(story: &Story) -> usize {
     let writes: Vec<_> = story.iter().filter(|(op, ..)| op.function == Function::Write).collect();
     let is_stale = |(read, began, done): &&(Operation, Nanos, Option<(Nanos, Option<u64>)>)| {
@@ -291,7 +293,7 @@ fn stale(story: &Story) -> usize {
     story.iter().filter(is_stale).count()
 }
 
-/// Each weaker way to read, and a second region, break what the stronger one promises.
+/// Each weaker read mode, and a second region, violates the guarantee of the stronger setup.
 #[test]
 fn weaker_settings_break_stronger_promises() {
     for (chosen, breaks) in [
@@ -303,7 +305,7 @@ fn weaker_settings_break_stronger_promises() {
         let found = (0..20).find(|seed| {
             let mut setup = quiet(&chosen);
             (setup.nodes, setup.seed) = (6, *seed);
-            // Between regions, where there are two: n1 to n3, and n4 to n6.
+            // The link between the two regions, n1 to n3 and n4 to n6.
             setup.network.profiles.push(Profile::new(Distribution::Constant(80 * MS), Transport::Stream));
             for (one, other) in (0..3).flat_map(|one| (3..6).map(move |other| (one, other))) {
                 setup.network.by_link.insert((one, other), 1);
@@ -322,7 +324,8 @@ fn weaker_settings_break_stronger_promises() {
     }
 }
 
-/// Whatever happens but to disks, nothing is broken; once it is over clients are answered and all copies are the same.
+/// Under any faults except disk faults, no invariant is violated. Afterward clients get replies and all
+/// replicas converge.
 #[test]
 fn promises_survive_storms() {
     let (mut answered, mut late, mut reigns, mut changes, mut dropped) = (0, 0, 0, 0, 0);

@@ -1,16 +1,17 @@
-//! Throughput: how much a partition may do, and what it did in the last second (4).
+//! A partition's throughput limit and usage (4).
 
 use netsplit_sim::time::{Nanos, SECOND};
 
-/// A bucket that holds the tokens of one second.
+/// A token bucket that holds one second's worth of tokens.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Bucket {
-    /// When it is full again (ns of elapsed time).
+    /// When it will be full again (ns of elapsed time).
     full: Nanos,
 }
 
 impl Bucket {
-    /// Takes what something costs at so many tokens a second; false where there is not enough.
+    /// Takes `cost` tokens from a bucket that refills at `rate` per second. Returns false if there are too
+    /// few.
     pub fn take(&mut self, cost: u64, rate: u64, now: Nanos) -> bool {
         let full = self.full.max(now) + cost * SECOND / rate.max(1);
         let enough = full <= now + SECOND;
@@ -21,7 +22,7 @@ impl Bucket {
     }
 }
 
-/// What was used in each second.
+/// Measures usage per second.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Meter {
     second: Nanos,
@@ -38,19 +39,19 @@ impl Meter {
         }
     }
 
-    /// Adds to the present one.
+    /// Adds usage to the current second.
     pub fn add(&mut self, used: u64, now: Nanos) {
         self.turn(now);
         self.now += used;
     }
 
-    /// Of the second before the one in which something was last added.
+    /// The usage in the second before the last update.
     #[must_use]
     pub fn busy(&self) -> u64 {
         self.before
     }
 
-    /// Of the last whole second.
+    /// The usage in the last full second.
     #[must_use]
     pub fn last(mut self, now: Nanos) -> u64 {
         self.turn(now);

@@ -1,4 +1,4 @@
-//! What nodes show of themselves, and what nobody alone knows.
+//! How nodes and the whole cluster are displayed.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::time::{MILLISECOND, Nanos};
@@ -20,23 +20,23 @@ use netsplit_parts::names;
 use netsplit_parts::paxos::views::slot_value;
 use netsplit_parts::paxos::{CHOSEN, Command, Value, nodes_in};
 
-/// Cells of the log shown.
+/// The number of log entries displayed.
 const CELLS: u64 = 8;
 
 measures! {
-    /// What is measured of all nodes.
+    /// Metrics over all nodes.
     pub struct Measured {
-        /// Partitions whose leader answers.
+        /// Partitions with a serving leader.
         leaders: gauge(),
         /// Write units that the busiest partition used in the last second.
         busiest: gauge(),
-        /// Requests refused because a partition or the table had reached its limit.
+        /// Requests throttled by a partition's or the table's limit.
         throttled: total(),
         /// Changes that the index does not have yet.
         index_behind: gauge(),
         /// Changes that other regions do not have yet.
         regions_behind: gauge(),
-        /// Acknowledged writes that gave way to ones that had not seen them.
+        /// Acknowledged writes that were lost to concurrent writes.
         dropped: gauge(),
     }
 }
@@ -109,7 +109,7 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
     view
 }
 
-/// What lasts for a while: leases, waiting for one to end, and copies under way.
+/// Adds the timers: the lease, the wait for the old lease, and copies in progress.
 fn timers(me: &Server, first: Option<&Replica>, now: Nanos, view: &mut NodeView) {
     let plan = &*me.plan;
     if let Some(first) = first {
@@ -273,7 +273,7 @@ pub(super) fn directory(me: &Directory, detail: Detail) -> NodeView {
     view
 }
 
-/// Who answers for each partition of each region: region, its node and the replica.
+/// The serving leader of each partition in each region, as (node index, server, replica).
 fn leaders<'a>(nodes: &'a [(usize, &'a Member)], up: &'a [bool]) -> Vec<(usize, &'a Server, &'a Replica)> {
     let mut found: Vec<(usize, &Server, &Replica)> = Vec::new();
     let live = nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(at, node)| Some((*at, node.storage()?)));
@@ -356,7 +356,7 @@ pub(super) fn overview(nodes: &[(usize, &Member)], up: &[bool]) -> ClusterView {
     view
 }
 
-/// Where an item is.
+/// Locates an item's partition, leader and replicas.
 pub(super) fn find(nodes: &[(usize, &Member)], up: &[bool], key: &str) -> Option<KeyLocation> {
     let plan = &nodes.iter().find_map(|(_, node)| node.storage())?.plan;
     let number = names::parse_key(key);

@@ -1,4 +1,4 @@
-//! What must hold whatever fails, checked by an observer who sees every node.
+//! Invariants, checked with a global view of all nodes.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::{Map, Set};
@@ -13,21 +13,21 @@ use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
 use netsplit_parts::paxos::{self, Ballot};
 
-/// What is known of a partition.
+/// The monitor's state for one partition.
 #[derive(Clone, Debug, Default)]
 struct Partition {
     log: paxos::Watch,
-    /// Up to which slot each node has said that it has the log on disk.
+    /// The highest slot that each node has confirmed as synced.
     has: Map<NodeId, u64>,
     /// The highest ballot whose leader has served.
     served: Ballot,
-    /// Of each item the newest version that was acknowledged.
+    /// The newest acknowledged version of each item.
     newest: Map<u64, Stamp>,
-    /// Writes dropped.
+    /// The number of lost writes reported so far.
     dropped: u64,
 }
 
-/// Watches the nodes, event by event.
+/// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     partitions: Map<u32, Partition>,
@@ -39,11 +39,11 @@ impl Partition {
         let voted = replica.core.voted.keys().next_back().copied().unwrap_or(0);
         let now = voted.max(replica.core.decided());
         let known = self.has.get_or_insert_with(who, || 0);
-        // Who has lost its disk has nothing of what it said.
+        // A replica that lost its disk no longer has what it confirmed.
         *known = if replica.standing == Standing::Copies { 0 } else { now.max(*known) };
     }
 
-    /// What is wrong with something that a node did for a client.
+    /// Checks one reply against the invariants.
     fn judge(&mut self, who: NodeId, deed: Deed, server: &Server) -> Option<Violation> {
         let (Deed::Acknowledged { group, .. } | Deed::StrongRead { group, .. } | Deed::Read { group, .. }) =
             deed;
@@ -53,7 +53,7 @@ impl Partition {
             Some(Violation::new(invariant, &[who.index()], more(text)))
         };
         let core = &server.replica(group)?.core;
-        // A write that a quorum has may be acknowledged late, by whoever sent it round.
+        // An old leader may safely acknowledge a write that reached a quorum, so only strong reads count.
         let old = core.ballot < self.served && matches!(deed, Deed::StrongRead { .. });
         match deed {
             Deed::Read { log_only: true, .. } => {
@@ -85,13 +85,14 @@ impl Partition {
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
-    /// What [`paxos::Watch::look`] checks of each partition's log, and
+    /// Checks each partition's log with [`paxos::Watch::check`], and also:
     ///
-    /// - `acknowledged_by_quorum`: a write is acknowledged only once a quorum has it in its logs on disk.
+    /// - `acknowledged_by_quorum`: a write is acknowledged only after a quorum has synced it.
     /// - `one_leader_serves`: once a new leader has served, no earlier one answers strong reads.
-    /// - `strong_reads_fresh`: a strong read finds what was acknowledged in its region, or something newer.
-    /// - `copies_answer`: nobody answers who has no items.
-    /// - `no_write_dropped`: an acknowledged write gives way only to one that has seen it.
+    /// - `strong_reads_fresh`: a strong read returns the last version acknowledged in its region, or a newer
+    ///   one.
+    /// - `copies_answer`: log replicas serve no reads.
+    /// - `no_write_dropped`: an acknowledged write is overwritten only by a write that has seen it.
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let storage = |at: usize| nodes[at].server().filter(|_| up[at]).and_then(Member::storage);
         let server = storage(who.index())?;

@@ -1,4 +1,4 @@
-//! DynamoDB: throttling, retries, restarts and disks.
+//! Tests DynamoDB's throttling, retries, restarts and disk faults.
 
 use netsplit_lab::Experiment;
 use netsplit_testkit::{documents, results};
