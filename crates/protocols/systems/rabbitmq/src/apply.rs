@@ -1,4 +1,4 @@
-//! What a broker does with the entries of a queue's log once they are committed.
+//! Applies the committed entries of a queue's log, and carries out their effects.
 
 use netsplit_sim::node::{Ctx, NodeId};
 
@@ -12,7 +12,8 @@ use super::{Broker, DEAD, MAIN, Member, say};
 use netsplit_parts::raft::Payload;
 
 impl Broker {
-    /// Applies what is committed of a queue's log, and tells those who asked for it.
+    /// Applies a queue's newly committed entries. The leader then notifies the brokers that sent the
+    /// commands.
     pub(super) fn apply(&mut self, queue: u32, ctx: &mut Ctx<'_, Member>) {
         let mut writers: Vec<(u32, u32)> = Vec::new();
         loop {
@@ -39,7 +40,8 @@ impl Broker {
         }
     }
 
-    /// Does what follows from the latest command. Each broker delivers to its own consumers; a dead letter is the leader's matter.
+    /// Carries out the effects of the latest command. Each broker delivers to its own consumers, but only the
+    /// leader forwards dead letters. `new` is false while the log is replayed after a restart.
     pub(super) fn follow(&mut self, queue: u32, new: bool, ctx: &mut Ctx<'_, Member>) {
         let once = self.plan.config.dead_lettering() == Letters::AtMostOnce;
         for effect in std::mem::take(&mut self.queues[queue as usize].fifo.effects) {
@@ -49,7 +51,7 @@ impl Broker {
                     ctx.send(node_of(session), say(Rabbit::Talk(Talk::Deliver(session, message))));
                 }
                 Effect::Deliver(session, message) if new && self.is_classic() && queue == MAIN => {
-                    // The consumer's broker passes it on.
+                    // The consumer's broker has no replica, so it has to relay the delivery.
                     let consumer = self.queues[MAIN as usize].fifo.consumers.get(&session);
                     if let Some(broker) = consumer.map(|it| it.broker.0).filter(|broker| *broker != self.me) {
                         ctx.send(NodeId(broker), say(Rabbit::Talk(Talk::Deliver(session, message))));
@@ -67,7 +69,7 @@ impl Broker {
         }
     }
 
-    /// The leader of a queue has done a broker's commands up to a number.
+    /// Tells a broker that its commands up to the number `done` have been applied.
     fn tell_done(&mut self, queue: u32, broker: u32, life: u32, done: u64, ctx: &mut Ctx<'_, Member>) {
         if broker == self.me {
             self.ordered(queue, life, done, ctx);

@@ -1,4 +1,4 @@
-//! A broker: it has a replica of each queue, and clients and consumers are connected to it.
+//! A broker, which hosts queue replicas and serves the publishers and consumers that are connected to it.
 
 use std::sync::Arc;
 
@@ -30,53 +30,55 @@ use netsplit_parts::raft::{self, Command, Payload, Raft, RaftCtx, Replica};
 /// A broker's replica of a queue.
 #[derive(Clone, Debug)]
 pub struct Queue {
-    /// Its log.
+    /// The replicated log.
     pub replica: Replica,
-    /// What the log has come to.
+    /// The queue state that results from applying the log.
     pub fifo: Fifo,
-    /// Entries of the log in `fifo`.
+    /// The number of log entries applied to `fifo`.
     pub applied: u64,
-    /// Entries that were there when this life began: what had to follow from them has followed.
+    /// The number of entries that were on disk when this process started. Replaying them must not repeat
+    /// their side effects.
     pub(super) replayed: u64,
 }
 
-/// What a broker did with an entry of a queue's log: queue, index, and the digest of all that has followed so far.
+/// An applied log entry: queue, index, and the digest of all effects up to that entry.
 pub type Applied = (u32, u64, u64);
 
 /// A broker.
 #[derive(Clone, Debug)]
 pub struct Broker {
     pub(super) plan: Arc<Plan>,
-    /// Its number.
+    /// The broker's index.
     pub me: u32,
     pub(super) life: u32,
-    /// Its replicas: of the queue, and of the one for dead letters.
+    /// Its replicas of the main queue and the dead-letter queue.
     pub queues: Vec<Queue>,
-    /// What it has to say to each queue.
+    /// Its pending commands for each queue.
     pub(super) lines: Vec<Line>,
-    /// Which other brokers are alive.
+    /// The failure detector for the other brokers.
     pub peers: Detector,
-    /// Consumers' sessions that are open here.
+    /// The consumer sessions that are open on this broker.
     pub sessions: Set<u64>,
-    /// Dead letters that it has sent to their queue.
+    /// The ids of the dead letters that this broker is forwarding to the dead-letter queue.
     pub(super) burying: Set<u64>,
-    /// Its memory and its disk.
+    /// Its memory and disk capacity.
     pub(super) room: Room,
-    /// From whom it reads.
+    /// The active alarms and blocked connections.
     pub gate: Gate,
-    /// How many messages publishers may send to a classic queue.
+    /// The publishers' credit for a classic queue.
     pub credit: Credit,
-    /// Whom it has lost.
+    /// Its view of partitions in the cluster.
     pub union: Union,
-    /// Counts its events.
+    /// The number of events that it has handled.
     pub events: u64,
-    /// What it has applied in the latest event.
+    /// The entries applied in the latest event.
     pub fresh: Vec<Applied>,
-    /// What followed from that, with the queue.
+    /// The effects of those entries, each with its queue.
     pub effects: Vec<(u32, Effect)>,
 }
 
-/// Lets a queue's log act in its own context. The notes of the dead-letter queue name that queue.
+/// Runs Raft code in a context that is scoped to one queue. Notes from the dead-letter queue are labeled as
+/// such.
 pub(super) fn within<R>(queue: u32, ctx: &mut Ctx<'_, Member>, run: impl FnOnce(&mut RaftCtx<'_>) -> R) -> R {
     ctx.scoped(
         u64::from(queue),
@@ -91,8 +93,9 @@ pub(super) fn within<R>(queue: u32, ctx: &mut Ctx<'_, Member>, run: impl FnOnce(
 const LOOK: Nanos = SECOND;
 const POLL_PHASE: Purpose = Purpose::named("rabbitmq.poll");
 
-/// When a follower stands for election once its leader's heartbeats are missing, and once the connection to it broke (`long` and
-/// `short` of `election_timeout_action`, with a broadcast time of 100 ms). The first outlasts a poll, which can undo a false alarm.
+/// The election timeouts after the leader's heartbeats stop, and after the connection to it breaks (`long`
+/// and `short` in `election_timeout_action`, with a broadcast time of 100 ms). The first is longer than the
+/// poll interval, so that the next poll can cancel a false alarm.
 const SILENT: Distribution = Distribution::Uniform { min: detector::POLL, max: detector::POLL + SECOND };
 const BROKEN: Distribution = Distribution::Uniform { min: 100 * MILLISECOND, max: 600 * MILLISECOND };
 
@@ -128,7 +131,7 @@ impl Broker {
         }
     }
 
-    /// Whether it leads a queue.
+    /// Whether this broker leads a quorum queue, or hosts a classic one.
     #[must_use]
     pub fn leads(&self, queue: u32) -> bool {
         if self.is_raft(queue) {
@@ -150,7 +153,8 @@ impl Broker {
         self.queues.iter_mut().for_each(|own| own.replica.begin_event());
     }
 
-    /// Applies what is committed, and does what follows from it.
+    /// Finishes an event: applies committed entries, resends commands to new leaders, forwards dead letters
+    /// and reads from unblocked connections.
     fn settle(&mut self, ctx: &mut Ctx<'_, Member>) {
         loop {
             for queue in 0..QUEUES {
@@ -159,7 +163,7 @@ impl Broker {
             self.find_leaders(ctx);
             self.bury(ctx);
             self.read_on(ctx);
-            // A classic queue commits at once whatever these steps have sent it.
+            // A classic queue commits immediately, so these steps may have produced more entries to apply.
             let main = &self.queues[MAIN as usize];
             if !self.is_classic() || main.applied == main.replica.commit {
                 return;
@@ -207,7 +211,7 @@ impl Broker {
             Talk::Deliver(session, _) | Talk::Cancel(session) if self.sessions.contains(&session) => {
                 ctx.send(node_of(session), say(Rabbit::Talk(talk)));
             }
-            // Answers go to an exchange without a queue.
+            // Consumers' replies go to an exchange that has no queue.
             Talk::Publish(_) | Talk::Settle(..) | Talk::Deliver(..) | Talk::Cancel(_) => {}
         }
     }
@@ -238,7 +242,7 @@ impl Broker {
         if self.union.paused {
             reply(&request, Answer::Refused(Cause::Unavailable), ctx);
         } else if self.is_classic() && self.union.lost.contains(&self.plan.first(MAIN)) {
-            // The connection stays: `basic.nack` is an answer like any other.
+            // A `basic.nack` leaves the connection open.
             reply(&request, Answer::Refused(Cause::Error), ctx);
         } else if asked.function == Function::Publish {
             if self.is_classic() {
@@ -295,7 +299,7 @@ impl Broker {
     }
 }
 
-/// The node whose session it is.
+/// The node that owns a consumer session.
 #[must_use]
 pub fn node_of(session: u64) -> NodeId {
     NodeId((session >> 32) as u32)
@@ -396,7 +400,7 @@ impl Role<Member> for Broker {
                 self.sessions.keys().copied().filter(|session| node_of(*session) == peer).collect();
             for session in open {
                 self.close(session, ctx);
-                // Where the node has connected anew meanwhile, it has to do so once more.
+                // The consumer may have reconnected in the meantime, and must then subscribe again.
                 ctx.send(peer, say(Rabbit::Talk(Talk::Close(session))));
             }
         }
@@ -470,7 +474,8 @@ impl Broker {
         });
     }
 
-    /// A command that came from a broker, or from this one, goes into the log, with the time by this leader's clock.
+    /// Appends a broker's command to the log, with a timestamp from the leader's clock. Does nothing on other
+    /// brokers.
     pub(super) fn propose(&mut self, queue: u32, mut command: Command, ctx: &mut Ctx<'_, Member>) {
         if !self.leads(queue) || self.queues[queue as usize].replica.transfer_target().is_some() {
             return;

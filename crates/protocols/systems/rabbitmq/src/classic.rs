@@ -35,10 +35,10 @@ impl Broker {
         }
     }
 
-    /// Adds a command to the journal, where it takes effect at once.
+    /// Appends a command to the journal, which commits it immediately.
     ///
-    /// If the disk has no room for a persistent message, the broker crashes. Other commands need no new disk space in the product, so
-    /// they take effect anyway and are written later.
+    /// If the disk has no space for a persistent message, the broker crashes. Other commands need no new disk
+    /// space in RabbitMQ, so they take effect anyway and are written later.
     pub(super) fn journal(&mut self, command: Command, ctx: &mut Ctx<'_, Member>) -> Result<(), DiskFull> {
         let replica = &mut self.queues[MAIN as usize].replica;
         let entry = Entry { term: 0, payload: Payload::Command(command) };

@@ -1,7 +1,8 @@
-//! A consumer: it subscribes at a broker, processes one message after the other, and acknowledges each.
+//! A consumer, which subscribes at a broker, processes one message at a time and acknowledges each.
 //!
-//! If its connection breaks, it finishes the message in hand, forgets the others, and connects to the next broker. If it is
-//! canceled after a consumer timeout, it subscribes again. It cannot tell which messages timed out, so it still processes all that it has.
+//! If its connection breaks, it finishes the current message, discards the prefetched ones and connects to
+//! the next broker. If it is canceled after a consumer timeout, it subscribes again. It cannot tell which
+//! messages timed out, so it still processes all that it has received.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -22,7 +23,7 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::names;
 
-/// What may differ from one consumer to the other.
+/// Settings that can differ between consumers.
 #[derive(Clone, Copy, Debug)]
 struct Own {
     processing: Nanos,
@@ -35,25 +36,26 @@ struct Own {
 pub struct Consumer {
     plan: Arc<Plan>,
     own: Own,
-    /// The broker that it asks.
+    /// The broker that the consumer connects to.
     pub broker: u32,
-    /// Sessions that it has opened in this life.
+    /// The number of sessions (subscriptions) opened since this process started.
     opened: u64,
-    /// The open one.
+    /// The current session.
     pub session: Option<u64>,
-    /// What it got and has not begun with.
+    /// Prefetched messages that are waiting to be processed.
     pub held: VecDeque<Message>,
-    /// Messages of canceled sessions that it has not begun with. They come before `held`.
+    /// Prefetched messages from canceled sessions, which are processed before `held`.
     pub(super) leftovers: VecDeque<(u64, Message)>,
     /// The first session of the current connection. Deliveries of earlier sessions cannot be acknowledged.
     first_session: Option<u64>,
-    /// Key and content of the messages that it took from a classic queue and finished. A power failure at the broker cannot lose these.
+    /// The key and value of each message from a classic queue that was processed. A power failure at the
+    /// broker cannot lose these.
     pub(super) finished: Chunked<(u64, u64)>,
-    /// What it works on, and the session that it came by.
+    /// The message being processed, with the session that delivered it.
     pub work: Option<(u64, Message)>,
-    /// It got a message in the latest event.
+    /// Whether a message arrived in the latest event.
     pub got: bool,
-    /// Messages that it has processed in this life.
+    /// The number of messages processed since this process started.
     pub processed: u64,
 }
 
@@ -75,20 +77,20 @@ impl Consumer {
         }
     }
 
-    /// What it has not acknowledged, of its open session.
+    /// The number of unacknowledged messages in the current session.
     #[must_use]
     pub fn unacknowledged(&self) -> usize {
         self.held.len() + usize::from(self.work.is_some_and(|(session, _)| self.session == Some(session)))
     }
 
-    /// The most that it is to have.
+    /// The effective prefetch limit.
     #[must_use]
     pub fn most(&self) -> usize {
         (if self.own.prefetch == 0 { self.plan.config.unlimited_prefetch() } else { self.own.prefetch })
             as usize
     }
 
-    /// Whether it has this message, and somebody waits to hear of it.
+    /// Whether the consumer holds this message unacknowledged in its current session.
     #[must_use]
     pub fn has(&self, place: u64) -> bool {
         let works = self.work.is_some_and(|(by, message)| self.session == Some(by) && message.place == place);
@@ -115,7 +117,7 @@ impl Consumer {
         Operation::FIRST_BACKGROUND | u64::from(ctx.incarnation() & 0xff) << 32 | self.processed
     }
 
-    /// Begins with the next message.
+    /// Starts processing the next message, unless the consumer is busy or disconnected.
     fn go_on(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (None, Some(session)) = (self.work, self.session) else { return };
         let next = self.leftovers.pop_front().or_else(|| Some((session, self.held.pop_front()?)));
@@ -158,7 +160,7 @@ impl Consumer {
         self.go_on(ctx);
     }
 
-    /// Its process ends: its connection is closed, and another one starts.
+    /// Simulates a crash on the poison message: closes the connection, and reconnects later.
     fn crash(&mut self, place: u64, ctx: &mut Ctx<'_, Member>) {
         let lost = (self.leftovers.len() + self.held.len()) as u64;
         ctx.notable(|| Text::new("rabbitmq-crashes").with("place", place).with("count", lost));
@@ -168,7 +170,7 @@ impl Consumer {
         self.disconnected(ctx);
     }
 
-    /// It forgets what it has not begun with, and connects again after a while.
+    /// Discards the prefetched messages, and schedules a reconnect.
     fn disconnected(&mut self, ctx: &mut Ctx<'_, Member>) {
         (self.session, self.first_session) = (None, None);
         self.held.clear();

@@ -1,5 +1,6 @@
-//! The credit of those who publish to a classic queue (`credit_flow`). The process of a publisher's connection is 400 messages ahead of
-//! the queue at most, and the queue lets it send 200 more whenever it has taken 200. Who has no credit left is not read from.
+//! Credit-based flow control for publishers to a classic queue (`credit_flow`). A publisher's connection can
+//! be at most 400 messages ahead of the queue, which grants 200 more credits for every 200 messages that it
+//! accepts. The broker stops reading from a connection that has no credit.
 
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Map;
@@ -8,45 +9,45 @@ use netsplit_sim::view::Text;
 use super::message::{Rabbit, Talk};
 use super::{Broker, Member, say};
 
-/// So many messages a publisher sends before it hears of the queue, and so many more each time (`credit_flow_default_credit`).
+/// A publisher's initial credit. `MORE` is the size of each later grant (`credit_flow_default_credit`).
 const FIRST: u32 = 400;
 const MORE: u32 = 200;
 
-/// What a broker knows of credit.
+/// A broker's flow control state.
 #[derive(Clone, Debug, Default)]
 pub struct Credit {
-    /// Publishers that are connected here: their nodes, and how many messages they may send.
+    /// The node and the remaining credit of each publisher that is connected to this broker.
     left: Map<u64, (u32, u32)>,
-    /// Where the queue is: how many messages it has taken since it last gave credit, by broker and publisher.
+    /// On the queue's broker: the messages accepted since the last grant, by forwarding broker and publisher.
     taken: Map<(u32, u64), u32>,
 }
 
 impl Credit {
-    /// Whether a node has none left.
+    /// Whether a publisher on this node has run out of credit.
     #[must_use]
     pub fn is_spent(&self, node: NodeId) -> bool {
         self.left.values().any(|(of, left)| *of == node.0 && *left == 0)
     }
 
-    /// A connection to this broker is gone.
+    /// Discards the state for a node whose connection has closed.
     pub(super) fn forget(&mut self, node: NodeId) {
         self.left.retain(|_, (of, _)| *of != node.0);
         self.taken.retain(|(broker, _), _| *broker != node.0);
     }
 
-    /// The queue has started again, or is gone: what it has not taken is nobody's matter.
+    /// Restores everyone's full credit, because the queue has restarted or become unreachable.
     pub(super) fn renew_all(&mut self) {
         self.left.clear();
     }
 }
 
-/// Who published a message, by its content.
+/// The publisher's id, which is encoded in a message's value.
 fn publisher(content: u64) -> u64 {
     content >> 24
 }
 
 impl Broker {
-    /// A publisher's message goes to a classic queue.
+    /// Spends one credit for a message to a classic queue.
     pub(super) fn spend(&mut self, from: NodeId, content: u64, ctx: &mut Ctx<'_, Member>) {
         let (_, left) = self.credit.left.get_or_insert_with(publisher(content), || (from.0, FIRST));
         *left = left.saturating_sub(1);
@@ -55,7 +56,7 @@ impl Broker {
         }
     }
 
-    /// The queue has taken a message that came by this broker.
+    /// Counts a message that the queue accepted via this broker, and grants more credit when it is due.
     pub(super) fn take(&mut self, broker: u32, content: u64, ctx: &mut Ctx<'_, Member>) {
         let publisher = publisher(content);
         let taken = self.credit.taken.get_or_insert_with((broker, publisher), || 0);
@@ -71,7 +72,7 @@ impl Broker {
         }
     }
 
-    /// The queue lets a publisher send more.
+    /// Adds a grant to a publisher's credit.
     pub(super) fn renew(&mut self, publisher: u64) {
         if let Some((_, left)) = self.credit.left.get_mut(&publisher) {
             *left = FIRST.min(*left + MORE);

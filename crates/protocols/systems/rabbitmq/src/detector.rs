@@ -1,6 +1,6 @@
-//! Which other brokers are alive (`aten`, the failure detector of RabbitMQ's Raft library): each sends all others a heartbeat every
-//! 100 ms, and checks every 5 s whether one has been missing for longer than usual. The last 1,000 gaps since the connection stood
-//! say what is usual, here to the millisecond.
+//! The failure detector of RabbitMQ's Raft library (`aten`). Every broker sends a heartbeat to all others
+//! every 100 ms, and checks every 5 s whether any has been silent for unusually long. The baseline is the
+//! last 1,000 intervals between heartbeats on the current connection, measured here in milliseconds.
 
 use std::collections::VecDeque;
 
@@ -8,32 +8,34 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-/// How often a broker says that it lives (ns).
+/// The heartbeat interval (ns).
 pub const BEAT: Nanos = 100 * MILLISECOND;
-/// How often it checks the others' heartbeats (ns). RabbitMQ raises aten's `poll_interval` from 1 s (`rabbit_prelaunch_conf.erl`).
+/// How often a broker checks the others' heartbeats (ns). RabbitMQ raises aten's `poll_interval` from 1 s
+/// (`rabbit_prelaunch_conf.erl`).
 pub const POLL: Nanos = 5 * SECOND;
-/// So many gaps between heartbeats say what is usual (`WINDOW_SIZE`).
+/// The number of heartbeat intervals that form the baseline (`WINDOW_SIZE`).
 const WINDOW: usize = 1_000;
 
-/// Another broker.
+/// The heartbeat history of another broker.
 #[derive(Clone, Debug, Default)]
 struct Peer {
-    /// When it was last heard (ns of elapsed time).
+    /// When its last heartbeat arrived (ns of elapsed time).
     heard: Nanos,
-    /// By how many milliseconds its latest heartbeats were apart, oldest first. A silent connection breaks before that is too much.
+    /// The latest intervals between heartbeats (ms), oldest first. A silent connection times out before one
+    /// overflows a `u16`.
     gaps: VecDeque<u16>,
-    /// The connection to it stands.
+    /// Whether the connection is up.
     connected: bool,
-    /// It was alive when that was last looked at.
+    /// Whether the broker was considered alive at the last check.
     alive: bool,
 }
 
-/// What a broker knows of the others.
+/// A broker's failure detector.
 #[derive(Clone, Debug, Default)]
 pub struct Detector(Map<u32, Peer>);
 
 impl Detector {
-    /// Another broker lives; whether the connection to it is new.
+    /// Records a heartbeat, and returns whether the connection is new.
     pub fn heard(&mut self, peer: NodeId, now: Nanos) -> bool {
         let own = self.0.get_or_insert_with(peer.0, Peer::default);
         let since = std::mem::replace(&mut own.heard, now);
@@ -48,27 +50,28 @@ impl Detector {
         true
     }
 
-    /// The connection to another broker broke.
+    /// Records that the connection to a broker has failed.
     pub fn lost(&mut self, peer: NodeId) {
         if let Some(own) = self.0.get_mut(&peer.0) {
             (own.connected, own.alive) = (false, false);
         }
     }
 
-    /// Whether the connection to another broker stands.
+    /// Whether the connection to a broker is up.
     #[must_use]
     pub fn connected(&self, peer: u32) -> bool {
         self.0.get(&peer).is_some_and(|peer| peer.connected)
     }
 
-    /// Whether another broker was alive when that was last looked at.
+    /// Whether a broker was considered alive at the last check.
     #[must_use]
     pub fn alive(&self, peer: u32) -> bool {
         self.0.get(&peer).is_some_and(|peer| peer.alive)
     }
 
-    /// Looks at all connections: whose other end seems to be dead now, or to live again. One is dead if 99 of 100 gaps, and half as
-    /// much again, were shorter than the present one.
+    /// Checks all connected brokers, and returns those whose status changed, with whether they are now alive.
+    /// A broker is suspected if its current silence is at least 1.5 times as long as 99% of the recorded
+    /// intervals.
     pub fn look(&mut self, now: Nanos) -> Vec<(NodeId, bool)> {
         let mut news = Vec::new();
         for (peer, own) in self.0.iter_mut().filter(|(_, own)| own.connected) {
@@ -82,7 +85,7 @@ impl Detector {
         news
     }
 
-    /// About how many bytes a copy takes beyond its own size.
+    /// The approximate heap size of a clone, in bytes.
     #[must_use]
     pub fn heap(&self) -> usize {
         self.0.values().map(|peer| size_of::<Peer>() + 2 * peer.gaps.capacity()).sum()
@@ -98,7 +101,7 @@ mod tests {
         let (mut detector, peer) = (Detector::default(), NodeId(1));
         assert!(detector.heard(peer, 0));
         for beat in 1..=20 {
-            // Now and then one is late.
+            // Add some jitter.
             assert!(!detector.heard(peer, beat * BEAT + beat % 5 * 10 * MILLISECOND));
         }
         let last = 20 * BEAT;
@@ -124,7 +127,7 @@ mod tests {
             now
         };
         beats(20, SECOND, &mut detector);
-        // 20 of 1,000 are late: a second of silence is usual.
+        // 20 of the 1,000 intervals are a second long, so a second of silence is not suspicious.
         let last = beats(980, BEAT, &mut detector);
         assert_eq!(detector.look(last + SECOND), []);
         let last = beats(20, BEAT, &mut detector);

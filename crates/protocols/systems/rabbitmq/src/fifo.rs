@@ -1,6 +1,8 @@
-//! The state machine of a queue (`rabbit_fifo`): all its replicas do the same commands in the same order, and come to the same.
+//! A queue's state machine (`rabbit_fifo`). Every replica applies the same commands in the same order, and so
+//! reaches the same state.
 //!
-//! What came back is delivered first. Consumers take turns: who has room for more stands behind the others that have.
+//! Requeued messages are delivered first. Consumers that are below their prefetch limit receive messages in
+//! round-robin order.
 
 use std::collections::VecDeque;
 
@@ -18,30 +20,31 @@ pub const UNLIMITED: u32 = 2_000;
 /// A message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
-    /// Its place among all that ever came in, from 1 on.
+    /// The message's id: its position in arrival order, starting at 1.
     pub place: u64,
-    /// Its key.
+    /// The key.
     pub key: u64,
-    /// Its content.
+    /// The payload.
     pub value: u64,
-    /// Deliveries of it that failed (`x-delivery-count`).
+    /// The number of failed deliveries (`x-delivery-count`).
     pub failed: u32,
-    /// It was delivered before.
+    /// The redelivered flag.
     pub again: bool,
 }
 
-/// A consumer, as a queue knows it.
+/// The queue's state for one consumer.
 #[derive(Clone, Debug)]
 pub struct Consumer {
-    /// The broker that it is connected to, and that one's life.
+    /// The broker that the consumer is connected to, and that broker's incarnation.
     pub broker: (u32, u32),
-    /// It gets so many messages before it is done with one.
+    /// The maximum number of unacknowledged messages.
     pub prefetch: u32,
-    /// What it is not done with, and since when it has that (ns of the leader's wall clock).
+    /// The unacknowledged messages by id, with their delivery times (ns of the leader's wall clock).
     pub held: Map<u64, (Message, Nanos)>,
-    /// Since when its broker cannot be reached (ns of the leader's wall clock).
+    /// When the consumer's broker became unreachable (ns of the leader's wall clock).
     pub away: Option<Nanos>,
-    /// It was canceled after a consumer timeout. It gets no more messages, but can still acknowledge those that it holds.
+    /// Whether a timeout has canceled the consumer. It then gets no more messages, but can still acknowledge
+    /// those that it holds.
     pub canceled: bool,
 }
 
@@ -51,26 +54,27 @@ impl Consumer {
     }
 }
 
-/// What follows from a command.
+/// An effect of applying a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// This message is new in the queue.
+    /// A message was enqueued.
     Entered(Message),
-    /// The consumer of this session gets a message.
+    /// A message is delivered to this session.
     Deliver(u64, Message),
-    /// A message has become a dead letter.
+    /// A message was dead-lettered.
     Dead(Message),
-    /// One is gone, and nobody has processed it.
+    /// A message was dropped without being processed.
     Dropped(Message),
-    /// One was only in the memory of a broker that has started again, and nobody has processed it.
+    /// An unprocessed transient message was lost in a broker restart.
     Lost(Message),
-    /// One is in the queue for dead letters, and not in this one any more.
+    /// A dead letter was removed because the dead-letter queue has confirmed it.
     Buried(Message),
-    /// The queue delivers nothing more to this session.
+    /// This session was canceled, and gets no more deliveries.
     Cancel(u64),
 }
 
-/// Which messages of a publisher came in. No queue remembers that: it is for those who look on.
+/// The message numbers seen from one publisher. Used only to count duplicates; a real queue does not track
+/// this.
 #[derive(Clone, Debug, Default)]
 struct Seen {
     next: u64,
@@ -78,10 +82,10 @@ struct Seen {
 }
 
 impl Seen {
-    /// Longest gap in the numbers of a publisher's messages: beyond it they are no numbers.
+    /// The longest gap that is tracked. Values that jump further are not taken to be sequence numbers.
     const GAP: u64 = 10_000;
 
-    /// Whether this number is new.
+    /// Records a number, and returns whether it is new.
     fn add(&mut self, number: u64) -> bool {
         if number < self.next {
             return self.missing.remove(&number).is_some();
@@ -94,65 +98,66 @@ impl Seen {
     }
 }
 
-/// What a queue has counted.
+/// A queue's counters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// Messages that came in.
+    /// Messages enqueued.
     pub entered: u64,
-    /// Of them, those that a publisher had sent before.
+    /// Enqueued messages that were duplicates from a publisher's retry.
     pub repeated: u64,
     /// Deliveries.
     pub delivered: u64,
-    /// Of them, those of messages that had been delivered before.
+    /// Deliveries of messages that had been delivered before.
     pub redelivered: u64,
-    /// Of them, those that came after a later message with the same key.
+    /// Deliveries that came after a later message with the same key.
     pub disordered: u64,
-    /// Messages that consumers have processed.
+    /// Messages that consumers have acknowledged.
     pub done: u64,
     /// Messages that became dead letters.
     pub dead: u64,
     /// Messages that were dropped.
     pub dropped: u64,
-    /// Messages that were only in the memory of a broker that has started again.
+    /// Transient messages lost in a broker restart.
     pub lost: u64,
 }
 
-/// A queue.
+/// The state of a queue.
 #[derive(Clone, Debug)]
 pub struct Fifo {
     limit: Option<u32>,
     unlimited_prefetch: u32,
     ack_timeout: Nanos,
     letters: Letters,
-    /// What waits, in its order.
+    /// Messages awaiting their first delivery, in order.
     pub ready: VecDeque<Message>,
-    /// What came back, and goes first.
+    /// Requeued messages, which are delivered before `ready`.
     pub returned: VecDeque<Message>,
-    /// Consumers by their sessions.
+    /// The consumers, by session.
     pub consumers: Map<u64, Consumer>,
-    /// Sessions with room for more, in their order.
+    /// The sessions that can take another message, in round-robin order.
     turn: VecDeque<u64>,
-    /// Dead letters that have to be in their queue before they leave this one.
+    /// Dead letters that stay here until the dead-letter queue confirms them, by id.
     pub dying: Map<u64, Message>,
-    /// By broker and life: the number of its next command.
+    /// The next expected command number, by broker and incarnation.
     writers: Map<(u32, u32), u64>,
-    /// It does not know which commands came before: the first one that comes is the next.
+    /// Whether a broker's first command is accepted with any number, because a recovered classic queue does
+    /// not know the earlier ones.
     anew: bool,
     seen: Map<u64, Seen>,
-    /// The last place delivered, by key.
+    /// The highest message id delivered, by key.
     last: Map<u64, u64>,
-    /// Key and content of what is lost.
+    /// The key and value of each lost transient message.
     pub lost: Set<(u64, u64)>,
-    /// What it has counted.
+    /// The counters.
     pub counts: Counts,
-    /// What follows from the latest command.
+    /// The effects of the latest command.
     pub effects: Vec<Effect>,
-    /// Digest of all that has followed from all commands.
+    /// A running digest of all effects, for comparing replicas.
     pub print: u64,
 }
 
 impl Fifo {
-    /// A queue with so many messages in it.
+    /// A queue that starts with `waiting` messages.
     #[must_use]
     pub fn new(config: &Config, waiting: u32, keys: u64) -> Self {
         let message = |place: u64| Message {
@@ -183,38 +188,38 @@ impl Fifo {
         }
     }
 
-    /// How many messages wait.
+    /// The number of messages that are ready for delivery.
     #[must_use]
     pub fn waiting(&self) -> usize {
         self.ready.len() + self.returned.len()
     }
 
-    /// How many consumers have and are not done with.
+    /// The number of delivered but unacknowledged messages.
     #[must_use]
     pub fn unacknowledged(&self) -> usize {
         self.consumers.values().map(|consumer| consumer.held.len()).sum()
     }
 
-    /// How many messages are here, whoever has them.
+    /// The number of stored messages: ready, unacknowledged, or waiting to be dead-lettered.
     #[must_use]
     pub fn kept(&self) -> usize {
         self.waiting() + self.unacknowledged() + self.dying.len()
     }
 
-    /// The place of the newest message that no consumer has finished with.
+    /// The id of the newest message that is ready or unacknowledged.
     pub(super) fn newest_unsettled(&self) -> Option<u64> {
         let held = self.consumers.values().filter_map(|consumer| consumer.held.keys().last().copied());
         let waiting = self.returned.iter().chain(self.ready.back()).map(|message| message.place);
         held.chain(waiting).max()
     }
 
-    /// The number of the last command of a broker's life that was done.
+    /// The number of the last command applied for this incarnation of a broker.
     #[must_use]
     pub fn done_of(&self, broker: u32, life: u32) -> u64 {
         self.writers.get(&(broker, life)).map_or(0, |next| next - 1)
     }
 
-    /// Does a command; what follows from it is in `effects`. One that came before, or before which one is missing, does nothing.
+    /// Applies a command, and adds its effects to `effects`. Duplicate and out-of-order commands are ignored.
     pub fn apply(&mut self, command: &Command) {
         let (order, writer) = Order::of(command);
         if writer.number > 0 {
@@ -336,7 +341,8 @@ impl Fifo {
         }
     }
 
-    /// A consumer is gone: what it has is somebody else's. Whether that counts as deliveries that failed is the cause's matter.
+    /// Removes a consumer and requeues its messages. `failed` says whether that counts toward the delivery
+    /// limit.
     fn leave(&mut self, session: u64, failed: bool) {
         let Some(consumer) = self.consumers.remove(&session) else { return };
         self.turn.retain(|other| *other != session);
@@ -395,14 +401,14 @@ impl Fifo {
         sessions.into_iter().for_each(|session| self.wake(session));
     }
 
-    /// A consumer stands in line again, where it has room for more.
+    /// Puts a consumer back into the rotation if it can take another message.
     fn wake(&mut self, session: u64) {
         if self.consumers.get(&session).is_some_and(Consumer::is_ready) && !self.turn.contains(&session) {
             self.turn.push_back(session);
         }
     }
 
-    /// Whoever has room gets what waits.
+    /// Delivers ready messages to the consumers that can take them.
     fn deliver(&mut self, now: Nanos) {
         while self.waiting() > 0
             && let Some(session) = self.turn.pop_front()
@@ -425,7 +431,7 @@ impl Fifo {
         }
     }
 
-    /// About how many bytes a copy takes beyond its own size.
+    /// The approximate heap size of a clone, in bytes.
     #[must_use]
     pub fn heap(&self) -> usize {
         let message = size_of::<Message>();

@@ -1,7 +1,9 @@
-//! From whom a broker reads (`rabbit_reader`). A connection that has published is not read from while some broker has no room, or while
-//! too many of its messages are on their way: those to a quorum queue until they are confirmed, those to a classic queue until it has
-//! taken them (`credit`). Whatever else comes by that connection waits as well, acknowledgements included. One that only consumes is
-//! always read from.
+//! Back-pressure on publishing connections (`rabbit_reader`).
+//!
+//! A broker stops reading from a connection that has published while any broker has a resource alarm, or
+//! while too many of the connection's messages are in flight. A message is in flight until a quorum queue
+//! confirms it or a classic queue accepts it (`credit`). Everything else on a blocked connection waits too,
+//! including acknowledgments. A connection that only consumes is never blocked.
 
 use std::collections::VecDeque;
 
@@ -15,28 +17,28 @@ use super::{Broker, MAIN, Member};
 use netsplit_parts::client::ClientMessage;
 use netsplit_parts::host::Envelope;
 
-/// So many messages of a publisher to a quorum queue wait for their confirms at most (`quorum_commands_soft_limit`).
+/// The maximum number of unconfirmed messages per publisher to a quorum queue (`quorum_commands_soft_limit`).
 const UNCONFIRMED: usize = 32;
 
-/// What a broker knows of its connections.
+/// A broker's blocked connections, and the alarms that it knows of.
 #[derive(Clone, Debug, Default)]
 pub struct Gate {
-    /// Nodes that have published since all brokers had room.
+    /// The nodes that have published since the last alarm cleared.
     publishing: Set<u32>,
-    /// What has come and is not read yet.
+    /// Messages that arrived on blocked connections, in order.
     unread: VecDeque<(NodeId, Envelope<Rabbit>)>,
-    /// Brokers that have too little room, and where.
+    /// The active alarms, by broker.
     pub full: Map<u32, Full>,
 }
 
 impl Gate {
-    /// How many messages are not read.
+    /// The number of messages waiting on blocked connections.
     #[must_use]
     pub fn unread(&self) -> usize {
         self.unread.len()
     }
 
-    /// Nodes of which something is not read.
+    /// The nodes whose blocked connections have messages waiting.
     #[must_use]
     pub fn shut(&self) -> Set<u32> {
         self.unread.iter().map(|(from, _)| (from.0, ())).collect()
@@ -47,7 +49,7 @@ impl Gate {
         self.unread.iter().any(|(from, _)| *from == node)
     }
 
-    /// All brokers have room again.
+    /// Resets which connections count as publishing, after the last alarm has cleared.
     pub(super) fn reopen(&mut self) {
         self.publishing.clear();
     }
@@ -73,7 +75,7 @@ impl Broker {
         self.gate.publishing.contains(&from.0) && (!self.gate.full.is_empty() || ahead())
     }
 
-    /// Something comes by a connection: it is read at once, or when its turn comes.
+    /// Reads a message from a client connection, or buffers it if the connection is blocked.
     pub(super) fn hear(&mut self, from: NodeId, message: Envelope<Rabbit>, ctx: &mut Ctx<'_, Member>) {
         if publishes(&message) {
             self.gate.publishing.add(from.0);
@@ -85,7 +87,7 @@ impl Broker {
         }
     }
 
-    /// Reads what may be read by now.
+    /// Reads the buffered messages of connections that are no longer blocked.
     pub(super) fn read_on(&mut self, ctx: &mut Ctx<'_, Member>) {
         if self.gate.unread.is_empty() || !self.gate.full.is_empty() {
             return;
@@ -105,7 +107,7 @@ impl Broker {
         }
     }
 
-    /// A connection is gone, with all that was not read.
+    /// Discards the state and the unread messages of a closed connection.
     pub(super) fn hung_up(&mut self, peer: NodeId) {
         self.gate.publishing.remove(&peer.0);
         self.credit.forget(peer);

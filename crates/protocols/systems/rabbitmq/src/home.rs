@@ -1,11 +1,13 @@
 //! How brokers reach a classic queue, and how they recover from a partition (`rabbit_node_monitor`).
 //!
-//! A classic queue is on one broker. The others forward their clients' requests. Once they have lost that broker, they refuse messages
-//! (`basic.nack`), and the messages in flight are gone. With Khepri they reconnect as soon as the network heals.
+//! A classic queue lives on one broker, and the others forward their clients' requests to it. If they lose
+//! the connection to that broker, they reject new messages (`basic.nack`), and the messages in flight are
+//! lost. With Khepri they reconnect as soon as the network heals.
 //!
-//! With Mnesia, up to RabbitMQ 4.2, two brokers that have lost each other stay apart until one of them restarts.
-//! `cluster_partition_handling` decides who does: an operator (`ignore`), a broker that paused because it reached no majority
-//! (`pause_minority`), or the side with fewer clients (`autoheal`). A restart loses the queue's transient messages, confirmed or not.
+//! With Mnesia, up to RabbitMQ 4.2, two brokers that have lost contact stay partitioned until one of them
+//! restarts. `cluster_partition_handling` decides how that happens: an operator restarts one (`ignore`), the
+//! brokers in the minority pause and restart (`pause_minority`), or the side with fewer clients restarts
+//! (`autoheal`). A restart loses the queue's transient messages, even confirmed ones.
 
 use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, NodeId};
@@ -29,42 +31,42 @@ struct Other {
     clients: u32,
 }
 
-/// What a broker knows of a cluster that may have parted.
+/// A broker's view of partitions in the cluster.
 #[derive(Clone, Debug, Default)]
 pub struct Union {
-    /// How often it has started again without a new life of its machine.
+    /// How often the broker has restarted within its current process.
     pub starts: u32,
-    /// It has stopped, as it reaches no majority.
+    /// Whether the broker has paused because it is in a minority.
     pub paused: bool,
     /// Brokers whose connection broke, and that have not rejoined.
     pub lost: Set<u32>,
-    /// Those of them that Mnesia keeps apart until they restart.
+    /// The lost brokers that Mnesia keeps partitioned until they restart.
     partitioned: Set<u32>,
-    /// Nodes that are connected to it.
+    /// The publishers and consumers that are connected to this broker.
     clients: Set<u32>,
     others: Map<u32, Other>,
 }
 
 impl Broker {
-    /// Whether its queue is a classic one.
+    /// Whether the main queue is a classic queue.
     #[must_use]
     pub fn is_classic(&self) -> bool {
         self.plan.config.kind == Kind::Classic
     }
 
-    /// Where a classic queue is, for who can reach it.
+    /// The broker that hosts the classic queue, if this broker can reach it.
     pub(super) fn home(&self) -> Option<NodeId> {
         let home = self.plan.first(MAIN);
         let there = home == self.me || self.peers.connected(home) && !self.union.lost.contains(&home);
         (there && !self.union.paused).then_some(NodeId(home))
     }
 
-    /// Whether a classic queue is at this broker.
+    /// Whether the given broker hosts a classic queue.
     fn queue_is_at(&self, broker: u32) -> bool {
         self.is_classic() && self.plan.first(MAIN) == broker
     }
 
-    /// What it says of itself with each heartbeat: life and starts, and how many clients it has.
+    /// This broker's heartbeat, with its incarnation, restart count and number of clients.
     pub(super) fn beat(&self) -> Talk {
         Talk::Beat(self.life << 16 | self.union.starts, self.union.clients.len() as u32)
     }
@@ -97,7 +99,7 @@ impl Broker {
         }
     }
 
-    /// A client or a consumer is connected, or not any more.
+    /// Records that a publisher or consumer has connected or disconnected.
     pub(super) fn count(&mut self, client: NodeId, connected: bool) {
         if connected {
             self.union.clients.add(client.0);
@@ -106,7 +108,7 @@ impl Broker {
         }
     }
 
-    /// It has lost another broker.
+    /// Handles the loss of the connection to another broker.
     pub(super) fn lose(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         if !self.is_classic() {
             return;
@@ -124,7 +126,7 @@ impl Broker {
         }
     }
 
-    /// Who waits for the queue is told that it is gone.
+    /// Fails the pending publishes and closes the consumer sessions, because the queue is unavailable.
     fn hang_up(&mut self, cause: Cause, ctx: &mut Ctx<'_, Member>) {
         self.credit.renew_all();
         for origin in self.lines[MAIN as usize].abandon() {
@@ -150,7 +152,7 @@ impl Broker {
         }
     }
 
-    /// Does about a partition what it is to do.
+    /// Applies the partition handling strategy.
     pub(super) fn look_at_cluster(&mut self, ctx: &mut Ctx<'_, Member>) {
         let others = || (0..self.plan.brokers).filter(|peer| *peer != self.me);
         let reached = others().filter(|peer| self.peers.connected(*peer)).count() as u32 + 1;
@@ -167,7 +169,8 @@ impl Broker {
                 self.hang_up(Cause::Unavailable, ctx);
             }
             Partitions::Autoheal if !self.union.lost.is_empty() && reached == self.plan.brokers => {
-                // Of two sides with as many clients the larger one wins; here, of two alike, the one with the first broker.
+                // The side with more clients wins, then the side with more brokers. This model breaks a
+                // remaining tie by the lowest broker index.
                 let side = |lost: bool| {
                     let of = |peer: &u32| self.union.lost.contains(peer) == lost;
                     let clients = |peer: u32| self.union.others.get(&peer).map_or(0, |other| other.clients);

@@ -69,14 +69,15 @@ use netsplit_parts::raft::{self, Members};
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
 use netsplit_parts::roles;
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&RABBITMQ];
 
-/// What consumers do with a queue. Each delivery ends when the consumer is done with the message.
+/// The consumers' operations in the history. A delivery completes when the consumer has processed the
+/// message.
 const CONSUMERS: Object =
     Object { functions: &[(Function::Deliver, 1)], promise: "delivered_once", aside: true, ..Object::TOPIC };
 
-/// RabbitMQ.
+/// RabbitMQ's parameters, roles, messages and promises.
 pub static RABBITMQ: Algorithm = Algorithm {
     id: "rabbitmq",
     semantics: 3,
@@ -112,27 +113,27 @@ pub static RABBITMQ: Algorithm = Algorithm {
 
 /// The queue to which clients publish.
 pub const MAIN: u32 = 0;
-/// The queue for dead letters.
+/// The dead-letter queue.
 pub const DEAD: u32 = 1;
-/// How many queues there are.
+/// The number of queues.
 pub const QUEUES: u32 = 2;
 
-/// Who hears nothing for so long closes the connection (ns).
+/// How long a connection can be silent before it is closed (ns).
 const SILENCE: Nanos = 60 * SECOND;
 
-/// What all nodes know from the start.
+/// The cluster's fixed layout and settings, shared by all nodes.
 #[derive(Debug)]
 pub struct Plan {
-    /// Settings.
+    /// The cluster-wide settings.
     pub config: Config,
-    /// How many brokers there are: they are the first nodes.
+    /// The number of brokers, which have the lowest node ids.
     pub brokers: u32,
-    /// How many keys there are.
+    /// The number of keys in the workload.
     pub keys: u64,
 }
 
 impl Plan {
-    /// The broker whose replica of a queue leads at first.
+    /// The broker that declares a queue and is its first leader.
     #[must_use]
     pub fn first(&self, queue: u32) -> u32 {
         queue % self.brokers
@@ -155,7 +156,7 @@ impl Plan {
     }
 }
 
-/// What nodes have on their disks.
+/// A broker's disk, with one log per queue.
 #[derive(Clone, Debug, Default)]
 pub struct Disk([raft::Disk; QUEUES as usize]);
 
@@ -167,10 +168,10 @@ impl Disk {
     }
 }
 
-/// A write.
+/// A write to a broker's disk.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// To the log of a queue.
+    /// A write to this queue's log.
     Log(u32, raft::Write),
 }
 
@@ -186,39 +187,39 @@ impl Storage for Disk {
     }
 }
 
-/// Timers.
+/// The timers of brokers and consumers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// Of a queue's log.
+    /// A Raft timer of this queue.
     Raft(u32, raft::Timer),
-    /// A broker tells the others that it lives.
+    /// A broker's heartbeat is due.
     Beat,
-    /// It checks alarms, timeouts and partitions.
+    /// A broker checks alarms, timeouts and partitions.
     Look,
-    /// It polls its failure detector.
+    /// A broker polls its failure detector.
     Poll,
     /// A consumer subscribes.
     Subscribe,
-    /// It has processed a message.
+    /// A consumer has finished processing a message.
     Processed,
 }
 
-/// A message between nodes.
+/// Wraps a RabbitMQ message in an envelope.
 fn say(message: Rabbit) -> Envelope<Rabbit> {
     Envelope::Server(message)
 }
 
 roles! {
-    /// A node that is no publisher.
+    /// A broker or a consumer. Publishers are ordinary workload clients.
     pub enum Member(message: Envelope<Rabbit>, timer: Timer, disk: Disk, watch: Watch) {
-        /// Keeps queues.
+        /// Hosts queues.
         broker: Broker(Broker) boxed,
         /// Processes messages.
         consumer: Consumer(Consumer) boxed,
     }
 }
 
-/// The cluster itself, for tests that look into nodes.
+/// Builds the cluster with its concrete type, so that tests can inspect the nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let brokers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();

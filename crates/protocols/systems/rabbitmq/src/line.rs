@@ -1,5 +1,6 @@
-//! What a broker asks of a queue for the clients and consumers that are connected to it (`rabbit_fifo_client`): it keeps each command
-//! until the queue's leader has done it, and sends all of them again, in their order, to a new leader.
+//! Sends commands to a queue on behalf of a broker's publishers and consumers (`rabbit_fifo_client`). The
+//! broker keeps each command until the queue's leader has applied it, and resends all pending commands in
+//! order when the leader changes.
 
 use std::collections::VecDeque;
 
@@ -16,31 +17,32 @@ use super::{Broker, DEAD, MAIN, Member, say};
 use netsplit_parts::client::{Answer, Request};
 use netsplit_parts::raft::Command;
 
-/// Who has not heard anything of its commands for so long sends them again (ns; `TIMER_TIME`).
+/// How long a broker waits without progress before it resends its commands (ns; `TIMER_TIME`).
 const AGAIN: Nanos = 10 * SECOND;
-/// So many dead letters are on their way to their queue (`dead_letter_worker_consumer_prefetch`).
+/// The maximum number of dead letters in flight to the dead-letter queue
+/// (`dead_letter_worker_consumer_prefetch`).
 const BURIALS: usize = 32;
 
-/// For whom a command is.
+/// What is waiting for a command to be applied.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Origin {
-    /// For a publisher, who waits for a confirm.
+    /// A publisher is waiting for a confirm.
     Client(Request),
-    /// For the dead letter of this place.
+    /// The dead letter with this id is waiting to be removed from the main queue.
     Letter(u64),
-    /// Nobody waits.
+    /// Nothing is waiting.
     Nobody,
 }
 
-/// A queue's commands that are not done.
+/// A broker's pending commands for one queue.
 #[derive(Clone, Debug, Default)]
 pub struct Line {
-    /// How many there were.
+    /// The number of the latest command.
     numbers: u64,
     /// The leader that they were sent to, and its term.
     to: Option<(NodeId, u64)>,
     pending: VecDeque<(u64, Command, Origin)>,
-    /// When the oldest was sent, or one was done (ns of elapsed time).
+    /// When the oldest pending command was sent, or the last one was applied (ns of elapsed time).
     since: Nanos,
 }
 
@@ -53,19 +55,19 @@ impl Line {
         self.pending.len() * size_of::<(u64, Command, Origin)>()
     }
 
-    /// How many there are.
+    /// The number of pending commands.
     #[must_use]
     pub fn waiting(&self) -> usize {
         self.pending.len()
     }
 
-    /// How many there are for somebody.
+    /// The number of pending commands whose origin matches a predicate.
     pub(super) fn waiting_for(&self, whom: impl Fn(&Origin) -> bool) -> usize {
         self.pending.iter().filter(|(.., origin)| whom(origin)).count()
     }
 
-    /// Messages on the way are gone, and nobody waits for anything from now on; who did. What takes a message's place keeps its number:
-    /// the queue does nothing before which one is missing.
+    /// Abandons the messages in flight, and returns the origins of all pending commands. Each message is
+    /// replaced by a no-op with the same number, because the queue ignores commands after a gap.
     pub(super) fn abandon(&mut self) -> Vec<Origin> {
         let abandoned = |(_, command, origin): &mut (u64, Command, Origin)| {
             if let (Order::Enqueue(..), writer) = Order::of(command) {
@@ -78,7 +80,7 @@ impl Line {
 }
 
 impl Broker {
-    /// Asks something of a queue.
+    /// Numbers a command and sends it to the queue's leader.
     pub(super) fn order(&mut self, queue: u32, order: Order, origin: Origin, ctx: &mut Ctx<'_, Member>) {
         let line = &mut self.lines[queue as usize];
         line.numbers += 1;
@@ -98,12 +100,14 @@ impl Broker {
         }
     }
 
-    /// The queue's leader has done all up to this number that this life of this broker had asked.
+    /// Completes the commands up to the number `done`, which the leader has applied for this incarnation of
+    /// the broker.
     pub(super) fn ordered(&mut self, queue: u32, life: u32, done: u64, ctx: &mut Ctx<'_, Member>) {
         if life != self.life {
             return;
         }
-        // A remote classic queue reports each command on its own, so a command that it passes over was lost in a restart.
+        // A remote classic queue reports each command separately, so a command that it skips was lost in a
+        // restart.
         let reports_each = queue == MAIN && self.is_classic() && !self.leads(MAIN);
         while let Some((number, _, origin)) = {
             let pending = &mut self.lines[queue as usize].pending;
@@ -126,7 +130,7 @@ impl Broker {
         }
     }
 
-    /// A leader's mistake: it confirms a message of its own publisher that nobody else has.
+    /// A planted bug: the leader confirms a local publisher's message before it is replicated.
     pub(super) fn confirm_early(&mut self, queue: u32, number: u64, ctx: &mut Ctx<'_, Member>) {
         let own = self.lines[queue as usize].pending.iter_mut().find(|(known, ..)| *known == number);
         if let Some((_, _, origin)) = own
@@ -137,7 +141,7 @@ impl Broker {
         }
     }
 
-    /// Looks who leads each queue now: a new leader gets all that the one before has not done.
+    /// Looks up each queue's leader, and resends the pending commands if it has changed.
     pub(super) fn find_leaders(&mut self, ctx: &mut Ctx<'_, Member>) {
         for queue in 0..self.queues.len() as u32 {
             let replica = &self.queues[queue as usize].replica;
@@ -156,7 +160,7 @@ impl Broker {
         }
     }
 
-    /// What nobody has answered is sent again.
+    /// Triggers a resend of commands that have made no progress for too long.
     pub(super) fn order_again(&mut self, ctx: &Ctx<'_, Member>) {
         for line in &mut self.lines {
             if !line.pending.is_empty() && ctx.elapsed() - line.since >= AGAIN {
@@ -165,7 +169,8 @@ impl Broker {
         }
     }
 
-    /// The leader brings dead letters to their queue, and has them leave the other one once they are there.
+    /// At-least-once dead-lettering: the leader forwards dead letters, and removes each from the main queue
+    /// once the dead-letter queue has confirmed it.
     pub(super) fn bury(&mut self, ctx: &mut Ctx<'_, Member>) {
         if self.plan.config.dead_lettering() != Letters::AtLeastOnce {
             return;
@@ -185,13 +190,13 @@ impl Broker {
         }
     }
 
-    /// What a leader finds out for its queue: which brokers cannot be reached, and who has had messages for too long.
+    /// The leader's check for unreachable brokers and for consumer timeouts.
     pub(super) fn look_after(&mut self, ctx: &mut Ctx<'_, Member>) {
         if !self.leads(MAIN) {
             return;
         }
         let (config, now) = (&self.plan.config, ctx.clock());
-        // Only a quorum queue waits for brokers, and looks how long consumers take.
+        // Only a quorum queue waits for unreachable brokers and enforces the consumer timeout.
         let classic = self.is_classic();
         let away_timeout = if classic { 0 } else { config.away_timeout };
         let consumers = &self.queues[MAIN as usize].fifo.consumers;

@@ -1,4 +1,4 @@
-//! What nodes say to each other. What goes between a broker and a consumer has its name in AMQP 0-9-1.
+//! The messages between nodes. Those between a broker and a consumer have their AMQP 0-9-1 names.
 
 use netsplit_sim::digest;
 
@@ -9,39 +9,40 @@ use netsplit_parts::messages;
 use netsplit_parts::raft::{Command, Raft};
 
 messages! {
-    /// All but the queues' logs.
+    /// Every message that is not part of Raft.
     pub enum Talk {
-        /// A broker lives: how often it has started, and how many clients it has.
+        /// A broker's heartbeat: its incarnation and restart count packed together, and its number of
+        /// clients.
         Beat(u32, u32): Gossip HollowCircle "Node heartbeat",
-        /// A broker has too little room in memory or on disk, or enough again.
+        /// A broker has raised or cleared a memory or disk alarm.
         Alarm(Full): Gossip Hexagon "Resource alarm",
-        /// A command for the queue of this number, to the broker that leads it.
+        /// Forwards a command to the leader of this queue.
         Order(u32, Command): Append Hexagon "Queue command",
-        /// The leader of a queue has done the commands of this life of a broker up to this number.
+        /// Reports applied commands: queue, the receiving broker's incarnation, and the last command number.
         Ordered(u32, u32, u64): Append HollowTriangle "Queue commands done",
-        /// A consumer opens a session, and takes so many messages at most before it is done with one.
+        /// Opens a consumer session with this prefetch limit.
         Consume(u64, u32): Client Diamond "basic.consume",
-        /// A message for a session.
+        /// Delivers a message to a session.
         Deliver(u64, Message): Data Square "basic.deliver",
-        /// A session is done with the message at this place.
+        /// Acknowledges, requeues or rejects a message: session, message id, outcome.
         Settle(u64, u64, Verdict): Client Triangle "basic.ack",
-        /// A consumer publishes an answer; whether it does so by the connection by which it consumes.
+        /// A consumer publishes a reply. True if it uses the connection on which it consumes.
         Publish(bool): Client Circle "basic.publish",
-        /// The connection of a session is closed: its process has ended, or the broker takes it for dead.
+        /// Closes a session's connection, because the consumer crashed or the broker has dropped the session.
         Close(u64): Client Hexagon "Connection closed",
-        /// A session gets nothing more.
+        /// Cancels a session, which gets no more deliveries.
         Cancel(u64): Client HollowTriangle "basic.cancel",
-        /// A classic queue lets this publisher send more.
+        /// A classic queue grants this publisher more credit.
         Credit(u64): Append HollowTriangle "Credit",
     }
 }
 
 messages! {
-    /// Between brokers and consumers.
+    /// A message between brokers, or between a broker and a consumer.
     pub enum Rabbit {
-        /// Of the log of the queue of this number.
+        /// A Raft message for this queue.
         Raft(u32, Raft): [Raft],
-        /// All else.
+        /// Any other message.
         Talk(Talk): [Talk],
     } by hand
 }

@@ -1,67 +1,67 @@
-//! What a queue is asked to do, as commands of its log.
+//! The commands in a queue's log.
 
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::node::NodeId;
 
 use netsplit_parts::raft::Command;
 
-/// How a consumer is done with a message.
+/// How a consumer settles a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Verdict {
-    /// It is processed (`basic.ack`).
+    /// The message was processed (`basic.ack`).
     Done,
-    /// Somebody is to have it again (`basic.nack`).
+    /// The message is requeued (`basic.nack`).
     Requeue,
-    /// Nobody is (`basic.reject`, without requeue).
+    /// The message is discarded or dead-lettered (`basic.reject`, without requeue).
     Reject,
 }
 
-/// A command. Consumers go by their sessions, messages by their places.
+/// A queue command. Consumers are identified by session, and messages by id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// A message comes in: key, value.
+    /// Enqueues a message: key, value.
     Enqueue(u64, u64),
-    /// A consumer subscribes, and takes so many messages at most before it is done with one.
+    /// Subscribes a session with this prefetch limit.
     Checkout(u64, u32),
-    /// A consumer is done with a message.
+    /// Settles a message: session, message id, outcome.
     Settle(u64, u64, Verdict),
-    /// A consumer's connection is gone.
+    /// This session's connection has closed.
     Down(u64),
-    /// The broker that says so has started again: none of its earlier connections is left.
+    /// The sending broker has restarted, so its earlier consumers are gone.
     Reborn,
     /// The leader cannot reach this broker.
     Away(u32),
-    /// It can again.
+    /// The leader can reach this broker again.
     Back(u32),
-    /// A consumer's broker was away for too long.
+    /// This session's broker has been unreachable for too long.
     Expire(u64),
     /// A consumer has exceeded the consumer timeout. It is canceled, and its overdue messages return to the queue.
     Timeout(u64),
-    /// A dead letter is in its queue.
+    /// The dead-letter queue has confirmed this message.
     Buried(u64),
-    /// The broker of a classic queue has started again: what was only in its memory is gone.
+    /// A classic queue's broker has restarted, which loses the transient messages.
     Restart,
-    /// It has lost its disk, including the messages that were there from the start.
+    /// A classic queue's broker has lost its disk, including the initial messages.
     Anew,
     /// A classic queue starts. It has no consumers, and does not know which commands it has missed.
     Recover,
-    /// What was asked is not wanted any more.
+    /// A no-op that replaces an abandoned command.
     Nothing,
 }
 
-/// Who sends a command, and which of its commands it is.
+/// A command's sender and sequence number, which let the queue detect duplicates and gaps.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Writer {
     /// The broker.
     pub broker: u32,
-    /// Its life.
+    /// The broker's incarnation.
     pub life: u32,
-    /// Counts its commands for a queue from 1. What a leader finds out for itself has 0.
+    /// The sequence number per queue, starting at 1. Commands that the leader generates itself have 0.
     pub number: u64,
 }
 
 impl Order {
-    /// As an entry of the log.
+    /// Encodes the command for the log.
     #[must_use]
     pub fn command(self, writer: Writer) -> Command {
         let (kind, key, value) = match self {
@@ -87,7 +87,7 @@ impl Order {
         Command { client: NodeId(writer.broker), operation, tag: u64::from(writer.life) << 8 | kind }
     }
 
-    /// The command that an entry of the log is, and whose.
+    /// Decodes a log command and its sender.
     #[must_use]
     pub fn of(command: &Command) -> (Self, Writer) {
         let Operation { number, key, value, .. } = command.operation;

@@ -1,4 +1,4 @@
-//! What there is to set, and what is promised under which settings.
+//! RabbitMQ's settings, and the promises that depend on them.
 
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
@@ -14,21 +14,21 @@ use netsplit_parts::record::Setup;
 use netsplit_parts::{choices, parameters};
 
 choices! {
-    /// What kind of queue clients publish to.
+    /// The type of the main queue (`x-queue-type`).
     pub enum Kind {
-        /// Each broker has a replica of it.
+        /// Replicated on every broker with Raft.
         Quorum = "quorum",
-        /// One broker has it.
+        /// Stored on a single broker.
         Classic = "classic",
     }
 }
 
 choices! {
-    /// Where a classic queue has messages.
+    /// The delivery mode, which determines where a classic queue stores messages.
     pub enum Delivery {
-        /// On its disk.
+        /// On disk.
         Persistent = "persistent",
-        /// In its memory.
+        /// In memory only.
         Transient = "transient",
     }
 }
@@ -38,35 +38,35 @@ choices! {
     pub enum Partitions {
         /// Brokers reconnect as soon as the network heals.
         Khepri = "khepri",
-        /// They stay apart.
+        /// Brokers stay partitioned until an operator restarts one.
         Ignore = "ignore",
-        /// Who reaches no majority stops.
+        /// Brokers that cannot reach a majority pause.
         PauseMinority = "pause_minority",
-        /// When the network heals, those start again who have fewer clients.
+        /// When the network heals, the side with fewer clients restarts.
         Autoheal = "autoheal",
     }
 }
 
 choices! {
-    /// Whether a consumer publishes an answer for each message.
+    /// Whether a consumer publishes a reply to each message.
     pub enum Answers {
-        /// It does not.
+        /// No replies.
         Never = "never",
-        /// By the connection by which it consumes.
+        /// Replies use the connection on which it consumes.
         Shared = "shared",
-        /// By a connection of its own.
+        /// Replies use a separate connection.
         Own = "own",
     }
 }
 
 choices! {
-    /// What becomes of messages that nobody has processed in the end.
+    /// What happens to messages that are rejected or exceed the delivery limit.
     pub enum Letters {
-        /// They are gone: the queue has no exchange for dead letters.
+        /// They are dropped, because the queue has no dead letter exchange.
         Dropped = "dropped",
-        /// They are sent to another queue, and leave this one at once.
+        /// They are sent to the dead-letter queue, and removed without waiting for a confirm.
         AtMostOnce = "at_most_once",
-        /// They leave this queue once they are in the other one.
+        /// They are removed only after the dead-letter queue has confirmed them.
         AtLeastOnce = "at_least_once",
     }
 }
@@ -74,25 +74,25 @@ choices! {
 choices! {
     /// What a consumer does with a message that it cannot process.
     pub enum Trouble {
-        /// Its process ends, and another one starts.
+        /// It crashes and restarts.
         Crashes = "crashes",
-        /// It gives the message back.
+        /// It requeues the message.
         Requeues = "requeues",
-        /// It says that nobody is to have it.
+        /// It rejects the message without requeueing it.
         Rejects = "rejects",
     }
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// A leader confirms messages that its own publishers send before a majority has them.
+        /// A leader confirms its local publishers' messages before a majority has them.
         EarlyConfirm = "early_confirm",
-        /// A follower takes an acknowledgement for itself, and passes it to nobody.
+        /// A follower applies an acknowledgment locally instead of forwarding it to the leader.
         OwnAck = "own_ack",
-        /// A dead letter leaves its queue as soon as it is sent to the other one.
+        /// A dead letter is removed before the dead-letter queue has confirmed it.
         EarlyDelete = "early_delete",
     }
 }
@@ -160,8 +160,9 @@ pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
     checks.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| Text::new(id)).collect()
 }
 
-/// What a queue's log is told. Followers with a leader wait for nothing, and a leader looks once a second (`tick_timeout`) who lacks
-/// something; votes are asked for again after 1 to 2 s (`election_timeout_action`).
+/// The Raft settings of a quorum queue. Followers that have a leader run no election timer. The leader checks
+/// for lagging followers once a second (`tick_timeout`), and a failed election is retried after 1 to 2 s
+/// (`election_timeout_action`).
 pub(super) fn rules() -> RaftConfig {
     RaftConfig {
         election_min: SECOND,
@@ -186,7 +187,7 @@ pub(super) fn rules() -> RaftConfig {
     }
 }
 
-/// What publishers and consumers may rely on.
+/// The guarantees that these settings give to publishers and consumers.
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let promise = |id, aspect, promised, assuming| Promise { id, aspect, promised, assuming, sentence: "" };
@@ -196,14 +197,15 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     // A classic queue confirms without fsync, so a power failure can lose confirmed messages (RabbitMQ blog, "How Are The
     // Messages Stored? Not in Memory!", and `sync` in `rabbit_classic_queue_index_v2.erl`).
     let storage: &[Condition] = if classic { &[Condition::NoPowerLoss] } else { &[] };
-    // Transient messages go with the memory of a classic queue's broker.
+    // A classic queue loses its transient messages when its broker restarts.
     let kept = !classic || config.delivery_mode == Delivery::Persistent;
     let durable = if classic {
         Promise { promised: kept, assuming: storage, sentence: "durable-classic", ..DURABLE }
     } else {
         DURABLE
     };
-    // Who publishes waits while a memory or a disk is full; and what was lost stays lost where nobody starts again.
+    // Liveness is not promised if an alarm can block publishers, or if a partition lasts until an operator
+    // steps in.
     let heals = !classic || config.partitions != Partitions::Ignore;
     let room = config.memory == 0 && config.disk == 0;
     let handled = kept && (endless || config.dead_lettering() == Letters::AtLeastOnce);

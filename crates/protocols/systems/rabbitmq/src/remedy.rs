@@ -23,7 +23,7 @@ pub(super) fn find(brokers: &[&Broker]) -> Option<Remedy> {
     split.or_else(|| stuck_alarm(brokers).map(|broker| remedy("rabbitmq-remedy-alarm", ADD_CAPACITY, broker)))
 }
 
-/// A broker that can reach the classic queue's broker again, but that Mnesia keeps apart from it.
+/// A broker that can reach the classic queue's broker again, but that Mnesia keeps partitioned from it.
 fn partitioned<'a>(brokers: &[&'a Broker]) -> Option<&'a Broker> {
     let home =
         brokers.iter().find(|broker| broker.is_classic() && broker.leads(MAIN) && !broker.union.paused)?;

@@ -1,5 +1,5 @@
-//! How much room a broker has for messages, in memory and on disk. While one of them lacks it, no broker reads from connections that
-//! publish (`rabbit_alarm`, `vm_memory_monitor`, `rabbit_disk_monitor`).
+//! Memory and disk alarms. While any broker has an alarm, all brokers block their publishing connections
+//! (`rabbit_alarm`, `vm_memory_monitor`, `rabbit_disk_monitor`).
 
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{Nanos, SECOND};
@@ -9,41 +9,42 @@ use super::message::{Rabbit, Talk};
 use super::params::Config;
 use super::{Broker, MAIN, Member, QUEUES, say};
 
-/// A disk is looked at again after so long at the latest, and where it was full not before (ns; `DEFAULT_MAX_DISK_CHECK_INTERVAL`).
+/// The longest interval between disk checks, which also applies during a disk alarm (ns;
+/// `DEFAULT_MAX_DISK_CHECK_INTERVAL`).
 const SELDOM: Nanos = 10 * SECOND;
-/// It is looked at again after so long for each byte that is left above the limit (ns): twice the time in which 250 MB a second fill it
-/// (`FAST_RATE`).
+/// The delay before the next disk check, per free byte above the limit (ns). It is twice the time that
+/// filling the space takes at 250 MB/s (`FAST_RATE`).
 const FILLS: Nanos = 8;
 
 const KB: u64 = 1_000;
 const MB: u64 = 1_000 * KB;
 
-/// Where a broker has too little room.
+/// A broker's resource alarms.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Full {
-    /// In its memory.
+    /// Whether the memory alarm is raised.
     pub memory: bool,
-    /// On its disk.
+    /// Whether the disk alarm is raised.
     pub disk: bool,
 }
 
-/// The room that a broker has.
+/// A broker's memory and disk capacity.
 #[derive(Clone, Copy, Debug)]
 pub struct Room {
-    /// So many messages fill its memory; 0: none do.
+    /// The number of messages that raises the memory alarm, or 0 for no limit.
     memory: u32,
-    /// The size of its disk (bytes); 0: no messages fill it.
+    /// The disk size (bytes), or 0 for no limit.
     disk: u64,
-    /// So much of that has to be free (bytes).
+    /// The free space below which the disk alarm is raised (bytes).
     limit: u64,
-    /// What a message takes of it (bytes).
+    /// The disk space per message (bytes).
     message: u64,
-    /// When it looks at its disk again (ns of elapsed time).
+    /// When the next disk check is due (ns of elapsed time).
     next: Nanos,
 }
 
 impl Room {
-    /// The room of a broker with these settings.
+    /// The capacity of a broker with these settings.
     #[must_use]
     pub fn new(own: &Config) -> Self {
         Self {
@@ -57,13 +58,13 @@ impl Room {
 }
 
 impl Broker {
-    /// What its messages leave free on its disk (MB); nothing where they do not fill it.
+    /// The free disk space (MB), or `None` if the disk is unlimited.
     #[must_use]
     pub fn free(&self) -> Option<u64> {
         (self.room.disk > 0).then(|| self.left() / MB)
     }
 
-    /// The same in bytes.
+    /// The free disk space in bytes.
     fn left(&self) -> u64 {
         if self.room.disk == 0 {
             return u64::MAX;
@@ -99,7 +100,7 @@ impl Broker {
         true
     }
 
-    /// A broker has too little room, or enough again.
+    /// Records that a broker has raised or cleared its alarms.
     pub(super) fn alarm(&mut self, broker: u32, full: Full) {
         if full != Full::default() {
             self.gate.full.insert(broker, full);
@@ -119,7 +120,7 @@ impl Broker {
         above.is_none()
     }
 
-    /// Looks whether it has room, and tells the others where that has changed.
+    /// Checks memory and disk usage, and notifies the other brokers if an alarm has changed.
     pub(super) fn look_at_room(&mut self, ctx: &mut Ctx<'_, Member>) {
         let before = self.gate.full.get(&self.me).copied().unwrap_or_default();
         let full = Full { memory: self.memory_is_full(), disk: self.disk_is_full(before.disk, ctx) };

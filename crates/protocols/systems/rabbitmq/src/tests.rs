@@ -20,7 +20,7 @@ fn quiet() -> Workload {
     Workload { clients: 0, ..Workload::default() }
 }
 
-/// So many messages a second.
+/// An open workload of `rate` messages per second.
 fn steady(rate: f64) -> Workload {
     Workload { clients: 3, arrivals: Arrivals::Open, rate, timeout: 5 * SECOND, ..Workload::default() }
 }
@@ -30,7 +30,7 @@ fn baseline() -> SetupBuilder {
     SetupBuilder::new(&RABBITMQ).no_service_time().sync_time(0).constant_latency(TRIP)
 }
 
-/// How long confirms took, and which invariants broke.
+/// The latency of each confirm, and the violated invariants.
 fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str>) {
     let (mut all, mut began, mut took, mut breaches) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     sim.drain(&mut all);
@@ -48,13 +48,13 @@ fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str>) {
     (took, breaches)
 }
 
-/// Invariants that hold whatever happens.
+/// Keeps only violations of the invariants that must hold under any fault.
 fn grave(breaches: &[&'static str]) -> Vec<&'static str> {
     let mild = ["handled", "delivered_once", "in_order"];
     breaches.iter().copied().filter(|breach| !mild.contains(breach)).collect()
 }
 
-/// Messages that are processed in ten seconds.
+/// The number of messages processed in ten seconds.
 fn processed(setup: &Setup) -> f64 {
     let mut sim = engine::run_with_faults(cluster(setup), &[], 2 * SECOND);
     let before = engine::metric(&sim, "done");
@@ -73,7 +73,7 @@ fn a_consumers_throughput_follows_prefetch() {
             ("waiting", Value::Int(5_000)),
             ("consumers", Value::Int(1)),
         ];
-        // One broker without followers: a round trip is that of the consumer's connection.
+        // With a single broker, the only round trip is that of the consumer's connection.
         let mut setup = baseline().nodes(1).params(&params).workload(quiet()).build();
         let trip = Distribution::Constant(22_500 * MICROSECOND);
         setup.network = Network::uniform(Profile::new(trip, Transport::Stream));
@@ -92,9 +92,9 @@ fn an_acknowledgement_goes_through_the_log_before_the_next_delivery() {
         ("consumers", Value::Int(1)),
     ];
     let mut one = baseline().nodes(3).params(&params).workload(quiet()).build();
-    // To the leader, to its followers, back, and to the consumer.
+    // Four hops: to the leader, to its followers, back, and to the consumer.
     assert!((processed(&one) - 10_000.0 / 45.0).abs() < 1.0);
-    // A follower's consumer waits for two more: its broker asks the leader, and hears from it.
+    // A consumer on a follower needs two more hops: from its broker to the leader, and back.
     let home = baseline()
         .nodes(3)
         .params(&[("consumers", Value::Int(2)), ("join", Value::Duration(3_000 * SECOND))])
@@ -170,7 +170,7 @@ fn a_poison_message_takes_all_with_it_that_its_consumer_has() {
         );
         assert!(grave(&breaches).is_empty() && breaches.contains(&"handled"), "{breaches:?}");
     }
-    // With a queue for dead letters it is not lost; who says that it is poison needs no second look.
+    // A dead-letter queue keeps the message, and rejecting it avoids any redelivery.
     for letters in ["at_most_once", "at_least_once"] {
         let params = [
             ("waiting", Value::Int(50)),
@@ -210,7 +210,8 @@ fn another_leader_stands_within_seconds_and_nothing_confirmed_is_lost() {
     assert!(gaps.chunks(2).all(|pair| pair[0] < 3_000 && (5_000..13_000).contains(&pair[1])), "{gaps:?}");
 }
 
-/// What random faults lead to: messages confirmed, and those that are processed once the storm is over.
+/// Runs random faults, and returns the number of confirmed messages and the number left in the queue at the
+/// end.
 fn storm(seed: u64, params: &[(&str, Value)]) -> (usize, f64) {
     let all = [
         ("away_timeout", Value::Duration(5 * SECOND)),
@@ -231,7 +232,7 @@ fn storm(seed: u64, params: &[(&str, Value)]) -> (usize, f64) {
     let (took, breaches) = seen(&mut sim);
     assert_eq!(grave(&breaches), [""; 0], "{seed}");
     let left = engine::metric(&sim, "ready") + engine::metric(&sim, "unacknowledged");
-    // Who believes that it is subscribed is.
+    // Every consumer that thinks it is subscribed must be known to the queue.
     let queue = &sim.nodes()[0].server().and_then(Member::broker).expect("a broker").queues[0];
     for consumer in sim.nodes().iter().filter_map(|node| node.server()?.consumer()) {
         let known = consumer.session.is_none_or(|session| queue.fifo.consumers.contains_key(&session));
@@ -261,7 +262,8 @@ fn random_schedules_keep_what_is_promised_and_leave_nothing_behind() {
     assert!(confirmed > seeds.scale(100 * 700));
 }
 
-/// A run in which messages come faster than the consumer works, and one broker's memory has room for 100.
+/// Messages arrive faster than the consumer processes them, and one broker raises its memory alarm at 100
+/// messages.
 fn crowded(answers: &'static str) -> Setup {
     let params = [
         ("consumers", Value::Int(1)),
@@ -306,13 +308,13 @@ fn a_publisher_has_32_messages_on_their_way_at_most() {
     assert_eq!(seen(&mut sim).1, [""; 0]);
 }
 
-/// A partition of 75 s on a classic queue: publishers that are answered in the ten seconds before it, in its midst, after it, and
-/// after the queue's broker has started again.
+/// Partitions a classic queue's cluster for 75 s. Counts the publishers that get confirms in four windows of
+/// 10 s: before, during and after the partition, and after the queue's broker has restarted.
 fn parted(partitions: &'static str) -> [usize; 4] {
     let params = [("kind", Value::Choice("classic")), ("partitions", Value::Choice(partitions))];
     let think = Distribution::Constant(500 * MILLISECOND);
     let calm = Workload { arrivals: Arrivals::Closed, think, clients: 3, ..steady(1.0) };
-    // n1 with k1 and c1, the others with theirs.
+    // n1, k1 and c1 are on one side, and all other nodes on the other.
     let sides = vec![faults::select([0, 3, 5]), faults::select([1, 2, 4, 6, 7])];
     let cut = faults::on_nodes(10 * SECOND, 75 * SECOND, FaultKind::Partition(sides), &[]);
     let crash = faults::on_nodes(130 * SECOND, SECOND, FaultKind::Crash { host: false }, &[0]);

@@ -1,4 +1,4 @@
-//! What nodes show of themselves, and what is measured of all of them.
+//! How brokers and consumers are displayed, and the cluster-wide metrics.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
@@ -13,44 +13,44 @@ use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
 use netsplit_parts::raft::{Payload, Role, views};
 
-/// Messages that fit into a picture.
+/// The number of messages drawn for a queue.
 const CELLS: usize = 8;
 
 measures! {
-    /// What is measured of all nodes.
+    /// The cluster-wide metrics.
     pub struct Measured {
-        /// Messages that wait in the queue.
+        /// Messages that are ready for delivery.
         ready: gauge().in_chart("queue"),
-        /// Messages that consumers have.
+        /// Messages that are delivered but not yet acknowledged.
         unacknowledged: gauge().in_chart("queue"),
-        /// Messages in the queue for dead letters.
+        /// Messages in the dead-letter queue.
         dead: gauge(),
         /// Messages published.
         entered: total().in_chart("messages"),
-        /// Messages that consumers have processed.
+        /// Messages that consumers have acknowledged.
         done: total().in_chart("messages"),
         /// Deliveries of messages that had been delivered before.
         redelivered: total(),
-        /// Messages that publishers sent twice, and that are in the queue twice.
+        /// Duplicates that were enqueued because a publisher retried.
         repeated: total(),
-        /// Deliveries after that of a later message with the same key.
+        /// Deliveries that came after a later message with the same key.
         disordered: total(),
-        /// Messages dropped that nobody has processed.
+        /// Messages dropped without being processed.
         dropped: total(),
-        /// Messages that were only in the memory of a broker that started again.
+        /// Transient messages lost in a broker restart.
         lost: total(),
-        /// Connections from which brokers do not read.
+        /// Blocked connections.
         shut: gauge(),
     }
 }
 
-/// One more fact: a function of its own, so that many cost little.
+/// Adds a numeric fact to a view. Not inlined, to keep the code small.
 #[inline(never)]
 fn fact(view: &mut NodeView, label: &'static str, number: usize) {
     view.items.push(Item::Fact(label, number.to_string()));
 }
 
-/// What a node is called.
+/// A node's display name.
 fn name(me: &Broker, node: u32) -> String {
     let (brokers, consumers) = (me.plan.brokers, me.plan.config.consumers);
     match node.checked_sub(brokers) {
@@ -60,7 +60,7 @@ fn name(me: &Broker, node: u32) -> String {
     }
 }
 
-/// One more fact: some nodes, if there are any.
+/// Adds a fact that lists nodes, unless there are none.
 fn nodes(view: &mut NodeView, me: &Broker, label: &'static str, nodes: impl Iterator<Item = u32>) {
     let names: Vec<String> = nodes.map(|node| name(me, node)).collect();
     if !names.is_empty() {
@@ -78,7 +78,7 @@ fn cells(fifo: &Fifo) -> Vec<Cell> {
     fifo.returned.iter().chain(&fifo.ready).take(CELLS).map(cell).collect()
 }
 
-/// Key and content of every message in a queue's log.
+/// The key and value of every message in a queue's log.
 fn stored_messages(queue: &Queue) -> impl Iterator<Item = (u64, u64)> {
     queue.replica.log.iter().filter_map(|(_, entry)| match &entry.payload {
         Payload::Command(command) => match Order::of(command).0 {
@@ -238,8 +238,9 @@ impl Overview for Member {
         view
     }
 
-    /// All messages that ever came in and were not lost with a memory, as the log has them whose broker would be elected by those
-    /// that run, and those that consumers took from a classic queue. What becomes of them there is another promise's matter.
+    /// Every message in the most up-to-date log among the running brokers, plus those that consumers
+    /// processed from a classic queue, minus lost transient messages. Whether they are eventually processed
+    /// is checked by a separate promise.
     fn data(members: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let brokers = || members.iter().filter_map(|(at, member)| Some((*at, member.broker()?)));
         let live: Vec<_> =

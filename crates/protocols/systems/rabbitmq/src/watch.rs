@@ -1,4 +1,4 @@
-//! What must hold whatever fails, checked by an observer who sees every node.
+//! RabbitMQ's invariants, checked by an observer that sees every node.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Set;
@@ -11,14 +11,14 @@ use super::{Broker, Consumer, DEAD, MAIN, Member, QUEUES};
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::host::AsServer;
 
-/// Watches the nodes, event by event.
+/// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// Of each queue: the digest of all that followed from its log up to each entry, as some broker had it first.
+    /// By queue: the digest of effects after each log entry, from the first broker that applied it.
     prints: [Chunked<u64>; QUEUES as usize],
-    /// Letters that are in the queue for them: key and value.
+    /// The key and value of each message in the dead-letter queue.
     buried: Set<(u64, u64)>,
-    /// The life of a classic queue's broker, and the newest message that was unsettled in it.
+    /// The incarnation of a classic queue's broker, and the id of its newest unsettled message.
     classic: Option<(u32, u64)>,
     told: Set<&'static str>,
 }
@@ -28,7 +28,7 @@ fn breach(invariant: &'static str, id: &'static str, nodes: &[usize], place: u64
 }
 
 impl Watch {
-    /// `same_queue`: all replicas of a queue come to the same after the same entry of its log.
+    /// `same_queue`: all replicas of a queue have produced the same effects after the same log entry.
     fn same_queue(&mut self, broker: &Broker) -> Option<Violation> {
         let mut wrong = None;
         for (queue, index, print) in broker.fresh.iter().filter(|(queue, ..)| broker.is_raft(*queue)) {
@@ -56,8 +56,8 @@ impl Watch {
         breach("handled", "breach-rabbitmq-unsynced", &[broker.me as usize], newest)
     }
 
-    /// What the queues themselves say: `handled`, `delivered_once`, `in_order`, and `letters_kept`: a dead letter leaves its queue only once it is
-    /// in the other one.
+    /// Checks the queues' effects for `handled`, `delivered_once`, `in_order` and `letters_kept`. The last
+    /// requires that a dead letter is removed only once it is in the dead-letter queue.
     fn effects(&mut self, broker: &Broker) -> Vec<Option<Violation>> {
         let me = [broker.me as usize];
         let (mut found, mut mild) = (Vec::new(), Vec::new());
@@ -88,8 +88,8 @@ impl Watch {
         found
     }
 
-    /// `prefetch`: a consumer has no more than it is to have; `one_consumer`: nobody else has a message that it got, but after a
-    /// lost connection or too long a time.
+    /// `prefetch`: a consumer never exceeds its prefetch limit. `one_consumer`: no two consumers hold the
+    /// same message, except after a lost connection or a timeout.
     fn consumer<N: AsServer<Member>>(
         who: NodeId,
         me: &Consumer,
@@ -128,7 +128,7 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
             Member::Consumer(consumer) if consumer.got => vec![Self::consumer(who, consumer, nodes, up)],
             Member::Consumer(_) => return None,
         };
-        // Each is told once.
+        // Report only the first violation of each invariant.
         found.into_iter().flatten().find(|breach| self.told.add(breach.invariant))
     }
 

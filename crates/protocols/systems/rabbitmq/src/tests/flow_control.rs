@@ -5,7 +5,7 @@ use netsplit_testkit::{engine, faults, seeds};
 
 use super::*;
 
-/// Messages that come in during each second of a run.
+/// The number of messages enqueued in each second of a run.
 fn by_second(sim: &mut Cluster<Hosted<Member>>, seconds: u64) -> Vec<u64> {
     let mut before = engine::metric(sim, "entered");
     let next = |second| {
@@ -16,7 +16,7 @@ fn by_second(sim: &mut Cluster<Hosted<Member>>, seconds: u64) -> Vec<u64> {
     (1..=seconds).map(next).collect()
 }
 
-/// Publishers who ask again 10 ms after each answer.
+/// Publishers that send their next message 10 ms after each response.
 fn busy() -> Workload {
     let think = Distribution::Constant(TRIP);
     Workload { arrivals: Arrivals::Closed, think, timeout: 30 * SECOND, ..steady(0.0) }
@@ -24,7 +24,7 @@ fn busy() -> Workload {
 
 #[test]
 fn the_smallest_disk_stops_all_publishers_until_it_is_looked_at_again() {
-    // 10 MB above the limit have room for 100 messages.
+    // The 10 MB above the limit hold 100 messages.
     let said = [
         ("consumers", Value::Int(1)),
         ("processing", Value::Duration(30 * MILLISECOND)),
@@ -38,9 +38,9 @@ fn the_smallest_disk_stops_all_publishers_until_it_is_looked_at_again() {
     let mut sim = engine::run_with_faults(cluster(&setup), &[], 0);
     let came = by_second(&mut sim, 60);
     println!("{came:?}");
-    // The queue is empty within 4 s, but nobody looks before 10 s are over.
+    // The queue drains within 4 s, but the next disk check comes only after 10 s.
     let mut waits: Vec<usize> = came.split(|count| *count > 0).map(<[u64]>::len).collect();
-    // The last one has no end.
+    // The last pause is cut short by the end of the run.
     waits.pop();
     waits.retain(|length| *length > 0);
     assert_eq!(waits, [10; 3]);
@@ -56,7 +56,7 @@ fn a_full_disk_raises_the_alarm_though_a_majority_could_go_on() {
     );
     let came = by_second(&mut sim, 40);
     println!("{came:?}");
-    // It is looked at every 10 s: at 11 s there is no room, and at 31 s there is.
+    // The disk is checked every 10 s, so the alarm is raised at 11 s and clears at 31 s.
     assert!(came[5..10].iter().all(|count| *count > 20), "{came:?}");
     assert!(came[12..30].iter().all(|count| *count == 0), "{came:?}");
     assert!(came[32..].iter().all(|count| *count > 20), "{came:?}");
@@ -83,7 +83,8 @@ fn a_publisher_is_400_messages_ahead_of_a_classic_queue_at_most() {
         }
     }
     println!("{answers:?} answers in 4 s");
-    // The first one's broker has the queue. From the second one's it takes half a second to the queue and back.
+    // The first publisher's broker hosts the queue. The second publisher's broker needs half a second to the
+    // queue and back.
     assert!((4_600..=5_000).contains(&answers[0]) && (3_100..=3_300).contains(&answers[1]), "{answers:?}");
 }
 
@@ -92,7 +93,7 @@ fn who_starts_again_has_lost_transient_messages_and_no_others() {
     let think = Distribution::Constant(500 * MILLISECOND);
     let calm = Workload { arrivals: Arrivals::Closed, think, ..steady(0.0) };
     let nodes = |nodes: &[u32]| nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect::<Vec<_>>();
-    // n1 with c1, the others with theirs.
+    // n1 and c1 are on one side, and all other nodes on the other.
     let sides = vec![nodes(&[0, 3]), nodes(&[1, 2, 4, 5])];
     for (partitions, again) in [("ignore", false), ("pause_minority", true), ("autoheal", true)] {
         for mode in ["persistent", "transient"] {
@@ -118,7 +119,7 @@ fn who_starts_again_has_lost_transient_messages_and_no_others() {
             println!("{partitions}, {mode}: {healed}, and with a crash {gone} of {came}");
             let transient = mode == "transient";
             assert_eq!((healed > 100.0, gone > 100.0), (transient && again, transient));
-            // What is gone is no version any more, and everything else is.
+            // The stored data must include every published message except the lost ones.
             let versions = sim.data().versions.expect("the queue's broker is up");
             let kept = versions.iter().map(|(_, values)| values.len()).sum::<usize>() as f64;
             let first = if transient { 0.0 } else { 100.0 };
@@ -142,7 +143,7 @@ fn a_classic_queue_serves_all_again_once_its_broker_has_started_again_at_once() 
         assert_eq!(engine::metric(&sim, "entered") >= before as f64, kept, "{kind:?}");
         let served = by_second(&mut sim, 30);
         println!("{kind:?}: {before}, then {served:?}");
-        // All three publishers: by another broker than the queue's each has 20 confirms a second.
+        // All three publishers are served. One that is not on the queue's broker gets 20 confirms per second.
         assert!(served[20..].iter().all(|count| *count >= 60), "{kind:?}: {served:?}");
     }
 }
