@@ -23,7 +23,7 @@ const AGAIN: Nanos = 10 * SECOND;
 /// (`dead_letter_worker_consumer_prefetch`).
 const BURIALS: usize = 32;
 
-/// What is waiting for a command to be applied.
+/// The party that is waiting for a command to be applied.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Origin {
     /// A publisher is waiting for a confirm.

@@ -60,7 +60,7 @@ choices! {
 }
 
 choices! {
-    /// What happens to messages that are rejected or exceed the delivery limit.
+    /// The dead-letter strategy for messages that are rejected or exceed the delivery limit.
     pub enum Letters {
         /// They are dropped, because the queue has no dead letter exchange.
         Dropped = "dropped",
@@ -72,7 +72,7 @@ choices! {
 }
 
 choices! {
-    /// What a consumer does with a message that it cannot process.
+    /// A consumer's reaction to a message that it cannot process.
     pub enum Trouble {
         /// It crashes and restarts.
         Crashes = "crashes",

@@ -17,7 +17,7 @@ fn the_smallest_disk_of_rabbitmq_stops_publishers_as_long_as_its_story_says() {
     let [one, three, five, nine, thirteen] = [1, 3, 5, 9, 13].map(at);
     let [fifteen, eighteen, nineteen, later] = [15, 18, 19, 27].map(at);
     println!("{one:?} {three:?} {five:?} {nine:?} {thirteen:?} {eighteen:?} {nineteen:?} {later:?}");
-    // 50 messages a second come, and 25 are processed.
+    // 50 messages arrive per second, and 25 are processed.
     assert!((98..=106).contains(&(three.0 - one.0)) && (49..=51).contains(&(three.1 - one.1)));
     assert_eq!((five.0, nine), (nine.0, (nine.0, nine.0)), "all is processed after 9 s");
     assert_eq!((five.0, nineteen.0), (thirteen.0, later.0), "nobody is served");
