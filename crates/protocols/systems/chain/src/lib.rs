@@ -44,7 +44,7 @@ use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::record::{Algorithm, Invariant, Setup};
 use netsplit_parts::{choices, parameters, roles};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports to the registry.
 pub static RECORDS: &[&Algorithm] = &[&CHAIN];
 
 /// Chain replication.
@@ -67,7 +67,7 @@ pub static CHAIN: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
-/// The master: m1.
+/// The role of the master, m1.
 const MASTER: NodeRole = NodeRole { id: "master", prefix: "m", tier: 0, client: false };
 
 parameters! {
@@ -83,17 +83,17 @@ parameters! {
 }
 
 impl Config {
-    /// How long a server may answer reads after it sent a heartbeat that was answered (ns): a fifth less than the master's
-    /// patience, so that no clock that drifts by less makes it outlast that.
+    /// The length of a read lease (ns), counted from when the heartbeat was sent. It is a fifth shorter than
+    /// the master's failure timeout, so the lease expires first as long as clocks drift by less than that.
     fn right(&self) -> Nanos {
         self.patience / 5 * 4
     }
 }
 
 choices! {
-    /// Who answers reads.
+    /// Which servers answer reads.
     pub enum Reads {
-        /// The tail.
+        /// Only the tail.
         Tail = "tail",
         /// Every server (CRAQ).
         Any = "any",
@@ -101,11 +101,11 @@ choices! {
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// Two servers beside a gap go on with the next write: what the lost one had not passed on is missing.
+        /// After a server is removed, its predecessor does not resend the writes that its successor missed.
         NoResend = "no_resend",
         /// A server answers with its newest version, committed or not.
         Dirty = "dirty",
@@ -115,9 +115,9 @@ choices! {
 roles! {
     /// A node of the system.
     pub enum Member(message: Envelope<Chain>, timer: (), disk: Disk, watch: Watch) {
-        /// In the chain, or about to join it.
+        /// A server that is in the chain or waiting to join it.
         replica: Replica(Server) boxed,
-        /// Says who is in the chain.
+        /// The master, which decides the chain's membership.
         master: Master(Master),
     }
 }
@@ -128,7 +128,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
         Promise { assuming: &[Condition::NoDiskLost, Condition::DriftBounded], ..LINEARIZABLE },
         DURABLE,
         Promise {
-            // Who loses its right before the next heartbeat cannot answer all the time.
+            // If a lease expires before the next heartbeat renews it, reads are sometimes refused.
             promised: config.heartbeat < config.right(),
             assuming: &[Condition::ChainConnected],
             ..LIVE
@@ -136,7 +136,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     ]
 }
 
-/// The cluster itself, for tests that look into servers.
+/// Builds the cluster with its concrete type, so that tests can inspect the servers.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
@@ -156,7 +156,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let mut meta = setup.meta("m1".to_owned(), 1);
     meta.sync = config.sync.clone();
     nodes.push((meta, Member::Master(Master::new(config, plan))));
-    // Whoever is asked passes a request on to who has to answer it.
+    // Clients can contact any server, because it forwards the request to the head or the tail.
     let route = if setup.workload.sticky { Route::Leader } else { Route::Any };
     let mut clients =
         ClientConfig::new(setup.workload.clone(), servers, route).with_objects(CHAIN.operations);

@@ -1,4 +1,4 @@
-//! What goes from one server to the next and back: writes and copies down the chain, acknowledgements up.
+//! Traffic between neighbors: writes and snapshots go down the chain, and acknowledgments come back up.
 
 use std::sync::Arc;
 
@@ -12,31 +12,31 @@ use super::{Member, Mistake};
 use netsplit_parts::client::Answer;
 use netsplit_parts::host::Envelope;
 
-/// A write that is not known to be at the tail.
+/// A write that the tail has not acknowledged yet.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Sent {
     pub update: Update,
-    /// What its key held before.
+    /// The key's previous value.
     pub before: Option<u64>,
-    /// Digest of all writes up to it.
+    /// Digest of all writes up to and including this one.
     pub history: u64,
 }
 
-/// What a server knows of those beside it, in the present epoch.
+/// The state of a server's links to its neighbors in the current epoch.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Link {
-    /// The one before has been told what is here.
+    /// Whether this server has reported its position to its predecessor.
     pub introduced: bool,
-    /// The next write that the one behind needs, once it has said so.
+    /// The next write to send to the successor, once the successor has reported its position.
     pub next: Option<u64>,
-    /// What it gets before that, where it has nothing.
+    /// A snapshot to send first, if the successor has no state or is too far behind.
     pub copy: Option<Arc<State>>,
-    /// What it has said before this server knew the epoch.
+    /// A position report that arrived before this server learned of its epoch.
     pub early: Option<(NodeId, Resume)>,
 }
 
 impl Server {
-    /// Tells the one before what is here.
+    /// Reports this server's position to its predecessor.
     pub(super) fn introduce(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.link.introduced = true;
         if let Some(before) = self.before() {
@@ -47,7 +47,7 @@ impl Server {
         }
     }
 
-    /// Goes on where the one behind needs it.
+    /// Handles the successor's position report by resending the missing writes or sending a snapshot.
     pub(super) fn resume(&mut self, from: NodeId, resume: Resume, ctx: &mut Ctx<'_, Member>) {
         if resume.epoch > self.plan.epoch {
             self.link.early = Some((from, resume));
@@ -77,7 +77,7 @@ impl Server {
         self.advance(ctx);
     }
 
-    /// Takes over the state of the one before.
+    /// Installs a snapshot from the predecessor.
     pub(super) fn restore(&mut self, state: &Arc<State>, ctx: &mut Ctx<'_, Member>) {
         self.sent.clear();
         (self.since, self.clean, self.durable) = (self.plan.epoch, state.last, 0);
@@ -86,7 +86,7 @@ impl Server {
         self.keep(state.last, ctx);
     }
 
-    /// Goes on once what was written up to this write is durable.
+    /// Continues once the writes up to `number` are durable.
     pub(super) fn keep(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
         if let Some(kept) = self.disk.when_durable((self.since, number), ctx) {
             self.kept(kept);
@@ -95,13 +95,13 @@ impl Server {
     }
 
     pub(super) fn kept(&mut self, (since, number): (u64, u64)) {
-        // What it had before it was out counts for nothing.
+        // Ignore syncs that were started for a state that has since been dropped or replaced.
         if self.state.is_some() && since == self.since {
             (self.whole, self.durable) = (true, self.durable.max(number));
         }
     }
 
-    /// Commits what is at the tail, and passes on what is on the disk here.
+    /// Commits the writes that the tail has, and forwards the writes that are durable here.
     pub(super) fn advance(&mut self, ctx: &mut Ctx<'_, Member>) {
         if !self.whole || self.place().is_none() {
             return;
@@ -121,7 +121,7 @@ impl Server {
         }
     }
 
-    /// All writes up to this one are at the tail: it forgets them, and the one before can do so as well.
+    /// Commits the writes up to `number`: removes them from `sent` and acknowledges them to the predecessor.
     fn commit(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
         let tail = self.is_tail();
         let gets_ready = !self.ready && number >= self.clean;

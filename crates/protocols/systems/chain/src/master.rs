@@ -1,4 +1,4 @@
-//! The master: it hears all servers' heartbeats, and says who is in the chain.
+//! The master, which monitors the servers' heartbeats and decides the chain's membership.
 
 use std::sync::Arc;
 
@@ -14,15 +14,15 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
-/// The node that everybody trusts.
+/// The master: a single node that all servers trust.
 #[derive(Clone, Debug)]
 pub struct Master {
     config: Arc<Config>,
-    /// The chain as it has decided it; nothing before its life begins.
+    /// The latest chain configuration. It is empty until the master starts.
     pub plan: Arc<Plan>,
-    /// The last plan that is on its disk: others hear of no newer one.
+    /// The latest configuration on disk. Only this one is announced to the servers.
     told: Arc<Plan>,
-    /// When it last heard each server (ns of its elapsed time).
+    /// When each server's last heartbeat arrived (elapsed ns).
     heard: Vec<Nanos>,
     disk: Durable<Arc<Plan>, Write>,
 }
@@ -33,12 +33,12 @@ impl Master {
         Self { config: Arc::new(config), plan: Arc::default(), told: plan, heard, disk: Durable::default() }
     }
 
-    /// It has heard this server lately.
+    /// Whether this server sent a heartbeat within the failure timeout.
     fn hears(&self, node: NodeId, now: Nanos) -> bool {
         now - self.heard[node.index()] < self.config.patience
     }
 
-    /// Somebody else has the state, and was heard lately.
+    /// Whether another live server has the full state.
     fn replaceable(&self, node: NodeId, now: Nanos) -> bool {
         self.plan.seats.iter().any(|seat| seat.node != node && seat.whole && self.hears(seat.node, now))
     }
@@ -68,12 +68,12 @@ impl Master {
         let mut seats = self.plan.seats.clone();
         match seats.iter().position(|seat| seat.node == from) {
             Some(at) if seats[at].life < alive.life => {
-                // Who waited for a copy has nothing but what was on its disk long before.
+                // A server that was still waiting for its snapshot has only stale data on its disk.
                 if !seats[at].whole || self.replaceable(from, now) {
                     ctx.notable(|| Text::new("chain-restarted").with("node", from));
                     seats.remove(at);
                 } else {
-                    // Nobody else has the state: it goes on with its disk.
+                    // No other live server has the state, so this one continues from its disk.
                     ctx.notable(|| Text::new("chain-kept").with("node", from));
                     seats[at] = Seat { life: alive.life, since: self.plan.epoch + 1, ..seats[at] };
                 }
@@ -86,7 +86,7 @@ impl Master {
                     self.plan = Arc::new(Plan { epoch: self.plan.epoch, seats });
                 }
             }
-            // It knows that it is out, so that it has dropped its state; and one joins after the other.
+            // The server knows that it was removed, so it has dropped its state. Servers join one at a time.
             None if alive.epoch == self.plan.epoch && seats.iter().all(|seat| seat.whole) => {
                 ctx.notable(|| Text::new("chain-joins").with("node", from));
                 let since = self.plan.epoch + 1;
@@ -122,7 +122,7 @@ impl Role<Member> for Master {
         }
     }
 
-    /// Takes out who was silent for too long, unless nobody else has the state.
+    /// Removes servers that have timed out, unless no other live server has the state.
     fn timer(&mut self, (): (), ctx: &mut Ctx<'_, Member>) {
         self.disk.retry(ctx);
         let now = ctx.elapsed();

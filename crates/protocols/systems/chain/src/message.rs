@@ -1,4 +1,5 @@
-//! What nodes say to each other. All but the master's hangs on an epoch: who is in another one does not listen.
+//! The protocol's messages. Replication messages and version queries carry an epoch, and only take effect in
+//! that epoch.
 
 use std::sync::Arc;
 
@@ -13,48 +14,49 @@ use netsplit_parts::messages;
 /// A server's heartbeat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Alive {
-    /// The newest plan that it knows.
+    /// The epoch of the newest configuration that the server knows.
     pub epoch: u64,
-    /// Its life.
+    /// The server's incarnation.
     pub life: u32,
-    /// It has the state on its disk.
+    /// Whether the server has the full state on disk.
     pub whole: bool,
-    /// When it sent this, by its own clock (ns).
+    /// When the heartbeat was sent, by the server's clock (ns).
     pub sent: Nanos,
 }
 
-/// What a server has, for the one before it.
+/// A server's position, which it reports to its predecessor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Resume {
-    /// The plan by which the other is before it.
+    /// The epoch in which the two servers are neighbors.
     pub epoch: u64,
-    /// The last write that it has, or nothing where it has no state.
+    /// The number of the server's last write, or `None` if it has no state.
     pub last: Option<u64>,
-    /// All up to this one are at the tail.
+    /// The last write that is known to be committed.
     pub clean: u64,
 }
 
 messages! {
-    /// Between the servers, and with their master.
+    /// Messages between servers, and between a server and the master.
     #[derive(PartialEq, Eq, Hash)]
     pub enum Chain {
-        /// To the master: I am up.
+        /// A heartbeat to the master.
         Alive(Alive): Append HollowSquare "Heartbeat",
-        /// From the master: the chain; and when the heartbeat was sent that this answers (ns), where it renews a right.
+        /// The master's chain configuration. If it renews a lease, it also has the send time of the heartbeat
+        /// (ns).
         Plan(Arc<Plan>, Option<Nanos>): Vote Triangle "Chain",
-        /// To the one before: go on from here.
+        /// Tells the predecessor where to resume sending.
         Resume(Resume): Data Diamond,
-        /// To the one behind, in this epoch: all that I have.
+        /// The epoch and a full snapshot, sent to the successor.
         Copy(u64, Arc<State>): Data Pill,
-        /// To the one behind, in this epoch: the next write.
+        /// The epoch and the next write, sent to the successor.
         Update(u64, Update): Append Square,
-        /// To the one before, in this epoch: all up to this write are at the tail.
+        /// The epoch and the last committed write, sent to the predecessor.
         Ack(u64, u64): Append TickSquare,
-        /// To the tail, in this epoch, for a client's operation: up to where is all committed?
+        /// Asks the tail for the committed version. Has the epoch, the client and its operation number.
         Ask(u64, NodeId, u64): VoteRequest Hexagon "Version query",
-        /// The tail's answer: the same, and the number of a write.
+        /// The tail's answer: the query's fields and the last committed write.
         Version(u64, NodeId, u64, u64): Vote HollowTriangle,
-        /// To who has to answer it.
+        /// A client request that is forwarded to the head or the tail.
         Pass(Request): Client Circle "Request passed on",
     } by hand
 }

@@ -1,4 +1,4 @@
-//! Who answers a request: the head takes writes, and reads are the tail's or, as in CRAQ, anybody's.
+//! Request routing and reads. The head takes writes. The tail answers reads, or with CRAQ any server does.
 
 use netsplit_sim::history::Function;
 use netsplit_sim::node::{Ctx, NodeId};
@@ -15,9 +15,9 @@ use netsplit_parts::host::Envelope;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Waiting {
     request: Request,
-    /// Another server has passed it on: it is not passed on again.
+    /// Whether another server forwarded the read. A read is forwarded only once.
     passed: bool,
-    /// Since when it waits (ns of the server's elapsed time).
+    /// When the read began to wait (elapsed ns).
     since: Nanos,
 }
 
@@ -33,7 +33,7 @@ impl Server {
         }
     }
 
-    /// Passes a request on to this one, or has the client ask somebody else.
+    /// Forwards a request to `to`. Without a target, tells the client to try another server.
     fn pass(&self, request: &Request, to: Option<NodeId>, ctx: &mut Ctx<'_, Member>) {
         match to {
             Some(to) => ctx.send(to, Envelope::Server(Chain::Pass(*request))),
@@ -69,12 +69,12 @@ impl Server {
         }
     }
 
-    /// Answers a read with what the writes up to this one have left.
+    /// Answers a read with the key's value as of write `version`.
     fn answer(&self, request: &Request, version: u64, ctx: &mut Ctx<'_, Member>) {
         Self::reply(request, Answer::Ok(self.value(request.operation.key, version)), ctx);
     }
 
-    /// What a key held after this write, which is not before `clean`.
+    /// The key's value as of write `version`, which must be at least `clean`.
     pub(super) fn value(&self, key: u64, version: u64) -> Option<u64> {
         let later =
             |update: &super::state::Update| update.number > version && update.request.operation.key == key;
@@ -84,7 +84,7 @@ impl Server {
         }
     }
 
-    /// The tail says up to where all is committed.
+    /// Answers a version query, if this server is the tail and holds a lease.
     pub(super) fn tell(&self, to: NodeId, client: NodeId, operation: u64, ctx: &mut Ctx<'_, Member>) {
         if self.is_tail() && self.ready && ctx.elapsed() < self.right {
             let version = Chain::Version(self.plan.epoch, client, operation, self.clean);
@@ -92,7 +92,7 @@ impl Server {
         }
     }
 
-    /// The tail has said so.
+    /// Handles the tail's answer to a version query.
     pub(super) fn hear(&mut self, client: NodeId, operation: u64, version: u64, ctx: &mut Ctx<'_, Member>) {
         if !self.ready {
             return;
@@ -105,8 +105,8 @@ impl Server {
         self.waiting.retain(|read| !asked(read));
     }
 
-    /// Looks again at reads that have waited for so long (ns). After as long as the master's patience their clients had better
-    /// ask somebody else.
+    /// Retries the reads that have waited at least `least` ns. After the master's failure timeout, the client
+    /// is told to try another server.
     pub(super) fn again(&mut self, least: Nanos, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         for read in std::mem::take(&mut self.waiting) {

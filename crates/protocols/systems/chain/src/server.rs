@@ -1,4 +1,5 @@
-//! A server of the chain: it takes writes from the one before, keeps them, and passes them on.
+//! A chain server, which receives writes from its predecessor, stores them and forwards them to its
+//! successor.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -26,33 +27,35 @@ pub struct Server {
     pub(super) me: NodeId,
     pub(super) master: NodeId,
     life: u32,
-    /// The chain, as it knows it.
+    /// The newest chain configuration that this server knows.
     pub plan: Arc<Plan>,
-    /// All writes that it has, also those that are not at the tail yet; nothing while it is out or waits for a copy.
+    /// The state with all writes applied, including uncommitted ones. `None` while the server is out of the
+    /// chain or waiting for a snapshot.
     pub state: Option<State>,
-    /// The epoch in which it got that.
+    /// The epoch in which the server received `state`.
     pub(super) since: u64,
-    /// That is on its disk, up to `durable`.
+    /// Whether the full state is on disk, up to write `durable`.
     pub whole: bool,
-    /// What is not in `sent` is at the tail for sure: it can answer reads.
+    /// Whether every write outside `sent` is known to be committed, so that the server can answer reads.
     pub(super) ready: bool,
-    /// Writes beyond `clean`, in their order.
+    /// The writes after `clean`, in order.
     pub(super) sent: VecDeque<Sent>,
-    /// All writes up to this one are at the tail.
+    /// The last write that is known to have reached the tail.
     pub clean: u64,
-    /// All writes up to this one are on its disk.
+    /// The last write that is synced to this server's disk.
     pub durable: u64,
-    /// The last write that it saw committed, and the digest of all up to it.
+    /// The last write that this server saw committed, and the digest of the history up to it.
     pub committed: (u64, u64),
-    /// All up to this one are at the tail, as the one behind has said.
+    /// The last write that the successor has acknowledged as committed.
     pub(super) acked: u64,
-    /// The one behind got these as a copy: it does not know who waits for them.
+    /// The last write in the snapshot for the successor. A snapshot does not say which clients are waiting,
+    /// so this server replies to them.
     pub(super) copied: u64,
     pub(super) link: Link,
     pub(super) waiting: Vec<Waiting>,
-    /// How often it has asked the tail.
+    /// The number of version queries sent to the tail.
     pub asked: u64,
-    /// Until when it may answer reads (ns of its elapsed time).
+    /// When the read lease expires (elapsed ns).
     pub(super) right: Nanos,
     pub(super) disk: Durable<(u64, u64), Write>,
 }
@@ -83,13 +86,13 @@ impl Server {
         }
     }
 
-    /// Its place in the chain, from 0 for the head.
+    /// The server's position in the chain, where 0 is the head.
     #[must_use]
     pub fn place(&self) -> Option<usize> {
         self.plan.seats.iter().position(|seat| seat.node == self.me && seat.life == self.life)
     }
 
-    /// Whether it believes that it is the tail.
+    /// Whether the server believes that it is the tail.
     #[must_use]
     pub fn is_tail(&self) -> bool {
         self.place().is_some_and(|at| at + 1 == self.plan.seats.len())
@@ -103,7 +106,7 @@ impl Server {
         Some(self.plan.seats.get(self.place()? + 1)?.node)
     }
 
-    /// Takes what is on the disk for its state.
+    /// Loads the state from disk.
     fn load(&mut self, disk: &Disk) {
         let last = disk.state.last;
         (self.clean, self.durable, self.whole) = (last, last, true);
@@ -115,7 +118,7 @@ impl Server {
         ctx.send(request.client, ClientMessage::Reply(reply).into());
     }
 
-    /// Tells the master that it is up, and looks after what has waited since the last time.
+    /// Sends a heartbeat to the master, and retries position reports and waiting reads.
     fn beat(&mut self, ctx: &mut Ctx<'_, Member>) {
         let alive = Alive { epoch: self.plan.epoch, life: self.life, whole: self.whole, sent: ctx.elapsed() };
         ctx.send(self.master, Envelope::Server(Chain::Alive(alive)));
@@ -126,11 +129,11 @@ impl Server {
         ctx.set_timer(self.config.heartbeat, ());
     }
 
-    /// Learns the chain, and that it may answer for another while.
+    /// Handles the master's configuration and lease renewal.
     fn learn(&mut self, plan: Arc<Plan>, sent: Option<Nanos>, ctx: &mut Ctx<'_, Member>) {
         let older = |life: u32| life < self.life;
         if plan.seats.iter().any(|seat| seat.node == self.me && older(seat.life)) {
-            // The master does not know yet that it has started again.
+            // The master does not know yet that this server has restarted.
             return;
         }
         if let Some(sent) = sent {
@@ -159,7 +162,7 @@ impl Server {
         self.again(0, ctx);
     }
 
-    /// It is out of the chain, so that its state counts for nothing.
+    /// Drops the state after the server was removed from the chain.
     fn leave(&mut self, ctx: &mut Ctx<'_, Member>) {
         (self.state, self.whole, self.ready) = (None, false, false);
         (self.clean, self.durable, self.acked, self.copied) = (0, 0, 0, 0);
@@ -167,14 +170,14 @@ impl Server {
         self.again(0, ctx);
     }
 
-    /// A client's write: the head gives it its place in the order.
+    /// Accepts a client's write at the head and assigns its sequence number.
     pub(super) fn accept(&mut self, request: &Request, ctx: &mut Ctx<'_, Member>) {
         let Some(state) = &self.state else { return };
         let answer = match self.apply(&Update { number: state.last + 1, request: *request }, ctx) {
             Applied::Fresh(_) => return,
             // The tail will answer.
             Applied::Known(_) if self.sent.iter().any(|sent| same(&sent.update.request, request)) => return,
-            // It was there when this server started again: whether the tail has it is not known.
+            // The write predates this server's restart, so it is unknown whether the tail has it.
             Applied::Known(_) if !self.ready => Answer::Redirect(None),
             done => done.answer(),
         };
@@ -206,7 +209,7 @@ impl Server {
                 {
                     self.apply(&update, ctx);
                 } else if update.number > last {
-                    // Something was lost on the way: it asks again with its next heartbeat.
+                    // An update was lost. Report the position again with the next heartbeat.
                     self.link.introduced = false;
                 }
             }
@@ -231,7 +234,7 @@ impl Server {
     }
 }
 
-/// The same operation, though perhaps another attempt.
+/// Whether two requests are attempts at the same operation.
 fn same(a: &Request, b: &Request) -> bool {
     (a.client, a.operation.number) == (b.client, b.operation.number)
 }
@@ -240,7 +243,7 @@ impl Role<Member> for Server {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.load(disk);
         self.life = ctx.incarnation();
-        // Later lives know no chain, and do not know whether what they have was committed.
+        // After a restart, the server knows neither the chain nor which of its writes were committed.
         self.ready = self.life == 0;
         if !self.ready {
             (self.plan, self.link, self.right) = (Arc::default(), Link::default(), 0);
@@ -279,7 +282,7 @@ impl Role<Member> for Server {
         self.link.introduced &= self.before() != Some(peer);
     }
 
-    /// Heartbeats take no turn behind the work.
+    /// The master's messages cost no service time.
     fn demand(&self, _: NodeId, message: &Envelope<Chain>) -> Nanos {
         if let Envelope::Server(Chain::Plan(..)) = message { 0 } else { self.config.service }
     }

@@ -1,4 +1,4 @@
-//! What is kept on disks: a server's state, and the chain as the master has decided it.
+//! Persistent state: a server's data and the master's chain configuration.
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -9,28 +9,28 @@ use netsplit_sim::node::{NodeId, Storage};
 use netsplit_parts::client::Request;
 use netsplit_parts::store::{Applied, Store};
 
-/// A write with its place in the order that the head has given to all of them, from 1.
+/// A write with the sequence number that the head assigned to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Update {
-    /// Its place.
+    /// The sequence number, starting at 1.
     pub number: u64,
-    /// What was asked, and by whom.
+    /// The client's request.
     pub request: Request,
 }
 
-/// All writes up to some number (the paper's `Hist`).
+/// The result of applying all writes up to `last` (the paper's `Hist`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct State {
-    /// What they have made.
+    /// The key-value store.
     pub store: Store,
-    /// Number of the last one.
+    /// The sequence number of the last write.
     pub last: u64,
-    /// Digest of all of them, in their order.
+    /// Digest of all writes, in order.
     pub history: u64,
 }
 
 impl State {
-    /// Applies a write, unless it was done before.
+    /// Applies a write, unless it is a duplicate.
     pub fn apply(&mut self, update: &Update) -> Applied {
         let (client, operation) = (update.request.client.0, &update.request.operation);
         let done = self.store.apply(client, operation);
@@ -43,37 +43,37 @@ impl State {
     }
 }
 
-/// The history says what the store holds.
+/// The history determines the store's contents, so the store is not hashed.
 impl Hash for State {
     fn hash<H: Hasher>(&self, into: &mut H) {
         (self.last, self.history).hash(into);
     }
 }
 
-/// A server's place in the chain. One that has started again is another: its old life is gone.
+/// A server's membership in the chain. A restarted server counts as a different member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Seat {
-    /// Who.
+    /// The server.
     pub node: NodeId,
-    /// In which of its lives.
+    /// The server's incarnation.
     pub life: u32,
-    /// The epoch with which it got this place.
+    /// The epoch in which this incarnation became a member.
     pub since: u64,
-    /// It has the state, as far as the master knows.
+    /// Whether the server has the full state, as far as the master knows.
     pub whole: bool,
 }
 
-/// The chain, head first.
+/// A chain configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Plan {
-    /// Rises with each change.
+    /// Increases with every membership change.
     pub epoch: u64,
-    /// Who is in it.
+    /// The members, head first.
     pub seats: Vec<Seat>,
 }
 
 impl Plan {
-    /// All of them, with nothing written yet.
+    /// The initial configuration, which contains all servers.
     #[must_use]
     pub fn first(servers: &[NodeId]) -> Self {
         let seat = |node: &NodeId| Seat { node: *node, life: 0, since: 1, whole: true };
@@ -84,18 +84,18 @@ impl Plan {
 /// A node's disk: a server's state, or the master's plan.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    /// What a server has.
+    /// A server's data.
     pub state: State,
-    /// What the master has decided last, if anything.
+    /// The master's latest configuration, if it has saved one.
     pub plan: Option<Arc<Plan>>,
 }
 
-/// What is written there.
+/// A disk write.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// One more write.
+    /// One client write.
     Update(Update),
-    /// Another server's state, instead of all that was there.
+    /// A snapshot from another server, which replaces the state.
     Copy(Arc<State>),
     /// The master's plan.
     Plan(Arc<Plan>),

@@ -14,7 +14,7 @@ use super::message::Resume;
 use super::state::Update;
 use super::*;
 
-/// How long a message takes.
+/// The one-way network delay.
 const TRIP: Nanos = 7 * MILLISECOND;
 /// How long a sync takes.
 const SYNC: Nanos = 2 * MILLISECOND;
@@ -24,13 +24,13 @@ fn baseline() -> SetupBuilder {
     SetupBuilder::new(&CHAIN).no_service_time().sync_time(SYNC).constant_latency(TRIP)
 }
 
-/// One client after the other, a second between two operations of each.
+/// A single client that waits one second between operations.
 fn calm(read_share: f64) -> Workload {
     let think = Distribution::Constant(SECOND);
     Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, ..Workload::default() }
 }
 
-/// How long each operation took, and how many messages arrived for it: all but heartbeats and their answers.
+/// Returns each operation's latency and message count, excluding heartbeats and their replies.
 fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
     let mut sim = cluster(setup);
     sim.listen(true);
@@ -63,9 +63,10 @@ fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
 #[test]
 fn a_write_takes_as_long_as_its_way_down_the_chain() {
     for nodes in 1..=7 {
-        // To the head, from each to the next, and from the tail to the client; each has it on disk before it passes it on.
+        // Client to head, down the chain, and tail to client. Every server syncs before it forwards the
+        // write.
         let way = Nanos::from(nodes + 1) * TRIP + Nanos::from(nodes) * SYNC;
-        // As many go up again, from the tail to the head.
+        // The acknowledgments add one message per link, from the tail back to the head.
         let messages = 2 * nodes as usize;
         for cost in costs(&baseline().nodes(nodes).choice("reads", "tail").workload(calm(0.0)).build()) {
             assert_eq!(cost, (way, messages), "{nodes} servers");
@@ -118,10 +119,10 @@ fn what_a_lost_server_had_not_passed_on_is_sent_again() {
         let passed = bench.sync().expect("a sync is under way");
         assert_eq!(passed.sent, [(NodeId(2), says(Chain::Update(1, update(number))))]);
     }
-    // The tail has the first one: it is forgotten here, and the head hears of it.
+    // The tail has the first write, so n2 drops it from `sent` and acknowledges it to the head.
     let acked = bench.receive(NodeId(2), says(Chain::Ack(1, 1)));
     assert_eq!(acked.sent, [(NodeId(0), says(Chain::Ack(1, 1)))]);
-    // n3 is out. n4 has no more than the first.
+    // n3 is removed, and n4 has only the first write.
     let mut plan = Plan::first(&[NodeId(0), NodeId(1), NodeId(3)]);
     plan.epoch = 2;
     let told = bench.receive(MASTER_NODE, says(Chain::Plan(Arc::new(plan), None)));
@@ -130,7 +131,7 @@ fn what_a_lost_server_had_not_passed_on_is_sent_again() {
     let there = Resume { epoch: 2, last: Some(1), clean: 1 };
     let again = bench.receive(NodeId(3), says(Chain::Resume(there)));
     assert_eq!(again.sent, [2, 3].map(|number| (NodeId(3), says(Chain::Update(2, update(number))))));
-    // What n3 still says is not heard any more.
+    // Messages from n3 are now ignored.
     assert!(bench.receive(NodeId(2), says(Chain::Ack(1, 3))).sent.is_empty());
 }
 
@@ -158,12 +159,12 @@ fn a_server_asks_the_tail_where_its_newest_version_may_not_be_committed() {
     bench.receive(NodeId(0), says(Chain::Update(1, update(2))));
     let asks = bench.receive(CLIENT, read());
     assert_eq!(asks.sent, [(NodeId(3), says(Chain::Ask(1, CLIENT, 9)))]);
-    // The tail has the first write only: its value counts, though a newer one is here.
+    // The tail has only the first write, so the read returns that value although n2 has a newer one.
     assert_eq!(answers(bench.receive(NodeId(3), says(Chain::Version(1, CLIENT, 9, 1)))), [Some(101)]);
 }
 
-/// Crashes, cuts and pauses for ten seconds, the master's as well: the invariants hold, and then clients are answered again.
-/// How many servers were taken out, and how many answers came afterwards.
+/// Injects crashes, partitions and pauses for ten seconds, on the master too, and checks the invariants and
+/// recovery. Returns the number of removed servers and the number of successful operations afterward.
 fn storm(seed: u64) -> Result<(usize, usize), String> {
     let workload = Workload { rate: 60.0, retries: 2, keys: 3, ..Workload::default() };
     let mut setup = baseline()

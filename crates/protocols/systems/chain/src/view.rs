@@ -1,4 +1,4 @@
-//! What nodes show of themselves, and what is measured of all of them.
+//! How the nodes are displayed, and the cluster's metrics.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
@@ -10,13 +10,13 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// What is measured of all nodes.
+    /// The cluster's metrics.
     pub struct Measured {
         /// Servers in the chain.
         length: gauge(),
-        /// Writes that some server has and the tail does not.
+        /// The largest number of unacknowledged writes at any server.
         pending: gauge(),
-        /// Questions to the tail for a version.
+        /// Version queries sent to the tail.
         asked: total(),
     }
 }
@@ -93,7 +93,7 @@ impl Overview for Member {
         view
     }
 
-    /// What is committed, as each server of the chain knows it.
+    /// The committed data, as each server in the chain sees it.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let servers = nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(_, node)| node.replica());
         let held = |server: &Server| {

@@ -1,4 +1,4 @@
-//! What must hold whatever fails, checked by an observer who sees every node.
+//! Safety invariants, checked by an observer that sees every node.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
@@ -8,15 +8,15 @@ use netsplit_sim::watch::Violation;
 use super::Member;
 use netsplit_parts::host::AsServer;
 
-/// How many writes it remembers.
+/// The number of recent writes that the observer remembers.
 const KEPT: usize = 1024;
 
-/// Watches the nodes, event by event.
+/// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// What each node had committed last.
+    /// Each node's last committed write and history digest.
     last: Vec<(u64, u64)>,
-    /// Of the last writes: number, digest of all up to it, and who committed it first.
+    /// For each recent write: its number, the history digest, and the first node that committed it.
     known: Vec<(u64, u64, usize)>,
     told: [bool; 2],
 }
