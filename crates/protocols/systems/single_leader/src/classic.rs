@@ -20,17 +20,17 @@ use netsplit_parts::host::build_hosted;
 use netsplit_parts::record::{Algorithm, Setup};
 use netsplit_parts::{choices, parameters};
 
-/// Acknowledges when the primary's disk has the write.
+/// Asynchronous primary-backup: acknowledges a write once it is on the primary's disk.
 pub static ASYNCHRONOUS: Algorithm = Algorithm {
     id: "async_primary_backup",
-    // All but how many backups a write waits for, and how that goes wrong.
+    // Leaves out the last two parameters, `acks` and `broken`.
     params: Config::TABLE.split_at(Config::TABLE.len() - 2).0,
     build: |setup| build(setup, false),
     promises: |_| promises(false),
     ..SYNCHRONOUS
 };
 
-/// Acknowledges when the backups' disks have the write, too.
+/// Synchronous primary-backup: acknowledges a write once it is also on the backups' disks.
 pub static SYNCHRONOUS: Algorithm = Algorithm {
     id: "sync_primary_backup",
     semantics: 2,
@@ -62,11 +62,11 @@ parameters! {
 choices! {
     /// How many backups must have a write on disk before it is acknowledged.
     pub enum Acks {
-        /// All.
+        /// All backups.
         All = "all",
-        /// So many that with the primary they are a majority.
+        /// Enough backups to form a majority with the primary.
         Majority = "majority",
-        /// One.
+        /// One backup.
         One = "one",
     }
 }

@@ -1,4 +1,4 @@
-//! Who leads next: by itself when the leader is silent, or by hand.
+//! Failover: automatic after the leader times out, or manual by an operator.
 
 use std::cmp::Reverse;
 
@@ -12,10 +12,10 @@ use super::message::{Copy, Standing};
 use super::server::{Follower, Server, Sync};
 use netsplit_parts::host::Envelope;
 
-/// A server asks the others where they stand.
+/// A poll in which a server collects the other servers' log positions.
 #[derive(Clone, Debug)]
 pub struct Poll {
-    /// When it began (ns of the elapsed time).
+    /// When the poll began (elapsed ns).
     since: Nanos,
     pub(super) by_hand: bool,
     /// The second round, in which the server has claimed its new epoch.
@@ -26,7 +26,7 @@ pub struct Poll {
 }
 
 impl Server {
-    /// Takes over, in a new epoch.
+    /// Becomes the leader in a new epoch.
     pub(super) fn promote(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.epoch = self.next_epoch();
         self.take_over(ctx);
@@ -36,7 +36,7 @@ impl Server {
         if self.rules.classic && !self.rules.claims_epoch {
             return self.epoch + 1;
         }
-        // Each server has numbers of its own, so that no two leaders write in one epoch.
+        // Each server uses its own set of epoch numbers, so two leaders never share an epoch.
         let (all, own) = (self.peers.len() as u64 + 1, u64::from(self.me.0));
         self.epoch + 1 + (own + all - self.epoch % all) % all
     }
@@ -47,7 +47,7 @@ impl Server {
         self.lead(ctx);
     }
 
-    /// Leads in the epoch that it knows.
+    /// Starts leading in the current epoch.
     pub(super) fn lead(&mut self, ctx: &mut Ctx<'_, Self>) {
         let classic = self.rules.classic;
         self.leader = Some(self.me);
@@ -65,7 +65,7 @@ impl Server {
         }
     }
 
-    /// It has been replaced, but does not know by whom.
+    /// Steps down after seeing a higher epoch whose leader is still unknown.
     pub(super) fn give_way(&mut self, epoch: u64, ctx: &mut Ctx<'_, Self>) {
         if self.leads() {
             ctx.notable(|| Text::new("sl-gives-way").with("epoch", epoch));
@@ -82,7 +82,7 @@ impl Server {
         self.canceled.clear();
     }
 
-    /// The leader makes way by hand. What no follower was sent goes.
+    /// Steps down for a manual switchover, and discards the entries that were never sent to a follower.
     fn make_way(&mut self, ctx: &mut Ctx<'_, Self>) {
         ctx.notable(|| Text::new("sl-makes-way"));
         if !self.rules.own_disk {
@@ -94,7 +94,7 @@ impl Server {
         self.save(keep, &[], Sync::Kept(self.epoch, keep), ctx);
     }
 
-    /// An operator promotes this server, or has it make way.
+    /// Handles an operator's `promote` or `demote` action. Returns whether it applied.
     pub(super) fn by_hand(&mut self, action: &str, ctx: &mut Ctx<'_, Self>) -> bool {
         match (action, self.leads(), self.rules.successor) {
             ("demote", true, _) => self.make_way(ctx),
@@ -110,7 +110,7 @@ impl Server {
         Standing { epoch: self.epoch, last, length: self.log.len() as u64, leads: self.leads() }
     }
 
-    /// Asks all others where they stand.
+    /// Polls all other servers for their log positions.
     pub(super) fn ask(&mut self, by_hand: bool, ctx: &mut Ctx<'_, Self>) {
         self.start_poll(by_hand, false, self.peers.len(), ctx);
     }
@@ -136,7 +136,8 @@ impl Server {
             self.make_way(ctx);
         }
         ctx.send(from, Envelope::Server(Copy::Tell(self.standing())));
-        // Who asks has said where it stands.
+        // The request contains the sender's position, so it also counts as an answer to this server's own
+        // poll.
         self.told(from, theirs, ctx);
     }
 
@@ -176,7 +177,7 @@ impl Server {
         }
     }
 
-    /// Whether nobody else leads, a quorum has answered, and no answer shows a more advanced log.
+    /// Whether no other server leads, a quorum has answered, and no answer shows a more advanced log.
     fn wins(&self, answers: &Map<u32, Standing>, ctx: &mut Ctx<'_, Self>) -> bool {
         if answers.values().any(|other| other.leads && other.epoch >= self.epoch) {
             return false;
@@ -195,7 +196,8 @@ impl Server {
         ahead.is_none()
     }
 
-    /// How long this server waits before it takes over without asking: its place among the others.
+    /// How long this server waits before it takes over without a poll: one failover timeout for each place in
+    /// line.
     fn turn(&self) -> Nanos {
         let line: Vec<NodeId> = {
             let mut all = self.peers.clone();
@@ -207,12 +209,13 @@ impl Server {
         self.rules.patience.saturating_mul(place + 1)
     }
 
-    /// Now and then: is the leader silent, have all had time to answer, does a read wait for nobody?
+    /// The periodic check: drops expired reads, ends an overdue poll, and starts a failover if the leader is
+    /// silent.
     pub(super) fn look_after(&mut self, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
         self.readers.retain(|(_, until)| *until > now);
         let silent = now.saturating_sub(self.heard);
-        // The first in line does not ask.
+        // With `successor: any`, the next follower in line takes over without a poll.
         let any = self.rules.successor == Successor::Any && !self.led;
         match &self.poll {
             _ if self.leads() => {}

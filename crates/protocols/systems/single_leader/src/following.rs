@@ -1,4 +1,4 @@
-//! What a follower does: it keeps what the leader sends, says how far it is, and may answer reads.
+//! The follower: stores the leader's entries, reports its position, and optionally answers reads.
 
 use std::cmp::Reverse;
 
@@ -14,15 +14,15 @@ use netsplit_parts::client::Request;
 use netsplit_parts::host::Envelope;
 
 impl Server {
-    /// Somebody takes itself for the leader.
+    /// Handles entries or a heartbeat from a server that claims to be the leader.
     pub(super) fn led_by(&mut self, from: NodeId, place: Place, entries: &[Entry], ctx: &mut Ctx<'_, Self>) {
-        // Of two leaders of one epoch the first in line wins: a rule, not an agreement.
+        // If two leaders share an epoch, the lower node id wins. This is a fixed tiebreak, not consensus.
         let theirs = (place.epoch, Reverse(from.0));
         let mine = (self.epoch, Reverse(self.leader.map_or(u32::MAX, |leader| leader.0)));
         let fenced = self.rules.fencing != Fencing::Nothing;
         if theirs < mine {
             if fenced {
-                // The old leader learns that it is one.
+                // Tell the old leader that it has been replaced.
                 let ack = Copy::Ack { epoch: self.epoch, stored: 0, gap: true, has: 0 };
                 ctx.send(from, Envelope::Server(ack));
             }
@@ -49,7 +49,7 @@ impl Server {
         self.canceled.clear();
     }
 
-    /// The leader of this server's epoch has sent these entries, or none.
+    /// Appends entries from the current leader. A heartbeat has no entries.
     fn replicated(&mut self, from: NodeId, place: Place, entries: &[Entry], ctx: &mut Ctx<'_, Self>) {
         let Place { after, after_epoch, total, .. } = place;
         self.heard = ctx.elapsed();
@@ -68,8 +68,8 @@ impl Server {
         let keep = after + same.count() as u64;
         let new = &entries[(keep - after) as usize..];
         let end = after + entries.len() as u64;
-        // What goes beyond all that a new leader has was never in its log. A late message of the same one
-        // may know less: its own epoch's entries stay.
+        // Discard old entries beyond the end of the new leader's log. Entries from the current epoch stay,
+        // because a delayed message can report a shorter log.
         let beyond = end == total
             && have > end
             && self.log.get(end as usize).is_some_and(|entry| entry.epoch < self.epoch);
@@ -86,7 +86,7 @@ impl Server {
             };
         }
         if !self.save(keep, new, then, ctx) {
-            // Its disk is full: the leader will send it again.
+            // The disk is full. The leader will resend the entries.
             return;
         }
         self.cut(keep, ctx);
@@ -100,7 +100,7 @@ impl Server {
         }
     }
 
-    /// Tells the leader how far it is.
+    /// Reports this follower's position to the leader.
     pub(super) fn confirm(&self, ctx: &mut Ctx<'_, Self>) {
         let Some(leader) = self.leader.filter(|leader| *leader != self.me && !self.rules.silent()) else {
             return;
@@ -114,7 +114,8 @@ impl Server {
         ctx.send(leader, Envelope::Server(ack));
     }
 
-    /// Answers a read from what is here, at once or when the client's last write is.
+    /// Answers a read from local data. With `reads: position`, first waits until the client's last write is
+    /// applied.
     pub(super) fn read(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let (_, index) = remembered(request.session);
         if self.rules.reads == Reads::Position && self.applied < index {
@@ -125,7 +126,7 @@ impl Server {
         self.answer_read(&request, ctx);
     }
 
-    /// Answers the reads that have waited for what is applied now.
+    /// Answers the waiting reads whose write has now been applied.
     pub(super) fn answer_readers(&mut self, ctx: &mut Ctx<'_, Self>) {
         for (request, until) in std::mem::take(&mut self.readers) {
             if remembered(request.session).1 <= self.applied {

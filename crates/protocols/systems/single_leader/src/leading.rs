@@ -1,4 +1,4 @@
-//! What the leader does: it orders writes, sends them to its followers, and says when they are safe.
+//! The leader: orders writes, replicates them to the followers, and acknowledges them to clients.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use super::{Fencing, FullDisk, Mistake, Reads};
 use netsplit_parts::client::{Answer, Request};
 use netsplit_parts::host::Envelope;
 
-/// Entries in a message.
+/// The maximum number of entries in one message.
 pub(super) const BATCH: usize = 64;
 
 impl Server {
@@ -35,7 +35,7 @@ impl Server {
             return reply(&request, answer, 0, ctx);
         }
         match op.function {
-            // What it had before it took over is not applied yet.
+            // The new leader is still applying the entries that it inherited.
             _ if self.applied < self.inherited => {
                 reply(&request, Answer::Refused(Cause::Unavailable), 0, ctx)
             }
@@ -78,7 +78,7 @@ impl Server {
         }
     }
 
-    /// Remembers that somebody has read a write that no follower is known to have.
+    /// Records that a client has read a write that no follower has confirmed.
     fn glimpse(&mut self, key: u64) {
         if self.rules.classic {
             return;
@@ -117,7 +117,7 @@ impl Server {
         }
     }
 
-    /// Entries up to this one are on the leader's disk: now others may have them.
+    /// Handles a finished sync: the entries up to `index` are on the leader's disk and can be replicated.
     pub(super) fn kept(&mut self, index: u64, ctx: &mut Ctx<'_, Self>) {
         let before = self.durable;
         self.durable = before.max(index);
@@ -137,7 +137,7 @@ impl Server {
         self.acknowledge(ctx);
     }
 
-    /// How many entries followers may have.
+    /// The number of entries that may be sent to followers.
     fn end(&self) -> u64 {
         if self.rules.classic { self.log.len() as u64 } else { self.durable }
     }
@@ -146,7 +146,7 @@ impl Server {
         let told = !self.rules.silent();
         for peer in self.peers.clone() {
             if let Some(follower) = self.followers.get_mut(&peer.0).filter(|_| told) {
-                // What was sent a heartbeat ago and has not arrived is sent again.
+                // Resend entries that were sent before the last heartbeat and are still unacknowledged.
                 if follower.has + 1 < follower.sent {
                     follower.next = follower.has + 1;
                 }
@@ -205,7 +205,7 @@ impl Server {
         ctx.send(to, Envelope::Server(message));
     }
 
-    /// A follower says how far it has come: (epoch, confirmed, arrived).
+    /// Handles a follower's acknowledgment, which has its epoch and its confirmed and received positions.
     pub(super) fn acked(
         &mut self,
         from: NodeId,
@@ -226,7 +226,7 @@ impl Server {
         if gap && classic && stored > 0 && stored + BATCH as u64 / 2 >= follower.stored {
             follower.next = (stored + 1).max(follower.stored + 1).min(follower.next);
         } else if gap {
-            // It may have lost what was not on its disk.
+            // The follower may have lost unsynced entries.
             follower.next = (stored + 1).min(follower.next);
             (follower.stored, follower.has) = (follower.stored.min(stored), follower.has.min(stored));
             follower.streams = false;
@@ -244,7 +244,7 @@ impl Server {
         if follower.next <= end {
             self.replicate(from, ctx);
         }
-        // Who says nothing of what arrives is sent all that it lacks.
+        // A follower that sends no acknowledgments must get all missing entries at once.
         while self.rules.silent() && self.followers.get(&from.0).is_some_and(|follower| follower.next <= end)
         {
             self.replicate(from, ctx);
@@ -256,7 +256,7 @@ impl Server {
         self.acknowledge(ctx);
     }
 
-    /// Up to where as many followers have confirmed as a write waits for.
+    /// The highest log position that the required number of followers have confirmed.
     fn copied(&self) -> u64 {
         let needed = self.needed();
         if needed == 0 {
@@ -273,7 +273,7 @@ impl Server {
         stored.len().checked_sub(needed).map_or(0, |at| stored[at])
     }
 
-    /// Answers every write that is where it must be, and lets others see what they may.
+    /// Acknowledges every write that meets the durability settings, and makes writes visible to reads.
     pub(super) fn acknowledge(&mut self, ctx: &mut Ctx<'_, Self>) {
         let own = if self.rules.own_disk { self.durable } else { self.log.len() as u64 };
         let safe = if self.waits { own.min(self.copied()) } else { own };
@@ -300,7 +300,7 @@ impl Server {
         }
     }
 
-    /// Where a write has waited for too long, none waits any more until the followers have caught up.
+    /// Falls back to asynchronous replication if a write has timed out, until the followers catch up.
     pub(super) fn fall_back(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.deadlines.timer_fired();
         let (waiting, epoch) = (&self.waiting, self.epoch as u32);

@@ -46,10 +46,10 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::record::{Algorithm, Invariant, Setup};
 use netsplit_parts::{choices, parameters};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports to the registry.
 pub static RECORDS: &[&Algorithm] = &[&SINGLE_LEADER, &classic::ASYNCHRONOUS, &classic::SYNCHRONOUS];
 
-/// One leader, and followers that copy it.
+/// Single-leader replication.
 pub static SINGLE_LEADER: Algorithm = Algorithm {
     id: "single_leader",
     semantics: 2,
@@ -79,7 +79,7 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
-/// How a client's cancel request looks.
+/// The appearance of a client's cancel request.
 const CANCEL: MessageKind = message_kind("Cancel", Role::Client, Shape::HollowTriangle);
 
 parameters! {
@@ -111,53 +111,53 @@ parameters! {
 }
 
 choices! {
-    /// Whether an acknowledgement waits for followers.
+    /// Whether the leader waits for followers before it acknowledges a write.
     pub enum Replication {
-        /// No.
+        /// The leader does not wait.
         Asynchronous = "asynchronous",
-        /// Yes, but not for ever.
+        /// The leader waits, but falls back to asynchronous replication after a timeout.
         SemiSynchronous = "semi_synchronous",
-        /// Yes.
+        /// The leader waits indefinitely.
         Synchronous = "synchronous",
     }
 }
 
 choices! {
-    /// What a follower has done with a write when it confirms it.
+    /// The point at which a follower confirms a write.
     pub enum Confirm {
-        /// It is on its disk.
+        /// After syncing it to disk.
         Durable = "durable",
-        /// It is there.
+        /// After receiving it.
         Received = "received",
-        /// Reads see it there.
+        /// After applying it, so that reads see it.
         Applied = "applied",
     }
 }
 
 choices! {
-    /// How often a follower tells how far it is.
+    /// How often a follower reports its position.
     pub enum Tells {
-        /// Once it has done what is awaited.
+        /// Once per write, at the step that the leader waits for.
         Awaited = "awaited",
-        /// When a write has arrived, and when it is on its disk.
+        /// After receiving a write and again after syncing it, as in PostgreSQL.
         EachStep = "each_step",
-        /// Only where writes wait for that.
+        /// Only if the leader waits for confirmations, as in MySQL.
         Asked = "asked",
     }
 }
 
 choices! {
-    /// Which followers count.
+    /// Which followers' confirmations count.
     pub enum Standbys {
-        /// Whichever are the fastest.
+        /// The fastest followers.
         Any = "any",
-        /// The first in order that are connected and have caught up.
+        /// The first followers in priority order that are connected and have caught up.
         First = "first",
     }
 }
 
 choices! {
-    /// When others see a write at the leader.
+    /// When a write becomes visible to other clients on the leader.
     pub enum Commit {
         /// When it is acknowledged.
         AfterCopies = "after_copies",
@@ -167,9 +167,9 @@ choices! {
 }
 
 choices! {
-    /// Who starts a failover.
+    /// The trigger for a failover.
     pub enum Failover {
-        /// Followers that have not heard the leader for too long.
+        /// A follower, after the leader times out.
         Timeout = "timeout",
         /// An operator.
         ByHand = "by_hand",
@@ -177,35 +177,35 @@ choices! {
 }
 
 choices! {
-    /// Who leads next.
+    /// Which follower becomes the next leader.
     pub enum Successor {
-        /// Who has most.
+        /// The follower with the most advanced log.
         MostAdvanced = "most_advanced",
-        /// The first in line, whatever it has.
+        /// The next follower in line, however far behind it is.
         Any = "any",
     }
 }
 
 choices! {
-    /// Who checks that a leader is the newest.
+    /// Which nodes reject a leader with an outdated epoch.
     pub enum Fencing {
-        /// Its followers.
+        /// The followers.
         Followers = "followers",
-        /// They, and clients that have written to a newer one.
+        /// The followers, and clients that have written to a newer leader.
         Clients = "clients",
-        /// Nobody.
+        /// There is no fencing.
         Nothing = "none",
     }
 }
 
 choices! {
-    /// Who answers reads.
+    /// Which servers answer reads.
     pub enum Reads {
         /// The leader.
         Leader = "leader",
-        /// Followers, from what they have.
+        /// Followers, from possibly stale data.
         Followers = "followers",
-        /// Followers, once they have the client's last write.
+        /// Followers, once they have applied the client's last write.
         Position = "position",
     }
 }
@@ -223,13 +223,13 @@ choices! {
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// The leader counts a write as copied once it has been sent.
+        /// The leader counts a write as replicated as soon as it is sent.
         Early = "early",
-        /// A follower takes entries without a look at what comes before them.
+        /// A follower appends entries without checking that the preceding entry matches.
         NoCheck = "no_check",
     }
 }
@@ -321,7 +321,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     vec![linearizable, own, read, durable, live]
 }
 
-/// The cluster itself, for tests that look into servers.
+/// Builds the cluster with its concrete type, so that tests can inspect the servers.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();

@@ -1,4 +1,4 @@
-//! What servers say to each other, and what is on their disks.
+//! The messages between servers, and the data on their disks.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use netsplit_parts::messages;
 pub struct Entry {
     /// Epoch of the leader that ordered it.
     pub epoch: u64,
-    /// Whose it is.
+    /// The client that sent the write.
     pub client: NodeId,
     /// The write.
     pub operation: Operation,
@@ -26,54 +26,55 @@ impl Entry {
     }
 }
 
-/// Where a message of the leader goes on in its log.
+/// The position in the leader's log at which a message's entries start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Place {
     /// The leader's epoch.
     pub epoch: u64,
-    /// How many entries come before.
+    /// The number of preceding entries.
     pub after: u64,
-    /// Epoch of the last one before.
+    /// The epoch of the preceding entry.
     pub after_epoch: u64,
-    /// How many entries the leader has for its followers in all.
+    /// The total number of entries that the leader can replicate.
     pub total: u64,
 }
 
-/// How far a server has come.
+/// A server's epoch and log position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Standing {
-    /// The newest epoch that it knows.
+    /// The newest epoch that the server knows.
     pub epoch: u64,
-    /// Epoch of its last entry.
+    /// The epoch of its last entry.
     pub last: u64,
-    /// How many entries it has.
+    /// The length of its log.
     pub length: u64,
-    /// It leads.
+    /// Whether it believes that it is the leader.
     pub leads: bool,
 }
 
 messages! {
-    /// What servers say to each other.
+    /// Messages between servers.
     #[derive(PartialEq)]
     pub enum Copy {
         /// From the leader: the next entries.
         Replicate(Place, Arc<[Entry]>): Append Square,
-        /// From the leader: it lives, and has nothing new.
+        /// From the leader: a heartbeat without entries.
         Heartbeat(Place): Append HollowSquare,
-        /// From a follower: how far it has come, and whether the last message fitted.
+        /// From a follower: its position, and whether the last message matched its log.
         Ack {
-            /// Its epoch.
+            /// The follower's epoch.
             epoch: u64,
-            /// So many entries are confirmed: they are on disk, or where else a leader wants to have them.
+            /// The number of confirmed entries: received, synced or applied, depending on `confirm`.
             stored: u64,
-            /// The entries before the last message's did not agree: send earlier ones.
+            /// Whether the preceding entry did not match, so that the leader must send earlier entries.
             gap: bool,
-            /// So many entries have arrived and agree with the leader's.
+            /// The number of received entries that match the leader's log.
             has: u64,
         }: Append TickSquare,
-        /// To all others: where I stand, and where do you? By hand: whoever leads makes way.
+        /// Polls a server for its position, and includes the sender's. The flag marks a manual promotion, for
+        /// which the leader steps down.
         Ask(Standing, bool): VoteRequest Diamond "Who leads?",
-        /// The answer.
+        /// The answer to a poll.
         Tell(Standing): Vote Triangle "Position",
     } by hand
 }
@@ -89,7 +90,7 @@ impl Message for Copy {
     fn kind(&self) -> u8 {
         self.place()
     }
-    /// As runs had it before messages had digests by themselves.
+    /// Written by hand to keep the trace hashes that predate derived message digests.
     fn digest(&self) -> u64 {
         let log = |place: &Place, entries: &[Entry]| {
             let digest =
@@ -114,16 +115,17 @@ impl Message for Copy {
     }
 }
 
-/// What is on disk.
+/// A server's persistent state.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     pub(super) epoch: u64,
-    /// It led in that epoch.
+    /// Whether the server was the leader in that epoch.
     pub(super) leads: bool,
     pub(super) log: Chunked<Entry>,
 }
 
-/// One write to disk: the epoch, and whether the server leads; keep so many entries, then these.
+/// A disk write: sets the epoch and the leader flag, truncates the log to `keep` entries, and appends
+/// `entries`.
 #[derive(Clone, Debug)]
 pub struct Write {
     pub(super) epoch: u64,

@@ -1,8 +1,9 @@
-//! What MySQL and PostgreSQL call by their own names, with their defaults.
+//! Presets for MySQL and PostgreSQL, with their defaults.
 //!
-//! Read from the MySQL 8.4 Reference Manual (its pages on semisynchronous replication and on the options of replicas) and from
-//! `config.sgml`, which is PostgreSQL's manual on its settings; beside them from the sources that the module names. Neither
-//! promotes anybody by itself, nor tells an old leader that it was replaced: tools around them do, orchestrator or repmgr.
+//! The values come from the MySQL 8.4 Reference Manual (semisynchronous replication and replica options),
+//! from `config.sgml` in the PostgreSQL manual, and from the source files named below. Neither product
+//! promotes a replica or fences an old leader on its own. External tools such as orchestrator or repmgr do
+//! that.
 
 use netsplit_sim::declare::Value;
 use netsplit_sim::time::{MILLISECOND, SECOND};
@@ -36,9 +37,10 @@ const RELAY_LOG: PresetValue = chosen(
     "a replica answers when the event is in its relay log; sync_relay_log: 10000, so it is synced with every \
      10,000th; https://dev.mysql.com/doc/refman/8.4/en/replication-options-replica.html",
 );
-/// `ReplSemiSyncMaster::updateSyncHeader`: the source asks for an answer with the events that somebody waits for.
+/// `ReplSemiSyncMaster::updateSyncHeader`: the source requests a reply only for events that a commit is
+/// waiting on.
 const ASKED: PresetValue = chosen("tells", "asked", "plugin/semisync/semisync_source.cc, updateSyncHeader");
-/// It replies when it has written what came, and when it has flushed that.
+/// A PostgreSQL standby replies after writing the WAL that it received, and again after flushing it.
 const EACH_STEP: PresetValue =
     chosen("tells", "each_step", "src/backend/replication/walreceiver.c, XLogWalRcvSendReply");
 const AFTER_SYNC: PresetValue =
@@ -52,7 +54,7 @@ const ALONE: PresetValue = chosen(
     "rpl_semi_sync_source_enabled: OFF; synchronous_standby_names: '', or synchronous_commit: local",
 );
 const OFF: PresetValue = value("own_disk", Value::Bool(false), "synchronous_commit: off");
-/// A commit waits for one standby, for ever.
+/// A commit waits for one standby, without a timeout.
 const ANY: PresetValue = chosen("replication", "synchronous", "synchronous_standby_names: ANY 1 (*)");
 const FIRST: PresetValue = chosen("standbys", "first", "synchronous_standby_names: FIRST 1 (n2, n3)");
 const WRITE: PresetValue = chosen("confirm", "received", "synchronous_commit: remote_write");
@@ -68,7 +70,7 @@ const WAL_WRITER: PresetValue =
 const WAL_SENDER: PresetValue =
     value("wal_sender_timeout", Value::Duration(60 * SECOND), "wal_sender_timeout: 60s");
 
-/// The products' settings.
+/// The product presets.
 pub(super) static PRESETS: &[Preset] = &[
     Preset { id: "alone", values: &[BY_HAND, UNFENCED, ALONE, ASKED, WAIT] },
     Preset { id: "postgres_local", values: &[BY_HAND, UNFENCED, ALONE, EACH_STEP, PANIC] },

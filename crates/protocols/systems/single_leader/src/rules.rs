@@ -1,4 +1,4 @@
-//! How a server behaves: what the settings of a system come to.
+//! The rules that a server follows, derived from either the current or the retired algorithms' settings.
 
 use netsplit_sim::time::Nanos;
 
@@ -10,24 +10,24 @@ use super::{
 /// How many followers have to confirm a write before it is acknowledged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Copies {
-    /// So many, or all where there are fewer.
+    /// This many followers, or all of them if there are fewer.
     Some(usize),
-    /// So many that with the leader they are a majority.
+    /// Enough followers to form a majority with the leader.
     Majority,
 }
 
-/// All that a server has to know of its settings.
+/// A server's resolved settings.
 #[derive(Clone, Debug)]
 pub struct Rules {
     pub(super) copies: Copies,
-    /// Those that come first in order, instead of whichever are the fastest.
+    /// Whether to wait for the first followers in priority order instead of the fastest.
     pub(super) first: bool,
     pub(super) confirm: Confirm,
     tells: Tells,
-    /// After so long a write waits for nobody any more; 0: never (ns).
+    /// The timeout for falling back to asynchronous replication; 0: never (ns).
     pub(super) fallback: Nanos,
     pub(super) commit: Commit,
-    /// An acknowledgement waits for the leader's own disk.
+    /// Whether an acknowledgment waits for the leader's own sync.
     pub(super) own_disk: bool,
     /// The WAL writer's period (ns).
     pub(super) wal_writer_delay: Nanos,
@@ -38,12 +38,12 @@ pub struct Rules {
     pub(super) claims_epoch: bool,
     pub(super) heartbeat: Nanos,
     pub(super) patience: Nanos,
-    /// Followers take over by themselves.
+    /// Whether failover is automatic.
     pub(super) by_itself: bool,
     pub(super) successor: Successor,
     pub(super) fencing: Fencing,
     pub(super) reads: Reads,
-    /// What it takes a follower to apply a write (ns).
+    /// The time that a follower needs to apply one write (ns).
     pub(super) apply: Nanos,
     pub(super) service: Nanos,
     pub(super) broken: Mistake,
@@ -113,17 +113,17 @@ impl Rules {
         }
     }
 
-    /// Whether a follower tells that it has done this with a write.
+    /// Whether a follower reports its position after this step.
     pub(super) fn tells(&self, step: Confirm) -> bool {
         self.confirm == step || self.tells == Tells::EachStep && step != Confirm::Applied
     }
 
-    /// Followers say nothing unless something is missing.
+    /// Whether followers reply only when they are missing entries.
     pub(super) fn silent(&self) -> bool {
         self.tells == Tells::Asked && self.copies == Copies::Some(0)
     }
 
-    /// How many of so many followers a write waits for.
+    /// The number of confirmations that a write needs, given the number of followers.
     pub(super) fn needed(&self, followers: usize) -> usize {
         match self.copies {
             Copies::Some(count) => count.min(followers),

@@ -1,4 +1,4 @@
-//! A server: its state, its disk, and who of its parts does what.
+//! The server's state, and the dispatch of its messages, timers and syncs.
 
 use std::sync::Arc;
 
@@ -22,9 +22,9 @@ use netsplit_parts::host::Envelope;
 pub enum Timer {
     /// The leader's heartbeat, in this epoch.
     Heartbeat(u64),
-    /// A follower looks whether the leader is silent.
+    /// The periodic check for a silent leader.
     Watch,
-    /// A write has waited for followers as long as one may.
+    /// A write's semi-synchronous timeout has expired.
     Fallback,
     /// A follower has applied one more write.
     Applied,
@@ -32,31 +32,31 @@ pub enum Timer {
     Flush,
 }
 
-/// What the leader knows of a follower.
+/// The leader's record of a follower's progress.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Follower {
-    /// Entries that it has confirmed.
+    /// The number of entries that the follower has confirmed.
     pub(super) stored: u64,
-    /// Entries that it has said to have.
+    /// The number of entries that the follower has reported as received.
     pub(super) has: u64,
-    /// The next one to send.
+    /// The next entry to send.
     pub(super) next: u64,
-    /// The next one as it was a heartbeat ago.
+    /// The value of `next` at the previous heartbeat.
     pub(super) sent: u64,
-    /// It is connected, and had caught up since.
+    /// Whether the follower is connected and has caught up since it connected.
     pub(super) streams: bool,
     /// When it last confirmed something new, or everything that it had received (ns of the elapsed time).
     pub(super) progressed: Nanos,
 }
 
-/// What follows a finished sync.
+/// The follow-up action for a finished sync.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Sync {
-    /// At the leader of this epoch, entries up to this one are on disk.
+    /// The epoch, and the position up to which the leader's log is now durable.
     Own(u64, u64),
-    /// The same at a follower.
+    /// The epoch, and the position up to which a follower's log is now durable.
     Kept(u64, u64),
-    /// A backup tells its primary, in this epoch, how many it has.
+    /// A backup acknowledges a log position to its primary: the primary, the epoch and the position.
     Ack(NodeId, u64, u64),
     /// A backup has recorded a claimed epoch, and reports its position to the claimant.
     Tell(NodeId),
@@ -68,14 +68,15 @@ pub struct Server {
     pub(super) rules: Arc<Rules>,
     pub(super) me: NodeId,
     pub(super) peers: Vec<NodeId>,
-    /// The newest epoch that it knows.
+    /// The newest epoch that the server knows.
     pub epoch: u64,
     pub(super) leader: Option<NodeId>,
-    /// It led last, as far as it knows: after a start it wants to lead again.
+    /// Whether the server was the last leader that it knows of. If so, it tries to lead again after a
+    /// restart.
     pub(super) led: bool,
     /// All writes, in the leader's order.
     pub log: Chunked<Entry>,
-    /// Reads here see what the first so many have left.
+    /// The number of entries that are applied, and so visible to reads.
     pub applied: u64,
     pub(super) values: Map<u64, u64>,
     /// Entries that were acknowledged to clients by this server.
@@ -86,9 +87,9 @@ pub struct Server {
     pub(super) written: u64,
     pub(super) flush_scheduled: bool,
     pub(super) durable: u64,
-    /// At a follower: so many entries agree with the leader's.
+    /// On a follower: the number of entries that match the leader's log.
     pub(super) matched: u64,
-    /// At the leader: so many it had when it took over, and so many others may see.
+    /// On the leader: the length of the log at takeover. `open` is the number of entries that reads may see.
     pub(super) inherited: u64,
     pub(super) open: u64,
     ticket: u64,
@@ -97,24 +98,25 @@ pub struct Server {
     pub(super) waiting: Map<u64, Request>,
     /// Waiting writes that their clients canceled. Reads see them although no follower has confirmed them.
     pub(super) canceled: Set<u64>,
-    /// Reads that wait until a write is applied here, and until when (ns of the elapsed time).
+    /// Reads that are waiting for a write to be applied, with their deadlines (elapsed ns).
     pub(super) readers: Vec<(Request, Nanos)>,
-    /// Writes wait for followers: it has not fallen back to asynchronous replication.
+    /// Whether writes wait for followers. False after a fallback to asynchronous replication.
     pub(super) waits: bool,
     pub(super) deadlines: Deadlines,
     pub(super) poll: Option<Poll>,
     applying: bool,
     pub(super) heard: Nanos,
-    /// Acknowledged writes that it gave up.
+    /// The number of acknowledged writes that this server has discarded.
     pub lost: u64,
-    /// When it gave up some of them last (ns of the elapsed time), how many, and the epoch of the last one.
+    /// The latest loss of acknowledged writes: its time (elapsed ns), their number, and the epoch of the last
+    /// one.
     pub(super) given_up: Option<(Nanos, u64, u64)>,
-    /// Writes that it gave up though somebody had read them.
+    /// The number of writes that this server discarded after a client had read them.
     pub vanished: u64,
 }
 
 impl Server {
-    /// One of so many servers.
+    /// Creates server `me` in a cluster of `nodes` servers.
     pub(super) fn new(rules: Rules, me: NodeId, nodes: u32) -> Self {
         Self {
             rules: Arc::new(rules),
@@ -157,7 +159,7 @@ impl Server {
         self.rules.needed(self.peers.len())
     }
 
-    /// Whether it takes itself for the leader.
+    /// Whether the server believes that it is the leader.
     #[must_use]
     pub fn leads(&self) -> bool {
         self.leader == Some(self.me)
@@ -169,7 +171,7 @@ impl Server {
         ctx.sync(self.ticket);
     }
 
-    /// Whether all that was written is on disk.
+    /// Whether no sync is in progress.
     pub(super) fn settled(&self) -> bool {
         self.syncing.is_empty()
     }
@@ -192,12 +194,13 @@ impl Server {
         }
     }
 
-    /// Up to where reads may see the log.
+    /// The log position up to which entries may be applied.
     fn goal(&self) -> u64 {
         if self.leads() { self.inherited.max(self.open) } else { self.durable }
     }
 
-    /// Applies what is due. A follower takes its time for each write, and a new leader for those that it had not applied yet.
+    /// Applies the entries that are ready. Each one takes time on a follower, and on a new leader that has a
+    /// backlog.
     pub(super) fn apply(&mut self, ctx: &mut Ctx<'_, Self>) {
         let goal = self.goal();
         if self.applied >= goal {
@@ -226,7 +229,7 @@ impl Server {
         self.apply(ctx);
     }
 
-    /// Lets reads see the log up to here.
+    /// Makes the entries up to `until` visible to reads.
     pub(super) fn show(&mut self, until: u64) {
         for at in self.applied..until {
             if let Some(entry) = self.log.get(at as usize) {
@@ -236,7 +239,7 @@ impl Server {
         self.applied = self.applied.max(until);
     }
 
-    /// Keeps so many entries, and names what clients will miss of the others.
+    /// Truncates the log to `keep` entries, and reports the discarded writes that were acknowledged or read.
     pub(super) fn cut(&mut self, keep: u64, ctx: &mut Ctx<'_, Self>) {
         let gone = self.acknowledged.split_off(&(keep + 1));
         if let Some(last) = gone.values().next_back() {
@@ -274,12 +277,12 @@ impl Server {
     }
 }
 
-/// Where a write is in the log, and who put it there: what a client remembers of its last one.
+/// Packs a write's epoch and log position into the session token that the client keeps.
 pub(super) fn token(epoch: u64, index: u64) -> u64 {
     epoch << 40 | index
 }
 
-/// The epoch and the place that a client remembers.
+/// Unpacks a session token into its epoch and log position.
 pub(super) fn remembered(token: u64) -> (u64, u64) {
     (token >> 40, token & ((1 << 40) - 1))
 }
@@ -308,7 +311,7 @@ impl Node for Server {
             self.durable = self.log.len() as u64;
             match self.rules.fencing {
                 _ if !self.led => {}
-                // Nobody has told it that it was replaced.
+                // Without fencing, the old leader never learns that it was replaced.
                 Fencing::Nothing => self.lead(ctx),
                 Fencing::Followers | Fencing::Clients => self.ask(false, ctx),
             }
@@ -366,7 +369,7 @@ impl Node for Server {
             self.run(then, ctx);
         }
         if !self.rules.classic && !self.leads() && self.settled() {
-            // Also what came from an earlier leader.
+            // This includes entries from an earlier leader.
             self.durable = self.durable.max(self.written);
             self.apply(ctx);
         }
@@ -374,7 +377,7 @@ impl Node for Server {
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
         if let Some(follower) = self.followers.get_mut(&peer.0).filter(|_| self.rules.first) {
-            // The next one in order takes its place.
+            // The next follower in priority order becomes synchronous.
             follower.streams = false;
             self.acknowledge(ctx);
         }
@@ -390,7 +393,7 @@ impl Node for Server {
 
     fn heap(&self) -> usize {
         let entries = self.acknowledged.len() + self.glimpsed.len();
-        // In memory and on disk.
+        // The log is held both in memory and on disk.
         2 * self.log.heap() + 16 * self.values.len() + entries * size_of::<(u64, Entry)>()
     }
 
@@ -414,7 +417,7 @@ impl Node for Server {
 }
 
 impl Server {
-    /// Whether others see a write at the leader before its followers have it.
+    /// Whether a write is visible on the leader before followers have confirmed it.
     pub(super) fn shows_early(&self) -> bool {
         self.rules.commit == Commit::BeforeCopies
     }

@@ -34,7 +34,7 @@ fn baseline() -> SetupBuilder {
     SetupBuilder::new(&SINGLE_LEADER).no_service_time().sync_time(SYNC).constant_latency(TRIP)
 }
 
-/// How long each write takes, and how many messages there are for it.
+/// Returns each write's latency and message count.
 fn costs(mut setup: Setup) -> Vec<(Nanos, usize)> {
     setup.settings.set("heartbeat", Value::Duration(60 * SECOND)).expect("declared");
     setup.settings.set("patience", Value::Duration(3600 * SECOND)).expect("declared");
@@ -66,7 +66,8 @@ fn costs(mut setup: Setup) -> Vec<(Nanos, usize)> {
 fn a_write_takes_as_long_as_what_it_waits_for() {
     let waits = ("replication", choice("synchronous"));
     let confirm = |what| ("confirm", choice(what));
-    // To the leader and its disk, and back; then to a follower, what it does there, and back.
+    // A round trip to the leader plus its sync. Waiting for a follower adds a round trip and the follower's
+    // work.
     let alone = 2 * TRIP + SYNC;
     let copied = alone + 2 * TRIP;
     for nodes in 2..=6 {
@@ -92,7 +93,7 @@ fn followers_tell_as_often_as_the_products_do() {
     let told = |chosen: Chosen<'_>| {
         let all = costs(baseline().nodes(3).params(chosen).build());
         assert!(all.iter().all(|cost| cost == &all[0]), "{chosen:?}: {all:?}");
-        // Beside the request and its reply, and the entry for each of two followers.
+        // Subtract the request, the reply, and the entry sent to each of the two followers.
         (all[0].1 - 4) / 2
     };
     assert_eq!([told(&[]), told(from_ref(&asked)), told(from_ref(&steps))], [1, 0, 2]);
@@ -124,8 +125,8 @@ fn a_write_waits_for_the_fastest_followers_or_for_the_first() {
     assert_eq!(takes(1, "first"), far);
 }
 
-/// What became of a run under faults of these kinds: acknowledged writes that are gone, writes that were read and are gone,
-/// failovers, answers after the last fault, and invariants that were broken.
+/// The outcome of a run under random faults: lost acknowledged writes, lost writes that had been read,
+/// failovers, successful operations after the last fault, and violated invariants.
 #[derive(Default, Debug)]
 struct Came {
     lost: usize,
@@ -137,7 +138,7 @@ struct Came {
 
 fn storm(seed: u64, kinds: &[&str], chosen: Chosen<'_>) -> Came {
     let workload = Workload { rate: 40.0, keys: 3, read_share: 0.4, ..Workload::default() };
-    // Quick failovers, so that there are many.
+    // Short timeouts cause many failovers.
     let quick =
         [("patience", Value::Duration(600 * MILLISECOND)), ("heartbeat", Value::Duration(100 * MILLISECOND))];
     let mut setup =
@@ -192,7 +193,7 @@ fn crashes_take_nothing_that_was_confirmed_and_each_weaker_setting_loses_some() 
     let seeds = seeds(40, 120);
     let runs = seeds.count;
     let mut sum = Came::default();
-    // Every other time with disks that take long.
+    // Every second seed uses slow disks.
     let slow = ("sync", Value::Law(Distribution::Constant(200 * MILLISECOND)));
     let slowly = [SAFE[0].clone(), slow.clone()];
     for seed in seeds {
@@ -231,7 +232,7 @@ fn what_is_read_before_it_is_copied_may_vanish() {
     assert!(first.is_some() && vanishes(&SAFE, seeds(20, 60).count).is_none());
 }
 
-/// What a client reads right after its own write, at a follower that applies one write in 50 ms.
+/// A client reads right after its own write, from a follower that needs 50 ms to apply a write.
 #[test]
 fn a_client_reads_its_own_write_at_a_follower_if_that_waits_for_it() {
     for (reads, expected) in [("leader", Some(5)), ("followers", None), ("position", Some(5))] {
@@ -333,7 +334,7 @@ fn an_old_leader_stops_where_followers_check_its_epoch() {
         let refusal = Copy::Ack { epoch: 2, stored: 0, gap: true, has: 0 };
         let told = bench.receive(NodeId(2), Envelope::Server(refusal));
         assert_eq!((told.notes.len(), bench.node().leads()), (usize::from(stops), !stops), "{fencing}");
-        // Then the new leader is heard, which lacks the write.
+        // Then a heartbeat arrives from the new leader, which lacks the write.
         bench.receive(NodeId(1), Envelope::Server(Copy::Heartbeat(newer)));
         assert_eq!((bench.node().lost, bench.node().epoch), (u64::from(stops), 1 + u64::from(stops)));
     }

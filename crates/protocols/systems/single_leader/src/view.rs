@@ -1,4 +1,4 @@
-//! What a server shows of itself, and what all of them together hold.
+//! How a server is displayed, and the cluster's metrics and data.
 
 use std::cmp::Reverse;
 
@@ -16,25 +16,25 @@ use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
 use netsplit_parts::names;
 
-/// Entries of the log that are shown.
+/// The number of log entries that are displayed.
 const CELLS: usize = 8;
-/// What was given up is shown for so long (ns), and so many entries of it.
+/// How long discarded entries stay on display (ns). `GONE` is the maximum number shown.
 const NEWS: u64 = 5 * SECOND;
 const GONE: u64 = 4;
 
 measures! {
-    /// What is measured of all servers.
+    /// The cluster's metrics.
     pub struct Measured {
-        /// Servers that are up and take themselves for the leader.
+        /// Running servers that believe they are the leader.
         primaries: gauge(),
-        /// Writes that the longest log has and reads at some server do not see yet.
+        /// Replication lag: the longest log minus the smallest applied position.
         lag: gauge(),
         /// Acknowledged writes that running servers have discarded. The lab replaces this with its count from the history.
         lost_writes: gauge(),
     }
 }
 
-/// What a server shows.
+/// Builds a server's view.
 pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let (leads, classic) = (me.leads(), me.rules.classic);
     let role = match (leads, classic) {
@@ -51,7 +51,7 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
     }
     view.caption = localized("phrase-epoch", &[("epoch", &me.epoch)]);
     let length = me.log.len();
-    // At the leader what is acknowledged, elsewhere what is on disk.
+    // Solid cells are the acknowledged entries on the leader, and the durable entries on a follower.
     let safe = match me.waiting.keys().next() {
         Some(open) if leads => *open - 1,
         _ if leads || classic || !look.up => length as u64,
@@ -101,8 +101,8 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
     view
 }
 
-/// What clients were told is saved, where so many entries are acknowledged: those that no follower is known to have, and those
-/// that are gone.
+/// The acknowledged writes that are unreplicated or lost, given that the first `acknowledged` entries were
+/// acknowledged.
 fn told(me: &Server, look: &NodeStatus, acknowledged: u64) -> UnsafeWrites {
     let copied = me.followers.values().map(|follower| follower.stored).fold(me.inherited, u64::max);
     let alone = if me.leads() && !me.peers.is_empty() { acknowledged.saturating_sub(copied) } else { 0 };
@@ -172,7 +172,7 @@ fn remedy(servers: &[(usize, &Server)], up: &[bool]) -> Option<Remedy> {
     })
 }
 
-/// The log of the newest leader is the order of all writes that count. A leader that is down counts until it is replaced.
+/// The newest leader's log defines the order of writes. A leader that is down counts until it is replaced.
 fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
     let live = || servers.iter().filter(|(at, _)| up[*at]);
     let newest = servers.iter().max_by_key(|(_, server)| {
@@ -185,7 +185,7 @@ fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
     let Some((_, newest)) = newest else { return StoredData::default() };
     for entry in newest.log.iter() {
         let values = versions.get_or_insert_with(entry.operation.key, Vec::new);
-        // What was asked for again is there again.
+        // A retried write appears in the log more than once.
         if !values.contains(&entry.operation.value) {
             values.push(entry.operation.value);
         }

@@ -1,4 +1,5 @@
-//! What is promised at the moment of an acknowledgement: so many followers have the write. And what becomes of reads.
+//! Invariants: an acknowledged write is on enough followers, and a write that has been read is never
+//! discarded.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::small::Map;
@@ -9,7 +10,7 @@ use netsplit_sim::watch::Violation;
 use super::server::Server;
 use netsplit_parts::host::AsServer;
 
-/// What was seen of each server: the latest write that it has acknowledged, and how many it gave up that had been read.
+/// Tracks each server's latest acknowledged write, and how many writes it discarded after they were read.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     acknowledged: Map<u32, u64>,
@@ -17,8 +18,12 @@ pub struct Watch {
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
-    /// - `acknowledged_is_copied`: when a leader that waits for followers acknowledges a write, as many have it as it must wait for.
-    /// - `read_is_kept`: no server gives up a write that a client has read there before it was acknowledged.
+    /// Checks both invariants after an event.
+    ///
+    /// - `acknowledged_is_copied`: when a leader that waits for followers acknowledges a write, the required
+    ///   number of followers have it.
+    /// - `read_is_kept`: no server discards a write that a client read there before a follower had confirmed
+    ///   it.
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let leader = nodes.get(who.index())?.server()?;
         if leader.vanished > self.vanished.insert(who.0, leader.vanished).unwrap_or(0) {
@@ -30,7 +35,8 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         if self.acknowledged.insert(who.0, *index) == Some(*index) {
             return None;
         }
-        // One that is down has it on disk or not, and one that follows a newer leader may have given it up since.
+        // Skip followers that are down, since only their disk can tell, and those that follow a newer leader,
+        // since they may have discarded the write.
         let lacks = |peer: &&NodeId| {
             let server = nodes.get(peer.index()).and_then(AsServer::server);
             let knows = server.filter(|server| up[peer.index()] && server.epoch <= leader.epoch);

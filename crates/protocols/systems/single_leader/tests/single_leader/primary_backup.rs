@@ -19,7 +19,8 @@ fn primary_backup(id: &str) -> &'static Algorithm {
     RECORDS.iter().find(|algorithm| algorithm.id == id).expect("an algorithm of this system")
 }
 
-/// Story 5: the primary is cut off together with a client, the others fail over, then all is healed.
+/// Cuts off the primary together with one client, lets the others fail over, and heals the partition. Returns
+/// the `lost_writes` metric and the number of notes about lost writes.
 fn cut_off_primary(id: &str, seed: u64) -> (f64, usize) {
     let algorithm = primary_backup(id);
     let mut setup = mixed::baseline(algorithm)
@@ -57,7 +58,8 @@ fn synchronous_failover_loses_none() {
     }
 }
 
-/// A synchronous write: a hop, then the slowest of own sync and the backups' round trips with theirs, and a hop.
+/// A synchronous write takes a client round trip plus the slower of the primary's sync and the slowest
+/// backup's round trip and sync.
 #[test]
 fn a_synchronous_write_takes_exactly_as_long_as_the_law_says() {
     let algorithm = primary_backup("sync_primary_backup");
