@@ -1,4 +1,4 @@
-//! What is on a member's disk: the oplog, the data up to where it begins, and the last vote.
+//! A member's persistent state: the oplog, the data as of the oplog's start, and the last vote.
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -11,9 +11,9 @@ use netsplit_parts::store::Store;
 /// A member's data as of one entry: what an initial sync copies.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Snapshot {
-    /// The data.
+    /// The documents.
     pub data: Store,
-    /// The last entry in it.
+    /// The last oplog entry that the data reflects.
     pub last: OpTime,
 }
 
@@ -26,28 +26,28 @@ impl Hash for Snapshot {
 /// A member's disk.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    /// The last vote: in which term, and for whom.
+    /// The term and candidate of the last vote.
     pub vote: Option<(u64, NodeId)>,
-    /// How often it was rolled back (the rollback ID).
+    /// The rollback ID, which increases with every rollback and initial sync.
     pub rollbacks: u64,
     /// The oplog.
     pub oplog: Oplog,
-    /// What the entries before the oplog's first have made.
+    /// The data that results from the entries that were truncated from the oplog's start.
     pub data: Store,
 }
 
-/// What is written there.
+/// A disk write.
 #[derive(Clone, Debug)]
 pub enum Write {
     /// A vote.
     Vote(u64, NodeId),
-    /// More entries.
+    /// Appends oplog entries.
     Entries(Vec<Entry>),
-    /// A rollback: the entries after this place go.
+    /// A rollback: removes the entries after this position.
     Cut(u64),
-    /// The oplog is capped: the entries up to this place go.
+    /// Caps the oplog: removes the entries up to this position.
     Forget(u64),
-    /// Another member's data, instead of all that was there.
+    /// An initial sync: replaces the data and the oplog.
     Copy(Arc<Snapshot>),
 }
 

@@ -1,4 +1,5 @@
-//! Elections (protocol version 1): by silence, by priority, for fresher data, or because somebody asked for one.
+//! Elections (protocol version 1), triggered by a timeout, a priority takeover, a catch-up takeover or
+//! `replSetStepUp`.
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::NodeId;
@@ -13,45 +14,46 @@ use super::server::{Effect, Server, ServerCtx, Timer};
 
 const ELECTION: Purpose = Purpose::named("mongodb.election");
 
-/// Entries that a member may lack which takes over by its priority.
+/// The maximum number of entries that a member may lag behind and still attempt a priority takeover.
 const NEARLY: u64 = 1000;
 
 /// Why a member stands for election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Why {
-    /// No primary was heard.
+    /// The election timeout expired without contact with a primary.
     Silence,
-    /// Its priority is higher than the primary's.
+    /// Priority takeover: the member's priority is higher than the primary's.
     Priority,
-    /// The primary still lacks what it has.
+    /// Catch-up takeover: the member is ahead of a primary that is still catching up.
     Fresher,
-    /// Somebody asked for it.
+    /// An operator ran `replSetStepUp`.
     Asked,
 }
 
-/// A member that wants to be the primary.
+/// The state of an election that this member has called.
 #[derive(Clone, Debug)]
 pub struct Candidacy {
-    /// For which term.
+    /// The election's term.
     pub term: u64,
-    /// It only asks who would vote for it.
+    /// Whether this is a dry run, which does not start a new term.
     pub dry: bool,
-    /// Who has agreed.
+    /// The members that voted yes.
     pub votes: Vec<NodeId>,
     refused: Vec<NodeId>,
-    /// The primary has to agree.
+    /// In a catch-up takeover, the primary whose vote is required.
     primary: Option<NodeId>,
 }
 
 impl Server {
-    /// A random part of the election timeout, so that two seldom stand at once (`electionTimeoutOffsetLimitFraction`).
+    /// A random offset for the election timeout, which makes split votes rare
+    /// (`electionTimeoutOffsetLimitFraction`).
     fn offset(&mut self, ctx: &ServerCtx<'_>) -> Nanos {
         self.elections += 1;
         let most = u32::try_from(self.config.election / 100 * 15).unwrap_or(u32::MAX);
         u64::from(draw::below(ctx.draw(ELECTION, self.elections), most.max(1)))
     }
 
-    /// A primary was heard, or nobody need look for one.
+    /// Resets the election timeout, or stops it if this member is not an electable secondary.
     pub(super) fn postpone_election(&mut self, ctx: &mut ServerCtx<'_>) {
         if self.state == State::Secondary && self.seat().electable() {
             let due = ctx.elapsed() + self.config.election + self.offset(ctx);
@@ -63,13 +65,14 @@ impl Server {
 
     pub(super) fn election_timer(&mut self, ctx: &mut ServerCtx<'_>) {
         if self.election.fired(Timer::Election, ctx) {
-            // Who did not answer for so long does not vote any more.
+            // Abandon the previous election, whose missing votes have timed out.
             self.candidacy = None;
             self.stand(Why::Silence, ctx);
         }
     }
 
-    /// Why this member cannot be elected now, for this reason or for any.
+    /// The message id of the reason why this member cannot stand now, if any. `why` adds the checks for a
+    /// takeover.
     pub(super) fn hindrance(&self, why: Option<Why>, now: Nanos) -> Option<&'static str> {
         let others = self.peers.iter().filter(|peer| peer.up).map(|peer| peer.beat);
         let (mine, latest) = (self.applied(), others.max().unwrap_or_default().max(self.applied()));
@@ -93,7 +96,7 @@ impl Server {
         }
     }
 
-    /// Stands for election, if it can: first it asks who would vote for it.
+    /// Starts a dry-run election if this member is eligible. Returns whether it did.
     pub(super) fn stand(&mut self, why: Why, ctx: &mut ServerCtx<'_>) -> bool {
         self.takeover.stop();
         self.postpone_election(ctx);
@@ -132,7 +135,7 @@ impl Server {
         self.poll(ctx);
     }
 
-    /// The real election: a new term, and the own vote first.
+    /// Starts the real election by incrementing the term and persisting a vote for itself.
     fn run_for(&mut self, ctx: &mut ServerCtx<'_>) {
         self.term += 1;
         let term = self.term;
@@ -146,7 +149,7 @@ impl Server {
         }
     }
 
-    /// Its own vote is on disk.
+    /// Requests votes once this member's own vote is on disk.
     pub(super) fn ask_for_votes(&mut self, term: u64, ctx: &mut ServerCtx<'_>) {
         let me = self.me;
         if let Some(candidacy) = self.candidacy.as_mut().filter(|it| !it.dry && it.term == term) {
@@ -155,7 +158,7 @@ impl Server {
         }
     }
 
-    /// Somebody wants a vote.
+    /// Handles a vote request.
     pub(super) fn vote_on(&mut self, from: NodeId, ballot: Ballot, ctx: &mut ServerCtx<'_>) {
         self.hear_term(ballot.term, ctx);
         let seat = |node| self.set.seat(node).map_or(0, |seat| seat.priority);
@@ -192,13 +195,13 @@ impl Server {
         }
     }
 
-    /// A voter has answered.
+    /// Handles a voter's response.
     pub(super) fn voted(&mut self, from: NodeId, vote: Vote, yes: bool, ctx: &mut ServerCtx<'_>) {
         self.heard(from, ctx);
         self.hear_term(vote.term, ctx);
         let asked = self.asked;
         let Some(candidacy) = self.candidacy.as_mut().filter(|_| vote.number == asked) else { return };
-        // A vote counts once, and for its own term, whatever becomes of messages on the way.
+        // Count each vote once and only for its own term, because messages can be duplicated or delayed.
         let side = if yes { &mut candidacy.votes } else { &mut candidacy.refused };
         if !side.contains(&from) && (!yes || vote.term == candidacy.term) {
             side.push(from);
@@ -222,7 +225,7 @@ impl Server {
         }
     }
 
-    /// It is elected. Before it takes writes it fetches what some reachable member has beyond it.
+    /// Becomes primary-elect. Before accepting writes, it catches up with the most advanced reachable member.
     fn win(&mut self, votes: usize, ctx: &mut ServerCtx<'_>) {
         let term = self.term;
         ctx.notable(|| Text::new("mongodb-elected").with("term", term).with("votes", votes as u64));
@@ -239,7 +242,8 @@ impl Server {
         self.choose(ctx);
     }
 
-    /// A primary-elect compares itself with what all have answered since.
+    /// Sets the catch-up target, or ends catch-up, once every member's heartbeat has been answered or has
+    /// failed.
     pub(super) fn catch_up(&mut self, ctx: &mut ServerCtx<'_>) {
         if self.state != State::Primary || !self.catches || !self.peers.iter().all(|peer| peer.fresh) {
             return;
@@ -255,7 +259,7 @@ impl Server {
         }
     }
 
-    /// From now on it takes writes. Its first entry commits all before it.
+    /// Starts accepting writes. Committing the term's first entry also commits all earlier entries.
     pub(super) fn lead(&mut self, ctx: &mut ServerCtx<'_>) {
         self.catches = false;
         self.drop_source();
@@ -268,7 +272,7 @@ impl Server {
         self.noop_soon(ctx);
     }
 
-    /// It is the primary no more. What its clients wait for may still come to be, or be rolled back.
+    /// Steps down. Writes that were waiting for their write concern may still commit, or may be rolled back.
     pub(super) fn step_down(&mut self, ctx: &mut ServerCtx<'_>) {
         (self.state, self.writable, self.catches) = (State::Secondary, false, false);
         self.primary = None;
@@ -281,7 +285,7 @@ impl Server {
         self.choose_soon(ctx);
     }
 
-    /// Somebody speaks of a term.
+    /// Adopts a higher term, and steps down if this member is the primary.
     pub(super) fn hear_term(&mut self, term: u64, ctx: &mut ServerCtx<'_>) {
         if term <= self.term {
             return;
@@ -294,7 +298,7 @@ impl Server {
         self.candidacy = None;
     }
 
-    /// The primary has answered a heartbeat: should somebody else be it?
+    /// Schedules a priority or catch-up takeover, if needed, after a heartbeat response from the primary.
     pub(super) fn consider_takeover(&mut self, primary: NodeId, ctx: &mut ServerCtx<'_>) {
         if self.state != State::Secondary || self.primary != Some(primary) || self.takeover.waits() {
             return;
@@ -325,7 +329,8 @@ impl Server {
         }
     }
 
-    /// replSetStepUp. Who hands over has seen that this one has everything, so it need not ask first.
+    /// Handles `replSetStepUp`. An election handoff skips the dry run, because the old primary knows that
+    /// this member is caught up.
     pub(super) fn asked_to_stand(&mut self, handed_over: bool, ctx: &mut ServerCtx<'_>) -> bool {
         if !handed_over {
             return self.stand(Why::Asked, ctx);
@@ -338,7 +343,7 @@ impl Server {
         able
     }
 
-    /// replSetStepDown: no more writes, and once a majority has everything somebody else takes over.
+    /// Handles `replSetStepDown`: blocks writes, and hands over once a majority has caught up.
     pub(super) fn leave(&mut self, ctx: &mut ServerCtx<'_>) -> bool {
         let leads = self.writable;
         if leads {
@@ -350,7 +355,7 @@ impl Server {
         leads
     }
 
-    /// They did not catch up in time: it stays.
+    /// Cancels the step-down because the secondaries did not catch up in time.
     pub(super) fn leave_timer(&mut self, ctx: &mut ServerCtx<'_>) {
         if self.leaving.fired(Timer::Leave, ctx) && self.state == State::Primary {
             self.writable = true;

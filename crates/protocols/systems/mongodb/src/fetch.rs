@@ -1,4 +1,4 @@
-//! From whom a member copies the oplog, and how (`BackgroundSync`, `SyncSourceResolver`, `OplogFetcher`).
+//! Sync source selection and oplog fetching (`BackgroundSync`, `SyncSourceResolver`, `OplogFetcher`).
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
@@ -15,50 +15,50 @@ use super::server::{Server, ServerCtx, Timer};
 const CLOSER: Nanos = 5 * MILLISECOND;
 /// `maxNumSyncSourceChangesPerHour`.
 const CHANGES: usize = 3;
-/// Without a sync source it looks again after so long.
+/// The delay before a member without a sync source looks for one again.
 const PAUSE: Nanos = SECOND;
 
-/// How far a fetcher is.
+/// The state of the oplog fetcher.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Step {
-    /// There is none.
+    /// There is no sync source.
     #[default]
     Idle,
-    /// It asks how far back the source's oplog goes.
+    /// Asking how far back the source's oplog goes.
     Probing,
-    /// It looks for its own last entry in the source's oplog.
+    /// Looking for this member's last entry in the source's oplog.
     Finding,
-    /// Entries come.
+    /// Receiving entries.
     Tailing,
-    /// It looks for the last entry that both have.
+    /// Searching for the common point of the two oplogs.
     RollingBack,
-    /// Everything is copied.
+    /// Running an initial sync.
     Copying,
 }
 
-/// What a member knows of its sync source.
+/// A member's oplog fetcher.
 #[derive(Clone, Debug, Default)]
 pub struct Fetcher {
-    /// From whom it copies.
+    /// The sync source.
     pub source: Option<NodeId>,
-    /// How far it is.
+    /// The fetcher's state.
     pub step: Step,
     pub(super) number: u32,
     patience: Later,
     choose: Later,
     restarted: bool,
     rollbacks: u64,
-    /// Whom it does not ask until then.
+    /// The sync source denylist, with each entry's expiry time.
     pub(super) denied: Map<u32, Nanos>,
-    /// Somebody's oplog begins after this member's last entry.
+    /// Whether a source's oplog starts after this member's last entry.
     pub(super) too_stale: bool,
-    /// Its oplog went another way than what a majority had: only the operator can help.
+    /// Whether a rollback failed, so that only a resync can recover this member.
     pub(super) stuck: bool,
     changes: Vec<Nanos>,
 }
 
 impl Server {
-    /// An empty batch comes at least this often; half as long again, and the source is taken for silent.
+    /// The longest interval between batches, even empty ones. The fetcher times out after twice this time.
     pub(super) fn await_data(&self) -> Nanos {
         self.config.election / 2
     }
@@ -74,7 +74,7 @@ impl Server {
         }
     }
 
-    /// It copies from nobody any more.
+    /// Clears the sync source.
     pub(super) fn drop_source(&mut self) {
         self.fetcher.number += 1;
         (self.fetcher.source, self.fetcher.step) = (None, Step::Idle);
@@ -87,7 +87,7 @@ impl Server {
         self.fetcher.patience.at(due, Timer::Fetch, ctx);
     }
 
-    /// Whether it copies from others now: a primary only until it has caught up.
+    /// Whether this member should fetch the oplog. A primary does so only during catch-up.
     fn fetches(&self) -> bool {
         match self.state {
             State::Primary => self.catches,
@@ -96,7 +96,8 @@ impl Server {
         }
     }
 
-    /// Whether somebody can be the sync source; the first time only who has a vote where this one has.
+    /// Whether a member can be the sync source. In the `strict` first pass, a voting member accepts only
+    /// voting sources.
     fn eligible(&self, peer: &Peer, strict: bool, now: Nanos) -> bool {
         let votes = |node| self.set.seat(node).is_some_and(|seat| seat.votes);
         let denied = self.fetcher.denied.get(&peer.node.0).is_some_and(|until| *until > now);
@@ -108,12 +109,12 @@ impl Server {
             && (!strict || votes(peer.node) || !votes(self.me))
     }
 
-    /// Heartbeats that were answered in this life.
+    /// The number of heartbeat responses since this process started.
     fn pings(&self) -> usize {
         self.peers.iter().map(|peer| peer.pings as usize).sum()
     }
 
-    /// The nearest of those that are ahead; without chaining only the primary.
+    /// The nearest member that is ahead of this one. Without chaining, only the primary qualifies.
     fn candidate(&self, now: Nanos) -> Option<NodeId> {
         if self.pings() < 2 * self.peers.len() {
             return None;
@@ -125,7 +126,7 @@ impl Server {
             let may = |peer: &&Peer| {
                 self.eligible(peer, strict, now) && only.is_none_or(|primary| primary == Some(peer.node))
             };
-            // Who copies everything prefers the primary.
+            // An initial sync prefers the primary.
             let first = self.peers.iter().filter(may).find(|peer| copies && peer.state == State::Primary);
             let near = self.peers.iter().filter(may).min_by_key(|peer| peer.ping);
             if let Some(found) = first.or(near) {
@@ -162,20 +163,20 @@ impl Server {
         self.expect(ctx);
     }
 
-    /// Opens a cursor at its own last entry.
+    /// Opens a cursor on the source's oplog at this member's last entry.
     pub(super) fn fetch_from(&mut self, source: NodeId, ctx: &mut ServerCtx<'_>) {
         self.begin_with(source, Step::Finding, ctx);
         Self::say(source, Mongo::Find(self.fetcher.number, self.oplog.last()), ctx);
     }
 
-    /// Somebody else is to be the source, and this one not for a while.
+    /// Denylists the source for `times` election timeouts, and chooses another.
     fn deny(&mut self, source: NodeId, times: u64, ctx: &mut ServerCtx<'_>) {
         self.fetcher.denied.insert(source.0, ctx.elapsed() + times * self.config.election);
         self.drop_source();
         self.choose(ctx);
     }
 
-    /// Whether a message is for the present fetcher, at this step.
+    /// Whether a message belongs to the current fetcher and its current step.
     pub(super) fn awaits(&self, from: NodeId, number: u32, step: Step) -> bool {
         let fetcher = &self.fetcher;
         fetcher.source == Some(from) && fetcher.number == number && fetcher.step == step
@@ -208,7 +209,7 @@ impl Server {
         }
     }
 
-    /// The source has dropped what this member lacks.
+    /// Handles a source whose oplog no longer has the entries that this member needs.
     fn stale(&mut self, from: NodeId, oldest: OpTime, ctx: &mut ServerCtx<'_>) {
         let mine = self.oplog.last().at;
         ctx.note(|| {
@@ -219,7 +220,7 @@ impl Server {
         self.deny(from, 6, ctx);
     }
 
-    /// A batch has come.
+    /// Handles a batch of oplog entries.
     pub(super) fn fetched(&mut self, from: NodeId, batch: &Batch, ctx: &mut ServerCtx<'_>) {
         if self.awaits(from, batch.number, Step::Finding) {
             let mine = self.oplog.last();
@@ -229,7 +230,7 @@ impl Server {
                 }
                 Some(found) if found == mine => {}
                 Some(found) if found.at > mine.at => return self.stale(from, found, ctx),
-                // The first entry from there on is not this member's last one: their oplogs went different ways.
+                // The source does not have this member's last entry, so the oplogs have diverged.
                 _ => return self.roll_back(from, ctx),
             }
             self.fetcher.step = Step::Tailing;
@@ -238,7 +239,7 @@ impl Server {
             return;
         }
         if batch.after != Some(self.oplog.last()) {
-            // On links that lose or reorder something is missing.
+            // A batch was lost or reordered.
             return self.fetch_from(from, ctx);
         }
         self.fetcher.restarted = false;
@@ -260,7 +261,7 @@ impl Server {
         }
     }
 
-    /// What comes with a batch: the term, the primary, and how far a majority is.
+    /// Processes a batch's metadata: the term, the primary and the commit point.
     fn learn(&mut self, source: &Source, ctx: &mut ServerCtx<'_>) {
         self.commit(source.committed, true);
         self.hear_term(source.term, ctx);
@@ -269,7 +270,7 @@ impl Server {
         }
     }
 
-    /// Whether somebody else would be a better source (`shouldChangeSyncSource`).
+    /// Whether another member would be a better sync source (`shouldChangeSyncSource`).
     fn wants_another(&self, from: NodeId, source: &Source, now: Nanos) -> bool {
         let is_primary = source.primary == Some(from);
         let other = self.primary.is_some_and(|primary| primary != from);
@@ -286,7 +287,7 @@ impl Server {
         self.peers.iter().any(|peer| present.ping > peer.ping + CLOSER && self.eligible(peer, true, now))
     }
 
-    /// The source said that the cursor is gone.
+    /// Handles a cursor that the source has closed.
     pub(super) fn closed(&mut self, from: NodeId, number: u32, ctx: &mut ServerCtx<'_>) {
         if self.fetcher.source == Some(from) && self.fetcher.number == number {
             self.source_failed(ctx);
@@ -299,14 +300,15 @@ impl Server {
         }
     }
 
-    /// A connection broke.
+    /// Handles a lost connection.
     pub(super) fn source_lost(&mut self, peer: NodeId, ctx: &mut ServerCtx<'_>) {
         if self.fetcher.source == Some(peer) {
             self.source_failed(ctx);
         }
     }
 
-    /// Once it tries again with the same source (`oplogFetcherSteadyStateMaxFetcherRestarts`), then it looks for another.
+    /// Retries once with the same source (`oplogFetcherSteadyStateMaxFetcherRestarts`), and then chooses
+    /// another.
     fn source_failed(&mut self, ctx: &mut ServerCtx<'_>) {
         let Some(source) = self.fetcher.source else { return };
         let tails = matches!(self.fetcher.step, Step::Tailing | Step::Finding);

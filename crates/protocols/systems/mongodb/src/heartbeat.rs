@@ -1,4 +1,4 @@
-//! Heartbeats, and what a member knows of the others by them (`TopologyCoordinator`).
+//! Heartbeats, and the view of the other members that they provide (`TopologyCoordinator`).
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::Nanos;
@@ -9,48 +9,48 @@ use super::message::{Beat, Mongo, Pulse, State};
 use super::oplog::OpTime;
 use super::server::{Server, ServerCtx, Timer};
 
-/// Refused connections after which a heartbeat has failed (`kMaxHeartbeatRetries`).
+/// The number of retries before a heartbeat fails (`kMaxHeartbeatRetries`).
 const RETRIES: u32 = 2;
 
-/// What a member knows of another one.
+/// A member's view of another member.
 #[derive(Clone, Copy, Debug)]
 pub struct Peer {
-    /// Who.
+    /// The other member.
     pub node: NodeId,
-    /// It has answered the last heartbeat.
+    /// Whether it answered the last heartbeat.
     pub up: bool,
-    /// What it was then.
+    /// The state that it reported.
     pub state: State,
     /// Its term.
     pub term: u64,
-    /// From whom it copied.
+    /// Its sync source.
     pub source: Option<NodeId>,
-    /// It would stand for election.
+    /// Whether it can stand for election.
     pub electable: bool,
-    /// The last entry that it had by its heartbeat.
+    /// Its last applied entry, according to its last heartbeat response.
     pub beat: OpTime,
-    /// The last entry that it is known to have applied, by whatever way.
+    /// Its last applied entry, according to heartbeats or position updates.
     pub applied: OpTime,
-    /// The last one that is known to be on its disk.
+    /// Its last durable entry.
     pub durable: OpTime,
-    /// A mean round trip (ns), and how many there were.
+    /// The moving average of the round-trip time (ns).
     pub ping: Nanos,
-    /// How many heartbeats it has answered.
+    /// The number of heartbeats that it has answered.
     pub pings: u32,
-    /// When it was last heard of, also through others.
+    /// When it was last known to be alive, directly or through a forwarded position.
     heard: Nanos,
     stale: bool,
-    /// Heard of since heartbeats began anew.
+    /// Whether a heartbeat to it has completed or failed since heartbeats were restarted.
     pub(super) fresh: bool,
     pub(super) number: u32,
-    /// Since when a heartbeat to it is under way, retries included; and when the last try was sent.
+    /// When the pending heartbeat was first sent, and when it was last retried.
     asked: Option<(Nanos, Nanos)>,
     missed: u32,
     timer: Later,
 }
 
 impl Peer {
-    /// One of whom nothing is known.
+    /// Creates the view of a member that has not been contacted yet.
     #[must_use]
     pub fn new(node: NodeId) -> Self {
         Self {
@@ -75,7 +75,7 @@ impl Peer {
         }
     }
 
-    /// Takes note of how far it has got; whether that is news.
+    /// Records the member's progress. Returns whether it advanced.
     fn advance(&mut self, applied: OpTime, durable: OpTime) -> bool {
         let before = (self.applied, self.durable);
         (self.applied, self.durable) = (self.applied.max(applied), self.durable.max(durable));
@@ -88,13 +88,13 @@ impl Server {
         self.peers.iter_mut().find(|peer| peer.node == node)
     }
 
-    /// What is known of another member.
+    /// This member's view of `node`.
     #[must_use]
     pub fn knows(&self, node: NodeId) -> Option<&Peer> {
         self.peers.iter().find(|peer| peer.node == node)
     }
 
-    /// Sends a heartbeat; one that is under way goes on as another try.
+    /// Sends a heartbeat. If one is pending, this counts as a retry.
     pub(super) fn beat(&mut self, to: NodeId, ctx: &mut ServerCtx<'_>) {
         let (now, silence) = (ctx.elapsed(), self.config.silence);
         let (term, primary) = (self.term, self.primary);
@@ -106,7 +106,7 @@ impl Server {
         Self::say(to, Mongo::Heartbeat(Beat { number: peer.number, term, primary }), ctx);
     }
 
-    /// To all, at once: a new primary tells of itself, or somebody wants to know who is the primary.
+    /// Sends heartbeats to all members now, to announce a new primary or to learn about one.
     pub(super) fn beat_all(&mut self, anew: bool, ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
         for at in 0..self.peers.len() {
@@ -119,7 +119,7 @@ impl Server {
         }
     }
 
-    /// How long until the next heartbeat: who looks for a sync source asks more often.
+    /// The interval until the next heartbeat. It is shorter while the member has no sync source.
     fn pace(&self) -> Nanos {
         let (usual, half) = (self.config.heartbeat, self.config.election / 2);
         match self.state {
@@ -138,7 +138,7 @@ impl Server {
         if peer.asked.is_some() { self.silent(to, ctx) } else { self.beat(to, ctx) }
     }
 
-    /// A connection was refused, or broke: the heartbeat on it is tried again, twice.
+    /// Retries the pending heartbeat, up to twice, after a refused or reset connection.
     pub(super) fn beat_lost(&mut self, to: NodeId, ctx: &mut ServerCtx<'_>) {
         let Some(peer) = self.peer(to) else { return };
         if peer.asked.is_none() {
@@ -148,7 +148,7 @@ impl Server {
         if peer.missed > RETRIES { self.silent(to, ctx) } else { self.beat(to, ctx) }
     }
 
-    /// A heartbeat has failed: that member is down.
+    /// Marks a member as down after its heartbeat failed.
     fn silent(&mut self, node: NodeId, ctx: &mut ServerCtx<'_>) {
         let next = ctx.elapsed() + self.pace();
         let Some(peer) = self.peer(node) else { return };
@@ -162,14 +162,14 @@ impl Server {
         self.catch_up(ctx);
     }
 
-    /// Somebody else's heartbeat.
+    /// Answers another member's heartbeat.
     pub(super) fn heartbeat(&mut self, from: NodeId, beat: Beat, ctx: &mut ServerCtx<'_>) {
         self.heard(from, ctx);
         let pulse = Pulse {
             number: beat.number,
             term: self.term,
             state: self.state,
-            // Who copies everything does not count for any write.
+            // A member in initial sync does not count toward any write concern.
             applied: if self.state == State::Startup2 { OpTime::default() } else { self.applied() },
             durable: if self.state == State::Startup2 { OpTime::default() } else { self.durable },
             committed: self.committed,
@@ -177,13 +177,13 @@ impl Server {
             electable: self.hindrance(None, ctx.elapsed()).is_none(),
         };
         Self::say(from, Mongo::Pulse(pulse), ctx);
-        // A new primary told of itself: its own answer to a heartbeat will say the rest.
+        // A new primary has announced itself. Send heartbeats now to learn its state.
         if beat.primary == Some(from) && self.primary != Some(from) && beat.term >= self.term {
             self.beat_all(false, ctx);
         }
     }
 
-    /// The answer to a heartbeat.
+    /// Handles a heartbeat response.
     pub(super) fn pulse(&mut self, from: NodeId, pulse: Pulse, ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
         let Some(peer) = self.peer(from) else { return };
@@ -213,7 +213,7 @@ impl Server {
         }
     }
 
-    /// Who is the primary, by what the others said of themselves.
+    /// Determines the primary from the states that the other members reported.
     fn find_primary(&mut self) {
         if self.state != State::Primary {
             let primaries = self.peers.iter().filter(|peer| peer.up && peer.state == State::Primary);
@@ -221,7 +221,7 @@ impl Server {
         }
     }
 
-    /// A sign of life, directly or through others.
+    /// Records that a member is alive, whether that was learned directly or through another member.
     pub(super) fn heard(&mut self, from: NodeId, ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
         let Some(peer) = self.peer(from) else { return };
@@ -231,7 +231,7 @@ impl Server {
         }
     }
 
-    /// How far somebody has got, by whatever way; whether that is news.
+    /// Records a member's reported position. Returns whether it advanced.
     pub(super) fn advanced(
         &mut self,
         (node, applied, durable): (NodeId, OpTime, OpTime),
@@ -241,7 +241,7 @@ impl Server {
         self.peer(node).is_some_and(|peer| peer.advance(applied, durable))
     }
 
-    /// A primary looks for members that were silent for the election timeout.
+    /// Schedules the primary's check for members that have been silent for the election timeout.
     pub(super) fn watch_liveness(&mut self, ctx: &mut ServerCtx<'_>) {
         let heard = self.peers.iter().filter(|peer| !peer.stale).map(|peer| peer.heard).min();
         if let (State::Primary, Some(heard)) = (self.state, heard) {
@@ -267,14 +267,14 @@ impl Server {
         }
     }
 
-    /// Whether those that are up have a majority of the votes.
+    /// Whether the members that are up have a majority of the votes.
     pub(super) fn sees_majority(&self) -> bool {
         let votes = |node: NodeId| self.set.seat(node).is_some_and(|seat| seat.votes);
         let others = self.peers.iter().filter(|peer| peer.up && votes(peer.node)).count();
         others + usize::from(votes(self.me)) >= self.set.majority()
     }
 
-    /// Those who are not known to be silent, with how far they have got: for the sync source.
+    /// The live members with a known position, which is forwarded to the sync source.
     pub(super) fn live(&self) -> impl Iterator<Item = &Peer> {
         self.peers.iter().filter(|peer| !peer.stale && peer.applied != OpTime::default())
     }

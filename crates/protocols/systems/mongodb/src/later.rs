@@ -1,9 +1,9 @@
-//! A deadline that is put off often: its timer is set once, and again when it fires too early.
+//! A deadline that is cheap to postpone: its timer is set once, and set again only if it fires too early.
 
 use netsplit_sim::node::{Context, Message, TimerId};
 use netsplit_sim::time::Nanos;
 
-/// One deadline, by the node's elapsed time.
+/// A deadline in the node's elapsed time.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Later {
     due: Option<Nanos>,
@@ -11,7 +11,7 @@ pub struct Later {
 }
 
 impl Later {
-    /// From now on it is due at `due`, and fires as `timer`.
+    /// Sets the deadline to `due`. It fires as `timer`.
     pub fn at<M: Message, T: Copy, W>(&mut self, due: Nanos, timer: T, ctx: &mut Context<'_, M, T, W>) {
         self.due = Some(due);
         if let Some((set, when)) = self.set {
@@ -24,24 +24,24 @@ impl Later {
         self.set = Some((id, due));
     }
 
-    /// It is due no more.
+    /// Clears the deadline.
     pub fn stop(&mut self) {
         self.due = None;
     }
 
-    /// Whether it is set.
+    /// Whether the deadline is set.
     #[must_use]
     pub fn waits(&self) -> bool {
         self.due.is_some()
     }
 
-    /// When it is due.
+    /// The deadline, if it is set.
     #[must_use]
     pub fn due(&self) -> Option<Nanos> {
         self.due
     }
 
-    /// The timer fired: whether it is due now, for the first time.
+    /// Handles the timer. Returns true, and clears the deadline, if the deadline has been reached.
     pub fn fired<M: Message, T: Copy, W>(&mut self, timer: T, ctx: &mut Context<'_, M, T, W>) -> bool {
         self.set = None;
         match self.due {

@@ -1,21 +1,28 @@
-//! MongoDB's replica set: a primary writes an oplog, which secondaries pull, and terms and priorities decide who the primary is.
+//! A MongoDB replica set. The primary records writes in its oplog, and secondaries pull it. Members elect the
+//! primary by term and priority.
 //!
-//! Sources, assumptions and omissions are in `fidelity.json`. The defaults are write concern `majority` and read concern `local`.
+//! Sources, assumptions and omissions are in `fidelity.json`. The defaults are write concern `majority` and
+//! read concern `local`.
 //!
-//! - A write (`serve`, `source`, `fetch`, `report`): the primary applies it and sends the entry to the cursors of those who copy
-//!   from it. Each applies it, says so (`replSetUpdatePosition`), flushes its journal, and says that. Such a message waits until
-//!   the one before has been answered, so that a majority write costs two round trips where disks are fast. Once a majority has
-//!   the entry on disk, the client is answered, and an empty batch tells the secondaries.
-//! - A failover (`heartbeat`, `election`): who hears no primary for the election timeout asks who would vote for it, then begins
-//!   a term, votes for itself on disk and asks again. Elected, it sends heartbeats to all, and waits for every answer or its
-//!   timeout: whoever has more than it is copied from. Then it writes "new primary" and takes writes. So where a member is silent
-//!   and refuses no connection, that can be 10 s after it was elected; `catchUpTimeoutMillis: 0` does without. A primary steps down when it
-//!   was out of touch with a majority for the election timeout, directly and through others.
-//! - A rollback (`rollback`): the old primary looks for its last entry in its source's oplog and finds another one. It goes back
-//!   to the last entry that both have, by way of what a majority had, and becomes a secondary. It names each write that goes.
-//! - The journal (`server`): entries wait in a buffer inside the process until the next flush, which writes and syncs them. A flush
-//!   happens every 100 ms, after each replicated batch, and when a write waits for one. If the disk is full, mongod aborts.
-//! - Clients wait up to 30 s for a member that matches their read preference, and retry writes, which members deduplicate.
+//! - **Writes** (`serve`, `source`, `fetch`, `report`). The primary applies a write and sends the entry to
+//!   its secondaries' cursors. Each secondary applies it, reports its position (`replSetUpdatePosition`),
+//!   flushes its journal, and reports again. Only one report is in flight at a time, so a majority write
+//!   costs two round trips if disks are fast. Once a majority has the entry on disk, the primary answers the
+//!   client and sends the new commit point in an empty batch.
+//! - **Failover** (`heartbeat`, `election`). A secondary that hears from no primary for the election timeout
+//!   holds a dry run. It then starts a new term, persists its own vote and requests real votes. The winner
+//!   sends heartbeats to all members, waits for each response or timeout, and catches up with any member that
+//!   is ahead. It then writes a "new primary" entry and accepts writes. If a member is silent without
+//!   refusing connections, this can take 10 s; `catchUpTimeoutMillis: 0` skips it. A primary steps down if it
+//!   has had no direct or indirect contact with a majority for the election timeout.
+//! - **Rollback** (`rollback`). An old primary finds that its sync source does not have its last entry. It
+//!   reverts to the majority-committed snapshot, replays its oplog up to the common point, and becomes a
+//!   secondary. It logs every write that it discards.
+//! - **The journal** (`server`). Entries wait in a buffer inside the process until the next flush, which
+//!   writes and syncs them. A flush happens every 100 ms, after each replicated batch, and when a write waits
+//!   for one. If the disk is full, mongod aborts.
+//! - **Clients** wait up to 30 s for a member that matches their read preference, and retry writes, which
+//!   members deduplicate.
 
 mod aliases;
 mod disk;
@@ -63,7 +70,7 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports to the registry.
 pub static RECORDS: &[&Algorithm] = &[&MONGODB, &SHARDED];
 
 const RESYNC: ActionKind = ActionKind { id: "resync", label: "", on_node: true };
@@ -96,7 +103,7 @@ pub static MONGODB: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
-/// Drivers ask those members for reads whose round trip is longer than the shortest by less than this (`localThresholdMS`).
+/// Drivers read from members whose round-trip time is within this window of the fastest (`localThresholdMS`).
 const WINDOW: Nanos = 15 * MILLISECOND;
 
 /// How long a driver waits for a suitable server (`serverSelectionTimeoutMS`).
@@ -116,7 +123,7 @@ fn replica_set(setup: &Setup) -> ReplicaSet {
     ReplicaSet((0..setup.nodes).map(NodeId).map(seat).collect())
 }
 
-/// The members of a set, on the first nodes.
+/// Creates the set's members, which occupy the first node ids.
 fn members(setup: &Setup) -> Vec<(NodeMeta, Server)> {
     let set = Arc::new(replica_set(setup));
     let member = |node: NodeId| {
@@ -124,14 +131,14 @@ fn members(setup: &Setup) -> Vec<(NodeMeta, Server)> {
         let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
         (meta.workers, meta.sync) = (1, config.sync.clone());
-        // A heartbeat's connection is given up with the heartbeat.
+        // A connection times out together with its heartbeat.
         meta.patience = vec![(0, config.silence)];
         (meta, Server::new(node, Arc::new(config), Arc::clone(&set)))
     };
     (0..setup.nodes).map(NodeId).map(member).collect()
 }
 
-/// The cluster itself, for tests that look into members.
+/// Builds the cluster with its concrete type, so that tests can inspect the members.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let servers = members(setup);

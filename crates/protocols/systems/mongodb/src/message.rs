@@ -1,4 +1,4 @@
-//! What members say to each other, by the names of MongoDB's commands.
+//! The messages between members, named after MongoDB's commands.
 
 use std::sync::Arc;
 
@@ -9,23 +9,23 @@ use super::disk::Snapshot;
 use super::oplog::{Entry, OpTime};
 use netsplit_parts::messages;
 
-/// What a member is (`rs.status()`).
+/// A member's state, as in `rs.status()`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum State {
-    /// Not heard of yet, or down.
+    /// Not contacted yet, or down.
     #[default]
     Unknown,
-    /// `STARTUP2`: copies everything from another member.
+    /// `STARTUP2`: running an initial sync.
     Startup2,
-    /// Follows.
+    /// `SECONDARY`: replicating the oplog.
     Secondary,
-    /// `RECOVERING`: its data cannot be read.
+    /// `RECOVERING`: unavailable for reads.
     Recovering,
-    /// Gives up what the primary does not have.
+    /// `ROLLBACK`: undoing writes that its sync source does not have.
     Rollback,
-    /// Votes, and has no data.
+    /// `ARBITER`: votes, but holds no data.
     Arbiter,
-    /// Takes writes, or is about to.
+    /// `PRIMARY`: accepts writes, or will after catching up.
     Primary,
 }
 
@@ -40,131 +40,132 @@ impl State {
 /// A heartbeat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Beat {
-    /// Which of the sender's to this member.
+    /// The sequence number of the heartbeat to this member.
     pub number: u32,
     /// The sender's term.
     pub term: u64,
-    /// Whom it takes for the primary.
+    /// The member that the sender believes is the primary.
     pub primary: Option<NodeId>,
 }
 
-/// The answer to a heartbeat.
+/// A heartbeat response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Pulse {
-    /// Which heartbeat it answers.
+    /// The sequence number of the heartbeat.
     pub number: u32,
     /// The sender's term.
     pub term: u64,
-    /// What it is.
+    /// The sender's state.
     pub state: State,
-    /// The last entry that it has applied.
+    /// The sender's last applied entry.
     pub applied: OpTime,
-    /// The last one that its disk has.
+    /// The sender's last durable entry.
     pub durable: OpTime,
-    /// The last one that it knows a majority to have.
+    /// The majority commit point, as far as the sender knows.
     pub committed: OpTime,
-    /// From whom it copies.
+    /// The sender's sync source.
     pub source: Option<NodeId>,
-    /// Whether it would stand for election.
+    /// Whether the sender can stand for election.
     pub electable: bool,
 }
 
-/// A candidate asks for a vote.
+/// A vote request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Ballot {
-    /// Which of the candidate's.
+    /// The request's sequence number.
     pub number: u32,
-    /// The term: with a dry run the present one.
+    /// The election's term. A dry run uses the current term.
     pub term: u64,
-    /// It only asks who would vote for it.
+    /// Whether this is a dry run.
     pub dry: bool,
-    /// The last entry that it has.
+    /// The candidate's last applied entry.
     pub last: OpTime,
 }
 
-/// The answer to that.
+/// A response to a vote request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Vote {
-    /// Which request it answers.
+    /// The sequence number of the request.
     pub number: u32,
     /// The voter's term.
     pub term: u64,
 }
 
-/// What comes with every batch of the oplog (`ReplSetMetadata`, `OplogQueryMetadata`).
+/// The metadata of an oplog batch (`ReplSetMetadata`, `OplogQueryMetadata`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Source {
     /// The source's term.
     pub term: u64,
-    /// The last entry that it knows a majority to have.
+    /// The majority commit point, as far as the source knows.
     pub committed: OpTime,
-    /// The last one that it has applied.
+    /// The source's last applied entry.
     pub applied: OpTime,
-    /// Whom it takes for the primary.
+    /// The member that the source believes is the primary.
     pub primary: Option<NodeId>,
-    /// From whom it copies itself.
+    /// The source's own sync source.
     pub from: Option<NodeId>,
-    /// How often it was rolled back.
+    /// The source's rollback ID.
     pub rollbacks: u64,
 }
 
 /// Entries from a cursor on the oplog.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Batch {
-    /// Which fetcher of the receiver's they are for.
+    /// The number of the receiver's fetcher.
     pub number: u32,
-    /// The entry before them. Of a first batch the one that was found; nothing where the source has none so late.
+    /// The entry that precedes the batch. In a first batch this is the entry that the query found, or `None`
+    /// if the source's oplog ends earlier.
     pub after: Option<OpTime>,
     /// The entries.
     pub entries: Arc<[Entry]>,
-    /// What the source knows.
+    /// The source's metadata.
     pub source: Source,
 }
 
-/// How far a member has got: who, last entry applied, last entry on disk.
+/// A member's replication progress: the member, its last applied entry and its last durable entry.
 pub type Position = (NodeId, OpTime, OpTime);
 
 messages! {
-    /// Between members.
+    /// Messages between members.
     #[derive(PartialEq, Eq, Hash)]
     pub enum Mongo {
-        /// Whether a member is there, and what it is.
+        /// Asks whether a member is up, and for its state.
         Heartbeat(Beat): Gossip HollowSquare "replSetHeartbeat",
-        /// The answer.
+        /// A heartbeat response.
         Pulse(Pulse): Gossip TickSquare "Heartbeat reply",
-        /// A candidate wants a vote.
+        /// A candidate requests a vote.
         RequestVotes(Ballot): VoteRequest Diamond "replSetRequestVotes",
-        /// It has it.
+        /// The vote is granted.
         Yes(Vote): Vote Triangle "Vote",
-        /// It does not.
+        /// The vote is refused.
         No(Vote): Vote HollowTriangle "Vote refused",
-        /// The receiver is to stand for election at once.
+        /// Tells the receiver to stand for election immediately.
         StepUp: VoteRequest Square "replSetStepUp",
-        /// How far back does the oplog go, and how often was it rolled back?
+        /// Asks a potential sync source for its oldest oplog entry and its rollback ID.
         Probe(u32): Append HollowCircle "Probe of a sync source",
-        /// The answer.
+        /// The oldest oplog entry and the rollback ID.
         Probed(u32, OpTime, u64): Append HollowCircle "Probe reply",
         /// Opens a cursor on the oplog at this entry.
         Find(u32, OpTime): Append HollowSquare "find (oplog)",
-        /// From now on the source sends by itself (an exhaust cursor).
+        /// Starts an exhaust cursor, on which the source sends batches without further requests.
         GetMore(u32): Append HollowSquare "getMore",
-        /// Entries.
+        /// A batch of oplog entries.
         Entries(Batch): Append Square "Oplog entries",
-        /// None: how far the majority is, or only that the source is there.
+        /// An empty batch, which carries a new commit point or acts as a keepalive.
         Empty(Batch): Append HollowSquare "Empty batch",
-        /// The cursor is gone.
+        /// The cursor was closed.
         Closed(u32): Append HollowTriangle "Cursor closed",
-        /// How far the sender and those who copy from it have got.
+        /// The positions of the sender and of the other members that it knows about.
         UpdatePosition(u32, u64, Arc<[Position]>): Append TickSquare "replSetUpdatePosition",
-        /// Received.
+        /// Acknowledges a position update.
         Positioned(u32): Append HollowCircle "Position reply",
-        /// Which entries are there, from this place backwards? For a rollback.
+        /// Requests the optimes before this position, to find a rollback's common point.
         FindBack(u32, u64): Gossip Hexagon "Rollback: find",
-        /// These, the newest first.
+        /// The requested optimes, newest first.
         FoundBack(u32, Arc<[OpTime]>): Gossip Hexagon "Rollback: oplog",
-        /// The receiver's data, please.
+        /// Requests all data for an initial sync.
         Clone(u32): Data HollowCircle "Initial sync: find",
-        /// Here they are.
+        /// The data for an initial sync.
         Cloned(u32, Arc<Snapshot>): Data Pill "Initial sync",
     } by hand
 }

@@ -1,4 +1,4 @@
-//! The oplog: what a member has written, in order. It is capped: the oldest entries go.
+//! The oplog: a member's ordered log of writes. It is capped, so the oldest entries are dropped.
 
 use netsplit_sim::history::Operation;
 use netsplit_sim::node::NodeId;
@@ -6,13 +6,13 @@ use netsplit_sim::node::NodeId;
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::store::Store;
 
-/// When an entry was written: the primary's term, and the entry's place in the oplog, which stands for MongoDB's timestamp.
-/// Terms compare first.
+/// An entry's optime: the primary's term and the oplog position, which stands in for MongoDB's timestamp.
+/// Optimes compare by term first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OpTime {
     /// The term.
     pub term: u64,
-    /// The place, from 1.
+    /// The oplog position, starting at 1.
     pub at: u64,
 }
 
@@ -21,39 +21,39 @@ impl OpTime {
     pub const NEVER: Self = Self { term: u64::MAX, at: u64::MAX };
 }
 
-/// Why an entry changes nothing.
+/// The reason for a no-op entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Noop {
     /// The set was initiated.
     Initiated,
-    /// A term begins.
+    /// A new primary's first entry.
     NewPrimary,
-    /// A linearizable read proves with it that its primary is one.
+    /// A linearizable read uses this entry to confirm that its member is still the primary.
     Read,
-    /// Nobody has written for a while.
+    /// The primary has been idle.
     Periodic,
 }
 
-/// What an entry does.
+/// An entry's operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Op {
-    /// Nothing.
+    /// A no-op.
     Noop(Noop),
     /// A client's write.
     Write(NodeId, Operation),
 }
 
-/// An entry.
+/// An oplog entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     /// Term of the primary that wrote it.
     pub term: u64,
-    /// What it does.
+    /// The operation.
     pub op: Op,
 }
 
 impl Entry {
-    /// Does to a member's data what it says; nothing where that has been done.
+    /// Applies the entry to a member's data. Applying it again has no effect.
     pub fn apply(&self, to: &mut Store) {
         if let Op::Write(client, operation) = &self.op {
             to.apply(client.0, operation);
@@ -61,7 +61,7 @@ impl Entry {
     }
 }
 
-/// The entries that a member has.
+/// A member's oplog.
 #[derive(Clone, Debug, Default)]
 pub struct Oplog {
     base: OpTime,
@@ -69,79 +69,79 @@ pub struct Oplog {
 }
 
 impl Oplog {
-    /// One that goes on after this entry.
+    /// Creates an empty oplog that continues after `base`.
     #[must_use]
     pub fn after(base: OpTime) -> Self {
         Self { base, entries: Chunked::default() }
     }
 
-    /// The newest entry that is gone.
+    /// The optime of the newest entry that has been dropped.
     #[must_use]
     pub fn base(&self) -> OpTime {
         self.base
     }
 
-    /// The newest entry.
+    /// The optime of the newest entry.
     #[must_use]
     pub fn last(&self) -> OpTime {
         let at = self.base.at + self.entries.len() as u64;
         self.time(at).unwrap_or(self.base)
     }
 
-    /// How many entries there are.
+    /// The number of entries.
     #[must_use]
     pub fn len(&self) -> u64 {
         self.entries.len() as u64
     }
 
-    /// Whether there are none.
+    /// Whether the oplog has no entries.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
-    /// The entry at a place.
+    /// The entry at position `at`.
     #[must_use]
     pub fn get(&self, at: u64) -> Option<&Entry> {
         self.entries.get(at.checked_sub(self.base.at + 1)? as usize)
     }
 
-    /// When the entry at a place was written, where that is known.
+    /// The optime of the entry at position `at`, if it is known.
     #[must_use]
     pub fn time(&self, at: u64) -> Option<OpTime> {
         if at == self.base.at { Some(self.base) } else { Some(OpTime { term: self.get(at)?.term, at }) }
     }
 
-    /// Whether it has this very entry.
+    /// Whether the oplog contains this optime.
     #[must_use]
     pub fn has(&self, time: OpTime) -> bool {
         self.time(time.at) == Some(time)
     }
 
-    /// So many entries after a place.
+    /// Up to `count` entries after position `after`.
     #[must_use]
     pub fn slice(&self, after: u64, count: u64) -> Vec<Entry> {
         let from = after.saturating_sub(self.base.at) as usize;
         self.entries.slice(from, from + count as usize)
     }
 
-    /// All entries with their places.
+    /// All entries with their positions.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (u64, &Entry)> + ExactSizeIterator {
         let base = self.base.at;
         self.entries.iter().enumerate().map(move |(at, entry)| (base + 1 + at as u64, entry))
     }
 
-    /// Adds entries.
+    /// Appends entries.
     pub fn extend(&mut self, entries: &[Entry]) {
         self.entries.extend(entries);
     }
 
-    /// Keeps the entries up to a place.
+    /// Removes the entries after position `keep`.
     pub fn cut(&mut self, keep: u64) {
         self.entries.truncate(keep.saturating_sub(self.base.at) as usize);
     }
 
-    /// Forgets the entries up to a place.
+    /// Drops the entries up to position `until`.
     pub fn forget(&mut self, until: u64) {
         let Some(base) = self.time(until) else { return };
         let kept = self.slice(until, self.len());
@@ -149,7 +149,7 @@ impl Oplog {
         self.entries.extend(&kept);
     }
 
-    /// About how many bytes a copy takes that shares what it can.
+    /// The approximate size of a clone in bytes, excluding shared chunks.
     #[must_use]
     pub fn heap(&self) -> usize {
         self.entries.heap()

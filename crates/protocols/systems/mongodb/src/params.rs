@@ -1,4 +1,4 @@
-//! MongoDB's settings, and what is promised under them.
+//! MongoDB's settings, and the guarantees that follow from them.
 
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
@@ -15,7 +15,7 @@ parameters! {
     pub struct Config {
         /// `w` of the clients' writes.
         write_concern: WriteConcern = WriteConcern::OPTION.in_group("concerns"),
-        /// `j`: whether a number of members counts those that have a write on disk.
+        /// `j`: whether a numeric write concern counts only members that have journaled the write.
         journaled: bool = switch(false).in_group("concerns"),
         /// `wtimeout` (ns); 0 for none.
         wtimeout: Nanos = duration(0, 0, 3600 * SECOND).in_group("concerns"),
@@ -27,7 +27,7 @@ parameters! {
         heartbeat: Nanos = duration(2 * SECOND, MILLISECOND, 3600 * SECOND).in_group("elections"),
         /// settings.heartbeatTimeoutSecs (ns).
         silence: Nanos = duration(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("elections"),
-        /// settings.catchUpTimeoutMillis: without limit, or 0.
+        /// `settings.catchUpTimeoutMillis`: unlimited if true, and 0 if false.
         catch_up: bool = switch(true).in_group("elections"),
         /// members[n].priority.
         priority: u64 = count(1, 0, 1000).in_group("member"),
@@ -61,7 +61,7 @@ choices! {
 }
 
 impl WriteConcern {
-    /// So many members; nothing for a majority.
+    /// The required number of members, or `None` for a majority.
     pub(super) fn number(self) -> Option<usize> {
         match self {
             Self::Majority => None,
@@ -73,19 +73,19 @@ impl WriteConcern {
 }
 
 choices! {
-    /// What a read may show.
+    /// Which data a read may return.
     pub enum ReadConcern {
-        /// All that the member has.
+        /// The member's newest data.
         Local = "local",
-        /// What it knows a majority to have.
+        /// Data that the member knows to be majority-committed.
         Majority = "majority",
-        /// All that the primary has, once it has proved that it is the primary.
+        /// The primary's newest data, once it has confirmed that it is still the primary.
         Linearizable = "linearizable",
     }
 }
 
 choices! {
-    /// Who is asked for a read.
+    /// The read preference: which members receive reads.
     pub enum Preference {
         /// The primary.
         Primary = "primary",
@@ -97,34 +97,34 @@ choices! {
 }
 
 choices! {
-    /// What a member is in its set; for single members.
+    /// A member's type, which is set per member.
     pub enum Member {
-        /// It has data and a vote.
+        /// Holds data and votes.
         Voter = "voter",
-        /// It has data.
+        /// Holds data but does not vote.
         NonVoting = "non_voting",
-        /// It has a vote.
+        /// Votes but holds no data.
         Arbiter = "arbiter",
     }
 }
 
 choices! {
-    /// Deliberate mistakes.
+    /// A planted bug.
     pub enum Broken {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// A vote goes to whoever asks first, also where it lacks what the voter has.
+        /// A member votes for a candidate even if the candidate's oplog is behind its own.
         StaleVotes = "stale_votes",
-        /// A new primary counts who has an entry of an earlier term, and takes it for committed.
+        /// A new primary commits an entry from an earlier term by counting its replicas.
         OldTerm = "old_term",
-        /// A linearizable read answers without the write after it.
+        /// A linearizable read skips the no-op write that confirms the primary.
         NoProof = "no_proof",
-        /// A member takes the commit point of whoever tells it, also where its own oplog went another way.
+        /// A member accepts any commit point, even if its own oplog has diverged.
         AnyBranch = "any_branch",
     }
 }
 
-/// A version whose defaults were others.
+/// Presets for versions with different defaults.
 pub(super) static PRESETS: &[Preset] = &[Preset {
     id: "4.4",
     values: &[PresetValue {
@@ -134,7 +134,7 @@ pub(super) static PRESETS: &[Preset] = &[Preset {
     }],
 }];
 
-/// A broken variant claims what the correct one does.
+/// The guarantees for these settings. A planted bug does not change them.
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let majority = config.write_concern == WriteConcern::Majority && config.majority_journals;

@@ -1,4 +1,5 @@
-//! Who has what: positions go up to the primary (`SyncSourceFeedback`, `Reporter`), the commit point comes down.
+//! Replication progress: positions flow up to the primary (`SyncSourceFeedback`, `Reporter`), and the commit
+//! point flows down.
 
 use std::sync::Arc;
 
@@ -11,7 +12,7 @@ use super::oplog::OpTime;
 use super::params::Broken;
 use super::server::{Server, ServerCtx, Timer};
 
-/// Tells the sync source how far this member has got, one message at a time.
+/// Reports this member's position to its sync source, with one message in flight at a time.
 #[derive(Clone, Debug, Default)]
 pub struct Reporter {
     pub(super) number: u32,
@@ -21,7 +22,7 @@ pub struct Reporter {
 }
 
 impl Reporter {
-    /// There is nobody to tell.
+    /// Stops reporting, and ignores the reply to any report in flight.
     pub fn stop(&mut self) {
         self.number += 1;
         (self.waits, self.again) = (false, false);
@@ -30,7 +31,7 @@ impl Reporter {
 }
 
 impl Server {
-    /// There is something to tell the sync source.
+    /// Sends a position update to the sync source, or queues one if another is in flight.
     pub(super) fn report(&mut self, ctx: &mut ServerCtx<'_>) {
         let Some(source) = self.fetcher.source else { return };
         if !matches!(self.state, State::Secondary | State::Recovering) {
@@ -67,7 +68,7 @@ impl Server {
         }
     }
 
-    /// Somebody who copies from here says how far he and others are.
+    /// Handles a position update from a member that syncs from this one.
     pub(super) fn positions(
         &mut self,
         from: NodeId,
@@ -88,7 +89,7 @@ impl Server {
         }
     }
 
-    /// A primary looks for the last entry that a majority has.
+    /// On the primary, advances the commit point to the last entry that a majority has.
     pub(super) fn count(&mut self) {
         if self.state != State::Primary {
             return;
@@ -111,14 +112,15 @@ impl Server {
         }
     }
 
-    /// Somebody says that a majority has everything up to this entry.
+    /// Advances the commit point to `to`, if that is safe.
     pub(super) fn commit(&mut self, mut to: OpTime, from_source: bool) {
         // An entry of an earlier term commits only together with one of the primary's own.
         if self.state == State::Primary && to < self.first {
             return;
         }
         if !self.arbiter() && self.oplog.last().term != to.term {
-            // Another term's entry may be on another branch than what is here, unless the source said so.
+            // An entry from another term may be on a different branch of history, unless it came from the
+            // sync source.
             if !from_source && self.config.broken != Broken::AnyBranch {
                 return;
             }
@@ -127,7 +129,7 @@ impl Server {
         self.committed = self.committed.max(to);
     }
 
-    /// Majority reads see what is committed, as far as it is here.
+    /// Advances the majority-committed snapshot to the commit point, as far as the local oplog reaches.
     pub(super) fn stabilize(&mut self) {
         let last = self.oplog.last();
         let reach = if self.committed >= last { last.at } else { self.committed.at.min(last.at) };

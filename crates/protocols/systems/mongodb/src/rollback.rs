@@ -1,4 +1,4 @@
-//! Rollback ("recover to a timestamp"), and the initial sync of a member that has nothing, or is too far behind.
+//! Rollback ("recover to a timestamp"), and initial sync for a member that is empty or too stale.
 
 use std::sync::Arc;
 
@@ -13,14 +13,14 @@ use super::server::{Effect, Server, ServerCtx, Undone};
 use netsplit_parts::names;
 use netsplit_parts::store::Store;
 
-/// Entries that are compared at once (`rollbackRemoteOplogQueryBatchSize`).
+/// The number of entries compared per batch (`rollbackRemoteOplogQueryBatchSize`).
 const BATCH: u64 = 2000;
 
 impl Server {
-    /// The source has another entry where this member has its last one.
+    /// Starts a rollback, because the source does not have this member's last entry.
     pub(super) fn roll_back(&mut self, from: NodeId, ctx: &mut ServerCtx<'_>) {
         if self.state == State::Primary {
-            // Who is elected does not roll back: it goes on with what it has.
+            // A primary-elect does not roll back. It ends catch-up with the entries that it has.
             return self.lead(ctx);
         }
         self.state = State::Rollback;
@@ -32,7 +32,7 @@ impl Server {
         Self::say(from, Mongo::FindBack(self.fetcher.number, u64::MAX), ctx);
     }
 
-    /// The entries before a place, the newest first.
+    /// Sends the optimes before position `before`, newest first.
     pub(super) fn find_back(&self, from: NodeId, number: u32, before: u64, ctx: &mut ServerCtx<'_>) {
         let last = self.oplog.last().at.min(before.saturating_sub(1));
         let first = self.oplog.base().at.max(last.saturating_sub(BATCH));
@@ -40,7 +40,7 @@ impl Server {
         Self::say(from, Mongo::FoundBack(number, times.into()), ctx);
     }
 
-    /// Looks for the last entry that both have.
+    /// Searches a batch of the source's optimes for the common point.
     pub(super) fn found_back(
         &mut self,
         from: NodeId,
@@ -56,9 +56,9 @@ impl Server {
             (None, Some(oldest)) if oldest.at > self.oplog.base().at => {
                 Self::say(from, Mongo::FindBack(number, oldest.at), ctx);
             }
-            // It was copied from somebody who had to roll back himself: it copies again.
+            // The initial sync copied data that its source later rolled back, so it must be repeated.
             _ if !self.snapshot => self.copy_all(ctx),
-            // What a majority had would go: nobody rolls that back.
+            // Majority-committed entries must never be rolled back.
             _ => self.unrecoverable(ctx),
         }
     }
@@ -70,7 +70,8 @@ impl Server {
         self.fetcher.stuck = true;
     }
 
-    /// Gives up everything after the common point: the data goes back to what a majority has, and on to there.
+    /// Undoes everything after the common point: reverts to the majority-committed snapshot and replays the
+    /// oplog from there.
     fn undo(&mut self, common: OpTime, ctx: &mut ServerCtx<'_>) {
         let last = self.oplog.last().at;
         self.undone.clear();
@@ -121,7 +122,7 @@ impl Server {
         }
     }
 
-    /// Its disk has the state that it was brought to: it is a secondary again.
+    /// Returns to `SECONDARY` once the result of a rollback or initial sync is on disk.
     pub(super) fn restored(&mut self, rollbacks: u64, ctx: &mut ServerCtx<'_>) {
         if rollbacks != self.rollbacks || !matches!(self.state, State::Rollback | State::Startup2) {
             return;
@@ -135,7 +136,7 @@ impl Server {
         }
     }
 
-    /// The operator empties its disk: it copies everything from another member.
+    /// Handles an operator's resync, which wipes the data and starts an initial sync.
     pub(super) fn copy_anew(&mut self, ctx: &mut ServerCtx<'_>) -> bool {
         let may = matches!(self.state, State::Secondary | State::Recovering);
         if may {
@@ -157,7 +158,7 @@ impl Server {
         self.choose(ctx);
     }
 
-    /// Another member's data, instead of all that was here.
+    /// Replaces the member's data and oplog with a snapshot.
     fn take(&mut self, copy: Snapshot) {
         self.rollbacks += 1;
         self.oplog = Oplog::after(copy.last);
@@ -178,7 +179,7 @@ impl Server {
         self.restore(ctx);
     }
 
-    /// What its data is made of, for tests.
+    /// The data that results from replaying the oplog onto the committed snapshot. Used by tests.
     #[must_use]
     pub fn replayed(&self) -> Store {
         let mut data = self.stable.clone();

@@ -1,4 +1,4 @@
-//! What clients ask: writes with their concern, reads with theirs.
+//! Client requests: writes with their write concern, and reads with their read concern.
 
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::time::Nanos;
@@ -9,16 +9,16 @@ use super::params::{Broken, Preference, ReadConcern};
 use super::server::{Server, ServerCtx, Timer};
 use netsplit_parts::client::{ASKING, Answer, ClientMessage, Reply, Request};
 
-/// An answer that waits for other members.
+/// A reply that is waiting for replication.
 #[derive(Clone, Copy, Debug)]
 pub struct Wait {
     request: Request,
-    /// The entry that they must have.
+    /// The entry that must be replicated.
     time: OpTime,
-    /// How many of them; nothing for a majority.
+    /// The required number of members, or `None` for a majority.
     members: Option<usize>,
     answer: Option<u64>,
-    /// When it gives up (ns of elapsed time).
+    /// When `wtimeout` expires (elapsed ns).
     until: Nanos,
 }
 
@@ -36,7 +36,7 @@ impl Server {
         }
     }
 
-    /// `NotWritablePrimary`: the client looks for the primary.
+    /// Replies with `NotWritablePrimary`, so that the client looks for the primary.
     fn elsewhere(&self, request: &Request, ctx: &mut ServerCtx<'_>) {
         reply(request, Answer::Redirect(self.primary.filter(|primary| *primary != self.me)), ctx);
     }
@@ -52,9 +52,9 @@ impl Server {
         }
         let held = || self.newest.get(operation.key).unwrap_or(0) == operation.expected;
         let answer = match self.newest.cached_answer(request.client.0, operation.number) {
-            // A write that is sent again is not done again; the answer waits as it would have.
+            // A retried write is not executed again, but its reply still waits for the write concern.
             Some(answer) => answer,
-            // An update that matches nothing is no entry.
+            // An update that matches no document writes no oplog entry.
             None if operation.function == Function::Cas && !held() => Some(0),
             None => {
                 self.log(Op::Write(request.client, operation), ctx);
@@ -87,13 +87,13 @@ impl Server {
             return self.committed >= wait.time && self.stable_at >= wait.time.at;
         };
         let far = |applied: OpTime, durable: OpTime| if self.config.journaled { durable } else { applied };
-        // A member in another term may be on another branch, whatever its place.
+        // A member in another term may be on a different branch of history, whatever its position.
         let has = |time: OpTime| time.term == wait.time.term && time >= wait.time;
         let others = self.peers.iter().filter(|peer| has(far(peer.applied, peer.durable))).count();
         has(far(self.oplog.last(), self.durable)) && others + 1 >= members
     }
 
-    /// Answers whom nothing holds up any more.
+    /// Sends the replies whose write or read concern is now satisfied.
     pub(super) fn wake(&mut self, ctx: &mut ServerCtx<'_>) {
         let mut at = 0;
         while let Some(wait) = self.waiting.get(at) {
@@ -115,7 +115,7 @@ impl Server {
         }
     }
 
-    /// `wtimeout`: the write is there, and may stay or not.
+    /// Handles `wtimeout`. The write is not undone, and may or may not commit later.
     pub(super) fn patience_timer(&mut self, ctx: &mut ServerCtx<'_>) {
         if !self.wtimeout.fired(Timer::Patience, ctx) {
             return;
@@ -134,7 +134,7 @@ impl Server {
         }
     }
 
-    /// It is the primary no more: nobody will tell here what became of these.
+    /// Fails the waiting requests on step-down. The outcome of their writes is unknown.
     pub(super) fn give_up_waiting(&mut self, ctx: &mut ServerCtx<'_>) {
         for wait in std::mem::take(&mut self.waiting) {
             let wrote = wait.request.operation.function != Function::Read;
@@ -154,7 +154,8 @@ impl Server {
             if self.config.broken == Broken::NoProof {
                 return reply(&request, Answer::Ok(answer), ctx);
             }
-            // Only a primary gets an entry to a majority: then what was read was the latest when it was read.
+            // Only the real primary can commit this no-op, which proves that the value was current when it
+            // was read.
             let time = self.log(Op::Noop(Noop::Read), ctx);
             return self.wait(Wait { request, time, members: None, answer, until: Nanos::MAX }, ctx);
         }
@@ -185,7 +186,7 @@ impl Server {
         }
     }
 
-    /// A local read shows the newest value: if that is rolled back, it will never have been.
+    /// Records that a local read returned an uncommitted write, which could still be rolled back.
     fn show(&mut self, key: u64) {
         let last = self.oplog.last().at;
         let writes = (self.stable_at + 1..=last).rev().find(|at| {
@@ -197,7 +198,7 @@ impl Server {
         }
     }
 
-    /// `periodicNoopIntervalSecs`: where nobody writes, the primary does.
+    /// Schedules the no-op that an idle primary writes (`periodicNoopIntervalSecs`).
     pub(super) fn noop_soon(&mut self, ctx: &mut ServerCtx<'_>) {
         self.noop_at = self.oplog.last().at;
         self.noop.at(ctx.elapsed() + self.config.election, Timer::Noop, ctx);

@@ -1,4 +1,4 @@
-//! A member: its state, and what it does with a message, a timer, a finished sync.
+//! A member's state, and the dispatch of its messages, timers and syncs.
 
 use std::sync::Arc;
 
@@ -32,58 +32,58 @@ const RESTART_DELAY: Nanos = 2 * SECOND;
 /// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// A heartbeat to this member is due, or its answer.
+    /// A heartbeat to this member is due, or has timed out.
     Beat(u32),
-    /// No primary was heard for the election timeout.
+    /// The election timeout has expired.
     Election,
-    /// Somebody was silent for the election timeout.
+    /// The primary checks for members that have been silent for the election timeout.
     Liveness,
-    /// Time to take over from a primary that should not be it.
+    /// A priority or catch-up takeover is due.
     Takeover,
     /// Look for a sync source.
     Choose,
-    /// The sync source is silent.
+    /// The sync source has timed out.
     Fetch,
-    /// This member's cursor has waited long enough for entries.
+    /// This member's cursor has been idle, so an empty batch is due.
     Await(u32),
-    /// The sync source is to hear that this member is there.
+    /// A keepalive position update is due.
     Report,
-    /// The journal is to be flushed.
+    /// A journal flush is due.
     Journal,
     /// A write has waited for `wtimeout`.
     Patience,
-    /// Nobody has written for a while.
+    /// A periodic no-op is due.
     Noop,
-    /// The secondaries do not catch up with a primary that wants to step down.
+    /// A step-down has timed out waiting for the secondaries.
     Leave,
 }
 
-/// What waits for the disk.
+/// The follow-up action for a finished sync.
 #[derive(Clone, Debug)]
 pub enum Effect {
-    /// The oplog is there up to this entry, unless it has been rolled back since.
+    /// Marks the oplog as durable up to this entry, unless the rollback ID has changed.
     Flushed(OpTime, u64),
-    /// A vote can be told.
+    /// Sends a vote, now that it is on disk.
     Tell(NodeId, Mongo),
-    /// The own vote in this term counts, and others can be asked.
+    /// Requests votes in this term, now that the member's own vote is on disk.
     Own(u64),
-    /// A rollback, or an initial sync, is done.
+    /// Finishes the rollback or initial sync with this rollback ID.
     Restored(u64),
 }
 
 /// The context of a member's handlers.
 pub type ServerCtx<'a> = Ctx<'a, Server>;
 
-/// What a member gave up in a rollback.
+/// A write that was rolled back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Undone {
     /// The key that was written.
     pub key: u64,
     /// The value.
     pub value: u64,
-    /// The client was told that it is done.
+    /// Whether the write was acknowledged to its client.
     pub acknowledged: bool,
-    /// A read has shown it.
+    /// Whether a read returned the write.
     pub shown: bool,
 }
 
@@ -93,34 +93,34 @@ pub struct Server {
     pub(super) config: Arc<Config>,
     pub(super) set: Arc<ReplicaSet>,
     pub(super) me: NodeId,
-    /// What it is.
+    /// The member's state.
     pub state: State,
-    /// A primary that takes writes.
+    /// Whether the member is a primary that accepts writes.
     pub writable: bool,
     /// Its term.
     pub term: u64,
     pub(super) vote: Option<(u64, NodeId)>,
     /// Its oplog.
     pub oplog: Oplog,
-    /// Its data.
+    /// The data with all oplog entries applied.
     pub newest: Store,
     /// Its data as of [`Server::stable_at`]: the majority-committed snapshot.
     pub stable: Store,
-    /// The last entry in that.
+    /// The position of the last entry in the majority-committed snapshot.
     pub stable_at: u64,
-    /// Whether majority reads may see that already.
+    /// Whether that snapshot is available to majority reads yet.
     pub(super) snapshot: bool,
-    /// The last entry that it knows a majority to have.
+    /// The majority commit point, as far as this member knows.
     pub committed: OpTime,
-    /// The last one that its disk has.
+    /// The last entry that is durable on this member's disk.
     pub durable: OpTime,
-    /// How often it was rolled back.
+    /// The rollback ID, which increases with every rollback and initial sync.
     pub rollbacks: u64,
-    /// What went in the last rollback.
+    /// The writes that the last rollback undid.
     pub undone: Vec<Undone>,
-    /// Entries that were rolled back here in this life, and acknowledged writes among them.
+    /// The number of entries rolled back since this process started.
     pub rolled_back: u64,
-    /// The latter.
+    /// The number of acknowledged writes among the rolled-back entries.
     pub lost: u64,
     pub(super) disk: Durable<Effect, Write>,
     /// WiredTiger's journal buffer. It is inside the process, so killing mongod loses it (manual, "Journaling").
@@ -131,17 +131,17 @@ pub struct Server {
     pub(super) flush_again: bool,
     pub(super) journal: Later,
     pub(super) peers: Vec<Peer>,
-    /// Whom it takes for the primary.
+    /// The member that this one believes is the primary.
     pub primary: Option<NodeId>,
     pub(super) election: Later,
     pub(super) elections: u64,
     pub(super) liveness: Later,
     pub(super) takeover: Later,
-    /// Why it will take over.
+    /// The reason for the scheduled takeover.
     pub(super) takes: Why,
-    /// Elected, it still looks for what others have beyond it.
+    /// Whether the member is a primary-elect that is still catching up.
     pub(super) catches: bool,
-    /// It stands for election.
+    /// The election that this member is running, if any.
     pub candidacy: Option<Candidacy>,
     pub(super) asked: u32,
     pub(super) frozen: Nanos,
@@ -161,7 +161,7 @@ pub struct Server {
 }
 
 impl Server {
-    /// The member of this set at this node.
+    /// Creates member `me` of `set`.
     #[must_use]
     pub fn new(me: NodeId, config: Arc<Config>, set: Arc<ReplicaSet>) -> Self {
         let others = set.0.iter().filter(|seat| seat.node != me);
@@ -217,19 +217,19 @@ impl Server {
         }
     }
 
-    /// Its place in the set.
+    /// This member's entry in the replica set configuration.
     pub(super) fn seat(&self) -> Seat {
         let none = Seat { node: self.me, priority: 0, votes: false, arbiter: false };
         self.set.seat(self.me).copied().unwrap_or(none)
     }
 
-    /// Whether it only votes.
+    /// Whether this member is an arbiter.
     #[must_use]
     pub fn arbiter(&self) -> bool {
         self.seat().arbiter
     }
 
-    /// The last entry that it has applied. An arbiter takes over what is committed.
+    /// The last applied entry. An arbiter has no oplog, so it uses the commit point.
     pub(super) fn applied(&self) -> OpTime {
         if self.arbiter() { self.committed } else { self.oplog.last() }
     }
@@ -238,7 +238,7 @@ impl Server {
         ctx.send(to, Envelope::Server(message));
     }
 
-    /// Adds entries to the oplog, and does what they say.
+    /// Appends entries to the oplog and applies them.
     pub(super) fn append(&mut self, entries: &[Entry]) {
         self.oplog.extend(entries);
         self.journal_buffer.push(Write::Entries(entries.to_vec()));
@@ -247,14 +247,14 @@ impl Server {
         }
     }
 
-    /// As the primary.
+    /// Writes a new entry as the primary, and returns its optime.
     pub(super) fn log(&mut self, op: Op, ctx: &mut ServerCtx<'_>) -> OpTime {
         self.append(&[Entry { term: self.term, op }]);
         self.journal_soon(ctx);
         self.oplog.last()
     }
 
-    /// The journal is flushed every so often, whoever waits for it.
+    /// Schedules the periodic journal flush, which happens even if no write waits for it.
     fn journal_soon(&mut self, ctx: &mut ServerCtx<'_>) {
         if !self.journal.waits() {
             self.journal.at(ctx.elapsed() + self.config.journal, Timer::Journal, ctx);
@@ -313,7 +313,7 @@ impl Server {
         }
     }
 
-    /// What follows from an event.
+    /// Runs the follow-up work that is due after every event.
     pub(super) fn settle(&mut self, ctx: &mut ServerCtx<'_>) {
         self.stabilize();
         self.cap();
@@ -322,7 +322,8 @@ impl Server {
         self.feed(ctx);
     }
 
-    /// The oplog is capped, in lumps; what a majority may not have stays.
+    /// Truncates the oplog once it is a tenth over its size limit. Entries that are not majority-committed
+    /// are kept.
     fn cap(&mut self) {
         let most = self.config.oplog;
         if self.oplog.len() <= most + most / 10 {
@@ -335,7 +336,7 @@ impl Server {
         }
     }
 
-    /// A run begins with a set that has been initiated, and has a primary.
+    /// Sets up the start of a run, when the set is already initiated and has a primary.
     fn begin(&mut self, ctx: &mut ServerCtx<'_>) {
         let first = OpTime { term: 1, at: 1 };
         self.term = 1;
@@ -406,7 +407,7 @@ impl Node for Server {
         self.term = self.durable.term.max(self.vote.map_or(0, |(term, _)| term));
         self.state = match self.durable {
             _ if self.arbiter() => State::Arbiter,
-            // Nothing is there, or an initial sync did not come to its end.
+            // The disk is empty, or an initial sync was interrupted.
             last if last == OpTime::default() => State::Startup2,
             _ => State::Secondary,
         };
@@ -475,7 +476,7 @@ impl Node for Server {
     }
 
     fn heap(&self) -> usize {
-        // In memory and on disk.
+        // The oplog is held both in memory and on disk.
         2 * self.oplog.heap()
             + 3 * self.newest.heap()
             + self.peers.len() * size_of::<Peer>()

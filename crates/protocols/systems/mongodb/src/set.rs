@@ -1,22 +1,23 @@
-//! A replica set's configuration: who is in it, and what each may do. Several sets can live in one cluster.
+//! A replica set's configuration: its members and their roles. One cluster can contain several sets.
 
 use netsplit_sim::node::NodeId;
 
-/// A member's place in its set.
+/// A member's entry in the configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Seat {
-    /// Who.
+    /// The member.
     pub node: NodeId,
-    /// Who has a higher one is the primary if it can; with 0 it never is.
+    /// The member with the highest priority is preferred as primary. A member with priority 0 is never
+    /// elected.
     pub priority: u64,
-    /// It has a vote.
+    /// Whether the member votes.
     pub votes: bool,
-    /// It has a vote and no data.
+    /// Whether the member is an arbiter, which votes but holds no data.
     pub arbiter: bool,
 }
 
 impl Seat {
-    /// Whether it can be the primary at all.
+    /// Whether the member can ever become primary.
     #[must_use]
     pub fn electable(&self) -> bool {
         self.priority > 0 && self.votes && !self.arbiter
@@ -28,7 +29,7 @@ impl Seat {
 pub struct ReplicaSet(pub Vec<Seat>);
 
 impl ReplicaSet {
-    /// A member's seat.
+    /// The configuration entry of `node`.
     #[must_use]
     pub fn seat(&self, node: NodeId) -> Option<&Seat> {
         self.0.iter().find(|seat| seat.node == node)
@@ -44,25 +45,25 @@ impl ReplicaSet {
         self.count(|seat| !seat.arbiter)
     }
 
-    /// How many votes elect a primary.
+    /// The number of votes needed to elect a primary.
     #[must_use]
     pub fn majority(&self) -> usize {
         self.count(|seat| seat.votes) / 2 + 1
     }
 
-    /// How many members with data and a vote must have a write that a majority is to have.
+    /// The number of data-bearing voting members that a majority write needs.
     #[must_use]
     pub fn write_majority(&self) -> usize {
         self.majority().min(self.count(|seat| seat.votes && !seat.arbiter))
     }
 
-    /// How many members have a higher priority than this.
+    /// The number of members with a priority above `priority`.
     #[must_use]
     pub fn rank(&self, priority: u64) -> u64 {
         self.count(|seat| seat.priority > priority) as u64
     }
 
-    /// Whose run begins as the primary: the first of those with the highest priority.
+    /// The primary at the start of a run: the first electable member with the highest priority.
     #[must_use]
     pub fn first(&self) -> Option<NodeId> {
         let mut best: Option<&Seat> = None;

@@ -1,4 +1,5 @@
-//! A member as the source of others: cursors on its oplog, which send by themselves once they are asked for more.
+//! A member as a sync source: it serves exhaust cursors on its oplog, which push batches after the first
+//! `getMore`.
 
 use std::sync::Arc;
 
@@ -10,20 +11,20 @@ use super::message::{Batch, Mongo, Source, State};
 use super::oplog::OpTime;
 use super::server::{Server, ServerCtx, Timer};
 
-/// Entries in a batch. MongoDB's have 16 MB.
+/// The maximum number of entries in a batch. MongoDB limits batches to 16 MB instead.
 const BATCH: u64 = 1000;
 
-/// Somebody reads this member's oplog.
+/// Another member's cursor on this oplog.
 #[derive(Clone, Debug)]
 pub struct Cursor {
-    /// Who.
+    /// The member that reads from the cursor.
     pub to: NodeId,
     number: u32,
     /// The last entry sent.
     after: OpTime,
-    /// It was asked for more: from now on it sends by itself.
+    /// Whether `getMore` has arrived, so that batches are sent without further requests.
     exhaust: bool,
-    /// How far a majority is, as its reader was told.
+    /// The last commit point that was sent to the reader.
     told: OpTime,
     idle: Later,
 }
@@ -49,7 +50,7 @@ impl Server {
         Self::say(from, message, ctx);
     }
 
-    /// The first entry at this place or later, and those after it.
+    /// Opens a cursor at the first entry at or after `last`, and sends the first batch.
     pub(super) fn find(&mut self, from: NodeId, number: u32, last: OpTime, ctx: &mut ServerCtx<'_>) {
         self.cursors.retain(|cursor| cursor.to != from);
         if !self.state.readable() {
@@ -83,7 +84,7 @@ impl Server {
         }
     }
 
-    /// Sends to each reader what is new: entries, or that a majority has more of them.
+    /// Sends new entries, or a new commit point, on every cursor.
     pub(super) fn feed(&mut self, ctx: &mut ServerCtx<'_>) {
         let (last, committed) = (self.oplog.last(), self.committed);
         for at in 0..self.cursors.len() {
@@ -107,7 +108,7 @@ impl Server {
         Self::send_batch(to, Batch { number, after: Some(after), entries: entries.into(), source }, ctx);
     }
 
-    /// Nothing new for a while: an empty batch says that this member is there.
+    /// Sends an empty batch as a keepalive on an idle cursor.
     pub(super) fn await_timer(&mut self, to: NodeId, ctx: &mut ServerCtx<'_>) {
         let Some(at) = self.cursors.iter().position(|cursor| cursor.to == to) else { return };
         if self.cursors[at].idle.fired(Timer::Await(to.0), ctx) {
@@ -115,14 +116,14 @@ impl Server {
         }
     }
 
-    /// Its oplog is cut: nobody can go on reading where he was.
+    /// Closes all cursors, because the oplog is about to be truncated.
     pub(super) fn close_cursors(&mut self, ctx: &mut ServerCtx<'_>) {
         for cursor in std::mem::take(&mut self.cursors) {
             Self::say(cursor.to, Mongo::Closed(cursor.number), ctx);
         }
     }
 
-    /// Somebody copies everything: the data as of the last entry.
+    /// Serves an initial sync with the data as of the last entry.
     pub(super) fn clone_for(&mut self, from: NodeId, number: u32, ctx: &mut ServerCtx<'_>) {
         let message = if matches!(self.state, State::Primary | State::Secondary) {
             let copy = Snapshot { data: self.newest.clone(), last: self.oplog.last() };

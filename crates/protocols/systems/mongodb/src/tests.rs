@@ -14,7 +14,7 @@ use super::*;
 
 mod members;
 
-/// How long a message takes.
+/// The one-way network delay.
 const TRIP: Nanos = 7 * MILLISECOND;
 
 /// A replica set with constant delays, and one client that waits a second between operations.
@@ -30,7 +30,7 @@ fn baseline([write_concern, read_concern]: [&'static str; 2], read_share: f64) -
         .workload(workload)
 }
 
-/// How long each operation took, and how many messages arrived for it: all but heartbeats and their answers.
+/// Returns each operation's latency and message count, excluding heartbeats and their responses.
 fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
     let mut sim = cluster(setup);
     sim.listen(true);
@@ -49,7 +49,8 @@ fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
     }
     assert!(spans.len() >= 7, "{spans:?}");
     let beats = [REQUESTS.len() as u8, REQUESTS.len() as u8 + 1];
-    // The first one finds the cursors only just open, and the last one's messages are still under way.
+    // Skip the first operation, whose cursors have only just opened, and the last, whose messages are still
+    // in flight.
     let counted = &spans[1..spans.len() - 1];
     let messages = |from: Nanos| {
         let for_it = |record: &&netsplit_sim::trace::Record| {
@@ -69,9 +70,10 @@ fn a_majority_costs_two_round_trips_more_than_one_member() {
     }
     for nodes in [3, 5, 7] {
         for sync in [2 * MILLISECOND, 40 * MILLISECOND] {
-            // The entry goes out; that it is on disk is told once it is, and once an answer to "applied" is there.
+            // A secondary reports "durable" only after its sync and after the reply to its "applied" report.
             let way = 4 * TRIP + sync.max(2 * TRIP);
-            // For each secondary the entry, two positions with their answers, and how far a majority is.
+            // Each secondary needs the entry, two position updates with their replies, and the new commit
+            // point.
             let messages = 2 + 6 * (nodes as usize - 1);
             for cost in costs(&baseline(["majority", "local"], 0.0).nodes(nodes).sync_time(sync).build()) {
                 assert_eq!(cost, (way, messages), "{nodes} members, sync {sync} ns");
@@ -82,7 +84,7 @@ fn a_majority_costs_two_round_trips_more_than_one_member() {
 
 #[test]
 fn a_linearizable_read_costs_as_much_as_a_write() {
-    // Between reads that need no other member, idle cursors are heard of now and then.
+    // Idle cursors send keepalives between these reads, so only the latency is checked.
     for concern in ["local", "majority"] {
         let costs = costs(&baseline(["majority", concern], 1.0).nodes(3).sync_time(MILLISECOND).build());
         assert!(costs.iter().all(|cost| cost.0 == 2 * TRIP), "{concern}: {costs:?}");
@@ -92,7 +94,7 @@ fn a_linearizable_read_costs_as_much_as_a_write() {
     }
 }
 
-/// Shards are replica sets of their own: what happens in one does not concern the other.
+/// Each shard is its own replica set, so a failover in one does not affect the other.
 #[test]
 fn two_sets_live_in_one_cluster() {
     let mut setup = baseline(["majority", "local"], 0.0).nodes(6).sync_time(MILLISECOND).build();

@@ -1,4 +1,4 @@
-//! What a member shows of itself, and what is measured of all of them.
+//! How a member is displayed, and the replica set's metrics and data.
 
 use netsplit_sim::history::Function;
 use netsplit_sim::node::{NodeId, NodeStatus};
@@ -12,21 +12,21 @@ use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::measures;
 use netsplit_parts::names;
 
-/// Entries of the oplog that are shown.
+/// The number of oplog entries that are displayed.
 const CELLS: u64 = 8;
-/// Keys from here on are documents of a sharded cluster, about itself.
+/// Keys from this value up hold a sharded cluster's metadata.
 const CLUSTER: u64 = 1 << 60;
 
 measures! {
-    /// What is measured of all members.
+    /// The replica set's metrics.
     pub struct Measured {
-        /// Members that take themselves for the primary.
+        /// Members that believe they are the primary.
         primaries: gauge(),
         /// The highest term.
         term: gauge(),
-        /// Entries that the last running member lacks of the first one.
+        /// Replication lag: the difference between the longest and the shortest oplog of the running members.
         behind: gauge(),
-        /// Entries that the primary has and a majority may not have.
+        /// Entries on the primary that are not majority-committed.
         uncommitted: gauge(),
         /// Entries rolled back.
         rolled_back: total(),
@@ -75,7 +75,7 @@ fn role(server: &Server) -> (&'static str, Mark) {
     }
 }
 
-/// What a member shows.
+/// Builds a member's view.
 pub(super) fn member(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let (role, mark) = role(me);
     let mut view = NodeView::new(Body::Ring, role);
@@ -99,7 +99,7 @@ pub(super) fn member(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
         solid: at <= committed,
     });
     view.items.push(Item::Cells("mongodb-oplog", cells.collect()));
-    // What a majority has is not kept on disk.
+    // The commit point is not persisted, so a member that is down has none.
     if look.up {
         view.items.push(Item::Fact(
             "mongodb-committed",
@@ -182,8 +182,8 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
     view
 }
 
-/// Of any majority, who would be elected has all that is committed: its oplog is the order of all writes. Nothing can be said
-/// where a part of it is gone.
+/// The most advanced member of any majority has all committed entries, so its oplog defines the order of
+/// writes. The order is unknown if that oplog has been truncated.
 pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
     let held = || servers.iter().map(|(_, server)| *server).filter(|server| !server.arbiter());
     let live = || servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| *server);
@@ -200,7 +200,7 @@ pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
     };
     StoredData {
         versions: whole.and_then(writes),
-        // Who is down may bring back what is on its disk.
+        // Members that are down count too, because they may return with their data.
         replicas: held().map(|server| server.newest.iter().collect()).collect(),
     }
 }

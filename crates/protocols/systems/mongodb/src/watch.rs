@@ -1,4 +1,4 @@
-//! What holds in a replica set whatever happens, as an observer checks it who sees every member.
+//! A replica set's safety invariants, checked by an observer that sees every member.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::small::Map;
@@ -12,16 +12,17 @@ use super::server::Server;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
 
-/// What was seen so far.
+/// The observer's state.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// Who was the primary of each term.
+    /// The primary of each term.
     primaries: Map<u64, NodeId>,
-    /// Terms of the committed entries: from which place on each term wrote them.
+    /// The committed history: each term's first position, and the term.
     committed: Vec<(u64, u64)>,
-    /// The last committed place.
+    /// The last committed position.
     last: u64,
-    /// By member: its term as the primary, how far its committed snapshot went, and its rollbacks.
+    /// For each member: the term in which it is primary (or 0), its committed snapshot's position, and its
+    /// rollback ID.
     seen: Map<u32, (u64, u64, u64)>,
     /// Uncommitted writes that reads have returned, by position, member and its incarnation: term, key and value.
     shown: Map<(u64, NodeId, u32), (u64, u64, u64)>,
@@ -37,7 +38,7 @@ impl Watch {
             .filter(|_| at <= self.last)
     }
 
-    /// `one_primary`: a term has one primary at most.
+    /// `one_primary`: a term has at most one primary.
     fn one_primary(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
         let other = *self.primaries.get_or_insert_with(server.term, || who);
         (other != who).then(|| {
@@ -49,7 +50,7 @@ impl Watch {
         })
     }
 
-    /// `committed_stays`: what a majority had is there for good, in its place.
+    /// `committed_stays`: a majority-committed entry is never removed or replaced.
     fn committed_stays(&mut self, who: NodeId, server: &Server, from: u64) -> Option<Violation> {
         let mut breach = None;
         for at in from + 1..=server.stable_at {
@@ -102,7 +103,7 @@ impl Watch {
         (self.term_at(at) != Some(term)).then(|| shown_and_gone(member, key, value))
     }
 
-    /// A new primary has all that is committed.
+    /// Checks that a new primary has all committed entries.
     fn complete(&self, who: NodeId, server: &Server) -> Option<Violation> {
         let wrong = |(first, term): &(u64, u64)| {
             let time = server.oplog.time(*first);
@@ -115,7 +116,7 @@ impl Watch {
     }
 }
 
-/// `reads_stay`: what a read has shown is not rolled back.
+/// `reads_stay`: a write that a read has returned is never rolled back.
 fn reads_stay(who: NodeId, server: &Server) -> Option<Violation> {
     let undone = server.undone.iter().find(|undone| undone.shown)?;
     Some(shown_and_gone(who, undone.key, undone.value))
@@ -135,7 +136,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         self.seen.insert(who.0, (leads, server.stable_at, server.rollbacks));
         let one = if server.state == State::Primary { self.one_primary(who, server) } else { None };
         let complete = if leads > led { self.complete(who, server) } else { None };
-        // A rollback or a restart begins again further back.
+        // After a rollback or a restart, the snapshot can be at an earlier position.
         let from = if server.stable_at < stable { server.stable_at } else { stable };
         let stays = if server.snapshot { self.committed_stays(who, server, from) } else { None };
         let shown = if server.rollbacks > rollbacks { reads_stay(who, server) } else { None };

@@ -1,4 +1,4 @@
-//! Calls to the primaries of other replica sets: who they are, and asking again until somebody answers.
+//! Remote calls to the primaries of other replica sets, with primary discovery and retries.
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::node::{Ctx, NodeId};
@@ -9,9 +9,9 @@ use super::{Member, Plan, Timer};
 use netsplit_parts::client::next_number;
 use netsplit_parts::host::Envelope;
 
-/// Whoever is silent for so long is asked again, or another one.
+/// The timeout after which a call is retried on the next member.
 const SILENCE: Nanos = 5 * SECOND;
-/// Until a set without a primary is asked again.
+/// The delay before retrying a set whose primary is unknown.
 const PAUSE: Nanos = 100 * MILLISECOND;
 
 #[derive(Clone, Debug)]
@@ -19,18 +19,18 @@ struct Call {
     number: u64,
     set: u8,
     ask: Ask,
-    /// When it is asked again (ns of elapsed time).
+    /// When the call is retried (elapsed ns).
     due: Nanos,
-    /// Nobody has said anything to it.
+    /// Whether the current attempt has had no response.
     silent: bool,
 }
 
-/// Calls under way.
+/// A node's pending calls.
 #[derive(Clone, Debug)]
 pub struct Calls {
     number: u64,
     open: Vec<Call>,
-    /// Of each set the primary, as far as this node knows, and its term.
+    /// Each set's last known term and primary.
     primaries: Vec<(u64, NodeId)>,
 }
 
@@ -44,7 +44,7 @@ impl Calls {
         self.primaries[usize::from(set)].1
     }
 
-    /// Asks the primary of a set.
+    /// Sends a command to the primary of a set.
     pub(super) fn ask(&mut self, set: u8, ask: Ask, ctx: &mut Ctx<'_, Member>) {
         self.number = next_number(self.number, ctx.incarnation());
         self.open.push(Call { number: self.number, set, ask, due: 0, silent: true });
@@ -60,7 +60,7 @@ impl Calls {
         ctx.send(to, Envelope::Server(Sharded::Ask(number, self.open[at].ask.clone())));
     }
 
-    /// Somebody answers: what was asked, where that is the answer.
+    /// Handles a response. Returns the original command if the response completes the call.
     pub(super) fn told(
         &mut self,
         from: NodeId,
@@ -80,7 +80,7 @@ impl Calls {
         Some(self.open.remove(at).ask)
     }
 
-    /// That one is not the primary: this one is, or the next one may be.
+    /// Records that `from` is not the primary, and switches to `hint` or else to the next member.
     pub(super) fn elsewhere(&mut self, set: u8, from: NodeId, hint: Option<NodeId>, plan: &Plan) {
         let known = &mut self.primaries[usize::from(set)];
         if known.1 == from {
@@ -90,7 +90,7 @@ impl Calls {
         }
     }
 
-    /// Somebody has become the primary of a set: he is asked what is open.
+    /// Handles a new primary's announcement by resending that set's pending calls.
     pub(super) fn hello(&mut self, from: NodeId, set: u8, term: u64, ctx: &mut Ctx<'_, Member>) {
         if term < self.primaries[usize::from(set)].0 {
             return;
@@ -107,7 +107,8 @@ impl Calls {
         let Some(at) = self.open.iter().position(|call| call.number == number) else { return };
         if self.open[at].due <= ctx.elapsed() {
             let set = self.open[at].set;
-            // Who did not answer may be gone; who has just said that he is not the primary has been left already.
+            // A member that did not answer may be down. After a "not primary" response, the target has
+            // already changed.
             if self.open[at].silent {
                 self.elsewhere(set, self.primary(set), None, plan);
             }
@@ -115,7 +116,7 @@ impl Calls {
         }
     }
 
-    /// A connection broke.
+    /// Handles a lost connection.
     pub(super) fn lost(&mut self, peer: NodeId, plan: &Plan, ctx: &mut Ctx<'_, Member>) {
         for set in 0..plan.sets.len() as u8 {
             if self.primary(set) == peer {
@@ -128,7 +129,7 @@ impl Calls {
         }
     }
 
-    /// Forgets calls.
+    /// Keeps only the calls that match `which`.
     pub(super) fn keep(&mut self, which: impl Fn(&Ask) -> bool) {
         self.open.retain(|call| which(&call.ask));
     }

@@ -1,4 +1,5 @@
-//! A config server: its replica set has the map (`config.chunks`), decides whether a range has moved, and its primary balances.
+//! A config server. Its replica set stores the routing table (`config.chunks`) and commits migrations, and
+//! its primary runs the balancer.
 
 use std::sync::Arc;
 
@@ -18,7 +19,7 @@ use super::{Member, Mistake, Plan, ShardKey, Timer, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
-/// After a move the balancer looks again so soon (`balancerMigrationsThrottlingMs`).
+/// The delay until the next balancer round after a migration (`balancerMigrationsThrottlingMs`).
 const SOON: Nanos = SECOND;
 
 /// The document that holds the id of the latest move. Shards tell moves apart by id, so a new primary must not reuse one.
@@ -31,16 +32,16 @@ pub struct Catalogue {
     /// The member of the replica set.
     pub server: Server,
     calls: Calls,
-    /// Who waits until a majority has the map of that time.
+    /// Responses that wait until their optime is majority-committed.
     waiting: Vec<(OpTime, NodeId, u64, Told)>,
     leads: bool,
-    /// How much each shard has, as far as it has said.
+    /// The number of documents that each shard has reported in this round.
     sizes: Vec<Option<u64>>,
-    /// Moves under way: number, from whom, to whom, and from which place on.
+    /// Running migrations: the id, the donor, the recipient and the range's lower bound.
     moving: Vec<(u8, u8, u8, Place)>,
     /// Moves that start once a majority has their id: the donor, and the command.
     starting: Vec<(OpTime, u8, Ask)>,
-    /// Ranges moved.
+    /// The number of migrations that this member has committed.
     pub moved: u64,
 }
 
@@ -51,7 +52,7 @@ impl Catalogue {
         Self { plan, server, calls, waiting, leads: false, sizes, moving, starting: Vec::new(), moved: 0 }
     }
 
-    /// The map as this member has it.
+    /// This member's copy of the routing table.
     #[must_use]
     pub fn chart(&self) -> Chart {
         Chart::read(&self.server.newest)
@@ -63,13 +64,13 @@ impl Catalogue {
         put(&mut self.server, &documents, ctx);
     }
 
-    /// Answers with the map once a majority has it.
+    /// Responds with the routing table once it is majority-committed.
     fn tell(&mut self, to: NodeId, number: u64) {
         let told = Told::Chart(Arc::new(self.chart()));
         self.waiting.push((self.server.oplog.last(), to, number, told));
     }
 
-    /// At first one shard has everything; where places are hashes each has its part.
+    /// Creates the initial ranges: one on the first shard, or one per shard with a hashed shard key.
     fn begin(&mut self, ctx: &mut Ctx<'_, Member>) {
         let parts =
             if self.plan.config.shard_key == ShardKey::Hashed { self.plan.shards() as u32 } else { 1 };
@@ -80,8 +81,9 @@ impl Catalogue {
         self.write(&chunks, ctx);
     }
 
-    /// `_configsvrCommitChunkMigration`: the range moves, if it is still what the donor took it for. What is left of it is cut off,
-    /// and one range that the donor keeps gets a new version, so that its routers learn of it.
+    /// `_configsvrCommitChunkMigration`: moves the range if its version is still the one that the donor saw.
+    /// The remainder is split off, and one of the donor's ranges gets a new version so that stale routers are
+    /// detected.
     fn commit(&mut self, it: &Move, version: Version, ctx: &mut Ctx<'_, Member>) {
         let chart = self.chart();
         let Some((chunk, end)) = chart.at(it.from) else { return };
@@ -107,7 +109,7 @@ impl Catalogue {
         self.moved += 1;
     }
 
-    /// Whatever was asked for this range before is refused from now on.
+    /// Bumps the version of a range that has not moved, so that any commit still in flight is rejected.
     fn ensure(&mut self, it: &Move, ctx: &mut Ctx<'_, Member>) {
         let chart = self.chart();
         if let Some((chunk, _)) = chart.at(it.from).filter(|(chunk, _)| chunk.shard == it.donor) {
@@ -129,7 +131,7 @@ impl Catalogue {
         self.tell(from, number);
     }
 
-    /// The balancer's round: how much has each shard?
+    /// Starts a balancer round by asking every shard for its data size.
     fn round(&mut self, ctx: &mut Ctx<'_, Member>) {
         if !self.leads || !self.plan.config.balancer {
             return;
@@ -141,7 +143,8 @@ impl Catalogue {
         }
     }
 
-    /// Has ranges moved from whom has the most to whom has the least, where they differ by three ranges.
+    /// Moves ranges from the fullest shards to the emptiest, if they differ by at least three times the range
+    /// size.
     fn balance(&mut self, ctx: &mut Ctx<'_, Member>) {
         let chart = self.chart();
         let mut free: Vec<(u64, u8)> = Vec::new();

@@ -1,38 +1,38 @@
-//! Which shard has which range of keys (`config.chunks`), which ranges are on their way, and the documents that say so.
+//! The routing table (`config.chunks`), migrations, and how both are encoded as documents.
 
 use netsplit_parts::store::Store;
 
-/// A place in the order of shard keys: a key's number, or its hash.
+/// A position in the shard key space: a key's number, or its hash.
 pub type Place = u32;
-/// All places are below it.
+/// The exclusive upper bound of the shard key space.
 pub const END: Place = 1 << 24;
-/// Keys from here on are the cluster's own documents.
+/// Keys from this value up hold the cluster's metadata.
 pub const OWN: u64 = 1 << 60;
 
-/// What became of the map, for one shard or for all: major changes move ranges, minor ones cut them.
+/// The version of a range, a shard or the whole routing table.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// Ranges moved.
+    /// Increases when a range migrates.
     pub major: u32,
-    /// Ranges were cut since.
+    /// Distinguishes the ranges within one major version, such as after a split.
     pub minor: u32,
 }
 
-/// A range of places: from here to where the next one begins.
+/// A range of shard keys, which ends where the next one begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Chunk {
-    /// The first place.
+    /// The inclusive lower bound.
     pub from: Place,
-    /// Who has it.
+    /// The shard that owns the range.
     pub shard: u8,
-    /// Since when.
+    /// The version at which the range last changed.
     pub version: Version,
-    /// It is too large to move, and cannot be cut.
+    /// Whether the range is jumbo: too large to move, and impossible to split.
     pub jumbo: bool,
 }
 
 impl Chunk {
-    /// Its document: key and value.
+    /// Encodes the range as a document's key and value.
     #[must_use]
     pub fn document(&self) -> (u64, u64) {
         let version = u64::from(self.version.major) << 32 | u64::from(self.version.minor & 0xff_ffff) << 8;
@@ -46,18 +46,18 @@ impl Chunk {
     }
 }
 
-/// All ranges, in order. Together they have every place.
+/// The routing table: all ranges in order, covering the whole key space.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Chart(pub Vec<Chunk>);
 
 impl Chart {
-    /// What the documents say.
+    /// Reads the routing table from a config server's documents.
     #[must_use]
     pub fn read(documents: &Store) -> Self {
         Self(documents.iter().filter_map(Chunk::read).collect())
     }
 
-    /// The range that has a place, and where it ends.
+    /// The range that contains `place`, and its exclusive upper bound.
     #[must_use]
     pub fn at(&self, place: Place) -> Option<(&Chunk, Place)> {
         let next = self.0.partition_point(|chunk| chunk.from <= place);
@@ -65,19 +65,19 @@ impl Chart {
         self.0.get(next.checked_sub(1)?).map(|chunk| (chunk, end))
     }
 
-    /// Who has a place.
+    /// The shard that owns `place`.
     #[must_use]
     pub fn owner(&self, place: Place) -> Option<u8> {
         self.at(place).map(|(chunk, _)| chunk.shard)
     }
 
-    /// The newest version of all.
+    /// The collection version: the highest version of any range.
     #[must_use]
     pub fn version(&self) -> Version {
         self.0.iter().map(|chunk| chunk.version).max().unwrap_or_default()
     }
 
-    /// A shard's version: the newest of its ranges.
+    /// The shard version: the highest version of the shard's ranges.
     #[must_use]
     pub fn of(&self, shard: u8) -> Version {
         let own = self.0.iter().filter(|chunk| chunk.shard == shard);
@@ -85,55 +85,55 @@ impl Chart {
     }
 }
 
-/// What a shard notes about a move, each a document of its own.
+/// The kinds of recovery document that a shard stores about a migration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// It gives a range away.
+    /// The shard is donating a range.
     Gives = 1,
-    /// It gets one.
+    /// The shard is receiving a range.
     Gets = 2,
-    /// What it has of a range may have to go.
+    /// A range deletion that depends on the migration's outcome.
     Pending = 3,
-    /// It has to go.
+    /// The range's documents are orphans and must be deleted.
     Orphans = 4,
 }
 
-/// A range on its way from one shard to another.
+/// The migration of a range from one shard to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Move {
-    /// Its number.
+    /// The migration's id.
     pub id: u8,
-    /// The first place.
+    /// The inclusive lower bound.
     pub from: Place,
-    /// The first place after it.
+    /// The exclusive upper bound.
     pub to: Place,
-    /// Who has it.
+    /// The shard that gives up the range.
     pub donor: u8,
-    /// Who gets it.
+    /// The shard that receives the range.
     pub recipient: u8,
 }
 
 impl Move {
-    /// Whether it has this place.
+    /// Whether the range contains `place`.
     #[must_use]
     pub fn has(&self, place: Place) -> bool {
         (self.from..self.to).contains(&place)
     }
 
-    /// The key of such a note.
+    /// The key of a migration's recovery document.
     #[must_use]
     pub fn key(id: u8, note: Note) -> u64 {
         OWN | (note as u64) << 40 | u64::from(id)
     }
 
-    /// What a note says.
+    /// Encodes the migration as a recovery document's value.
     #[must_use]
     pub fn value(&self) -> u64 {
         let range = u64::from(self.from) << 40 | u64::from(self.to - 1) << 16;
         range | u64::from(self.donor & 15) << 12 | u64::from(self.recipient & 15) << 8 | u64::from(self.id)
     }
 
-    /// All moves of which there are such notes.
+    /// All migrations that have a recovery document of this kind.
     pub fn noted(documents: &Store, note: Note) -> impl Iterator<Item = Self> + '_ {
         let noted = documents.iter().filter(move |(key, _)| key >> 40 == (OWN >> 40 | note as u64));
         noted.map(|(_, value)| Self {

@@ -1,5 +1,5 @@
-//! What the shards hold together, for the judges: the values of each key in one order, whichever shards have had it, and what
-//! each copy of the data has.
+//! The shards' combined data, for the checkers: each key's values in one order across migrations, and the
+//! contents of each replica.
 
 use netsplit_sim::history::Function;
 use netsplit_sim::small::Map;
@@ -10,16 +10,16 @@ use super::super::server::Server;
 use super::chart::{Chart, OWN};
 use super::{Member, Plan, Shard, view};
 
-/// What a shard's oplog says of a key.
+/// An oplog entry for one key on one shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Entry {
     /// A client's write.
     Written(u64),
-    /// It came with its range from another shard.
+    /// A value that a migration copied from another shard.
     Copied(u64),
 }
 
-/// What the shards' oplogs say of one key, by shard, and how much of that is in its order already.
+/// One key's oplog entries on each shard, and how many of them have been ordered.
 #[derive(Clone, Debug)]
 struct Logs {
     entries: Vec<Vec<Entry>>,
@@ -31,7 +31,8 @@ impl Logs {
         Self { entries: vec![Vec::new(); shards], done: vec![0; shards] }
     }
 
-    /// Puts a shard's writes into the order, up to this place. What it copied another one had written before.
+    /// Appends a shard's writes up to `until` to the order. A copied value first pulls in the donor's writes
+    /// up to that value.
     fn order(&mut self, shard: usize, until: usize, values: &mut Vec<u64>) {
         while self.done[shard] < until {
             let entry = self.entries[shard][self.done[shard]];
@@ -53,7 +54,7 @@ impl Logs {
         }
     }
 
-    /// All values, oldest first. Who has the key now has the latest ones.
+    /// All values, oldest first. The current owner has the latest ones.
     fn values(mut self, owner: usize) -> Vec<u64> {
         let (mut before, mut latest) = (Vec::new(), Vec::new());
         self.order(owner, self.entries[owner].len(), &mut latest);
@@ -65,7 +66,8 @@ impl Logs {
     }
 }
 
-/// Of any majority of a shard, who would be elected; nobody where there is no majority, or a part of the oplog is gone.
+/// The shard's most advanced running member, or `None` if no majority is running or that member's oplog has
+/// been truncated.
 fn best<'a>(plan: &Plan, set: usize, nodes: &[(usize, &'a Member)], up: &[bool]) -> Option<&'a Server> {
     let live = || {
         let members = plan.sets[set].iter().filter(|node| up[node.index()]);
@@ -75,7 +77,8 @@ fn best<'a>(plan: &Plan, set: usize, nodes: &[(usize, &'a Member)], up: &[bool])
     (live().count() > plan.sets[set].len() / 2 && most.oplog.base().at == 0).then_some(most)
 }
 
-/// Of each key its values, oldest first. Nothing where a shard has no majority, or after a deletion, which is no value.
+/// Each key's values, oldest first. `None` if a shard has no majority, or if a client deleted a key, which a
+/// value cannot express.
 fn versions(
     plan: &Plan,
     chart: &Chart,
@@ -91,7 +94,7 @@ fn versions(
             let copied = plan.set_of(who).is_some();
             let entry = match operation.function {
                 _ if operation.key >= OWN => continue,
-                // It has given the document away.
+                // The shard deleted an orphaned document.
                 Function::Delete if copied => continue,
                 Function::Delete => return None,
                 _ if copied => Entry::Copied(operation.value),
@@ -103,7 +106,7 @@ fn versions(
     let mut writes = Vec::new();
     for (key, logs) in keys {
         let owner = usize::from(chart.owner(plan.place(key))?);
-        // What its owner has not got does not count any more.
+        // Skip keys that the current owner does not have.
         if best.as_ref()?[owner].newest.get(key).is_some() {
             writes.extend(logs.values(owner).into_iter().map(|value| (key, value)));
         }
@@ -111,7 +114,7 @@ fn versions(
     StoredData::from_writes(writes).versions
 }
 
-/// Of each shard the documents that it owns, in as many copies as it has members: one copy has one member of each shard.
+/// Full replicas of the collection. Each one combines the owned documents of one member from every shard.
 fn copies(plan: &Plan, chart: &Chart, nodes: &[(usize, &Member)]) -> Vec<Vec<(u64, u64)>> {
     let shards = &plan.sets[..plan.shards()];
     let own = |shard: &Shard| -> Vec<(u64, u64)> {
@@ -125,7 +128,7 @@ fn copies(plan: &Plan, chart: &Chart, nodes: &[(usize, &Member)]) -> Vec<Vec<(u6
     (0..shards.iter().map(Vec::len).max().unwrap_or(0)).map(copy).collect()
 }
 
-/// What there is, by the map that the config servers' primary has.
+/// The stored data, according to the config servers' routing table.
 pub(super) fn data(nodes: &[(usize, &Member)], up: &[bool]) -> StoredData {
     let catalogues = || nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(_, node)| node.catalogue());
     let Some(catalogue) = catalogues().find(|catalogue| catalogue.server.writable) else {
@@ -147,7 +150,7 @@ mod tests {
         let other = vec![Copied(2), Copied(3), Written(4), Written(5)];
         let logs = Logs { entries: vec![there.clone(), other.clone()], done: vec![0; 2] };
         assert_eq!(logs.values(0), [1, 2, 3, 4, 5, 6]);
-        // On its way back: the copy does not count yet.
+        // The key is migrating back, so the copy does not count yet.
         let logs = Logs { entries: vec![there[..4].to_vec(), other], done: vec![0; 2] };
         assert_eq!(logs.values(1), [1, 2, 3, 4, 5]);
     }

@@ -1,5 +1,6 @@
-//! A shard that gives a range away (`MigrationSourceManager`): it has the recipient copy, holds up writes and then reads for the
-//! last of it, and lets the config servers decide. A new primary asks them what became of it.
+//! The donor side of a migration (`MigrationSourceManager`). The donor lets the recipient clone the range,
+//! blocks writes and then reads in the critical section, and asks the config servers to commit. After a
+//! failover, the new primary asks them for the outcome.
 
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{MILLISECOND, Nanos};
@@ -11,45 +12,45 @@ use super::message::{Ask, Told};
 use super::shard::{Shard, Then, range};
 use super::{Member, Mistake, Timer};
 
-/// How far a donor is.
+/// The donor's phase in a migration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
-    /// The move is being noted.
+    /// Persisting the recovery documents.
     Noting,
-    /// The recipient copies.
+    /// The recipient is cloning the range.
     Copying,
-    /// Writes wait; the recipient takes what is left.
+    /// Writes are blocked while the recipient fetches the last changes.
     Finishing,
-    /// Reads wait as well; the config servers decide.
+    /// Reads are blocked too, while the config servers decide.
     Deciding,
-    /// The range has moved; the recipient hears of it.
+    /// The migration has committed, and the recipient is being told.
     Moved,
-    /// It has not; what was copied goes.
+    /// The migration was aborted, and the recipient's copies are deleted.
     Off,
 }
 
-/// A range that a shard gives away.
+/// The donor's state for one migration.
 #[derive(Clone, Debug)]
 pub struct Donation {
-    /// Which, and to whom.
+    /// The migration.
     pub it: Move,
-    /// How far that is.
+    /// The current phase.
     pub phase: Phase,
-    /// The range's version before.
+    /// The range's version before the migration.
     version: Version,
-    /// Keys of all documents that were changed since.
+    /// The keys of the documents that have changed since the migration began.
     pub(super) changes: Vec<u64>,
-    /// Whom to tell that it is over.
+    /// The caller to notify when the migration ends, and its call number.
     reply: Option<(NodeId, u64)>,
     polls: u32,
-    /// The new version, once it is known.
+    /// The new major version, once it is known.
     major: u32,
-    /// The recipient knows.
+    /// Whether the recipient has acknowledged the outcome.
     free: bool,
 }
 
 impl Donation {
-    /// Whether the shard's requests wait for it.
+    /// Whether the migration blocks a request. `changes` is true for a write.
     pub(super) fn blocks(&self, changes: bool) -> bool {
         match self.phase {
             Phase::Noting | Phase::Copying | Phase::Off => false,
@@ -64,7 +65,7 @@ impl Shard {
         self.donations.iter_mut().find(|donation| donation.it.id == id)
     }
 
-    /// `moveRange`: from this place on, as much as fits into a range.
+    /// Handles `moveRange`: donates up to one range size of data, starting at `place`.
     pub(super) fn give(
         &mut self,
         from: NodeId,
@@ -107,7 +108,7 @@ impl Shard {
         self.steps.push((time, Then::Given(id)));
     }
 
-    /// A majority knows of the move: the recipient can begin.
+    /// Tells the recipient to start, once the recovery documents are majority-committed.
     pub(super) fn starts(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
         if let Some(donation) = self.donation(id) {
             donation.phase = Phase::Copying;
@@ -116,7 +117,7 @@ impl Shard {
         }
     }
 
-    /// Documents of the range, from this key on.
+    /// Handles `_migrateClone`: sends a batch of the range's documents, starting at `key`.
     pub(super) fn cloned(&mut self, from: NodeId, number: u64, id: u8, key: u64, ctx: &mut Ctx<'_, Member>) {
         let Some(it) = self.donation(id).map(|donation| donation.it) else {
             return Self::say(from, number, Told::Failed, ctx);
@@ -129,7 +130,7 @@ impl Shard {
         Self::say(from, number, Told::Batch(batch.into(), next), ctx);
     }
 
-    /// What was changed since, after so many changes.
+    /// Handles `_transferMods`: sends a batch of changes, skipping the first `after`.
     pub(super) fn changed(
         &mut self,
         from: NodeId,
@@ -149,7 +150,7 @@ impl Shard {
         Self::say(from, number, Told::Batch(changes.into(), Some(next)), ctx);
     }
 
-    /// Asks the recipient how far it is, after 1, 2, 4 … ms.
+    /// Schedules the next poll of the recipient's progress, after 1, 2, 4 … ms.
     fn poll_later(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
         if let Some(donation) = self.donation(id) {
             let pause: Nanos = MILLISECOND << donation.polls.min(10);
@@ -176,7 +177,7 @@ impl Shard {
         }
     }
 
-    /// Somebody has answered a donor.
+    /// Handles a response to one of the donor's calls.
     pub(super) fn gives_on(&mut self, ask: Ask, told: Told, ctx: &mut Ctx<'_, Member>) {
         match (ask, told) {
             (Ask::Start(it), Told::Done) => self.poll_later(it.id, ctx),
@@ -211,7 +212,7 @@ impl Shard {
         }
     }
 
-    /// Whether the range has moved, and in which version, is certain.
+    /// Records the outcome: the new major version if the migration committed, or `None` if it was aborted.
     fn decided(&mut self, id: u8, major: Option<u32>, ctx: &mut Ctx<'_, Member>) {
         let Some(donation) = self.donation(id).filter(|it| !matches!(it.phase, Phase::Moved | Phase::Off))
         else {
@@ -231,14 +232,14 @@ impl Shard {
         }
     }
 
-    /// A majority knows how it ended: the recipient is told.
+    /// Tells the recipient the outcome, once it is majority-committed.
     pub(super) fn frees(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
         if let Some((it, major)) = self.donation(id).map(|donation| (donation.it, donation.major)) {
             self.calls.ask(it.recipient, Ask::Release(id, major > 0, major), ctx);
         }
     }
 
-    /// The recipient knows.
+    /// Handles the recipient's acknowledgment of the outcome.
     fn freed(&mut self, id: u8, moved: bool, ctx: &mut Ctx<'_, Member>) {
         let Some(donation) = self.donation(id) else { return };
         donation.free = true;
@@ -247,14 +248,14 @@ impl Shard {
         self.clean_later(ctx);
         self.needs = self.needs.max(major);
         if moved {
-            // A map that is on its way may be older.
+            // A refresh that is already in flight may return an older routing table.
             self.refresh(ctx);
         } else {
             self.given(ctx);
         }
     }
 
-    /// It knows the map in which the range is somebody else's: requests go on.
+    /// Ends the migrations whose outcome is in the cached routing table, which unblocks requests.
     pub(super) fn given(&mut self, ctx: &mut Ctx<'_, Member>) {
         let known = self.chart.as_ref().map_or(0, |chart| chart.version().major);
         for donation in std::mem::take(&mut self.donations) {
@@ -267,7 +268,7 @@ impl Shard {
         }
     }
 
-    /// A new primary: what became of the moves that another one had begun?
+    /// On a new primary, finds out the outcome of the migrations that the old primary began.
     pub(super) fn recover_gifts(&mut self, ctx: &mut Ctx<'_, Member>) {
         let begun: Vec<Move> = Move::noted(&self.server.newest, Note::Gives).collect();
         for it in begun {
@@ -287,7 +288,7 @@ impl Shard {
         }
     }
 
-    /// Documents of ranges that are somebody else's go after a while (`RangeDeleterService`).
+    /// Schedules the deletion of orphaned documents (`RangeDeleterService`).
     pub(super) fn clean_later(&mut self, ctx: &mut Ctx<'_, Member>) {
         let due = ctx.elapsed() + self.plan.config.orphans;
         let noted: Vec<u8> = Move::noted(&self.server.newest, Note::Orphans).map(|it| it.id).collect();
@@ -312,7 +313,7 @@ impl Shard {
         }
     }
 
-    /// Deletes what it has of a range, and the note about it.
+    /// Deletes a range's documents and its recovery document.
     pub(super) fn sweep(&mut self, it: &Move, note: Note, ctx: &mut Ctx<'_, Member>) {
         let mut gone: Vec<(u64, Option<u64>)> = Vec::new();
         gone.extend(self.documents(it.from, it.to.min(END)).into_iter().map(|(_, key, _)| (key, None)));

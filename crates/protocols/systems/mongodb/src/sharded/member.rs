@@ -1,5 +1,5 @@
-//! A member of a replica set inside a node of the cluster: it lives as it does by itself, and its primary writes documents of the
-//! cluster's own among the clients'.
+//! Embeds a replica set member in a node of the sharded cluster. The member runs unchanged, and its primary
+//! stores cluster metadata alongside the clients' documents.
 
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::node::Ctx;
@@ -18,7 +18,7 @@ fn outside(message: Envelope<Mongo>) -> Envelope<Sharded> {
     }
 }
 
-/// Lets the member act in its own context.
+/// Runs `run` on the member, in the member's own context.
 pub(super) fn serve<R>(
     server: &mut Server,
     ctx: &mut Ctx<'_, Member>,
@@ -27,7 +27,7 @@ pub(super) fn serve<R>(
     ctx.scoped(0, &outside, &Timer::Member, &|write| write, |ctx| run(server, ctx))
 }
 
-/// Writes documents, or deletes those without a value; the time of the last entry.
+/// Writes documents, or deletes those whose value is `None`. Returns the last entry's optime.
 pub(super) fn put(
     server: &mut Server,
     documents: &[(u64, Option<u64>)],

@@ -1,4 +1,4 @@
-//! What routers, shards and config servers say to each other, by the names of MongoDB's commands.
+//! The messages between routers, shards and config servers, named after MongoDB's commands.
 
 use std::sync::Arc;
 
@@ -9,73 +9,73 @@ use super::chart::{Chart, Move, Place, Version};
 use netsplit_parts::client::Request;
 use netsplit_parts::messages;
 
-/// Documents: keys with values, or with nothing where they were deleted.
+/// Documents as keys and values, where `None` marks a deletion.
 pub type Documents = Arc<[(u64, Option<u64>)]>;
 
 messages! {
-    /// To the primary of another replica set.
+    /// A command for the primary of another replica set.
     pub enum Ask {
-        /// To a config server: who has what?
+        /// To a config server: requests the routing table.
         Refresh: Gossip Hexagon "find config.chunks",
-        /// To a shard: how much do you have?
+        /// To a shard: requests its data size.
         Sizes(u8): Gossip HollowSquare "_shardsvrGetStatsForBalancing",
-        /// To a shard: give the range from this place on to that one.
+        /// To the donor: starts a migration, given its id, lower bound and recipient.
         MoveRange(u8, Place, u8): Data Diamond "moveRange",
-        /// To the recipient: begin to copy.
+        /// To the recipient: starts cloning.
         Start(Move): Data Triangle "_recvChunkStart",
-        /// To the donor: more documents, from this key on.
+        /// To the donor: requests more documents, starting at this key.
         Clone(u8, u64): Data HollowCircle "_migrateClone",
-        /// To the donor: what was changed since, after so many changes; and whether that is all.
+        /// To the donor: requests the changes after this many. The flag is set once the donor blocks writes.
         Mods(u8, u64, bool): Data HollowSquare "_transferMods",
-        /// To the recipient: how far are you?
+        /// To the recipient: requests its progress.
         Status(u8): Gossip HollowCircle "_recvChunkStatus",
-        /// To the recipient: take what is left.
+        /// To the recipient: tells it to fetch the remaining changes.
         Finish(u8): Data TickSquare "_recvChunkCommit",
-        /// To a config server: the range has moved. It was of this version.
+        /// To a config server: commits the migration if the range still has this version.
         Commit(Move, Version): VoteRequest Diamond "_configsvrCommitChunkMigration",
-        /// To a config server: has it? If not, it cannot any more.
+        /// To a config server: asks for a migration's outcome, and prevents a late commit.
         Ensure(Move): VoteRequest Hexagon "_configsvrEnsureChunkVersionIsGreaterThan",
-        /// To the recipient: it is over. Whether the range has moved, and in which version.
+        /// To the recipient: whether the migration committed, and the new major version.
         Release(u8, bool, u32): Vote TickSquare "_recvChunkReleaseCritSec",
     }
 }
 
 messages! {
-    /// The answer.
+    /// The response to a command.
     pub enum Told {
-        /// This is not the primary.
+        /// The receiver is not the primary. Names the primary if it is known.
         NotPrimary(Option<NodeId>): Vote HollowTriangle "Not the primary",
-        /// Done.
+        /// The command succeeded.
         Done: Vote Triangle "Done",
-        /// It cannot be done.
+        /// The command failed.
         Failed: Vote HollowSquare "Failed",
-        /// The range cannot be cut.
+        /// The range is too large and cannot be split.
         TooBig: Vote HollowCircle "ChunkTooBig",
-        /// Who has what.
+        /// The routing table.
         Chart(Arc<Chart>): Gossip Pill "Ranges",
-        /// So many documents.
+        /// The number of documents that the shard owns.
         Size(u64): Gossip TickSquare "Data size",
-        /// Whether everything is copied.
+        /// Whether the recipient has cloned the range and caught up.
         Progress(bool): Gossip TickSquare "Clone progress",
-        /// Documents, and how to go on.
+        /// A batch of documents, and where the next batch starts.
         Batch(Documents, Option<u64>): Data Square "Documents",
     }
 }
 
 messages! {
-    /// Between all nodes.
+    /// Messages between the cluster's nodes.
     pub enum Sharded {
         /// Within a replica set.
         Member(Mongo): [Mongo],
-        /// A client's request, sent on by a router with its version of the shard.
+        /// A client's request, forwarded by a router with the shard version that it knows.
         Routed(Request, Version): Client Square "Request with a shard version",
-        /// StaleConfig: the router's version is not the shard's.
+        /// `StaleConfig`: the router's shard version is out of date.
         Stale(u64): Vote HollowTriangle "StaleConfig",
-        /// This member is the primary of a set from a term on (an answer to `hello` that was waited for).
+        /// The sender is the primary of this set in this term (the response to an awaitable `hello`).
         Hello(u8, u64): Gossip Triangle "hello",
-        /// With a number.
+        /// A command with its call number.
         Ask(u64, Ask): [Ask],
-        /// The answer to that.
+        /// A response with its call number.
         Told(u64, Told): [Told],
     }
 }

@@ -1,17 +1,22 @@
-//! MongoDB, sharded: routers, shards that are replica sets, and config servers that have the map and let ranges move.
+//! A sharded MongoDB cluster: routers (mongos), shards that are replica sets, and config servers that store
+//! the routing table and run the balancer.
 //!
-//! The replica sets are those of the folder above. Sources, assumptions and omissions are in its `fidelity.json`.
+//! The replica sets come from the parent module. Sources, assumptions and omissions are in `fidelity.json`.
 //!
-//! - A request (`router`, `shard`): the router sends it to the shard that has its key as far as it knows, with that shard's version.
-//!   The shard compares major versions. Where its own is older it asks the config servers, where the router's is older it answers
-//!   StaleConfig: the router asks for the map, and sends the request again.
-//! - A move (`catalogue`, `donor`, `recipient`): every 10 s the balancer compares how much the shards have, and where two differ by
-//!   three ranges of 128 MB it has one move, cut to that size. Donor and recipient note it at a majority. The recipient pulls the
-//!   documents, then what was changed; the donor asks how far it is, holds up writes, has it take the rest, holds up reads, and asks
-//!   the config servers to commit. Both go on once they have the new map. The donor's copies go 15 minutes later.
-//! - A failure on the way: a new primary of the donor has the config servers refuse what the old one may have asked of them, learns by
-//!   that whether the range has moved, and ends the move one way or the other. A new primary of the recipient knows only that there
-//!   was one: the donor gives up, and the copies go.
+//! - **Requests** (`router`, `shard`). A router uses its cached routing table to pick a shard, and attaches
+//!   the shard version. The shard compares major versions. If its own is older, it refreshes from the config
+//!   servers. If the router's is older, it answers `StaleConfig`, and the router refreshes and retries.
+//! - **Migrations** (`catalogue`, `donor`, `recipient`). Every 10 s the balancer compares the shards' data
+//!   sizes. If two differ by three times the range size of 128 MB, it moves one range, split to that size.
+//!   The donor and the recipient each record the migration with a majority write. The recipient clones the
+//!   documents and then fetches later changes, while the donor polls its progress. The donor then blocks
+//!   writes, lets the recipient fetch the rest, blocks reads, and asks the config servers to commit. Both
+//!   shards resume once they have the new routing table. The donor deletes its orphaned documents 15 minutes
+//!   later.
+//! - **Failover during a migration.** The donor's new primary makes the config servers reject any commit that
+//!   is still in flight, learns whether the range has moved, and completes or aborts the migration. The
+//!   recipient's new primary knows only that a migration was running, so the donor aborts it and the copies
+//!   are deleted.
 
 mod aliases;
 mod calls;
@@ -118,29 +123,29 @@ parameters! {
 }
 
 choices! {
-    /// What decides where a document goes.
+    /// The shard key, which determines a document's range.
     pub enum ShardKey {
-        /// Its key.
+        /// The document's key.
         Ranged = "ranged",
-        /// Its key's hash.
+        /// A hash of the document's key.
         Hashed = "hashed",
     }
 }
 
 choices! {
-    /// Deliberate mistakes.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// The config servers are asked before the copy is complete.
+        /// The donor commits the migration before cloning is complete.
         Early = "early",
-        /// A shard answers whoever asks, whatever his map.
+        /// A shard serves requests without checking the router's shard version.
         NoVersion = "no_version",
-        /// Where a range is cut, the first key of its rest goes with the other part.
+        /// A split is off by one, so the remainder's first key goes to the migrated range.
         Boundary = "boundary",
-        /// A range is given away twice at the same time.
+        /// A range migrates to two shards at the same time.
         TwoMoves = "two_moves",
-        /// Deletions during the copy are not sent on.
+        /// Deletes during cloning are not sent to the recipient.
         Deletes = "deletes",
     }
 }
@@ -148,55 +153,55 @@ choices! {
 /// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// Of the member of the replica set.
+    /// A timer of the embedded replica set member.
     Member(server::Timer),
-    /// A call is made again.
+    /// Retries a call.
     Again(u64),
-    /// A donor asks how far the copy is.
+    /// The donor polls the recipient's progress.
     Poll(u8),
-    /// A recipient asks whether something was changed.
+    /// The recipient asks for more changes.
     Pull,
-    /// Documents that are somebody else's have to go.
+    /// Orphaned documents are due for deletion.
     Orphans,
-    /// The balancer's round.
+    /// A balancer round is due.
     Round,
-    /// One more, soon after a move.
+    /// An extra balancer round is due after a migration.
     Soon,
-    /// A router sends a request again.
+    /// A router retries a request.
     Resend(u64),
 }
 
 roles! {
     /// A node of the cluster.
     pub enum Member(message: Envelope<Sharded>, timer: Timer, disk: Disk, watch: Watch) {
-        /// Has documents.
+        /// A shard member, which stores documents.
         shard: Shard(Shard) boxed,
-        /// Has the map.
+        /// A config server, which stores the routing table.
         catalogue: Catalogue(Catalogue) boxed,
-        /// Sends requests on.
+        /// A router, which forwards requests.
         router: Router(Router),
     }
 }
 
-/// Who is who, the same for all.
+/// The cluster's topology, which all nodes share.
 #[derive(Debug)]
 pub struct Plan {
     /// Settings.
     pub config: Config,
-    /// The members of each shard, and last those of the config servers.
+    /// The members of each shard, followed by the config servers.
     pub sets: Vec<Vec<NodeId>>,
     /// All routers.
     pub routers: Vec<NodeId>,
 }
 
 impl Plan {
-    /// How many shards there are.
+    /// The number of shards.
     #[must_use]
     pub fn shards(&self) -> usize {
         self.sets.len() - 1
     }
 
-    /// The config servers' set.
+    /// The index of the config servers' replica set.
     fn configs(&self) -> u8 {
         self.shards() as u8
     }
@@ -205,13 +210,13 @@ impl Plan {
         self.sets.iter().position(|set| set.contains(&node)).map(|set| set as u8)
     }
 
-    /// All nodes but those of this set.
+    /// All nodes outside this set.
     fn others(&self, set: u8) -> Vec<NodeId> {
         let sets = (0u8..).zip(&self.sets).filter(|(other, _)| *other != set);
         sets.flat_map(|(_, nodes)| nodes).chain(&self.routers).copied().collect()
     }
 
-    /// Where a key is in the order of shard keys.
+    /// A key's position in the shard key space.
     #[must_use]
     pub fn place(&self, key: u64) -> Place {
         match self.config.shard_key {
@@ -223,12 +228,12 @@ impl Plan {
         }
     }
 
-    /// How many documents fill a range.
+    /// The number of documents in a full range.
     fn documents(&self) -> u64 {
         (self.config.range / self.config.document).max(1)
     }
 
-    /// How many fit into a message.
+    /// The number of documents in one 16 MB message.
     fn batch(&self) -> usize {
         (16 / self.config.document).max(1) as usize
     }
@@ -259,7 +264,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
         .collect()
 }
 
-/// The cluster itself, for tests that look into nodes.
+/// Builds the cluster with its concrete type, so that tests can inspect the nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
@@ -310,7 +315,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
 fn meta(setup: &Setup, plan: &Plan, name: String, role: u8) -> NodeMeta {
     let mut meta = setup.meta(name, role);
     (meta.workers, meta.sync) = (1, plan.config.sync.clone());
-    // A connection whose heartbeats are not answered is given up with them.
+    // A connection times out together with its heartbeat.
     meta.patience = [0, 1, 2].map(|role| (role, plan.config.silence)).to_vec();
     meta
 }

@@ -1,5 +1,5 @@
-//! A shard that gets a range (`MigrationDestinationManager`): it pulls the documents, then what was changed meanwhile, and holds up
-//! writes until the donor says how it ended.
+//! The recipient side of a migration (`MigrationDestinationManager`). The recipient clones the documents,
+//! fetches later changes, and blocks writes until the donor reports the outcome.
 
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{MILLISECOND, Nanos};
@@ -12,50 +12,51 @@ use super::shard::{Shard, Then};
 use super::{Member, Timer};
 use netsplit_parts::store::Store;
 
-/// Where nothing was changed it asks again after so long.
+/// The delay before asking again when there were no changes.
 const IDLE: Nanos = 10 * MILLISECOND;
 
-/// How far a recipient is.
+/// The recipient's stage in a migration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stage {
-    /// The move is being noted.
+    /// Persisting the recovery documents.
     Noting,
-    /// It copies, from this key on.
+    /// Cloning, starting at this key.
     Cloning(u64),
-    /// It takes what was changed since; at some time that was all.
+    /// Fetching changes. The flag is set once the recipient has caught up at least once.
     Catching(bool),
-    /// The donor holds up writes, and waits for the last of them.
+    /// Fetching the last changes while the donor blocks writes.
     Finishing,
-    /// A majority has everything.
+    /// All copied data is majority-committed.
     Ready,
-    /// The range is its own, as soon as it has the map that says so.
+    /// The migration has committed, and the recipient is waiting for the new routing table.
     Owns,
-    /// Another primary had begun this, or the donor gave up: it only waits for how it ends.
+    /// An earlier primary began the migration, or the donor gave up. The recipient only waits for the
+    /// outcome.
     Lost,
 }
 
-/// A range that a shard gets.
+/// The recipient's state for one migration.
 #[derive(Clone, Debug)]
 pub struct Receipt {
-    /// Which, and from whom.
+    /// The migration.
     pub it: Move,
-    /// How far that is.
+    /// The current stage.
     pub stage: Stage,
-    /// So many changes were taken.
+    /// The number of changes fetched so far.
     taken: u64,
-    /// Whom to tell next.
+    /// The caller that is waiting for a response, and its call number.
     reply: Option<(NodeId, u64)>,
     written: OpTime,
 }
 
 impl Receipt {
-    /// What another primary had begun.
+    /// Recovers a migration that an earlier primary began.
     pub(super) fn recovered(documents: &Store) -> Option<Self> {
         let it = Move::noted(documents, Note::Gets).next()?;
         Some(Self { it, stage: Stage::Lost, taken: 0, reply: None, written: OpTime::default() })
     }
 
-    /// Whether requests wait for it.
+    /// Whether the migration blocks a request. `changes` is true for a write.
     pub(super) fn blocks(&self, place: Place, changes: bool) -> bool {
         match self.stage {
             Stage::Finishing | Stage::Ready | Stage::Owns => changes,
@@ -65,7 +66,7 @@ impl Receipt {
 }
 
 impl Shard {
-    /// `_recvChunkStart`.
+    /// Handles `_recvChunkStart`.
     pub(super) fn get(&mut self, from: NodeId, number: u64, it: Move, ctx: &mut Ctx<'_, Member>) {
         if let Some(receipt) = &self.receipt {
             let same = receipt.it == it && receipt.stage != Stage::Lost;
@@ -73,7 +74,7 @@ impl Shard {
         }
         let noted =
             |note| Move::noted(&self.server.newest, note).any(|old| old.from < it.to && it.from < old.to);
-        // Documents that it once had there have to go first.
+        // Orphans from an earlier migration of this range must be deleted first.
         if !self.donations.is_empty() || noted(Note::Orphans) || noted(Note::Pending) {
             return Self::say(from, number, Told::Failed, ctx);
         }
@@ -88,7 +89,7 @@ impl Shard {
         self.steps.push((written, Then::Copied));
     }
 
-    /// Asks the donor for more.
+    /// Asks the donor for more documents or changes.
     pub(super) fn pull(&mut self, ctx: &mut Ctx<'_, Member>) {
         let Some(receipt) = &self.receipt else { return };
         let (it, taken) = (receipt.it, receipt.taken);
@@ -101,7 +102,7 @@ impl Shard {
         self.calls.ask(it.donor, ask, ctx);
     }
 
-    /// The donor knows nothing of it any more.
+    /// Stops fetching, because the donor no longer knows the migration.
     pub(super) fn gets_no_more(&mut self) {
         if let Some(receipt) =
             self.receipt.as_mut().filter(|receipt| !matches!(receipt.stage, Stage::Ready | Stage::Owns))
@@ -110,7 +111,7 @@ impl Shard {
         }
     }
 
-    /// Documents have come.
+    /// Handles a batch of documents from the donor.
     pub(super) fn take(
         &mut self,
         ask: &Ask,
@@ -135,7 +136,7 @@ impl Shard {
             return self.pull(ctx);
         }
         match (receipt.stage, ask) {
-            // Asked after the donor had begun to hold up writes: there will be no more.
+            // This request was sent after the donor blocked writes, so no more changes will come.
             (Stage::Finishing, Ask::Mods(.., true)) => self.steps.push((receipt.written, Then::Copied)),
             (Stage::Catching(_), Ask::Mods(..)) => {
                 receipt.stage = Stage::Catching(true);
@@ -145,7 +146,7 @@ impl Shard {
         }
     }
 
-    /// A majority has what was written: the note, or everything.
+    /// Continues once the recovery documents, or all copied data, are majority-committed.
     pub(super) fn copied(&mut self, ctx: &mut Ctx<'_, Member>) {
         let Some(receipt) = &mut self.receipt else { return };
         match receipt.stage {
@@ -172,7 +173,7 @@ impl Shard {
         Self::say(from, number, told, ctx);
     }
 
-    /// `_recvChunkCommit`: nothing changes in the range any more.
+    /// Handles `_recvChunkCommit`: the donor has blocked writes to the range.
     pub(super) fn finish(&mut self, from: NodeId, number: u64, id: u8, ctx: &mut Ctx<'_, Member>) {
         let Some(receipt) = self.receipt.as_mut().filter(|receipt| receipt.it.id == id) else {
             return Self::say(from, number, Told::Failed, ctx);
@@ -189,7 +190,7 @@ impl Shard {
         }
     }
 
-    /// `_recvChunkReleaseCritSec`: how it ended.
+    /// Handles `_recvChunkReleaseCritSec`, which carries the migration's outcome.
     pub(super) fn release(
         &mut self,
         from: NodeId,
@@ -214,7 +215,7 @@ impl Shard {
         self.go_on(ctx);
     }
 
-    /// It knows the map in which the range is its own.
+    /// Ends the migration once the cached routing table assigns the range to this shard.
     pub(super) fn got(&mut self, ctx: &mut Ctx<'_, Member>) {
         let Some(receipt) = self.receipt.take_if(|receipt| receipt.stage == Stage::Owns) else { return };
         let id = receipt.it.id;

@@ -1,4 +1,4 @@
-//! A router (mongos): it knows the map as of some time, and learns from the shards that it is old.
+//! A router (mongos). It caches the routing table, and refreshes it when a shard reports that it is stale.
 
 use std::sync::Arc;
 
@@ -17,15 +17,15 @@ use netsplit_parts::client::{Answer, ClientMessage, Reply, Request, next_number}
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
-/// Until a shard without a primary is asked again.
+/// The delay before retrying a shard whose primary is unknown.
 const PAUSE: Nanos = 100 * MILLISECOND;
 
 #[derive(Clone, Debug)]
 struct Op {
     request: Request,
-    /// When its client gives it up (ns of elapsed time).
+    /// When the client's timeout expires (elapsed ns).
     until: Nanos,
-    /// Who was asked; nobody while it waits for the map.
+    /// The member that the request was sent to, or `None` while it waits for the routing table.
     asked: Option<NodeId>,
     /// A resend is scheduled, so nothing is in flight.
     paused: bool,
@@ -38,12 +38,12 @@ struct Op {
 pub struct Router {
     pub(super) plan: Arc<Plan>,
     calls: Calls,
-    /// The map as it knows it.
+    /// The cached routing table.
     pub chart: Option<Arc<Chart>>,
     asks: bool,
     next: u64,
     open: Map<u64, Op>,
-    /// Requests that a shard sent back with StaleConfig.
+    /// The number of requests that shards rejected with `StaleConfig`.
     pub stale: u64,
 }
 
@@ -59,7 +59,7 @@ impl Router {
         }
     }
 
-    /// Sends a request to the shard that has its key, as far as it knows.
+    /// Sends a request to the shard that owns its key, according to the cached routing table.
     fn route(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
         let Some(op) = self.open.get_mut(&number) else { return };
         op.paused = false;

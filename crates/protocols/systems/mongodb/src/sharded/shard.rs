@@ -1,4 +1,5 @@
-//! A shard's member: it answers for the ranges that it has, as it knows the map, and only to routers that know the same.
+//! A shard member. It serves the ranges that it owns, and only for routers that send the current shard
+//! version.
 
 use std::sync::Arc;
 
@@ -22,20 +23,20 @@ use netsplit_parts::client::{ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
-/// What follows once a majority has what was written.
+/// An action that waits until a write is majority-committed.
 #[derive(Clone, Debug)]
 pub(super) enum Then {
-    /// The donor has noted a move.
+    /// The donor has recorded the migration, so cloning can start.
     Given(u8),
-    /// The donor has noted that it is over.
+    /// The donor has recorded the outcome, so the recipient can be told.
     Gone(u8),
-    /// The recipient has everything.
+    /// The recipient has stored its recovery documents, or all copied data.
     Copied,
-    /// An answer.
+    /// Sends a response.
     Say(NodeId, u64, Told),
 }
 
-/// A request that waits.
+/// A request that is waiting for a migration or a routing table refresh.
 #[derive(Clone, Copy, Debug)]
 struct Held {
     from: NodeId,
@@ -47,34 +48,34 @@ struct Held {
 #[derive(Clone, Debug)]
 pub struct Shard {
     pub(super) plan: Arc<Plan>,
-    /// Which shard.
+    /// The shard's index.
     pub set: u8,
     /// The member of the replica set.
     pub server: Server,
     pub(super) calls: Calls,
-    /// The map as the primary knows it; nothing before it has asked.
+    /// The primary's cached routing table, or `None` before its first refresh.
     pub chart: Option<Arc<Chart>>,
-    /// It asks for the map; one of this major version or later will do.
+    /// Whether a refresh is in flight. `needs` is the lowest major version that it may return.
     pub(super) asks: bool,
     pub(super) needs: u32,
     held: Vec<Held>,
     pub(super) steps: Vec<(OpTime, Then)>,
-    /// Ranges that it gives away.
+    /// Outgoing migrations.
     pub donations: Vec<Donation>,
-    /// The range that it gets.
+    /// The incoming migration.
     pub receipt: Option<Receipt>,
-    /// Ranges whose documents have to go, and when.
+    /// Pending range deletions: the migration's id and the due time.
     pub(super) orphans: Vec<(u8, Nanos)>,
-    /// Entries of the oplog that it has looked at.
+    /// The last oplog position that was checked for changes to migrating ranges.
     seen: u64,
     leads: bool,
-    /// Requests answered, and sent back with StaleConfig.
+    /// The number of routed requests that this member has served.
     pub answered: u64,
-    /// The latter.
+    /// The number of requests rejected with `StaleConfig`.
     pub stale: u64,
-    /// How often what it answers for may have changed.
+    /// Increases whenever the set of keys that this member serves may have changed.
     pub(super) turns: u64,
-    /// What the latest event deleted because it belongs to somebody else.
+    /// The range whose orphans the latest event deleted.
     pub(super) deleted: Option<(Place, Place)>,
 }
 
@@ -103,13 +104,13 @@ impl Shard {
         }
     }
 
-    /// Whether a move holds up requests now.
+    /// Whether a migration blocks this request.
     fn blocks(&self, place: Place, changes: bool) -> bool {
         let gets = self.receipt.as_ref().is_some_and(|receipt| receipt.blocks(place, changes));
         gets || self.donations.iter().any(|donation| donation.blocks(changes))
     }
 
-    /// Whether it would answer a read here: whoever takes writes does.
+    /// Whether this member would serve a read of `place`. That is true whenever it would accept a write.
     #[must_use]
     pub fn answers(&self, place: Place) -> bool {
         let own = self.chart.as_ref().is_some_and(|chart| chart.owner(place) == Some(self.set));
@@ -140,11 +141,11 @@ impl Shard {
             }
             self.answered += 1;
         }
-        // Who is not the primary says so.
+        // A member that is not the primary redirects the router.
         serve(&mut self.server, ctx, |server, ctx| server.request(request, ctx));
     }
 
-    /// What waited is looked at again.
+    /// Retries the waiting requests.
     pub(super) fn go_on(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.turns += 1;
         for held in std::mem::take(&mut self.held) {
@@ -152,7 +153,7 @@ impl Shard {
         }
     }
 
-    /// The map has come.
+    /// Handles a refreshed routing table.
     fn mapped(&mut self, chart: Arc<Chart>, ctx: &mut Ctx<'_, Member>) {
         self.asks = false;
         if chart.version().major < self.needs {
@@ -168,7 +169,7 @@ impl Shard {
         ctx.send(to, Envelope::Server(Sharded::Told(number, told)));
     }
 
-    /// Says so once a majority has everything up to there.
+    /// Sends a response once `time` is majority-committed.
     pub(super) fn say_after(&mut self, time: OpTime, to: NodeId, number: u64, told: Told) {
         self.steps.push((time, Then::Say(to, number, told)));
     }
@@ -211,7 +212,7 @@ impl Shard {
         }
     }
 
-    /// Documents in these places, in their order: place, key and value.
+    /// The documents in `from..to` in shard key order, as position, key and value.
     pub(super) fn documents(&self, from: Place, to: Place) -> Vec<(Place, u64, u64)> {
         let all = self.server.newest.iter().take_while(|(key, _)| *key < OWN);
         let all = all.map(|(key, value)| (self.plan.place(key), key, value));
@@ -220,7 +221,7 @@ impl Shard {
         found
     }
 
-    /// What follows from an event.
+    /// Runs the follow-up work that is due after every event.
     fn settle(&mut self, ctx: &mut Ctx<'_, Member>) {
         if self.server.writable != self.leads {
             self.leads = self.server.writable;
@@ -250,7 +251,7 @@ impl Shard {
         }
     }
 
-    /// A donor looks at all that is written while it gives a range away (`OpObserver`).
+    /// Records the writes to ranges that are being donated (`OpObserver`).
     fn watch_writes(&mut self) {
         let last = self.server.oplog.last().at;
         let deletes = self.plan.config.broken != Mistake::Deletes;
@@ -270,7 +271,7 @@ impl Shard {
         self.seen = last;
     }
 
-    /// A new primary finishes what another one began.
+    /// Recovers the migrations and range deletions that an earlier primary began.
     fn recover(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.recover_gifts(ctx);
         self.receipt = Receipt::recovered(&self.server.newest);
@@ -291,7 +292,7 @@ impl Role<Member> for Shard {
     fn receive(&mut self, from: NodeId, message: Envelope<Sharded>, ctx: &mut Ctx<'_, Member>) {
         self.deleted = None;
         let inside = match message {
-            // A person who connects to a member directly sees what it has, whoever owns it.
+            // A client that connects directly to a member sees all of its documents, including orphans.
             Envelope::Client(ClientMessage::Request(request)) => {
                 Some(Envelope::Client(ClientMessage::Request(request)))
             }
@@ -382,7 +383,7 @@ impl Role<Member> for Shard {
     }
 }
 
-/// For people: a range's places, as keys where those are numbers.
+/// Adds a range's inclusive bounds to a message.
 pub(super) fn range(text: Text, from: Place, to: Place) -> Text {
     text.with("from", u64::from(from)).with("to", u64::from(to - 1))
 }

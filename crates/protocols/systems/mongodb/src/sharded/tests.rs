@@ -17,13 +17,13 @@ fn baseline() -> SetupBuilder {
     SetupBuilder::new(&SHARDED).no_service_time().sync_time(MILLISECOND).constant_latency(TRIP)
 }
 
-/// What a run came to.
+/// The results of a run.
 #[derive(Debug, Default)]
 struct Seen {
     took: Vec<(Function, Nanos, Outcome)>,
     notes: Vec<&'static str>,
     breaches: Vec<&'static str>,
-    /// Writes acknowledged: key and value.
+    /// The key and value of each acknowledged write.
     acknowledged: Vec<(u64, u64)>,
 }
 
@@ -68,7 +68,7 @@ fn a_router_adds_two_ways() {
     }
 }
 
-/// With 40 documents of 16 MB, five shards' worth of ranges, all on one shard at first.
+/// A workload of 64 documents of 16 MB each, which all start on one shard.
 fn filled(params: &[(&str, Value)], nodes: u32, seed: u64) -> Setup {
     let workload = Workload { clients: 3, rate: 60.0, keys: 64, read_share: 0.5, ..Workload::default() };
     let mut all = vec![("round", Value::Duration(2 * SECOND))];
@@ -93,7 +93,8 @@ fn ranges_move_until_two_shards_differ_by_less_than_three() {
     assert!(overview.split.misrouted.is_some_and(|stale| stale > 0));
 }
 
-/// All documents have the same shard key, so their range cannot be cut: it is marked as jumbo, and no balancer moves it.
+/// If all documents share a shard key, their range cannot be split. It is marked as jumbo, and the balancer
+/// leaves it alone.
 #[test]
 fn a_range_that_cannot_be_cut_stays() {
     for (same, marks) in [(1000, 1), (1, 0)] {
@@ -115,7 +116,7 @@ fn a_range_that_cannot_be_cut_stays() {
     }
 }
 
-/// Acknowledged values that no shard has any more where it should, though nothing was written to their keys later.
+/// Each key's last acknowledged write, if the owning shard no longer has the key.
 fn lost(sim: &Cluster<Hosted<Member>>, found: &Seen) -> Vec<(u64, u64)> {
     let data = sim.data();
     let there = |key: u64| data.replicas.iter().flatten().find(|(known, _)| *known == key);
@@ -161,7 +162,7 @@ fn a_move_ends_one_way_or_the_other_when_the_donor_dies() {
     assert!(stayed > 0);
 }
 
-/// Crashes, cuts and pauses of shards' members, config servers and routers while ranges move.
+/// Crashes, partitions and pauses shard members, config servers and routers while ranges migrate.
 fn storm(seed: u64, broken: &'static str) -> Result<(usize, u64), String> {
     let short = [
         ("election", SECOND / 2),

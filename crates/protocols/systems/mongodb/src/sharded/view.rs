@@ -1,4 +1,4 @@
-//! What nodes show of themselves, the map as nobody alone knows it, and where a key is.
+//! How the nodes are displayed, the cluster's metrics, and the lookup of a key's location.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{
@@ -15,18 +15,18 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// What is measured of the cluster.
+    /// The cluster's metrics.
     pub struct Measured {
-        /// Ranges that there are.
+        /// The number of ranges.
         ranges: gauge(),
-        /// Ranges moved.
+        /// Committed migrations.
         moved: total(),
-        /// Requests that a shard sent back.
+        /// Requests that shards rejected with `StaleConfig`.
         stale: total(),
     }
 }
 
-/// A place, as people know it.
+/// Formats a range bound for display.
 fn name(place: Place, plan: &Plan) -> String {
     match plan.config.shard_key {
         _ if place == 0 => "MinKey".to_owned(),
@@ -36,7 +36,7 @@ fn name(place: Place, plan: &Plan) -> String {
     }
 }
 
-/// A map's ranges side by side: hues are those of the shards.
+/// The routing table's ranges for display, colored by shard.
 fn ranges(
     chart: &Chart,
     plan: &Plan,
@@ -108,7 +108,7 @@ pub(super) fn router(me: &Router, detail: Detail) -> NodeView {
     view
 }
 
-/// The map as the config servers have it.
+/// The config servers' majority-committed routing table.
 pub(super) fn truth<'a>(catalogues: impl Iterator<Item = &'a Catalogue>) -> Option<Chart> {
     let newest =
         catalogues.max_by_key(|catalogue| (catalogue.server.writable, catalogue.server.oplog.last()));
@@ -141,7 +141,8 @@ fn remedy(nodes: &[(usize, &Member)], up: &[bool]) -> Option<Remedy> {
         Member::Catalogue(catalogue) => Some(&catalogue.server),
         Member::Router(_) => None,
     };
-    // New config servers would start with the first map, which is wrong once a range has moved.
+    // Newly initiated config servers would start with the initial routing table, which is wrong once a range
+    // has moved.
     let mut charts = nodes.iter().filter_map(|(_, node)| node.shard()?.chart.as_ref());
     let moved = charts.any(|chart| chart.version().major > 1);
     (0u8..).zip(&plan.sets).find_map(|(set, members)| {

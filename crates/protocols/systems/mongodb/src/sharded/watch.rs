@@ -1,4 +1,4 @@
-//! What must hold whatever fails, checked by an observer who sees every node.
+//! A sharded cluster's safety invariants, checked by an observer that sees every node.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
@@ -10,17 +10,17 @@ use super::{Member, Shard, view};
 use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
 
-/// Watches the nodes, event by event.
+/// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// The newest map that a majority of the config servers had.
+    /// The newest majority-committed routing table.
     chart: Chart,
-    /// The last turn of each shard's members that was looked at.
+    /// Each shard member's `turns` counter at the last check.
     turns: Vec<u64>,
     told: [bool; 3],
 }
 
-/// Of each shard the primary that counts: that of the highest term.
+/// Each shard's writable primary with the highest term.
 fn primaries<'a, N: AsServer<Member>>(nodes: &'a [N], up: &[bool]) -> Vec<(NodeId, &'a Shard)> {
     let mut found: Vec<(NodeId, &Shard)> = Vec::new();
     let shards =
@@ -39,7 +39,7 @@ fn primaries<'a, N: AsServer<Member>>(nodes: &'a [N], up: &[bool]) -> Vec<(NodeI
 }
 
 impl Watch {
-    /// `one_owner`: never would two shards answer for the same key, so that who reads all of them sees each document once.
+    /// `one_owner`: two shards never serve the same key, so a query of all shards sees each document once.
     fn one_owner(&self, primaries: &[(NodeId, &Shard)]) -> Option<(NodeId, NodeId, Place)> {
         self.chart.0.iter().find_map(|chunk| {
             let mut answer = primaries.iter().filter(|(_, shard)| shard.answers(chunk.from));
@@ -47,7 +47,8 @@ impl Watch {
         })
     }
 
-    /// `moved_whole`: when a range moves, its new owner has every document of the old one. A key that nobody has: its place.
+    /// `moved_whole`: when a range moves, the recipient has all of the donor's documents. Returns the
+    /// recipient and a key that is missing or differs.
     fn moved_whole(&self, now: &Chart, primaries: &[(NodeId, &Shard)]) -> Option<(NodeId, u64)> {
         let of = |set: u8| primaries.iter().find(|(_, shard)| shard.set == set);
         for chunk in &now.0 {

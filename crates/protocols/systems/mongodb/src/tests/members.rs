@@ -8,9 +8,9 @@ use super::*;
 
 struct Run {
     sim: Cluster<Hosted<Server>>,
-    /// When who said what.
+    /// Each note's time, node and message id.
     notes: Vec<(Nanos, u32, &'static str)>,
-    /// What was asked: when, what, how long it took and what came of it.
+    /// Each operation's start time, function, latency and outcome.
     asked: Vec<(Nanos, Function, Nanos, Outcome)>,
 }
 
@@ -61,7 +61,7 @@ fn a_write_that_timed_out_is_there_all_the_same() {
         "{:?}",
         run.asked
     );
-    // Nobody takes it back: once the others are there again they have each of them.
+    // Timed-out writes are not undone, so the secondaries replicate them when they return.
     let writes = |at: usize| {
         run.server(at).oplog.iter().filter(|(_, entry)| matches!(entry.op, Op::Write(..))).count()
     };
@@ -83,7 +83,7 @@ fn an_arbiter_keeps_a_primary_and_acknowledges_nothing() {
             60 * SECOND,
         )
     };
-    // n1 has the arbiter's vote, so that it stays the primary; but only one member has data.
+    // The arbiter's vote keeps n1 primary, but n1 is the only running member with data.
     let (one, majority) = (arbiter("1"), arbiter("majority"));
     for run in [&one, &majority] {
         assert!(run.server(0).writable && run.server(0).term == 1);
@@ -93,7 +93,8 @@ fn an_arbiter_keeps_a_primary_and_acknowledges_nothing() {
     let after = |asked: &&(Nanos, Function, Nanos, Outcome)| asked.0 > 3 * SECOND;
     assert!(majority.asked.iter().filter(after).all(|asked| matches!(asked.3, Outcome::Unknown(_))));
 
-    // Two members that do not reach each other, and an arbiter that reaches both: it votes for nobody while it sees the primary.
+    // The data members cannot reach each other, but the arbiter reaches both. It refuses to vote while it
+    // sees the primary.
     let setup = with_node_param(
         baseline(["1", "local"], 0.0).nodes(3).sync_time(MILLISECOND).build(),
         "n3",
@@ -123,11 +124,11 @@ fn who_has_the_highest_priority_takes_over_again() {
     let meanwhile = others.into_iter().flatten().min().expect("one of the others is elected");
     let again = run.first(2, "mongodb-asks-priority").expect("it wants to be the primary again");
     println!("n3 fails at 1 s; another one leads at {meanwhile} ns, n3 asks at {again} ns");
-    // The election timeout once, as nobody has a higher priority, and up to 15 % more.
+    // No member has a higher priority, so the takeover waits one election timeout plus up to 15%.
     assert!((back + 10 * SECOND..back + 14 * SECOND).contains(&again));
     assert!(run.server(2).writable && run.server(2).term == 3);
     assert_eq!(run.server(0).newest, run.server(2).newest);
-    // With priority 0 it is never elected.
+    // A member with priority 0 is never elected.
     let setup = with_node_param(
         baseline(["1", "local"], 0.0).nodes(3).sync_time(MILLISECOND).build(),
         "n2",
@@ -163,9 +164,10 @@ fn secondaries_answer_reads_and_are_a_little_behind() {
     }
 }
 
-/// A published drill on MongoDB 8.3 saw, with the defaults, a primary elected 10.0 s and taking writes 10.6 s after the old one
-/// froze; and elected 12.4 s, taking writes 22.4 s after it was cut off. Both come of one rule: who is elected waits for a heartbeat
-/// to everybody; one that is under way since before the election fails soon, one that begins with it after 10 s.
+/// A published failover drill on MongoDB 8.3 with default settings measured two cases. After the primary
+/// froze, a new one was elected in 10.0 s and accepted writes at 10.6 s. After a partition, the times were
+/// 12.4 s and 22.4 s. One rule explains both: the winner waits for a heartbeat to every member. A heartbeat
+/// that was sent before the election times out soon, but one that starts with the election takes 10 s.
 #[test]
 fn a_silent_member_holds_up_who_is_elected() {
     let (mut soon, mut late) = (0, 0);
@@ -188,7 +190,7 @@ fn a_silent_member_holds_up_who_is_elected() {
     }
     println!("{soon} times it takes writes soon after it was elected, {late} times up to 10 s later");
     assert!(soon > 0 && late > 0);
-    // A process that has died refuses connections: nobody waits for it.
+    // A dead process refuses connections, so the winner does not wait for a timeout.
     let dead = faults::on_nodes(3 * SECOND, None, FaultKind::Crash { host: false }, &[0]);
     let run = run(
         &baseline(["majority", "local"], 0.0).nodes(3).sync_time(MILLISECOND).build(),
@@ -196,6 +198,6 @@ fn a_silent_member_holds_up_who_is_elected() {
         30 * SECOND,
     );
     let when = |what: &str| [1, 2].into_iter().filter_map(|who| run.first(who, what)).min().expect("said");
-    // Three times the connection is refused.
+    // The connection is refused three times.
     assert_eq!(when("mongodb-leads") - when("mongodb-elected"), 6 * TRIP);
 }

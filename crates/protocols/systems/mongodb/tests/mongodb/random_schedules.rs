@@ -17,21 +17,21 @@ use netsplit_system_mongodb::{self as mongodb, MONGODB, Op, OpTime, Server, Stat
 use netsplit_testkit::schedules::mixed::{self, Observer, Schedule};
 use netsplit_testkit::{ClientHistory, engine, seeds, with_param};
 
-/// Faults and traffic end here …
+/// When faults and traffic stop.
 const STORM: Nanos = 15 * SECOND;
-/// … and here all members are the same again.
+/// The time by which all members must have converged.
 const CALM: Nanos = 30 * SECOND;
 
-/// Schedules within which whatever is wrong is found.
+/// The number of schedules within which every expected anomaly must appear.
 const SEEDS: u64 = 200;
 
 #[derive(Default)]
 struct Run {
     watch: Watch,
     clients: ClientHistory,
-    /// What the watch says, unless it is expected.
+    /// The invariants that were violated.
     breaches: Vec<&'static str>,
-    /// The data that each member's oplog comes to, and the oplog's last entry, which names all of it.
+    /// Caches each member's replayed data by its last optime, which identifies the whole oplog.
     replayed: BTreeMap<NodeId, (Option<OpTime>, Store)>,
     rollbacks: u64,
     rolled_back: u64,
@@ -67,7 +67,7 @@ impl Observer<Hosted<Server>> for Run {
     }
 }
 
-/// A set whose timeouts are twenty times shorter than by default.
+/// A replica set whose timeouts are a twentieth of the defaults.
 fn world(seed: u64) -> Setup {
     let mut setup =
         mixed::baseline(&MONGODB).seed(seed).nodes([3, 5, 4, 3][seed as usize % 4]).rate(60.0).build();
@@ -80,7 +80,7 @@ fn world(seed: u64) -> Setup {
     with_param(setup, "catch_up", Value::Bool(!seed.is_multiple_of(5)))
 }
 
-/// With a majority's writes and proved reads.
+/// Majority writes and linearizable reads.
 fn strict(seed: u64) -> Setup {
     with_param(world(seed), "read_concern", Value::Choice("linearizable"))
 }
@@ -148,7 +148,7 @@ fn with_a_majority_and_proof_all_is_in_order() {
     assert!(wrong.is_empty(), "{} of {runs}: {:#?}", wrong.len(), &wrong[..wrong.len().min(12)]);
 }
 
-/// The first schedule under these settings that goes wrong, and how.
+/// The first seed that fails under these settings, and its error.
 fn first(
     changes: &[(&str, Value)],
     judge: impl Fn(u64, &Setup) -> Result<Run, String>,

@@ -31,7 +31,7 @@ fn a_local_read_shows_what_never_was() {
         x.checks().invariant_violations().iter().map(|b| b.invariant).collect()
     };
     assert_eq!((breaches(&local), breaches(&majority)), (vec!["reads_stay"], vec![]));
-    let (at, what) = results::first_logged(&local, "n1", "a read has shown").expect("it is rolled back");
+    let (at, what) = results::first_logged(&local, "n1", "has already read").expect("it is rolled back");
     println!("{at:.1} s: {what}");
     assert!((20.4..20.6).contains(&at) && what.contains("k1 = c1:17"));
     assert_eq!(results::counter(&local, "lost_writes"), 0, "no client was told that it is done");
@@ -73,7 +73,7 @@ fn who_is_too_far_behind_copies_everything() {
     assert!(results::counter(&small, "behind") < 4);
 }
 
-/// The promise holds under both of the strictest concerns, also with a partition.
+/// Linearizability holds with the strictest write and read concerns, even during a partition.
 #[test]
 fn a_majority_and_proof_make_it_linearizable() {
     let mut scenario = alternative("mongodb-rollback");
@@ -110,7 +110,7 @@ fn a_new_primary_asks_what_became_of_a_move() {
     let x = run_and_check(&story("mongodb-donor-dies"), 100);
     let asks = ["n2", "n3"]
         .into_iter()
-        .find_map(|who| results::first_logged(&x, who, "what became of the move").map(|said| (who, said.0)));
+        .find_map(|who| results::first_logged(&x, who, "whether the migration").map(|said| (who, said.0)));
     let (who, asks) = asks.expect("one of them is elected");
     let keeps = when(&x, who, "keeps");
     println!("{who} asks at {asks:.1} s, and knows at {keeps:.1} s");
