@@ -27,7 +27,7 @@ fn a_file_is_lost_and_the_cure_keeps_it() {
 fn an_old_namenode_changes_nothing() {
     let fenced = story("hdfs-fenced");
     let rows = run_until(&fenced, 60).event_log().page(Some("notable"), 100, 0).rows;
-    assert!(rows.iter().any(|row| row.sentence.contains("ends its process")), "{:?}", rows.len());
+    assert!(rows.iter().any(|row| row.sentence.contains("aborts because")), "{:?}", rows.len());
     let said = results::scripted_answers(&run_until(&fenced, 60));
     assert!(said.ends_with("c2 read x = 1; c1 wrote x = 2, acknowledged; c2 read x = 2"), "{said}");
 }
