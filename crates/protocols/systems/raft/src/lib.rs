@@ -27,10 +27,10 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::raft::{Members, Raft};
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&RAFT];
 
-/// Raft, with a key-value store on it.
+/// Raft, replicating a key-value store.
 pub static RAFT: Algorithm = Algorithm {
     id: "raft",
     pattern: LEADER_ELECTION,
@@ -57,7 +57,7 @@ pub static RAFT: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
-/// The cluster itself, for tests that look into servers.
+/// Builds the cluster with its concrete node type, so that tests can inspect the servers.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let first: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
@@ -68,7 +68,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         (NodeId(at), name, config)
     });
     let all: Vec<(NodeId, String, Config)> = all.collect();
-    // What a leader may rest on is the shortest timeout of all.
+    // A leader's lease must not outlast the shortest election timeout of any server.
     let quickest = all.iter().map(|(.., config)| config.election_min).min().unwrap_or(0);
     let nodes = all.into_iter().map(|(me, name, config)| {
         let mut meta = setup.meta(name, 0);

@@ -1,4 +1,4 @@
-//! Raft's switches, and what is promised under them.
+//! Raft's parameters, and the guarantees that depend on them.
 
 use netsplit_sim::declare::{Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
@@ -39,13 +39,13 @@ parameters! {
 choices! {
     /// How a leader answers reads.
     pub enum Reads {
-        /// Through the log.
+        /// Commits each read as a log entry.
         Log = "log",
-        /// After a round of heartbeats.
+        /// Confirms its leadership with a round of heartbeats.
         ReadIndex = "read_index",
-        /// The same, and without that round as long as its lease lasts.
+        /// Like `ReadIndex`, but skips the heartbeats while its lease is valid.
         Lease = "lease",
-        /// From its own state, without asking anybody: fast, and not linearizable.
+        /// Reads its local state, which is fast but not linearizable.
         LeaderLocal = "leader_local",
     }
 }
@@ -53,7 +53,7 @@ choices! {
 choices! {
     /// How servers join and leave.
     pub enum Membership {
-        /// One at a time.
+        /// One server at a time.
         Single = "single",
         /// By joint consensus.
         Joint = "joint",
@@ -61,7 +61,8 @@ choices! {
 }
 
 impl Config {
-    /// What its log is told, where no server's election timeout is shorter than `quickest` (ns).
+    /// Builds the consensus module's configuration. `quickest` is the shortest election timeout of any server
+    /// (ns).
     pub(super) fn rules(&self, quickest: Nanos) -> RaftConfig {
         let lease = (quickest as f64 / (1.0 + self.drift / 1e6)) as u64;
         RaftConfig {

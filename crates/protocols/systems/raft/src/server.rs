@@ -1,4 +1,4 @@
-//! A server: the replicated log, the key-value state machine on it, and its clients.
+//! A Raft server: the replicated log, the key-value state machine on top of it, and client requests.
 
 use std::sync::Arc;
 
@@ -18,50 +18,50 @@ use netsplit_parts::raft::{
 };
 use netsplit_parts::store::{Applied, Store};
 
-/// What a server did in the present event, as far as invariants speak of it.
+/// Something that a server did during the current event, recorded for the invariant checker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deed {
     /// A client's operation arrived at a leader: (client, number, key).
     Asked(NodeId, u64, u64),
-    /// A command at this index took effect: (index, client, number).
+    /// A command took effect: (index, client, number).
     Applied(u64, NodeId, u64),
-    /// A write of this key was answered; its entry has this index and term: (index, term, key).
+    /// A write was acknowledged: (index, term, key).
     Acknowledged(u64, u64, u64),
-    /// A read was answered from the state after this index: (index, client, number, key).
+    /// A read was answered from the state at a log index: (index, client, number, key).
     Answered(u64, NodeId, u64, u64),
 }
 
-/// The server.
+/// A Raft server.
 #[derive(Clone, Debug)]
 pub struct Server {
     config: Arc<Config>,
-    /// The log.
+    /// The consensus module and its log.
     pub replica: Replica,
     /// The state machine.
     pub store: Store,
-    /// Index of the last entry in it.
+    /// The index of the last entry applied to the state machine (`lastApplied`).
     pub applied: u64,
-    /// Who waits for the entry at an index.
+    /// Client requests that are waiting for their entry to be applied, by log index.
     replies: Map<u64, Request>,
     reads: Map<u64, Request>,
     read: u64,
-    /// Which insider it names next.
+    /// The round-robin counter for [`Self::insider`].
     turn: u32,
-    /// Counts its events.
+    /// The number of events handled.
     pub events: u64,
-    /// What it did in the present one.
+    /// What the server did during the current event.
     pub deeds: Vec<Deed>,
 }
 
 type ServerCtx<'a> = Ctx<'a, Server>;
 
-/// Lets the log act in its own context.
+/// Runs `run` in a context that wraps the consensus module's messages.
 fn within<R>(ctx: &mut ServerCtx<'_>, run: impl FnOnce(&mut RaftCtx<'_>) -> R) -> R {
     ctx.scoped(0, &Envelope::Server, &|timer| timer, &|write| write, run)
 }
 
 impl Server {
-    /// A server that knows the first configuration.
+    /// Creates a server with the initial cluster configuration.
     #[must_use]
     pub fn new(me: NodeId, config: Arc<Config>, rules: Arc<RaftConfig>, initial: Members) -> Self {
         Self {
@@ -84,7 +84,7 @@ impl Server {
         self.replica.begin_event();
     }
 
-    /// Applies what is committed, answers who waited for it, and makes a snapshot where one is due.
+    /// Applies committed entries, answers the clients waiting for them, and takes a snapshot if one is due.
     fn settle(&mut self, ctx: &mut ServerCtx<'_>) {
         if let Some(snapshot) = self.replica.restored.take()
             && let Some(store) = snapshot.state.downcast_ref::<Store>()
@@ -92,7 +92,8 @@ impl Server {
             self.store = store.clone();
             self.applied = snapshot.index;
         }
-        // Of the state before this event: observers see each entry before it is dropped.
+        // Snapshot before applying new entries, so that the invariant checker sees each entry before it is
+        // compacted.
         if self.replica.wants_snapshot(self.applied) {
             let mut state = self.store.clone();
             if self.broken() == PlantedBug::SnapshotWithoutSessions {
@@ -145,8 +146,8 @@ impl Server {
         reply(request, Answer::Ok(self.store.get(operation.key)), ctx);
     }
 
-    /// Who is out of the cluster and knows no leader names the servers that are in, as far as it knows, one after the
-    /// other: clients know the first ones only.
+    /// Picks a member to redirect a client to, if this server is outside the configuration. It rotates
+    /// through the members that it knows, because clients know only the initial servers.
     fn insider(&mut self) -> Option<NodeId> {
         if !self.replica.is_excluded() {
             return None;
@@ -164,7 +165,7 @@ impl Server {
         let operation = request.operation;
         let read = operation.function == Function::Read;
         let leads = self.replica.role == Role::Leader;
-        // A leader that hands over takes nothing more into its log.
+        // A leader appends no new entries during a leadership transfer.
         let logged = !read || self.config.reads == Reads::Log;
         let elsewhere =
             if leads { self.replica.transfer_target().filter(|_| logged) } else { self.replica.leader };
@@ -175,7 +176,8 @@ impl Server {
             reply(&request, answer, ctx);
             return;
         }
-        // What has been applied was committed: the client that asks again has its answer at once (dissertation, 6.3).
+        // An applied command is already committed, so a retry gets the cached answer at once (dissertation,
+        // 6.3).
         let known = self.store.cached_answer(request.client.0, operation.number);
         if let Some(answer) = known.filter(|_| self.broken() != PlantedBug::NoSessions) {
             reply(&request, Answer::Ok(answer), ctx);
@@ -190,7 +192,8 @@ impl Server {
                 within(ctx, |ctx| self.replica.read(self.read, ctx));
             }
             _ => {
-                // Who waits is noted first: alone in its cluster, a leader may commit at once.
+                // Register the request first, because the leader of a single-server cluster may commit
+                // immediately.
                 self.replies.insert(self.replica.log.last_index() + 1, request);
                 let command = Command { client: request.client, operation, tag: 0 };
                 within(ctx, |ctx| self.replica.propose(Payload::Command(command), ctx));
@@ -260,7 +263,7 @@ impl Node for Server {
     }
 
     fn heap(&self) -> usize {
-        // In memory and on disk.
+        // The log exists both in memory and on disk.
         2 * self.replica.log.heap()
     }
 

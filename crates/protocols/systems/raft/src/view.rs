@@ -1,4 +1,4 @@
-//! How Raft wants to be seen.
+//! Node views, metrics and stored data of a Raft cluster.
 
 use netsplit_sim::history::Function;
 use netsplit_sim::node::NodeStatus;
@@ -12,19 +12,19 @@ use netsplit_parts::names;
 use netsplit_parts::raft::{Entry, Members, Payload, Replica, views};
 
 measures! {
-    /// What is measured of all servers.
+    /// Cluster-wide metrics.
     pub struct Measured {
-        /// Servers that lead.
+        /// The number of servers that believe they are the leader.
         leaders: gauge(),
         /// The highest term.
         term: gauge(),
-        /// Entries that somebody knows to be committed.
+        /// The number of entries that at least one server knows to be committed.
         committed: gauge(),
-        /// Snapshots that were installed.
+        /// The number of snapshots installed.
         snapshots: gauge(),
-        /// How long there was no leader before the present one (ms).
+        /// How long the cluster had no leader before the current one (ms).
         without_leader: gauge(),
-        /// Terms before its own in which nobody was elected.
+        /// The number of terms without a winner before the current leader's term.
         split_terms: gauge(),
     }
 }
@@ -66,7 +66,8 @@ pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeVi
 pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView {
     let replicas: Vec<(usize, &Replica)> = servers.iter().map(|(at, s)| (*at, &s.replica)).collect();
     let (mut view, log) = views::cluster_view(&replicas, up);
-    // What the last one that was elected, of those that run, has from its voters.
+    // The election metrics come from the running server that was elected last, which collected them from its
+    // voters.
     let running = replicas.iter().filter(|(at, _)| up[*at]).map(|(_, replica)| *replica);
     let last = running.max_by_key(|replica| replica.elected);
     let of = |value: fn(&Replica) -> u64| last.map_or(0, value) as f64;
@@ -82,11 +83,12 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
     view
 }
 
-/// The log is the order of all writes: of any majority, the one that would be elected has every committed entry. A
-/// command that is there twice counts once. Nothing can be said where a part of the log is only in snapshots.
+/// Reconstructs the order of all writes from the most up-to-date log in a running majority, which contains
+/// every committed entry. A duplicated command counts once. The result is empty if there is no majority or if
+/// that log has been compacted.
 pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
     let live = || servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| *server);
-    // Spare servers, and those that were removed, are no part of any majority.
+    // Spare and removed servers do not count toward a majority.
     let knows = live().max_by_key(|server| server.replica.commit);
     let members = knows.map_or_else(Members::default, |server| server.replica.committed_members());
     let voters = || live().filter(|server| members.contains(server.replica.me()));

@@ -1,8 +1,11 @@
-//! What holds in Raft whatever happens, as an observer checks it who sees every server after each of its events.
+//! Raft's safety invariants, checked after every event with a global view of all servers.
 //!
-//! The five properties of figure 3 of the paper, and what follows for clients: a command takes effect at most once, what
-//! was acknowledged is on the synced disks of a majority, no read misses what was acknowledged before it arrived; and
-//! that any two configurations that can still decide have a server in common.
+//! They are the five properties in figure 3 of the paper, and these consequences:
+//!
+//! - A command takes effect at most once.
+//! - An acknowledged write is synced to disk on a majority.
+//! - A read sees every write that was acknowledged before it arrived.
+//! - The quorums of any two configurations that can still make decisions intersect.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::small::Map;
@@ -15,13 +18,13 @@ use netsplit_parts::chunked::Chunked;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::raft::{Members, Payload, Replica, Role};
 
-/// Operations of a client that are remembered.
+/// How many recent operations are remembered per client.
 const KEPT: usize = 1024;
 
-/// Indices whose entries are remembered.
+/// How many recent log indices are remembered for the log matching check.
 const ENTRIES: usize = 1024;
 
-/// A server as it was after its last event.
+/// A server's state after its last event.
 #[derive(Clone, Debug, Default)]
 struct Seen {
     events: u64,
@@ -37,12 +40,12 @@ struct Seen {
     stable: u64,
     members: Members,
     members_index: u64,
-    /// Where the terms of its log begin: (term, index).
+    /// The first index of each term in the log: (term, index).
     terms: Vec<(u64, u64)>,
 }
 
 impl Seen {
-    /// Term of the entry at an index.
+    /// Returns the term of the entry at `index`, or 0 if there is none.
     fn term_at(&self, index: u64) -> u64 {
         if index > self.last {
             return 0;
@@ -64,50 +67,51 @@ impl Seen {
     }
 }
 
-/// An observer of all servers.
+/// The invariant checker for a Raft cluster.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     seen: Vec<Seen>,
     leaders: Map<u64, u32>,
     /// Digests of the committed entries, from index 1 on.
     committed: Chunked<u64>,
-    /// From which index on they were committed in which term: (term, index).
+    /// The first index that was committed during each term: (term, index).
     committed_in: Vec<(u64, u64)>,
-    /// For each index, the entries seen there: (term, (digest, term of the entry before)).
+    /// The entries seen at each index, by term: (digest, term of the previous entry).
     entries: Map<u64, Map<u64, (u64, u64)>>,
-    /// At which index a client's commands took effect.
+    /// The index at which each command took effect, by client and operation number.
     effects: Map<u32, Map<u64, u64>>,
-    /// By key, the highest index that was acknowledged.
+    /// The highest acknowledged index for each key.
     acknowledged: Map<u64, u64>,
-    /// The highest of all, its term, and the configuration that its leader counted by.
+    /// The highest acknowledged index overall, its term, and the leader's configuration at the time.
     top: (u64, u64, Members),
-    /// What was acknowledged of its key when an operation arrived.
+    /// The lowest index that an operation may read from: its key's highest acknowledged index when it
+    /// arrived.
     floors: Map<u32, Map<u64, u64>>,
     /// The latest configuration known to be committed, and its index.
     members: (Members, u64),
-    /// Leaders so far.
+    /// The number of leaders elected.
     pub elections: u64,
-    /// Writes and reads answered.
+    /// The number of writes acknowledged.
     pub writes: u64,
-    /// Reads answered.
+    /// The number of reads answered.
     pub reads: u64,
-    /// Entries given up.
+    /// The number of entries truncated.
     pub truncated: u64,
-    /// Snapshots installed.
+    /// The number of snapshots installed.
     pub installed: u64,
-    /// Configurations committed.
+    /// The number of configuration changes committed.
     pub changes: u64,
 }
 
 impl Watch {
-    /// A server's event is over.
+    /// Checks the invariants after `server` has handled an event, and returns the first violation.
     pub fn look(&mut self, server: &Server) -> Option<Violation> {
         let replica = &server.replica;
         let at = replica.me().index();
         if self.seen.len() <= at {
             self.seen.resize_with(at + 1, Seen::default);
         }
-        // Nothing new, or a server that is down: what its disk holds is remembered.
+        // Skip a server that is unchanged or down. Its last known state still describes its disk.
         if server.events == 0 || self.seen[at].known && self.seen[at].events == server.events {
             return None;
         }
@@ -116,7 +120,7 @@ impl Watch {
         }
         let before = self.seen[at].clone_small();
         self.note(at, server, &before);
-        // All of them, for each keeps its own accounts; what is told is the first.
+        // Run every check, because each updates its own state, but report only the first violation.
         [
             self.leadership(replica, &before),
             self.log_matching(replica),
@@ -151,7 +155,8 @@ impl Watch {
         seen.commit = replica.commit;
     }
 
-    /// Two logs with an entry of the same index and term agree up to there: so it is for each entry and the one before.
+    /// Log matching: two logs with an entry of the same index and term are identical up to that entry. By
+    /// induction, it is enough to compare each entry and the term of its predecessor.
     fn log_matching(&mut self, replica: &Replica) -> Option<Violation> {
         let log = &replica.log;
         for index in replica.edited.max(log.base_index() + 1)..=log.last_index() {
@@ -189,7 +194,8 @@ impl Watch {
             return Some(breach("election_safety", &[NodeId(first), me], text.with("term", term)));
         }
         self.elections += 1;
-        // What was committed in an earlier term; a leader that was elected long ago may hear of its votes late.
+        // Only entries committed in earlier terms are required, because a stale leader may receive its votes
+        // late.
         let later = self.committed_in.iter().find(|(in_term, _)| *in_term >= term);
         let until = later.map_or(self.committed.len() as u64, |(_, first)| first - 1);
         let lacks = (log.base_index() + 1..=until).find(|index| {
@@ -200,10 +206,10 @@ impl Watch {
         Some(breach("leader_completeness", &[me], text.with("index", lacks)))
     }
 
-    /// State-machine safety: at each index, one entry is committed.
+    /// State machine safety: all servers commit the same entry at each index.
     fn commitment(&mut self, replica: &Replica, before: &Seen) -> Option<Violation> {
         let log = &replica.log;
-        // What was committed in an earlier life is checked as it is committed again.
+        // A restart resets the commit index, so entries are checked again as they are recommitted.
         let from = before.commit.min(replica.commit).max(log.base_index()) + 1;
         for index in from..=replica.commit {
             let Some(entry) = log.get(index) else { continue };
@@ -276,8 +282,8 @@ impl Watch {
         None
     }
 
-    /// On how many disks the last acknowledged entry is, where they are no quorum, neither of the
-    /// configuration by which it was counted nor of the latest that is committed.
+    /// Returns how many disks hold the last acknowledged entry, if they form a quorum in neither the
+    /// configuration that committed it nor the latest committed configuration.
     fn too_few_copies(&self) -> Option<u32> {
         let (index, term, _) = self.top;
         let holds = |seen: &Seen| seen.stable >= index && (index <= seen.base || seen.term_at(index) == term);
@@ -287,7 +293,7 @@ impl Watch {
         (!kept).then(|| copies.count_ones())
     }
 
-    /// What was acknowledged stays on a majority's disks.
+    /// Durability: an acknowledged entry stays on the disks of a majority.
     fn durability(&self, replica: &Replica, before: &Seen) -> Option<Violation> {
         let shrank = replica.stable < before.stable || replica.truncated != before.truncated;
         if !shrank || self.top.0 == 0 {
@@ -298,7 +304,8 @@ impl Watch {
         Some(breach("durability", &[replica.me()], text))
     }
 
-    /// Whether a server's configuration may still decide: it could be elected, or leads and is not deposed.
+    /// Whether a server's configuration can still make decisions: the server could be elected, or it is a
+    /// leader that has not been deposed.
     fn decides(&self, at: usize) -> bool {
         let mine = &self.seen[at];
         if !mine.known || !mine.members.contains(NodeId(at as u32)) && !mine.leads {
@@ -312,7 +319,7 @@ impl Watch {
         of(&|seen| end(seen) <= end(mine)) || (mine.leads && of(&|seen| seen.term <= mine.term))
     }
 
-    /// Any two configurations that can still decide have a server in common in every pair of quorums.
+    /// Checks that the quorums of any two configurations that can still make decisions intersect.
     fn configurations(&self, replica: &Replica, before: &Seen) -> Option<Violation> {
         let changed = replica.members != before.members || replica.members_index != before.members_index;
         if !changed && (before.leads || replica.role != Role::Leader) {
@@ -346,7 +353,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
 }
 
 impl Seen {
-    /// What is compared with the next event: everything but where the terms begin.
+    /// Clones everything except `terms`, for comparison with the state after the next event.
     fn clone_small(&self) -> Self {
         Self { terms: Vec::new(), ..*self }
     }
@@ -356,7 +363,7 @@ fn breach(invariant: &'static str, nodes: &[NodeId], text: Text) -> Violation {
     Violation { invariant, nodes: nodes.to_vec(), text }
 }
 
-/// The value of a number, kept at its first mention; old ones are forgotten.
+/// Returns the first value recorded for `number`, recording `value` if there is none. Evicts old numbers.
 fn remember(of: &mut Map<u64, u64>, number: u64, value: u64) -> u64 {
     let first = *of.get_or_insert_with(number, || value);
     if of.len() > KEPT {

@@ -20,21 +20,21 @@ use crate::harness::{Raft, Setting, baseline, replicas, set};
 /// When the leader crashes.
 const CRASH: Nanos = 2 * SECOND;
 
-/// How the others come to have logs of different lengths: from these moments on n1 does not hear n2, n3 and n4.
+/// The times from which n1 no longer hears n2, n3 and n4. This gives the followers logs of different lengths.
 const DEAF: [Nanos; 3] = [1000 * MILLISECOND, 1200 * MILLISECOND, 1400 * MILLISECOND];
 
 struct Row {
-    /// Least election timeout of n1.
+    /// The minimum election timeout of n1.
     first: Nanos,
     min: Nanos,
     max: Nanos,
-    /// One way, and a sync.
+    /// The one-way latency. The next field is the disk sync time.
     latency: Nanos,
     sync: Nanos,
 }
 
-/// Five servers, n1 leads and crashes at 2 s; its election timeout, and with it the phase of its heartbeats, is uniform
-/// over one interval.
+/// Builds five servers whose leader, n1, crashes at 2 s. Its election timeout, and so the phase of its
+/// heartbeats, is uniform over one heartbeat interval.
 fn world(row: &Row, seed: u64, lengths: bool) -> Raft {
     let mut setup: Setup = baseline().seed(seed).nodes(5).rate(if lengths { 40.0 } else { 0.001 }).build();
     setup.workload.stop = CRASH - row.min.max(50 * MILLISECOND);
@@ -65,7 +65,7 @@ fn world(row: &Row, seed: u64, lengths: bool) -> Raft {
         let (from, to) = (vec![node(from)], to.map(node).into_iter().collect());
         sim.schedule_fault(faults::between(at, duration, kind, from, to));
     };
-    // The others do not hear each other at first, so that nobody but n1 can be elected.
+    // The followers start out disconnected from each other, so that only n1 can be elected.
     for (a, b) in [(1, 2), (1, 3), (1, 4), (2, 3), (2, 4), (3, 4)] {
         fault(0, Some(900 * MILLISECOND), FaultKind::Cut, a, Some(b));
     }
@@ -76,17 +76,17 @@ fn world(row: &Row, seed: u64, lengths: bool) -> Raft {
     sim
 }
 
-/// What trials came to.
+/// The results of a series of trials.
 struct Trials {
-    /// Time without a leader (ms), the shortest first.
+    /// The time without a leader in each trial (ms), in ascending order.
     times: Vec<f64>,
-    /// How many had a term without a leader.
+    /// The number of trials that had a term without a leader.
     split: u64,
-    /// How many were decided in the first term in which somebody stood whom a majority could elect.
+    /// The number of trials decided in the first term that had an electable candidate.
     first: u64,
 }
 
-/// Runs one for each seed.
+/// Runs one trial per seed.
 fn trials(row: &Row, count: u64, lengths: bool) -> Trials {
     let (mut split, mut first) = (0, 0);
     let mut times: Vec<f64> = (0..count)
@@ -99,7 +99,7 @@ fn trials(row: &Row, count: u64, lengths: bool) -> Trials {
             if lengths {
                 assert!(ends[1] < ends[2] && ends[2] < ends[3] && ends[3] < ends[4], "{ends:?}");
             }
-            // Until somebody leads again and the others know it.
+            // Run until there is a new leader and the others know it.
             let value = |sim: &Raft, id: &str| {
                 sim.overview().values.iter().find(|(name, _)| *name == id).expect("declared").1
             };
@@ -108,7 +108,7 @@ fn trials(row: &Row, count: u64, lengths: bool) -> Trials {
             while value(&sim, "leaders") < 1.0 {
                 let next = sim.now() + 100 * MILLISECOND;
                 sim.run(next, 1);
-                // With logs of different lengths, n4 and n5 alone are followed by two others.
+                // With logs of different lengths, only n4 and n5 can get two other votes.
                 let electable = replicas(&sim).take(5).skip(if lengths { 3 } else { 1 });
                 stood.extend(electable.filter(|r| r.role == Role::Candidate).map(|r| r.term));
             }
@@ -127,14 +127,14 @@ fn trials(row: &Row, count: u64, lengths: bool) -> Trials {
 fn figure_16() {
     // One network round trip with a disk write takes 15 ms, or 10 ms where timeouts are short.
     let row = |min: u64, max: u64| Row {
-        // Early enough to be the first, and late enough for votes to come back.
+        // Short enough for n1 to time out first, and long enough for the votes to return.
         first: if min > 100 { min * MILLISECOND / 8 } else { 10_500_000 },
         min: min * MILLISECOND,
         max: max * MILLISECOND,
         latency: 2_250_000,
         sync: if min > 100 { 10_500_000 } else { 5_500_000 },
     };
-    // Median, mean and 90th percentile (ms) of the figure, and how far off each may be.
+    // The figure's median, mean and 90th percentile (ms), with a tolerance for each.
     for (min, max, published) in [
         (150, 151, None),
         (150, 155, Some(([287.0, 345.0, 609.0], [0.35, 1.0, 1.0]))),
@@ -145,7 +145,7 @@ fn figure_16() {
         (12, 18, None),
         (12, 24, Some(([30.1, 34.7, 53.0], [0.15, 0.15, 0.15]))),
     ] {
-        // Rows that are not asserted are run for a look.
+        // Rows without published values run only for inspection.
         let count = if published.is_some() { 1000 } else { quick_or_soak(1, 60) };
         let Trials { times, first, .. } = trials(&row(min, max), count, true);
         let at = |q: f64| times[(q * count as f64) as usize];
@@ -170,8 +170,8 @@ fn figure_16() {
     }
 }
 
-/// P(split) for s servers that can stand, in a cluster of n, when all timers start together and messages take a share l
-/// of the range.
+/// The probability of a split vote with `s` eligible candidates among `n` servers, if all timers start
+/// together and the latency is a fraction `l` of the timeout range.
 fn split_probability(n: u64, s: u64, l: f64) -> f64 {
     let c = s - n / 2 + 1;
     let choose = |k: u64| (0..k).fold(1.0, |product, i| product * (s - i) as f64 / (i + 1) as f64);

@@ -23,7 +23,7 @@ fn reproduce(variant: &Variant, bug: &str, seed: u64, why: &str) -> String {
     )
 }
 
-/// One schedule of each seed, the variants in turn.
+/// Runs one schedule per seed, cycling through the variants.
 fn row(seeds: std::ops::Range<u64>) -> Stats {
     let mut total = Stats::default();
     for seed in seeds {
@@ -43,7 +43,7 @@ fn safety_under_random_schedules() {
     let requested = std::env::var("NETSPLIT_SCHEDULES").ok().and_then(|count| count.parse().ok());
     let total = row(0..requested.unwrap_or(seeds.count));
     println!("{total:?}");
-    // A protocol that does nothing is safe as well: it must also have done its work.
+    // A protocol that does nothing is trivially safe, so check that it also made progress.
     assert!(total.writes > seeds.scale(50_000) && total.reads > seeds.scale(50_000), "{total:?}");
     assert!(total.leaders > seeds.scale(5_000) && total.truncated > seeds.scale(10_000), "{total:?}");
     assert!(
@@ -67,14 +67,14 @@ fn one_schedule() {
     }
 }
 
-/// The mistakes that Raft's record offers; the first is none.
+/// Raft's planted bugs. The first entry is `none`.
 fn planted_bugs() -> &'static [(&'static str, &'static str)] {
     let param = RAFT.params.iter().find(|param| param.id == "broken").expect("declared");
     let Kind::Choice(options) = param.kind else { panic!("a choice") };
     options
 }
 
-/// Each mistake, and under which switches (or in which scene) it shows.
+/// Each planted bug, with the variant or targeted schedule that exposes it.
 const EXPOSED_BY: [(&str, &str); 16] = [
     ("vote_not_persisted", "short timeouts"),
     ("log_not_persisted", "paper"),
@@ -94,7 +94,7 @@ const EXPOSED_BY: [(&str, &str); 16] = [
     ("two_at_once", "one at a time"),
 ];
 
-/// A random schedule under a variant's switches, or a scene.
+/// Runs a random schedule for the variant `name`, or the targeted schedule of that name.
 fn run(seed: u64, name: &str, bug: &'static str) -> Result<Stats, String> {
     match VARIANTS.iter().find(|variant| variant.name == name) {
         Some(variant) => run_random_schedule(seed, variant, bug),
@@ -134,8 +134,8 @@ fn each_mistake_is_caught_within_200_schedules() {
     assert!(missed.is_empty(), "not caught: {missed:?}");
 }
 
-/// A leader's log is cut, its last entry is made another, or it is cut and filled up again: each is told. No mistake on
-/// purpose does this, so it is done by hand.
+/// The checker reports a leader that truncates its log, replaces its last entry, or truncates and refills it.
+/// No planted bug does this, so the test edits the log directly.
 #[test]
 fn a_leader_that_touches_its_own_log_is_told() {
     for how in 0..3 {
@@ -169,8 +169,8 @@ fn a_leader_that_touches_its_own_log_is_told() {
     }
 }
 
-/// A full disk refuses writes, crashes take what was not synced, and a leader's disk is full when it is asked: what a
-/// refused write would have allowed does not happen, and all of it happens once there is room.
+/// Combines full disks, including the leader's, with crashes that lose unsynced writes. Nothing that depends
+/// on a refused write may happen until the disk has space again, and then all of it must.
 #[test]
 fn full_disks_break_nothing_and_what_they_refused_is_written_later() {
     let seeds = seeds(90, 300);
@@ -209,7 +209,7 @@ fn full_disks_break_nothing_and_what_they_refused_is_written_later() {
             && total.leaders > seeds.scale(1_000),
         "{total:?}"
     );
-    // Alone, a leader whose disk was full has nobody to remind it.
+    // In a single-server cluster, no message prompts the leader to retry its write.
     let mut sim = build_cluster(1, &Variant { nodes: [1, 1], ..VARIANTS[0] }, "none");
     sim.run(SECOND, u64::MAX);
     let lasts = Some(50 * MILLISECOND);
@@ -225,8 +225,8 @@ fn full_disks_break_nothing_and_what_they_refused_is_written_later() {
     assert!(replicas(&sim).next().is_some_and(|replica| replica.commit >= refused.1));
 }
 
-/// After faults of all kinds have ended, with all servers up and delays below a tenth of the election timeout, how long
-/// until a leader has committed an entry of its own term; in greatest election timeouts.
+/// Measures how long a leader takes to commit an entry of its own term after all faults have ended, in
+/// maximum election timeouts. All servers are up, and delays are below a tenth of the election timeout.
 fn recovery(seed: u64) -> u64 {
     let variant = &VARIANTS[(seed % VARIANTS.len() as u64) as usize];
     let mut sim = build_cluster(seed, variant, "none");
@@ -245,7 +245,7 @@ fn recovery(seed: u64) -> u64 {
     (1..=200)
         .find(|round| {
             sim.run(stop + round * timeout, u64::MAX);
-            // Whoever was removed may be ahead in its terms: it has no vote.
+            // A removed server may have a higher term, but it has no vote.
             let leads = |leader: &Replica| {
                 let voters = replicas(&sim).filter(|r| leader.members.contains(r.me()));
                 leader.has_committed_in_term() && voters.map(|r| r.term).max() == Some(leader.term)

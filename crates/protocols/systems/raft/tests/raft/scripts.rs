@@ -29,7 +29,7 @@ use netsplit_testkit::faults;
 
 type Letter = Envelope<Raft>;
 
-/// n1 is a server; everybody else says what the script says and writes down what arrives.
+/// n1 is a real server. Every other node sends what the script says and records what it receives.
 #[derive(Clone)]
 enum Actor {
     Server(Box<Server>),
@@ -94,7 +94,7 @@ impl<'a> Words<'a> {
     fn has(&self, word: &str) -> bool {
         self.0.contains(&word)
     }
-    /// Index and term, written 7/3.
+    /// Parses an index and a term, written as 7/3.
     fn place(&self, name: &str) -> (u64, u64) {
         let Some(text) = self.value(name) else { return (0, 0) };
         let (index, term) = text.split_once('/').unwrap_or_else(|| panic!("{name}={text}: index/term"));
@@ -119,8 +119,8 @@ fn operation(number: u64, read: bool, key: u64, value: u64) -> Operation {
     Operation { number, function, key, value, expected: 0 }
 }
 
-/// Entries as their terms, with a configuration in brackets: `1,1,2[n1+n2]`. The number of an entry's command is its
-/// place in this list.
+/// Parses entries written as their terms, with a configuration in brackets: `1,1,2[n1+n2]`. An entry's
+/// command number is its position in the list.
 fn entries(text: &str, client: NodeId) -> Arc<[Entry]> {
     let one = |(at, text): (usize, &str)| {
         let (term, of) =
@@ -140,7 +140,8 @@ struct Case {
 }
 
 impl Case {
-    /// `servers 3 lease pre_vote …`: n1 of so many, all timers 100 ms, syncs 1 ms, messages 1 ms.
+    /// Parses a header such as `servers 3 lease pre_vote …`, which gives the cluster size and options. All
+    /// timers are 100 ms, and syncs and messages take 1 ms.
     fn new(words: &Words<'_>) -> Self {
         let servers: u32 = words.0[1].parse().expect("a number of servers");
         let span =
@@ -179,7 +180,7 @@ impl Case {
         let initial = Members::of((0..servers).map(NodeId).filter(|_| !words.has("empty")));
         let initial = words.value("members").map_or(initial, members);
         let server = Server::new(NodeId(0), Arc::new(config), Arc::new(rules), initial);
-        // One more than the servers: the client.
+        // The extra node is the client.
         let mut nodes = vec![(NodeMeta::new("n1".into(), 0), Actor::Server(Box::new(server)))];
         let puppet = |n| (NodeMeta::new(format!("n{n}"), 0), Actor::Puppet(Vec::new(), Vec::new()));
         nodes.extend((2..=servers + 1).map(puppet));
@@ -207,7 +208,7 @@ impl Case {
         self.sim.schedule_fault(faults::on(at, lasts, kind, from));
     }
 
-    /// One line of the script; afterwards 4 ms pass, unless it says how many.
+    /// Runs one line of the script, then advances time by 4 ms unless the line gives a duration.
     fn step(&mut self, line: &str) {
         let words = Words(line.split_whitespace().collect());
         let mut wait = words.value("wait").map_or(4, |ms| ms.parse().expect("ms")) * MILLISECOND;
@@ -305,7 +306,7 @@ impl Case {
         self.tell();
     }
 
-    /// What n1 sent, and what it is now.
+    /// Records the messages that n1 sent and its current state.
     fn tell(&mut self) {
         let mut heard: Vec<(Nanos, String)> = Vec::new();
         for at in 1..=self.servers {
@@ -353,7 +354,7 @@ fn config(members: &Members) -> String {
     if members.is_joint() { format!("{}>{}", set(members.old), set(members.new)) } else { set(members.new) }
 }
 
-/// A message of n1 in words.
+/// Formats a message from n1.
 fn text(letter: &Letter) -> String {
     let entry = |entry: &Entry| match &entry.payload {
         Payload::Members(members) => format!("{}[{}]", entry.term, config(members)),
@@ -419,7 +420,7 @@ fn text(letter: &Letter) -> String {
     }
 }
 
-/// A case with its answers written anew: comments as they are, the script, then what came of each line.
+/// Replays a script and returns it with freshly recorded results. Comments are kept.
 fn play(source: &str) -> String {
     let script = source.split("\n---\n").next().unwrap_or("").trim_end();
     let mut case: Option<Case> = None;

@@ -9,7 +9,7 @@ fn reads(report: &Report) -> &str {
     &verdict.expect("Raft speaks of it").verdict
 }
 
-/// How many operations no order explains.
+/// Counts the operations that no linearization explains.
 fn unexplained(report: &Report) -> u64 {
     let verdict = report.verdicts.iter().find(|verdict| verdict.promise == "linearizable");
     verdict.expect("Raft speaks of it").number
@@ -50,7 +50,7 @@ fn what_is_not_promised_or_not_assumed_is_said_to_be_so() {
 
 #[test]
 fn cures_cure() {
-    // With the cure, the term rises no more than the one change of leaders needs.
+    // With the fix, the term rises only as much as one leader change requires.
     for id in ["cut-off-returns", "two-cut-apart"] {
         let (ill, cured) = (
             run_to_end(&story(id)).report().metrics.own["term"],
@@ -78,7 +78,7 @@ fn whoever_hands_over_is_not_missed_and_whoever_crashes_is() {
 
 #[test]
 fn figure_16_can_be_swept() {
-    // Median of the paper (ms), and the tolerance for a sixth of its trials.
+    // Bounds around the paper's median (ms), wide enough for a sixth as many trials.
     for (id, low, high) in [
         ("raft-figure-16", 150.0, 200.0),
         ("raft-figure-16-narrow", 150.0, 470.0),
@@ -97,8 +97,8 @@ fn figure_16_can_be_swept() {
     }
 }
 
-/// A follower that hears nothing stands again and again, and others lead meanwhile: only the time in which none of the new
-/// leader's voters had heard one counts.
+/// A follower that hears nothing keeps starting elections while others lead. Only the time during which none
+/// of the new leader's voters heard from a leader counts as leaderless.
 #[test]
 fn time_without_a_leader_is_time_in_which_nobody_led() {
     let deaf = r#"[

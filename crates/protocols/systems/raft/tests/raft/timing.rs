@@ -17,8 +17,8 @@ use netsplit_testkit::{engine, faults};
 
 use crate::harness::{Raft, Setting, baseline, replicas, set};
 
-/// n1 leads from about 100 ms on. Follower k syncs in `syncs[k]` ms and is `ways[k - 1]` ms from n1; the one client is
-/// 5 ms from everybody.
+/// Builds a cluster that n1 leads from about 100 ms on. Follower k syncs in `syncs[k]` ms and is `ways[k -
+/// 1]` ms from n1. The only client is 5 ms from every server.
 fn lab(syncs: &[u64], ways: &[u64], settings: &[(&str, Setting)]) -> Raft {
     let nodes = syncs.len() as u32;
     let mut setup: Setup = baseline().nodes(nodes).rate(0.01).build();
@@ -32,7 +32,7 @@ fn lab(syncs: &[u64], ways: &[u64], settings: &[(&str, Setting)]) -> Raft {
     setup.overrides = (1..=nodes)
         .map(|n| {
             let mut own = setup.settings.clone();
-            // n1 stands first and at once.
+            // n1 times out first.
             let (min, max) = if n == 1 { (100, 100) } else { (3_000, 4_000) };
             set(&mut own, "election_min", Duration(min * MILLISECOND));
             set(&mut own, "election_max", Duration(max * MILLISECOND));
@@ -59,12 +59,12 @@ fn client(sim: &Raft) -> NodeId {
     NodeId(sim.nodes().iter().position(|node| node.server().is_none()).expect("a client") as u32)
 }
 
-/// How long an operation takes that the client asks for just after 2 s (function 0: read, 1: write), and how many
-/// messages went between servers because of it.
+/// Issues an operation just after 2 s (function 0 is a read, 1 a write). Returns its latency and the number
+/// of messages it caused between servers.
 fn ask(sim: &mut Raft, function: u64) -> (Nanos, usize) {
     let client = client(sim);
     let start = sim.now() + 10 * MILLISECOND;
-    // The same without the operation, for the heartbeats.
+    // A control run without the operation gives the number of heartbeats to subtract.
     let mut quiet = sim.fork();
     quiet.run(start + 150 * MILLISECOND, u64::MAX);
     let before = sim.events();
@@ -83,8 +83,8 @@ fn ask(sim: &mut Raft, function: u64) -> (Nanos, usize) {
     (end.time - start, messages)
 }
 
-/// Two hops of the client, and between them the leader's sync beside the round trip and the sync of the follower that
-/// makes the majority.
+/// A write takes the client's two hops plus the commit. The leader's sync runs in parallel with the round
+/// trip and sync of the follower that completes the majority.
 #[test]
 fn a_write_takes_exactly_as_long_as_the_law_says() {
     let cases: [(&[u64], &[u64]); 5] = [
@@ -95,7 +95,7 @@ fn a_write_takes_exactly_as_long_as_the_law_says() {
         (&[1, 2, 3, 4, 5, 6, 7], &[3, 7, 12, 20, 5, 6]),
     ];
     for (syncs, ways) in cases {
-        // A majority, of which the leader need not be one where its disk is the slowest (dissertation, 10.2.1).
+        // The majority need not include the leader if its disk is the slowest (dissertation, 10.2.1).
         let mut rounds: Vec<u64> = ways.iter().zip(&syncs[1..]).map(|(way, sync)| 2 * way + sync).collect();
         rounds.push(syncs[0]);
         rounds.sort_unstable();
@@ -116,7 +116,8 @@ fn a_slower_minority_changes_nothing() {
     assert_eq!(slower_majority, fast + 2 * MILLISECOND);
 }
 
-/// ReadIndex adds one round trip to a majority to the client's hops, a lease nothing, the log all that a write takes.
+/// On top of the client's hops, ReadIndex costs one round trip to a majority, a lease costs nothing, and a
+/// read through the log costs as much as a write.
 #[test]
 fn reads_take_exactly_as_long_as_the_law_says() {
     let (syncs, ways): (&[u64], &[u64]) = (&[1, 2, 3, 4, 5], &[3, 7, 12, 20]);
@@ -127,7 +128,7 @@ fn reads_take_exactly_as_long_as_the_law_says() {
     assert_eq!(by("log"), ((5 + 17 + 5) * MILLISECOND, 8));
 }
 
-/// What is collected for a while goes out in one message, and waits for as long.
+/// Batched commands wait for the batching delay and go out in one message.
 #[test]
 fn a_batch_is_one_message() {
     let batch = [("batch", Duration(20 * MILLISECOND)), ("heartbeat", Duration(250 * MILLISECOND))];
@@ -140,7 +141,7 @@ fn a_batch_is_one_message() {
             Action { id: "operation".to_owned(), node: Some(NodeId(3 + 4)), args: vec![1, n, 7, 0, 1] };
         sim.schedule_action(start + n * MILLISECOND, action);
     }
-    // Who joins a batch that goes out anyway costs no message.
+    // A command that joins a pending batch costs no extra message.
     assert_eq!(ask(&mut sim, 1), ((5 + 20 + 8 + 5) * MILLISECOND, 0));
 }
 
@@ -159,7 +160,7 @@ fn progress_if_and_only_if_a_majority_is_up() {
     }
 }
 
-/// A follower that needs a snapshot gets it in chunks, one a round trip (figure 13).
+/// A snapshot reaches a follower at one chunk per round trip (figure 13).
 #[test]
 fn a_snapshot_takes_a_round_trip_a_chunk() {
     let settings = [("snapshot_every", Int(10)), ("snapshot_chunk", Int(64))];
