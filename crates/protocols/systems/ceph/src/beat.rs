@@ -1,4 +1,4 @@
-//! Heartbeats: OSDs ping each other, and tell the monitors who does not answer.
+//! Heartbeats. OSDs ping each other and report unresponsive peers to the monitors.
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::{Ctx, NodeId};
@@ -15,19 +15,20 @@ const WHEN: Purpose = Purpose::named("ceph.beat");
 /// osd_heartbeat_min_peers.
 const PEERS: usize = 10;
 
-/// What an OSD knows of another one that it pings.
+/// An OSD's heartbeat state for one peer.
 #[derive(Clone, Debug, Default)]
 pub struct Beat {
-    /// When it sent the pings that are not answered.
+    /// The send times of the unanswered pings.
     sent: Vec<Nanos>,
-    /// When it last was answered.
+    /// The time of the peer's latest reply.
     heard: Option<Nanos>,
     /// When it was last reported to the monitors as silent.
     reported: Option<Nanos>,
 }
 
 impl Osd {
-    /// Whom it pings: all that have a group with it, and then those that follow it, until there are ten.
+    /// The heartbeat peers: all OSDs that share a placement group with this one, topped up to ten with the
+    /// next OSDs by ID.
     fn pinged(&self) -> Set<u32> {
         let map = self.maps.last();
         let beside = self.groups.values().flat_map(|pg| pg.up.iter().chain(&pg.acting)).map(|osd| (*osd, ()));
@@ -42,7 +43,7 @@ impl Osd {
         peers
     }
 
-    /// Pings them, and again after 0.5 s to 5.9 s (`osd_heartbeat_interval` is 6 s).
+    /// Pings the peers and schedules the next round in 0.5 s to 5.9 s (`osd_heartbeat_interval` is 6 s).
     pub(super) fn pulse(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, peers, epoch) = (ctx.elapsed(), self.pinged(), self.maps.epoch());
         self.beats.retain(|osd, _| peers.contains(osd));
@@ -55,7 +56,7 @@ impl Osd {
         ctx.set_timer(self.plan.config.scaled(pause), Timer::Beat);
     }
 
-    /// Somebody has answered a ping of this time.
+    /// Handles the reply to the ping sent at `at`, and withdraws any failure report about that peer.
     pub(super) fn answered(&mut self, from: u32, at: Nanos, ctx: &mut Ctx<'_, Member>) {
         let Some(beat) = self.beats.get_mut(&from) else { return };
         beat.sent.retain(|sent| *sent > at);
@@ -66,8 +67,8 @@ impl Osd {
         }
     }
 
-    /// Reports the peers that have owed an answer for 20 s (`heartbeat_check`). A report is repeated while the peer stays up on the
-    /// map, because a restarted monitor has forgotten it (`requeue_failures`).
+    /// Reports the peers that have not answered a ping for 20 s (`heartbeat_check`). The report is repeated
+    /// while the peer stays up on the map, because a restarted monitor forgets it (`requeue_failures`).
     pub(super) fn miss(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, grace) = (ctx.elapsed(), self.plan.config.grace());
         let resend_after = self.plan.config.patience();
@@ -105,7 +106,7 @@ impl Osd {
         self.syncing_since.is_some_and(|since| now - since >= self.plan.config.op_thread_timeout())
     }
 
-    /// Whether a third of the others answer it. One that was taken for dead looks before it says that it is there
+    /// Whether the OSD may boot. After being wrongly marked down, it needs replies from a third of its peers
     /// (`osd_heartbeat_min_healthy_ratio`).
     pub(super) fn is_healthy(&self, now: Nanos) -> bool {
         let grace = self.plan.config.grace();
@@ -113,8 +114,8 @@ impl Osd {
         !self.doubted || !self.beats.is_empty() && answers.count() * 3 >= self.beats.len()
     }
 
-    /// A connection broke. One that is refused tells that the process is gone (`osd_fast_fail_on_connection_refused`); one that was
-    /// silent before tells nothing.
+    /// Handles a lost connection. A refused connection shows that the process is gone
+    /// (`osd_fast_fail_on_connection_refused`), unless the peer had already gone silent.
     pub(super) fn refused(&mut self, osd: u32, ctx: &mut Ctx<'_, Member>) {
         let (now, grace) = (ctx.elapsed(), self.plan.config.grace());
         let map = self.maps.last();

@@ -1,15 +1,16 @@
-//! CRUSH: from a number to disks, by a tree of racks and hosts that everybody knows (Weil, Brandt, Miller and Maltzahn, SC 2006; with
-//! the buckets and tunables that new clusters have: `straw2`, `jewel`).
+//! CRUSH, which maps a number to a list of disks by descending a tree of racks and hosts. Every node has the
+//! tree, so placement needs no lookup (Weil, Brandt, Miller and Maltzahn, SC 2006). The model uses the
+//! defaults of new clusters: `straw2` buckets and `jewel` tunables.
 
 use super::hash;
 
-/// One, as CRUSH writes weights: 16 bits before the point, and 16 behind it.
+/// A weight of 1 in CRUSH's 16.16 fixed-point format.
 pub const ONE: u32 = 0x1_0000;
 
-/// How often it looks for another place (`choose_total_tries`).
+/// The maximum number of attempts to place a replica (`choose_total_tries`).
 const TRIES: u32 = 51;
 
-/// What a bucket is, and what copies are kept apart by.
+/// A level of the CRUSH hierarchy, used as a bucket type and as a failure domain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
     /// A disk.
@@ -18,14 +19,14 @@ pub enum Level {
     Host,
     /// A rack.
     Rack,
-    /// All of them.
+    /// The whole cluster.
     Root,
 }
 
-/// A node of the tree: numbers from 0 on are disks, those below 0 are buckets.
+/// An inner node of the tree. Disks have IDs from 0 up, and buckets have negative IDs.
 #[derive(Clone, Debug)]
 pub struct Bucket {
-    /// What it is.
+    /// The bucket type.
     pub level: Level,
     /// Its items, each with its weight.
     pub items: Vec<(i32, u32)>,
@@ -39,7 +40,8 @@ pub struct Crush {
 }
 
 impl Crush {
-    /// The tree of disks of which each has a host, a rack and a weight. Hosts and racks are numbered from 0 on without gaps.
+    /// Builds the tree from each disk's host, rack and weight. Hosts and racks must be numbered consecutively
+    /// from 0.
     #[must_use]
     pub fn new(disks: &[(u32, u32, u32)]) -> Self {
         let count = |of: fn(&(u32, u32, u32)) -> u32| disks.iter().map(of).max().map_or(0, |last| last + 1);
@@ -72,8 +74,8 @@ impl Crush {
         self.bucket(id).map_or(Level::Disk, |bucket| bucket.level)
     }
 
-    /// `bucket_straw2_choose`: every item draws a straw, the longer the heavier it is, whatever the others weigh. The longest one
-    /// wins. So a changed weight moves only what comes to that item, or leaves it.
+    /// `bucket_straw2_choose`: each item draws a straw scaled by its own weight, and the longest straw wins.
+    /// The draws are independent, so changing an item's weight moves data only to or from that item.
     fn straw(bucket: &Bucket, x: u32, r: u32) -> Option<i32> {
         let mut best: Option<(i64, i32)> = None;
         for (id, weight) in &bucket.items {
@@ -91,7 +93,7 @@ impl Crush {
         best.map(|(_, id)| id)
     }
 
-    /// Down from a bucket to the first item of this level.
+    /// Descends from a bucket to an item at level `to`.
     fn descend(&self, mut from: i32, x: u32, r: u32, to: Level) -> Option<i32> {
         while self.level(from) > to {
             from = Self::straw(self.bucket(from)?, x, r)?;
@@ -99,8 +101,9 @@ impl Crush {
         Some(from)
     }
 
-    /// The disks for so many copies, each in another item of this level (`chooseleaf firstn`): fewer where it finds no more. A disk
-    /// is taken as often as `taken` says for it: one that is out has 0, any other [`ONE`].
+    /// Chooses up to `copies` disks, each in a different failure domain at level `apart` (`chooseleaf
+    /// firstn`). `taken` holds each disk's probability of being accepted: 0 if it is out, and otherwise
+    /// [`ONE`].
     #[must_use]
     pub fn place(&self, x: u32, copies: u32, apart: Level, taken: &[u32]) -> Vec<u32> {
         let root = -(self.buckets.len() as i32);

@@ -1,18 +1,18 @@
-//! A placement group on an OSD: its copy, who else has it, and what this one does for it.
+//! An OSD's state for one placement group (PG): its copy, the up and acting sets, and its role.
 
 use netsplit_sim::time::Nanos;
 
 use super::lead::Lead;
 use super::pg::{Held, Info};
 
-/// What an OSD does for a placement group.
+/// An OSD's role in a placement group.
 #[derive(Clone, Debug)]
 pub enum Part {
-    /// Nothing, until a primary tells it.
+    /// No role, until a primary activates it.
     Stray,
-    /// It follows the primary.
+    /// A replica that follows the primary.
     Replica,
-    /// It leads.
+    /// The primary.
     Primary(Box<Lead>),
 }
 
@@ -21,17 +21,17 @@ pub enum Part {
 pub struct Pg {
     /// The copy.
     pub held: Held,
-    /// The first epoch with these OSDs (`same_interval_since`).
+    /// The first epoch of the current interval (`same_interval_since`).
     pub since: u32,
-    /// Who is to have it.
+    /// The up set: the running OSDs that CRUSH assigns to the PG.
     pub up: Vec<u32>,
-    /// Who serves it.
+    /// The acting set: the OSDs that serve the PG, primary first.
     pub acting: Vec<u32>,
-    /// What this one does.
+    /// This OSD's role.
     pub part: Part,
-    /// Until when somebody of this interval, or of one before, may answer reads (by its own clock).
+    /// The local time until which a read lease from this or an earlier interval may be valid.
     pub readable: Nanos,
-    /// How far it is with getting everything, in parts of a thousand.
+    /// Backfill progress, in thousandths.
     pub filled: u16,
 }
 
@@ -40,7 +40,7 @@ impl Pg {
         Self { held, since: 0, up: Vec::new(), acting: Vec::new(), part: Part::Stray, readable: 0, filled: 0 }
     }
 
-    /// Its own part, where it leads.
+    /// The primary's state, if this OSD is the primary.
     #[must_use]
     pub fn lead(&self) -> Option<&Lead> {
         if let Part::Primary(lead) = &self.part { Some(lead) } else { None }
@@ -56,7 +56,7 @@ impl Pg {
         if let Part::Primary(lead) = &mut self.part { Some((&mut self.held, lead)) } else { None }
     }
 
-    /// What it says of its copy.
+    /// Summarizes this copy for peering.
     pub(super) fn info(&self, limit: u32, now: Nanos) -> Info {
         self.held.info(limit, self.readable.saturating_sub(now))
     }

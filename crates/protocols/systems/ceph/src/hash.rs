@@ -1,4 +1,4 @@
-//! The hashes and the logarithm by which Ceph places objects, equal to its own bit for bit.
+//! The hash functions and the logarithm that Ceph uses for placement, reproduced bit for bit.
 
 /// Mixes three words (Jenkins, "Hash functions for hash table lookup", 1997).
 fn mix(mut a: u32, mut b: u32, mut c: u32) -> (u32, u32, u32) {
@@ -42,21 +42,23 @@ pub fn name(text: &[u8]) -> u32 {
         let parts = [&chunk[..4], &chunk[4..8], &chunk[8..]].map(word);
         (a, b, c) = mix(a.wrapping_add(parts[0]), b.wrapping_add(parts[1]), c.wrapping_add(parts[2]));
     }
-    // The lowest byte of the last word is the length's.
+    // The lowest byte of the last word is reserved for the length.
     let rest = chunks.remainder();
     let part = |from: usize, to: usize| word(&rest[from.min(rest.len())..to.min(rest.len())]);
     let last = (part(8, 11) << 8).wrapping_add(text.len() as u32);
     mix(a.wrapping_add(part(0, 4)), b.wrapping_add(part(4, 8)), c.wrapping_add(last)).2
 }
 
-/// `ceph_stable_mod`: the group, of so many, that a hash falls into. When their number grows, groups split.
+/// `ceph_stable_mod`: maps a hash to one of `groups` placement groups. Raising the count splits existing
+/// groups.
 #[must_use]
 pub fn group(hash: u32, groups: u32) -> u32 {
     let mask = groups.next_power_of_two() - 1;
     if hash & mask < groups { hash & mask } else { hash & (mask >> 1) }
 }
 
-/// 2^48 log2(number / 2^bits), rounded down, for numbers from 2^bits to twice that. Each squaring gives a digit.
+/// Computes 2^48 log2(number / 2^bits), rounded down, for a number between 2^bits and twice that. Each
+/// squaring yields one bit.
 const fn log2(number: u64, bits: u32) -> u64 {
     let (mut x, mut log, mut digit) = ((number as u128) << (63 - bits), 0, 0);
     while digit < 48 {
@@ -71,13 +73,13 @@ const fn log2(number: u64, bits: u32) -> u64 {
     log
 }
 
-/// What Ceph's second table has beyond the logarithm in most of its rows: it was computed with an error, by which every cluster
-/// has placed its data since.
+/// The error in most rows of Ceph's second logarithm table. Data placement depends on it, so the model has to
+/// reproduce it.
 const BEYOND: u64 = 0x1_4770_0000;
-/// Rows that are right.
+/// The rows that have no error.
 const RIGHT: [usize; 21] =
     [0, 1, 203, 216, 222, 233, 237, 238, 239, 243, 244, 245, 246, 248, 249, 250, 251, 252, 253, 254, 255];
-/// Rows with another error.
+/// The rows that have a different error, and that error.
 const OTHERS: [(usize, u64); 23] = [
     (56, 5_349_423_536),
     (127, 978_272_901),
@@ -104,9 +106,9 @@ const OTHERS: [(usize, u64); 23] = [
     (247, 362_109_528),
 ];
 
-/// Of 1 + k/128 the reciprocal and the logarithm, both times 2^48.
+/// The reciprocal and the logarithm of 1 + k/128, both scaled by 2^48.
 static COARSE: [(u64, u64); 129] = {
-    // The last logarithm is another one than the formula's.
+    // Ceph's last logarithm differs from the formula.
     let mut table = [(1 << 47, 0xffff_0000_0000); 129];
     let mut k = 0;
     while k < 128 {
@@ -116,7 +118,7 @@ static COARSE: [(u64, u64); 129] = {
     table
 };
 
-/// Of 1 + k/2^15 the logarithm times 2^48.
+/// The logarithm of 1 + k/2^15, scaled by 2^48.
 static FINE: [u64; 256] = {
     let (mut table, mut k) = ([0; 256], 0);
     while k < 256 {
@@ -136,7 +138,7 @@ static FINE: [u64; 256] = {
     table
 };
 
-/// `crush_ln`: 2^44 log2(x + 1) for 16 bits, by two tables.
+/// `crush_ln`: approximates 2^44 log2(x + 1) with two lookup tables.
 #[must_use]
 pub fn ln(x: u16) -> i64 {
     let x = u64::from(x) + 1;

@@ -1,4 +1,5 @@
-//! What clients ask: the primary orders writes, sends each to all who have the group, and answers when it is on all of their disks.
+//! Client reads and writes. The primary orders writes, sends each to all replicas, and acknowledges it once
+//! all of them have it on disk.
 
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Set;
@@ -20,7 +21,8 @@ impl Osd {
         ctx.send(client, Envelope::Server(Ceph::Answer(op.number, value)));
     }
 
-    /// A client's request. Who asks by an old map gets the new one. Who is not the primary does nothing: the client asks again.
+    /// Handles a client's request, and sends the client a newer map if its own is stale. An OSD that is not
+    /// the primary drops the request, and the client resends it.
     pub(super) fn request(&mut self, from: NodeId, op: Op, ctx: &mut Ctx<'_, Member>) {
         self.share(from, op.epoch, ctx);
         let id = self.plan.group(op.key);
@@ -35,7 +37,7 @@ impl Osd {
         }
     }
 
-    /// Serves all who need not wait any longer, in their order for each object.
+    /// Serves the queued requests that are no longer blocked, in order for each object.
     pub(super) fn serve(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let (now, mut at, mut later) = (ctx.elapsed(), 0, Set::new());
         loop {
@@ -72,7 +74,7 @@ impl Osd {
         let Some((held, lead)) = pg.leading() else { return };
         let by = (client.0, op.number);
         if op.again {
-            // The log tells what was done already.
+            // Detect duplicates among the pending writes and in the log.
             if let Some(write) = lead.writes.iter_mut().find(|write| write.entry.by == by) {
                 write.op = op;
                 return;
@@ -90,7 +92,7 @@ impl Osd {
             if let Some(info) = lead.infos.get_mut(osd) {
                 info.last = at;
             }
-            // Who still gets everything gets the object itself when its turn comes.
+            // A backfill target gets only the log entry if the backfill has not reached this object yet.
             let object = !lead.fills.contains(osd) || op.key < lead.cursor;
             if let Some(theirs) = lead.theirs.get_mut(osd).filter(|_| object) {
                 theirs.insert(op.key, at);
@@ -104,7 +106,7 @@ impl Osd {
         self.after(Then::Own(id, since, at), ctx);
     }
 
-    /// A replica writes down what the primary sends.
+    /// Stores a write from the primary on a replica.
     pub(super) fn copy(&mut self, id: u32, entry: Entry, object: bool, ctx: &mut Ctx<'_, Member>) {
         let Some(pg) = self.groups.get_mut(&id).filter(|pg| pg.follows()) else { return };
         pg.held.record(entry, object);
@@ -113,7 +115,7 @@ impl Osd {
         self.after(Then::Copied(id, since, entry.at), ctx);
     }
 
-    /// One more has a write on its disk. When all have, the client is told.
+    /// Records that an OSD has a write on disk, and replies to the client once all of them do.
     pub(super) fn written(&mut self, from: u32, id: u32, at: Version, ctx: &mut Ctx<'_, Member>) {
         let early = self.plan.config.broken == Broken::Early && from == self.me;
         let Some((_, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
@@ -127,7 +129,8 @@ impl Osd {
         }
     }
 
-    /// Asks the others to let it answer for 16 s more, and again after half of that.
+    /// Asks the replicas to extend the read lease to 16 s from now, and schedules the next renewal halfway
+    /// through.
     pub(super) fn renew(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let (now, span) = (ctx.elapsed(), self.plan.config.lease());
         let Some(pg) = self.groups.get_mut(&id) else { return };
@@ -142,7 +145,7 @@ impl Osd {
         ctx.set_timer(span / 2, Timer::Lease(id, since));
     }
 
-    /// One of them does.
+    /// Handles a replica's acknowledgment of the lease.
     pub(super) fn leased(&mut self, from: u32, id: u32, until: Nanos, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         let Some(pg) = self.groups.get_mut(&id) else { return };

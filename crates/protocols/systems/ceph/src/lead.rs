@@ -1,4 +1,4 @@
-//! What a placement group's primary keeps in mind.
+//! The in-memory state of a placement group's primary.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::{Map, Set};
@@ -7,100 +7,101 @@ use netsplit_sim::time::Nanos;
 use super::message::Op;
 use super::pg::{Entry, Held, Info, Version};
 
-/// How far a primary is, by the names of Ceph's states.
+/// The primary's peering state, named after Ceph's states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// GetInfo: it asks all who may have written since the group was clean.
+    /// GetInfo: querying every OSD that may have accepted writes since the PG was last clean.
     Info,
-    /// Down: nobody is there of some epochs in which somebody may have written.
+    /// Down: no OSD is up from some past interval that may have accepted writes.
     Down,
-    /// WaitActingChange: others should serve the group for now.
+    /// WaitActingChange: waiting for the monitors to change the acting set.
     Acting,
-    /// Incomplete: nobody has all of it.
+    /// Incomplete: no OSD has a complete, authoritative copy.
     Incomplete,
-    /// GetLog: it fetches the log that counts.
+    /// GetLog: fetching the authoritative log.
     Log,
-    /// GetMissing: it asks what the others lack.
+    /// GetMissing: finding out which objects the replicas are missing.
     Missing,
-    /// WaitUpThru: the monitors have to know that it leads.
+    /// WaitUpThru: waiting for the monitors to record that this primary is alive in this interval.
     UpThru,
-    /// Activating: all of them write down what was agreed on.
+    /// Activating: waiting for all replicas to persist the authoritative log.
     Activating,
-    /// Peered, but too few for clients (`min_size`).
+    /// Peered: peering is complete, but there are fewer than `min_size` replicas.
     Peered,
-    /// Active.
+    /// Active: serving clients.
     Active,
 }
 
-/// A write that not all have on disk.
+/// A write that is not yet on every replica's disk.
 #[derive(Clone, Debug)]
 pub struct Pending {
     /// The write.
     pub entry: Entry,
-    /// Who has not.
+    /// The OSDs that have not yet confirmed it.
     pub open: Set<u32>,
-    /// Who waits for it.
+    /// The client that is waiting for it.
     pub client: NodeId,
-    /// What he asked.
+    /// The client's request.
     pub op: Op,
 }
 
-/// Copying of objects that some of them lack.
+/// A recovery or backfill in progress.
 #[derive(Clone, Debug, Default)]
 pub struct Repair {
-    /// A whole group is copied, and not just what a log names.
+    /// Whether this is a backfill rather than a log-based recovery.
     pub fills: bool,
-    /// Who has not yet said that he has room for it: the next one is the last.
+    /// The OSDs that have yet to grant a reservation, asked from last to first.
     pub asks: Vec<u32>,
-    /// Whether it was its turn here.
+    /// Whether the primary has its own local reservation.
     pub admitted: bool,
-    /// Objects are on their way.
+    /// Whether all reservations are granted and copying has begun.
     pub runs: bool,
 }
 
-/// A primary's part.
+/// The primary's state for one interval.
 #[derive(Clone, Debug)]
 pub struct Lead {
-    /// How far it is.
+    /// The peering state.
     pub step: Step,
-    /// What others say of their copies.
+    /// The other OSDs' summaries of their copies.
     pub infos: Map<u32, Info>,
-    /// Who has not answered yet.
+    /// The OSDs that have yet to reply in the current step.
     pub owes: Set<u32>,
     /// The acting OSDs that it asked the monitors for.
     pub wants: Option<Vec<u32>>,
-    /// Who gets each write, beside itself.
+    /// The other OSDs that receive each write.
     pub follows: Vec<u32>,
-    /// Which of them have yet to get everything.
+    /// The backfill targets among them.
     pub fills: Vec<u32>,
-    /// What each of them lacks.
+    /// Each replica's missing objects, with the versions that it needs.
     pub lacks: Map<u32, Map<u64, Version>>,
-    /// What those who get everything have.
+    /// The object versions that each backfill target has.
     pub theirs: Map<u32, Map<u64, Version>>,
-    /// Objects before this one have been copied, or are on their way.
+    /// The backfill position. Objects with lower keys are copied or in flight.
     pub cursor: u64,
-    /// Objects on their way, and who has not got them.
+    /// The objects in flight, each with the OSDs that have yet to confirm it.
     pub flying: Map<u64, Set<u32>>,
-    /// The present repair.
+    /// The recovery or backfill in progress.
     pub repair: Option<Repair>,
-    /// Writes under way.
+    /// The writes in progress.
     pub writes: Vec<Pending>,
-    /// Requests that wait for something.
+    /// Blocked client requests, in arrival order.
     pub waits: Vec<(NodeId, Op)>,
-    /// Until when all others let it answer (`readable_until`), by its own clock.
+    /// The local time at which the read lease expires (`readable_until`).
     pub lease: Nanos,
-    /// What it last asked them for.
+    /// The lease expiry that the primary last requested.
     pub sent: Nanos,
-    /// What each of them agreed to.
+    /// The lease expiry that each replica has acknowledged.
     pub agreed: Map<u32, Nanos>,
-    /// Until when somebody may answer who led before.
+    /// The time until which a previous primary's lease may be valid.
     pub former: Nanos,
-    /// Whether there is somebody of before who is neither up nor surely dead.
+    /// Whether an OSD from a past interval is down but not known to be dead, so that it may still serve
+    /// reads.
     pub unsure: bool,
 }
 
 impl Lead {
-    /// At the beginning of an interval.
+    /// Creates the state for the start of an interval.
     #[must_use]
     pub fn new(former: Nanos) -> Self {
         Self {
@@ -125,14 +126,14 @@ impl Lead {
         }
     }
 
-    /// Of a group that is as it should be, with a lease.
+    /// Creates the state of an active, healthy PG that holds a lease.
     #[must_use]
     pub fn created(held: &Held, others: &[u32], log: u32, lease: Nanos) -> Self {
         let infos = others.iter().map(|osd| (*osd, held.info(log, 0))).collect();
         Self { step: Step::Active, infos, follows: others.to_vec(), lease, sent: lease, ..Self::new(0) }
     }
 
-    /// What clients wait for, in their order: it begins again in the next interval.
+    /// Returns the unanswered requests in order, so that the next interval can retry them.
     #[must_use]
     pub fn unanswered(self) -> Vec<(NodeId, Op)> {
         let under_way = self.writes.into_iter().map(|write| (write.client, Op { again: true, ..write.op }));
@@ -145,13 +146,13 @@ impl Lead {
         self.step == Step::Active
     }
 
-    /// Whether all of its OSDs have agreed on what there is.
+    /// Whether peering is complete.
     #[must_use]
     pub fn has_peered(&self) -> bool {
         matches!(self.step, Step::Active | Step::Peered)
     }
 
-    /// Whether somebody of those who get writes lacks this object, or just gets it.
+    /// Whether this object is missing on a replica or is being copied.
     #[must_use]
     pub fn lacks(&self, key: u64) -> bool {
         self.flying.contains_key(&key) || self.lacks.values().any(|lacks| lacks.contains_key(&key))

@@ -67,7 +67,7 @@ use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup};
 use netsplit_parts::roles;
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&CEPH];
 
 /// Ceph.
@@ -112,31 +112,32 @@ fn named(group: u32) -> String {
     format!("{POOL}.{group:x}")
 }
 
-/// What all nodes know from the start.
+/// The settings and cluster layout, shared by all nodes.
 #[derive(Debug)]
 pub struct Plan {
     /// Settings.
     pub config: Config,
-    /// How many OSDs there are.
+    /// The number of OSDs.
     pub osds: u32,
-    /// The host of each.
+    /// The host of each OSD.
     pub hosts: Vec<u32>,
-    /// The rack of each.
+    /// The rack of each OSD.
     pub racks: Vec<u32>,
-    /// How many objects each holds.
+    /// The capacity of each OSD, in objects.
     pub room: Vec<u64>,
-    /// The tree.
+    /// The CRUSH hierarchy.
     pub crush: Crush,
     /// The monitors.
     pub monitor: NodeId,
-    /// Objects of each group that are there from the start.
+    /// The initial objects of each placement group.
     stored: Vec<Vec<u64>>,
 }
 
 impl Plan {
     fn new(setup: &Setup) -> Self {
         let (config, osds) = (Config::of(&setup.settings), setup.nodes);
-        // There are at least three hosts. Zones of the topology are racks; otherwise hosts are dealt to racks.
+        // There are at least three hosts. Topology zones become racks. Without zones, hosts are spread evenly
+        // across racks.
         let per_host = config.per_host.min(osds / 3).max(1);
         let zone = |osd: u32| setup.meta(format!("n{}", osd + 1), 0).zone;
         let (mut hosts, mut racks, mut zones) = (Vec::new(), Vec::new(), Vec::new());
@@ -190,47 +191,47 @@ impl Plan {
         hash::group(hash::name(names::format_key(key).as_bytes()), self.config.pgs)
     }
 
-    /// The disks that CRUSH gives to a group.
+    /// The OSDs that CRUSH assigns to a placement group.
     fn place(&self, group: u32, taken: &[u32]) -> Vec<u32> {
         self.crush.place(hash::two(group, POOL), self.config.size, self.config.level(), taken)
     }
 
-    /// What a group has from the start.
+    /// A placement group's initial objects, with their versions and values.
     fn stored(&self, group: u32) -> Map<u64, (Version, u64)> {
         let keys = (1..).zip(&self.stored[group as usize]);
         keys.map(|(number, key)| (*key, (Version { epoch: 1, number }, 0))).collect()
     }
 }
 
-/// Timers. Those of a group are of the interval that began in the second number's epoch.
+/// Timers. Those for a placement group carry its ID and the first epoch of its interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// An OSD pings the others.
     Beat,
-    /// An OSD looks around.
+    /// An OSD's periodic checks.
     Tick,
-    /// The monitors, or a client's part, do.
+    /// The periodic checks of the monitors or a client.
     Slow,
-    /// The monitors make a new map.
+    /// The monitors propose the next map.
     Propose,
     /// A primary renews its lease.
     Lease(u32, u32),
-    /// Nobody of before may answer any more.
+    /// The previous primary's lease has expired.
     Readable(u32, u32),
-    /// A disk that was too full may have room.
+    /// A primary retries a backfill whose target was too full.
     Retry(u32, u32),
-    /// A client's part connects to an OSD again.
+    /// A client reconnects to this OSD.
     Again(u32),
 }
 
 roles! {
     /// A node of Ceph.
     pub enum Member(message: Envelope<Ceph>, timer: Timer, disk: Disk, watch: Watch) {
-        /// Has a disk.
+        /// An object storage daemon, which manages one disk.
         osd: Osd(Osd) boxed,
-        /// Agree on the map.
+        /// The monitors, which maintain the OSD map.
         monitor: Monitor(Monitor) boxed,
-        /// A client's part.
+        /// The librados library inside a client.
         objecter: Objecter(Objecter),
     }
 }
@@ -244,7 +245,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
     (placed < required).then(warning).into_iter().collect()
 }
 
-/// The cluster itself, for tests that look into nodes.
+/// Builds the cluster with its concrete type, so that tests can inspect the nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let plan = Arc::new(Plan::new(setup));

@@ -1,4 +1,5 @@
-//! The OSD map: who is up and in, in epochs. Everybody computes from it where an object is.
+//! The OSD map, which records which OSDs are up and in. Each change creates a new epoch, and every node
+//! computes object locations from its own copy.
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -11,19 +12,19 @@ use super::crush::ONE;
 /// How full a disk is: mon_osd_nearfull_ratio, mon_osd_backfillfull_ratio and mon_osd_full_ratio.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fullness {
-    /// There is room.
+    /// Below 85%.
     #[default]
     Room,
-    /// From 85 % on: a warning.
+    /// At least 85%, which raises a warning.
     Near,
-    /// From 90 % on: nothing is backfilled there.
+    /// At least 90%, so the OSD refuses backfills.
     Backfill,
-    /// From 95 % on: nobody writes to any pool that has data there.
+    /// At least 95%, which blocks writes to every pool that uses the OSD.
     Full,
 }
 
 impl Fullness {
-    /// With so many objects of so many.
+    /// The level of a disk that holds `objects` out of `capacity`.
     #[must_use]
     pub fn of(objects: u64, capacity: u64) -> Self {
         match objects * 100 / capacity.max(1) {
@@ -35,22 +36,22 @@ impl Fullness {
     }
 }
 
-/// What the map says of an OSD.
+/// An OSD's entry in the map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    /// It runs.
+    /// Whether it is marked up.
     pub up: bool,
-    /// CRUSH gives it data: [`ONE`], or 0 where it is out.
+    /// Its reweight value: [`ONE`] if it is in, or 0 if it is out.
     pub taken: u32,
-    /// The monitors took it out, and take it in again when it is back.
+    /// Whether the monitors marked it out automatically, in which case they mark it in when it boots.
     pub auto_out: bool,
-    /// Up since this epoch.
+    /// The epoch in which it was last marked up.
     pub up_from: u32,
-    /// It may have led groups up to this epoch.
+    /// The last epoch in which it is known to have been alive as a primary.
     pub up_thru: u32,
-    /// Which life of its process.
+    /// The incarnation of its process.
     pub life: u32,
-    /// It is down, and surely answers nobody any more.
+    /// Whether its process is known to be gone, so that it cannot serve stale reads.
     pub dead: bool,
     /// How full its disk is.
     pub full: Fullness,
@@ -63,11 +64,11 @@ pub struct OsdMap {
     pub epoch: u32,
     /// All OSDs.
     pub osds: Vec<State>,
-    /// `pg_temp`: who serves a group while those that are to have it do not have it all.
+    /// `pg_temp`: temporary acting sets for PGs whose up set is still catching up.
     pub temp: Map<u32, Vec<u32>>,
-    /// The pool's flag: writes wait.
+    /// The pool's full flag, which blocks writes.
     pub full: bool,
-    /// What CRUSH gives for each group.
+    /// The CRUSH result for each PG.
     placed: Arc<[Vec<u32>]>,
 }
 
@@ -93,12 +94,12 @@ impl OsdMap {
         (0..plan.config.pgs).map(|pg| plan.place(pg, &taken)).collect()
     }
 
-    /// A copy with the next number, to be changed.
+    /// Returns a copy with the next epoch number, ready for changes.
     pub(super) fn next(&self) -> Self {
         Self { epoch: self.epoch + 1, ..self.clone() }
     }
 
-    /// Says what follows from changes since `before`: where data go, and whether writes wait.
+    /// Recomputes the full flag, and the placement if an OSD was marked in or out since `before`.
     pub(super) fn settle(&mut self, plan: &Plan, before: &Self) {
         let full = |osd: &State| osd.up && osd.taken > 0 && osd.full == Fullness::Full;
         self.full = self.osds.iter().any(full);
@@ -107,7 +108,7 @@ impl OsdMap {
         }
     }
 
-    /// The share of all copies that lie elsewhere than by the map before.
+    /// The fraction of replicas that moved since the map `before`.
     pub(super) fn moved(&self, before: &Self) -> f64 {
         if Arc::ptr_eq(&self.placed, &before.placed) {
             return 0.0;
@@ -130,13 +131,13 @@ impl OsdMap {
         osds.iter().copied().filter(|osd| self.is_up(*osd)).collect()
     }
 
-    /// Who is to have a group, its primary first.
+    /// The up set: the running OSDs that CRUSH assigns to a PG, primary first.
     #[must_use]
     pub fn up(&self, pg: u32) -> Vec<u32> {
         self.placed.get(pg as usize).map_or_else(Vec::new, |placed| self.running(placed))
     }
 
-    /// Who serves it.
+    /// The acting set: the OSDs that serve a PG, primary first.
     #[must_use]
     pub fn acting(&self, pg: u32) -> Vec<u32> {
         let temp = self.temp.get(&pg).map_or_else(Vec::new, |temp| self.running(temp));
@@ -144,16 +145,16 @@ impl OsdMap {
     }
 }
 
-/// Epochs in which the same OSDs had a group.
+/// A range of epochs in which a PG's up and acting sets did not change.
 #[derive(Clone, Debug)]
 pub struct Interval {
-    /// The first one.
+    /// The first epoch.
     pub first: u32,
-    /// The last one.
+    /// The last epoch.
     pub last: u32,
-    /// Who served it.
+    /// The acting set.
     pub acting: Vec<u32>,
-    /// Somebody may have written.
+    /// Whether the PG may have accepted writes (`maybe_went_rw`).
     pub wrote: bool,
 }
 
@@ -178,25 +179,25 @@ impl Maps {
         Self(self.0.iter().cloned().chain([Arc::new(next)]).collect())
     }
 
-    /// The newest one.
+    /// The latest map.
     #[must_use]
     pub fn last(&self) -> &OsdMap {
         &self.0[self.0.len() - 1]
     }
 
-    /// Its number.
+    /// The latest epoch.
     #[must_use]
     pub fn epoch(&self) -> u32 {
         self.last().epoch
     }
 
-    /// Those after an epoch.
+    /// The maps after `epoch`.
     pub(super) fn after(&self, epoch: u32) -> &[Arc<OsdMap>] {
         &self.0[(epoch as usize).min(self.0.len())..]
     }
 
-    /// The intervals of a group from the epoch in which it was clean until this one (`PastIntervals`). Nobody wrote in one whose
-    /// primary had not told the monitors that it would (`up_thru`).
+    /// A PG's intervals from epoch `clean` up to `until` (`PastIntervals`). An interval cannot have accepted
+    /// writes unless the monitors recorded its primary's `up_thru`.
     pub(super) fn intervals(&self, pg: u32, clean: u32, until: u32, min_size: u32) -> Vec<Interval> {
         let mut all: Vec<(Interval, Vec<u32>)> = Vec::new();
         for map in self.after(clean.max(1) - 1).iter().take_while(|map| map.epoch < until) {

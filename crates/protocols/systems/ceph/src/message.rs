@@ -1,4 +1,4 @@
-//! What nodes say to each other, by the names under which Ceph logs it.
+//! The messages between nodes, labeled with the names in Ceph's logs.
 
 use std::sync::Arc;
 
@@ -8,131 +8,132 @@ use super::map::{Fullness, Maps};
 use super::pg::{Entry, History, Info, Version};
 use netsplit_parts::messages;
 
-/// What a client asks of an object.
+/// A client's read or write of an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Op {
-    /// The client's number of it.
+    /// The client's operation number.
     pub number: u64,
-    /// The client's map.
+    /// The epoch of the client's map.
     pub epoch: u32,
     /// The object.
     pub key: u64,
-    /// What is written, if it is a write.
+    /// The value to write, or `None` for a read.
     pub value: Option<u64>,
-    /// It may have been asked before.
+    /// Whether this may be a retry.
     pub again: bool,
 }
 
 /// A part of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Log {
-    /// What its sender says of the copy.
+    /// The sender's summary of its copy.
     pub info: Info,
     /// The write before the first entry.
     pub common: Version,
-    /// What follows.
+    /// The entries after `common`.
     pub entries: Vec<Entry>,
-    /// What the sender lacks, where somebody asked.
+    /// The sender's missing objects, if this is the reply to a query.
     pub missing: Vec<(u64, Version)>,
 }
 
-/// A step on the way to a place among those that copy at the same time.
+/// A step in reserving one of an OSD's slots for recovery or backfill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reserve {
-    /// May I?
+    /// Requests a slot.
     Request,
-    /// Yes.
+    /// Grants the slot.
     Grant,
-    /// No, the disk is too full.
+    /// Refuses because the disk is too full.
     Reject,
-    /// It is over.
+    /// Frees the slot.
     Release,
 }
 
-/// How far a backfill is.
+/// The progress of a backfill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Progress {
-    /// So many of a thousand parts are there.
+    /// The share copied so far, in thousandths.
     Part(u16),
-    /// Everything.
+    /// The primary has sent everything.
     Finish,
-    /// That is on disk.
+    /// The target has everything on disk.
     Finished,
 }
 
 messages! {
-    /// Among those that have, had or will have a placement group.
+    /// A message between the past, current or future OSDs of a placement group.
     pub enum Peer {
-        /// From the primary: what have you, or which writes after this one?
+        /// The primary asks for an OSD's info or, given a version, for its log after that version.
         Query(History, Option<Version>): VoteRequest Diamond "pg_query",
-        /// This is my copy.
+        /// The sender's summary of its copy.
         Notify(Info): Vote Triangle "pg_notify",
-        /// An answer to the primary, or what a replica is to take over.
+        /// A log, either in reply to the primary's query or for a replica to adopt.
         Log(Arc<Log>): Data Pill "pg_log",
-        /// From the primary: go on with what you have. From a replica: I do, and it is on disk.
+        /// From the primary, activates an up-to-date replica or updates its history. From a replica, confirms
+        /// that the activation is on disk.
         Info(Info): Vote TickSquare "pg_info",
-        /// Reads may be answered until this instant by the primary's clock.
+        /// Requests a read lease until this time on the primary's clock.
         Lease(Nanos): Append HollowSquare "pg_lease",
-        /// I know.
+        /// Acknowledges the lease.
         LeaseAck(Nanos): Append TickSquare "pg_lease_ack",
-        /// A write; false where the object itself comes later.
+        /// A replicated write. The flag is false if backfill will send the object later.
         Write(Entry, bool): Append Square "osd_repop",
-        /// It is on disk.
+        /// Confirms that the write is on disk.
         Written(Version): Append TickSquare "osd_repop_reply",
-        /// Before a few missing objects are copied.
+        /// A reservation for log-based recovery.
         RecoveryReserve(Reserve): Gossip Diamond "MRecoveryReserve",
-        /// Before a whole group is copied.
+        /// A reservation for backfill.
         BackfillReserve(Reserve): Gossip Hexagon "MBackfillReserve",
-        /// Which objects have you?
+        /// Asks a backfill target to list its objects.
         Scan: Gossip HollowSquare "pg_scan",
-        /// These.
+        /// The target's objects and their versions.
         Digest(Arc<[(u64, Version)]>): Gossip Square "pg_scan digest",
-        /// Send me this object.
+        /// Requests an object that the primary is missing.
         Pull(u64): Data Diamond "MOSDPGPull",
-        /// An object: which write made it, and what it holds.
+        /// An object's key, version and value.
         Push(u64, Version, u64): Data Square "MOSDPGPush",
-        /// It is on disk.
+        /// Confirms that the pushed object is on disk.
         PushReply(u64): Data TickSquare "MOSDPGPushReply",
-        /// These objects should not be there.
+        /// Tells a backfill target to delete these objects.
         Drop(Vec<u64>): Data HollowTriangle "pg_backfill_remove",
-        /// How far the primary is with copying.
+        /// Reports backfill progress.
         Backfill(Progress): Data Hexagon "pg_backfill",
-        /// The group is nothing of yours any more.
+        /// Tells a stray OSD to delete its copy of the PG.
         Remove: Data HollowSquare "osd_pg_remove",
     }
 }
 
 messages! {
-    /// Between all nodes.
+    /// A message between Ceph nodes.
     pub enum Ceph {
         /// From a client to a primary.
         Op(Op): Client Circle "osd_op",
-        /// The answer, with the number of what was asked.
+        /// The reply: the operation number and, for a read, the value.
         Answer(u64, Option<u64>): Client HollowCircle "osd_op_reply",
         /// Newer maps.
         Map(Maps): Gossip Pill "osd_map",
-        /// To the monitors: I want to know maps from this epoch on, once or always.
+        /// Subscribes to maps from this epoch on, continuously if the flag is set and otherwise once.
         Subscribe(u32, bool): Client Diamond "mon_subscribe",
-        /// To the monitors: I am there, in this life.
+        /// Asks the monitors to mark the sender up, with this incarnation.
         Boot(u32): VoteRequest Circle "osd_boot",
-        /// To the monitors: I am about to lead groups in this epoch.
+        /// Asks the monitors to raise the sender's `up_thru` to this epoch.
         Alive(u32): VoteRequest Pill "osd_alive",
-        /// To the monitors: let these OSDs serve this group for now.
+        /// Asks the monitors for a temporary acting set (`pg_temp`). An empty list removes it.
         Temp(u32, Vec<u32>): VoteRequest Hexagon "osd_pgtemp",
-        /// To the monitors, of an OSD that is up since an epoch: it has said nothing for so long, or it refuses connections (0), or
-        /// all is well again.
+        /// A failure report: the OSD, its `up_from` epoch and how long it has been silent. A duration of 0
+        /// means a refused connection, and `None` withdraws the report.
         Failure(u32, u32, Option<Nanos>): VoteRequest Square "osd_failure",
-        /// To the monitors: my disk is so full.
+        /// Tells the monitors how full the sender's disk is.
         Full(Fullness): VoteRequest HollowSquare "osd_full",
-        /// To the monitors, from somebody who operates them: take this OSD in, or out.
+        /// An operator's command to mark an OSD in (`true`) or out.
         Command(u32, bool): Client Hexagon "mon_command",
-        /// Are you there? With the sender's epoch, and the time.
+        /// A heartbeat, with the sender's epoch and the send time.
         Ping(u32, Nanos): Append HollowSquare "osd_ping",
-        /// Yes.
+        /// A heartbeat reply, with the sender's epoch and the ping's send time.
         Pong(u32, Nanos): Append TickSquare "osd_ping reply",
         /// Tells the monitors that the sender is still running.
         Beacon: VoteRequest Triangle "osd_beacon",
-        /// Of a placement group, in an epoch.
+        /// A message about a placement group: its ID, the sender's epoch and the content.
         Pg(u32, u32, Peer): [Peer],
     }
 }

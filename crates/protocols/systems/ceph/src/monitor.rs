@@ -1,4 +1,4 @@
-//! The monitors (`OSDMonitor`): they agree on the OSD map, and decide who is down and who is out.
+//! The monitors (`OSDMonitor`), which maintain the OSD map and mark OSDs down and out.
 
 use std::sync::Arc;
 
@@ -18,9 +18,9 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
-/// mon_osd_min_down_reporters, on as many hosts (`mon_osd_reporter_subtree_level`).
+/// `mon_osd_min_down_reporters`. The reporters must be on different hosts (`mon_osd_reporter_subtree_level`).
 const REPORTERS: usize = 2;
-/// Each of three monitors tells one OSD of a new map.
+/// The number of random OSDs that are sent each new map: one for each of three monitors.
 const TOLD: u64 = 3;
 const WHOM: Purpose = Purpose::named("ceph.told");
 
@@ -41,25 +41,25 @@ enum Store {
 #[derive(Clone, Debug)]
 pub struct Monitor {
     pub(super) plan: Arc<Plan>,
-    /// All maps that they agreed on.
+    /// All committed maps.
     pub maps: Maps,
-    /// The next one, while changes are gathered.
+    /// The next map, while it collects changes.
     draft: Option<Box<OsdMap>>,
-    /// The next one, while they agree on it.
+    /// The maps including the new epoch, while that epoch is being committed.
     saving: Option<Maps>,
     /// The effect says whether the write was that of a new epoch.
     disk: Durable<bool, Write>,
-    /// Who says of whom that he is silent, and since when.
+    /// Failure reports: for each suspect OSD, its reporters and the time at which the silence began.
     reports: Map<u32, Map<u32, Nanos>>,
-    /// Who is down since when.
+    /// The time at which each down OSD was marked down.
     down: Map<u32, Nanos>,
-    /// Who asked for a change, and gets the map that has it.
+    /// The nodes that requested a change and will be sent the next map.
     askers: Set<u32>,
-    /// Who wants to know maps from which epoch on, once or always.
+    /// Map subscriptions by node: the first epoch wanted, and whether the subscription is continuous.
     wants: Map<u32, (u32, bool)>,
-    /// OSDs whose former life has to end on the map first: with their present life.
+    /// Restarted OSDs and their new incarnations, waiting for the old incarnation to be marked down.
     boots: Map<u32, u32>,
-    /// When the last map came.
+    /// The time at which the latest map was committed.
     agreed: Nanos,
     /// When each OSD last booted or sent a beacon, or else when the monitors started.
     beacons: Map<u32, Nanos>,
@@ -112,7 +112,7 @@ impl Monitor {
         })
     }
 
-    /// The next map, to be changed. Changes are gathered for 50 ms, and a second has to pass between two maps
+    /// Returns the pending map for editing. Changes are batched for 50 ms, and maps are at least 1 s apart
     /// (`paxos_min_wait`, `paxos_propose_interval`).
     fn draft(&mut self, ctx: &mut Ctx<'_, Member>) -> &mut OsdMap {
         if self.draft.is_none() {
@@ -125,14 +125,14 @@ impl Monitor {
         self.draft.get_or_insert_with(|| Box::new(newest.next()))
     }
 
-    /// The map as it will be.
+    /// The latest map, including uncommitted changes.
     fn newest(&self) -> &OsdMap {
         self.draft.as_deref().unwrap_or_else(|| self.saving.as_ref().unwrap_or(&self.maps).last())
     }
 
     fn propose(&mut self, ctx: &mut Ctx<'_, Member>) {
         if self.saving.is_some() {
-            // They agree on one after the other.
+            // Only one proposal can be in progress at a time.
             ctx.set_timer(self.plan.config.scaled(50 * MILLISECOND), Timer::Propose);
             return;
         }
@@ -146,7 +146,8 @@ impl Monitor {
         }
     }
 
-    /// They have agreed on a map: who asked for it gets it, and a few OSDs, who tell the others.
+    /// Publishes a committed map to requesters, subscribers and a few random OSDs, which spread it to the
+    /// rest.
     fn agree(&mut self, ctx: &mut Ctx<'_, Member>) {
         let Some(maps) = self.saving.take() else { return };
         let (before, now) = (std::mem::replace(&mut self.maps, maps), ctx.elapsed());
@@ -178,7 +179,8 @@ impl Monitor {
         }
     }
 
-    /// An OSD is there. One that was up before, in another life, is down first: what it promised then does not bind it.
+    /// Marks a booting OSD up. If an earlier incarnation is still up on the map, that one is marked down
+    /// first, because the restart lost its in-memory state.
     fn boot(&mut self, osd: u32, life: u32, ctx: &mut Ctx<'_, Member>) {
         self.beacons.insert(osd, ctx.elapsed());
         let state = self.newest().osds[osd as usize];
@@ -201,7 +203,7 @@ impl Monitor {
         ctx.notable(|| Text::new("ceph-boots").with("osd", NodeId(osd)));
     }
 
-    /// Sends the present map at once, or the next one where that has what is asked for.
+    /// Sends the current map now, or the next map if changes are pending.
     fn answer(&mut self, to: u32, ctx: &mut Ctx<'_, Member>) {
         if self.draft.is_some() || self.saving.is_some() {
             self.askers.add(to);
@@ -210,7 +212,8 @@ impl Monitor {
         }
     }
 
-    /// mon_osd_min_up_ratio and mon_osd_min_in_ratio: when too many seem to be gone it is rather the network.
+    /// Checks `mon_osd_min_up_ratio` or `mon_osd_min_in_ratio`. If too many OSDs seem to have failed, a
+    /// network problem is more likely.
     fn enough(&self, percent: usize, there: impl Fn(&super::State) -> bool) -> bool {
         let osds = &self.newest().osds;
         osds.iter().filter(|osd| there(osd)).count() * 100 >= percent * osds.len()
@@ -246,7 +249,7 @@ impl Monitor {
         }
     }
 
-    /// Whether enough OSDs, on different hosts, have missed this one for long enough.
+    /// Marks an OSD down if reporters on enough hosts have missed it for the grace period.
     fn check(&mut self, osd: u32, ctx: &mut Ctx<'_, Member>) {
         let Some(reports) = self.reports.get(&osd) else { return };
         let (now, map) = (ctx.elapsed(), self.newest());
@@ -259,7 +262,7 @@ impl Monitor {
         }
     }
 
-    /// Marks the OSDs as down that have sent no beacon for 900 s, even if too few peers are left to report them
+    /// Marks OSDs down if they have sent no beacon for 900 s, even if too few peers are left to report them
     /// (`OSDMonitor::handle_osd_timeouts`).
     fn check_beacons(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, timeout) = (ctx.elapsed(), self.plan.config.beacon_timeout());
@@ -269,8 +272,9 @@ impl Monitor {
         }
     }
 
-    /// Who is down for ten minutes is out, unless all of its rack is down (`mon_osd_down_out_subtree_limit`): somebody will rather
-    /// bring that back than have all its data copied.
+    /// Runs the periodic checks. An OSD that has been down for 10 min is marked out, unless its whole rack is
+    /// down (`mon_osd_down_out_subtree_limit`), because repairing a rack is cheaper than copying all of its
+    /// data.
     fn look(&mut self, ctx: &mut Ctx<'_, Member>) {
         let suspects: Vec<u32> = self.reports.keys().copied().collect();
         suspects.into_iter().for_each(|osd| self.check(osd, ctx));

@@ -1,4 +1,4 @@
-//! How an OSD learns of newer maps, and passes them on; and what it has when a run begins.
+//! Map propagation between OSDs, and an OSD's initial state.
 
 use std::sync::Arc;
 
@@ -20,7 +20,7 @@ use netsplit_parts::host::Envelope;
 const PHASE: Purpose = Purpose::named("ceph.phase");
 
 impl Osd {
-    /// Sends its maps to somebody who has older ones, once.
+    /// Sends the maps to a node whose epoch is older, at most once per epoch.
     pub(super) fn share(&mut self, to: NodeId, theirs: u32, ctx: &mut Ctx<'_, Member>) {
         let epoch = self.maps.epoch();
         let told = self.told.get_or_insert_with(to.0, || 0);
@@ -30,7 +30,7 @@ impl Osd {
         }
     }
 
-    /// Newer maps: every epoch counts, for in each of them somebody may have written.
+    /// Applies newer maps. Every epoch is examined, because any of them may have started a new interval.
     pub(super) fn learn(&mut self, maps: &Maps, ctx: &mut Ctx<'_, Member>) {
         let known = self.maps.epoch();
         if maps.epoch() <= known {
@@ -83,7 +83,7 @@ impl Osd {
         }
     }
 
-    /// A cluster that was created before: all have what they are to have.
+    /// Sets up the OSD as a member of an existing cluster in which every PG is clean.
     pub(super) fn create(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.booting = false;
         let (maps, plan) = (self.maps.clone(), Arc::clone(&self.plan));

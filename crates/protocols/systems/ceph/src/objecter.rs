@@ -1,4 +1,5 @@
-//! The client's part (`Objecter`, in librados): it computes from its own copy of the map whom to ask. Nobody looks that up for it.
+//! The client library (`Objecter` in librados). It computes each object's primary from its own copy of the
+//! OSD map, without a lookup service.
 
 use std::sync::Arc;
 
@@ -16,26 +17,26 @@ use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
-/// What has not been answered.
+/// An operation that is waiting for a reply.
 #[derive(Clone, Debug)]
 pub struct Open {
     request: Request,
-    /// Until when the client waits.
+    /// The time at which the client gives up.
     until: Nanos,
-    /// Whom it was sent to, and when. Nobody while the map names none, or writes wait for room.
+    /// The OSD that it was sent to, or `None` while the PG has no primary or a full pool blocks the write.
     pub target: Option<u32>,
     sent: Nanos,
-    /// It was sent before.
+    /// Whether it has been sent before.
     again: bool,
 }
 
-/// The client's part.
+/// The librados library inside a client.
 #[derive(Clone, Debug)]
 pub struct Objecter {
     pub(super) plan: Arc<Plan>,
     /// The maps that it knows.
     pub maps: Option<Maps>,
-    /// What is under way, by the number of the operation.
+    /// The pending operations, by number.
     pub open: Map<u64, Open>,
 }
 
@@ -44,7 +45,7 @@ impl Objecter {
         Self { plan, maps: None, open: Map::new() }
     }
 
-    /// Wants to know the next map: always, while a pool is full.
+    /// Subscribes to the next map, or to all future maps while the pool is full.
     fn subscribe(&self, ctx: &mut Ctx<'_, Member>) {
         let map = self.maps.as_ref().map(Maps::last);
         let next = map.map_or(0, |map| map.epoch + 1);
@@ -79,7 +80,7 @@ impl Objecter {
         ctx.send(NodeId(target), Envelope::Server(Ceph::Op(op)));
     }
 
-    /// A newer map: what was sent to somebody who is no longer the primary is sent to the one who is.
+    /// Applies a newer map, and resends the operations that were blocked or whose primary has changed.
     fn learn(&mut self, maps: Maps, ctx: &mut Ctx<'_, Member>) {
         if self.maps.as_ref().is_some_and(|known| known.epoch() >= maps.epoch()) {
             return;
@@ -105,7 +106,7 @@ fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Member>) {
     ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
 
-/// Who asks an OSD by hand is told to ask its own part of Ceph.
+/// Redirects a request that was sent directly to an OSD to the client's own library.
 pub(super) fn by_itself(request: &Request, ctx: &mut Ctx<'_, Member>) {
     reply(request, Answer::Redirect(Some(request.client)), ctx);
 }
@@ -134,7 +135,7 @@ impl Role<Member> for Objecter {
         self.open.retain(|_, open| open.until > now);
         match timer {
             Timer::Slow => {
-                // Who has not answered for 10 s may be no primary any more.
+                // An OSD that has not replied for 10 s may no longer be the primary.
                 let late =
                     |open: &Open| open.target.is_none() || now - open.sent >= self.plan.config.patience();
                 if self.maps.is_none() || self.open.values().any(late) {
@@ -151,7 +152,7 @@ impl Role<Member> for Objecter {
         }
     }
 
-    /// The connection to an OSD broke: it asks for a newer map, and connects again (`ms_initial_backoff`).
+    /// Asks for a newer map after losing the connection to an OSD, and reconnects after `ms_initial_backoff`.
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         if peer != self.plan.monitor && self.open.values().any(|open| open.target == Some(peer.0)) {
             self.subscribe(ctx);

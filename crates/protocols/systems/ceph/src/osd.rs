@@ -1,4 +1,5 @@
-//! An OSD: one disk and its process. Here is what it knows of the map, and who sees to which message.
+//! The object storage daemon (OSD), which manages one disk. This module holds its state and dispatches its
+//! messages and timers.
 
 use std::sync::Arc;
 
@@ -20,24 +21,25 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
-/// What follows when something is on disk. It concerns a group as it was since an epoch.
+/// The step to take when a disk write is durable. The first two fields are the PG and the first epoch of its
+/// interval.
 #[derive(Clone, Copy, Debug)]
 pub enum Then {
     /// Nothing.
     Nothing,
-    /// The primary's own copy has a write.
+    /// The primary has stored a client's write.
     Own(u32, u32, Version),
-    /// A replica has it.
+    /// A replica has stored a client's write.
     Copied(u32, u32, Version),
-    /// The primary's copy is as it was agreed on.
+    /// The primary has stored its activation.
     Led(u32, u32),
-    /// A replica's is.
+    /// A replica has stored its activation.
     Followed(u32, u32),
-    /// An object has come.
+    /// A replica has stored a pushed object.
     Pushed(u32, u32, u64),
-    /// An object has come that the primary lacked.
+    /// The primary has stored an object that it pulled.
     Pulled(u32, u32, u64),
-    /// All of the group has come.
+    /// A backfill target has stored the whole PG.
     Filled(u32, u32),
 }
 
@@ -48,35 +50,35 @@ pub struct Osd {
     pub(super) me: u32,
     /// The maps that it knows.
     pub maps: Maps,
-    /// Placement groups of which it has something, or is to have it.
+    /// The placement groups that it stores or is assigned to.
     pub groups: Map<u32, Pg>,
     pub(super) disk: Durable<Then, Write>,
-    /// It is not up on the map in this life: it serves nobody.
+    /// Whether this incarnation is waiting to be marked up. It serves no requests until then.
     pub booting: bool,
-    /// The others took it for dead while it was not.
+    /// Whether it was wrongly marked down.
     pub(super) doubted: bool,
     pub(super) beats: Map<u32, Beat>,
-    /// What belongs to maps that it does not know yet.
+    /// Messages that are waiting for a newer map.
     pub(super) early: Vec<(NodeId, Ceph)>,
-    /// The epoch that it last sent to each.
+    /// The latest epoch sent to each node.
     pub(super) told: Map<u32, u32>,
-    /// The epoch up to which it said that it may lead.
+    /// The highest `up_thru` that it has requested.
     pub(super) alive: u32,
-    /// When it last asked the monitors for something that has not come.
+    /// The time of its latest request to the monitors.
     pub(super) asked: Nanos,
     /// When it sent the boot message that is still unanswered.
     pub(super) boot_sent: Option<Nanos>,
     /// When it last sent a beacon.
     pub(super) beacon_sent: Nanos,
-    /// Since when it has waited for a sync without any sync finishing.
+    /// The time since which it has been waiting for a sync, with none completing.
     pub(super) syncing_since: Option<Nanos>,
-    /// Groups for which it leads a repair: those that run are first.
+    /// Local reservations: the PGs that it is repairing as primary, with the running ones first.
     pub(super) repairs: Vec<u32>,
-    /// Groups to which others want to copy something, and who leads that.
+    /// Remote reservations: the PG, its primary and whether the reservation is granted.
     pub(super) guests: Vec<(u32, u32, bool)>,
     /// Requests answered.
     pub served: u64,
-    /// Requests by an old map that were for somebody else.
+    /// The number of requests received for PGs that it is not the primary of.
     pub misrouted: u64,
     /// Writes that the latest event acknowledged.
     pub acknowledged: Vec<(u32, Version)>,
@@ -118,7 +120,7 @@ impl Osd {
         ctx.send(self.plan.monitor, Envelope::Server(what));
     }
 
-    /// Writes down all of a group, and goes on when that is on disk.
+    /// Writes a whole PG to disk, and continues with `then` once it is durable.
     pub(super) fn save(&mut self, id: u32, then: Then, ctx: &mut Ctx<'_, Member>) {
         if let Some(pg) = self.groups.get(&id) {
             self.disk.write(Write::Group(id, Arc::new(pg.held.clone())), ctx);
@@ -203,7 +205,7 @@ impl Osd {
         }
     }
 
-    /// From somebody who has to do with the same group, in the same interval.
+    /// Handles a message about a PG from another OSD in the same interval.
     fn peer(&mut self, from: u32, id: u32, what: Peer, ctx: &mut Ctx<'_, Member>) {
         match what {
             Peer::Query(history, since) => self.queried(from, id, history, since, ctx),
@@ -232,7 +234,7 @@ impl Osd {
         if self.disk.refused_writes() > 0 { Fullness::Full } else { full }
     }
 
-    /// Each second.
+    /// Runs the checks that are due every second: booting, failure reports, beacons, fullness and retries.
     fn tick(&mut self, ctx: &mut Ctx<'_, Member>) {
         let state = self.maps.last().osds[self.me as usize];
         let waited = ctx.elapsed().saturating_sub(self.asked) >= self.plan.config.patience();

@@ -1,4 +1,4 @@
-//! Settings, with Ceph's own defaults, and what is promised under them.
+//! The settings, with Ceph's defaults, and the guarantees that depend on them.
 
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
@@ -18,19 +18,19 @@ parameters! {
         size: u32 = count(3, 1, 10),
         /// osd_pool_default_min_size. With 0 it follows from the size ([`Config::required_copies`]).
         min_size: u32 = count(0, 0, 10),
-        /// The step `chooseleaf` of the pool's rule.
+        /// The failure domain: the `chooseleaf` step of the pool's CRUSH rule.
         apart: Apart = Apart::OPTION,
-        /// Where the topology has no zones.
+        /// The number of racks, if the topology has no zones.
         racks: u32 = count(3, 1, 10),
         per_host: u32 = count(2, 1, 20),
-        /// A disk's weight in CRUSH; set for single nodes.
+        /// An OSD's CRUSH weight, which can be set per node.
         weight: f64 = real(1.0, 0.0, 100.0),
-        /// Objects that are there from the start.
+        /// The number of objects stored before the run starts.
         objects: u32 = count(120, 0, 10_000),
         /// How many objects a disk of weight 1 holds.
         capacity: u32 = count(1_000, 1, 1_000_000),
         scale: u64 = count(1, 1, 10_000),
-        /// Whether the monitors mark an OSD out by itself: without, as with the flag `noout`.
+        /// Whether the monitors mark down OSDs out automatically. Turning it off is like setting `noout`.
         marks_out: bool = switch(true).in_group("repair"),
         /// osd_max_backfills.
         backfills: u32 = count(1, 1, 100).in_group("repair"),
@@ -38,7 +38,7 @@ parameters! {
         recovery: u32 = count(3, 1, 100).in_group("repair"),
         /// osd_max_pg_log_entries.
         log: u32 = count(10_000, 1, 100_000).in_group("repair"),
-        /// What it takes to read or write a whole object (ns).
+        /// The time to read or write a whole object (ns).
         copy: Nanos = duration(20 * MILLISECOND, 0, 10 * SECOND).in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
@@ -47,7 +47,7 @@ parameters! {
 }
 
 choices! {
-    /// What no two copies of an object share.
+    /// The failure domain, which no two replicas of an object share.
     pub enum Apart {
         /// A machine: osd_crush_chooseleaf_type.
         Host = "host",
@@ -59,15 +59,15 @@ choices! {
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Broken {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// The primary answers when it has a write itself.
+        /// The primary acknowledges a write without waiting for the replicas.
         Early = "early",
-        /// A new primary serves without asking anybody what there is.
+        /// A new primary skips peering.
         NoPeering = "no_peering",
-        /// An OSD serves whoever asks it by an old map.
+        /// A primary with a stale map keeps serving after its lease expires.
         OldMap = "old_map",
     }
 }
@@ -80,9 +80,9 @@ impl Config {
     }
 }
 
-/// The product's waiting times, divided by `scale`.
+/// Ceph's default intervals and timeouts, divided by `scale`.
 impl Config {
-    /// A waiting time (ns).
+    /// Divides a duration (ns) by `scale`.
     #[must_use]
     pub fn scaled(&self, span: Nanos) -> Nanos {
         (span / self.scale.max(1)).max(1)
@@ -119,7 +119,8 @@ impl Config {
     pub(super) fn slow_tick(&self) -> Nanos {
         self.scaled(5 * SECOND)
     }
-    /// mon_client_ping_interval, and objecter_timeout: what is not answered for so long is asked again.
+    /// `mon_client_ping_interval` and `objecter_timeout`: the time after which an unanswered request is
+    /// repeated.
     pub(super) fn patience(&self) -> Nanos {
         self.scaled(10 * SECOND)
     }
@@ -127,7 +128,7 @@ impl Config {
     pub(super) fn retry(&self) -> Nanos {
         self.scaled(30 * SECOND)
     }
-    /// What copies are kept apart by.
+    /// The CRUSH level of the failure domain.
     pub(super) fn level(&self) -> Level {
         match self.apart {
             Apart::Host => Level::Host,
@@ -137,7 +138,8 @@ impl Config {
     }
 }
 
-/// What Ceph promises: "strong consistency", from RADOS (Weil, Leung, Brandt and Maltzahn, PDSW 2007).
+/// Ceph's guarantees, based on the "strong consistency" of RADOS (Weil, Leung, Brandt and Maltzahn, PDSW
+/// 2007).
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let row = |id, aspect, assuming| Promise { id, aspect, promised: true, assuming, sentence: "" };

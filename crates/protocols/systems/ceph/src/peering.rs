@@ -1,5 +1,5 @@
-//! Peering (`PeeringState`): before a new primary serves a group it finds out what has been written, and sees to it that all who are
-//! to have that know.
+//! Peering (`PeeringState`). Before a primary serves a PG in a new interval, it finds the authoritative log
+//! and has every replica adopt it, so that no acknowledged write is lost.
 
 use std::sync::Arc;
 
@@ -17,11 +17,12 @@ use super::prior::best;
 use super::{Member, Osd, Timer};
 use netsplit_parts::host::Envelope;
 
-/// Who lacks more objects than this does not lead at once (`osd_force_auth_primary_missing_objects`).
+/// An OSD that is missing more objects than this does not become primary yet
+/// (`osd_force_auth_primary_missing_objects`).
 const MOST_MISSING: u64 = 100;
 
 impl Osd {
-    /// A group has other OSDs than before: a new interval begins.
+    /// Starts a new interval after a PG's up or acting set has changed.
     pub(super) fn begin(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let (me, log, now) = (self.me, self.plan.config.log, ctx.elapsed());
         let Some(pg) = self.groups.get_mut(&id) else { return };
@@ -56,7 +57,7 @@ impl Osd {
         }
     }
 
-    /// The mistake: it takes its own log for the one that counts.
+    /// The planted bug: skips peering and treats the primary's own log as authoritative.
     fn presume(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let Some(pg) = self.groups.get_mut(&id) else { return };
         let others = pg.acting[1..].to_vec();
@@ -67,7 +68,7 @@ impl Osd {
         self.activate(id, ctx);
     }
 
-    /// GetInfo.
+    /// GetInfo: queries the OSDs in the prior set.
     fn probe(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let prior = self.prior(id);
         let Some((held, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
@@ -88,7 +89,7 @@ impl Osd {
         }
     }
 
-    /// Somebody says what he has.
+    /// Handles another OSD's summary of its copy.
     pub(super) fn notified(&mut self, from: u32, id: u32, info: Info, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         let Some(pg) = self.groups.get_mut(&id) else { return };
@@ -106,7 +107,7 @@ impl Osd {
         lead.former = lead.former.max(now + info.readable);
         lead.infos.insert(from, info);
         lead.owes.remove(&from);
-        // Who knows of a later start knows that what was before does not matter.
+        // A later `last_epoch_started` makes earlier intervals irrelevant, so recompute the prior set.
         if held.history.learn(info.history) || lead.step == Step::Incomplete {
             self.probe(id, ctx);
         } else if lead.owes.is_empty() && lead.step == Step::Info {
@@ -114,7 +115,7 @@ impl Osd {
         }
     }
 
-    /// GetLog: it decides whose log counts and who should serve the group, and fetches that log (`choose_acting`).
+    /// GetLog: chooses the authoritative log and the acting set, and fetches that log (`choose_acting`).
     fn choose(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let (me, size, limit) = (self.me, self.plan.config.size as usize, self.plan.config.log);
         let Some(pg) = self.groups.get_mut(&id) else { return };
@@ -140,7 +141,7 @@ impl Osd {
         let mut wants = vec![first];
         wants.extend(up.iter().copied().filter(|osd| *osd != first && fits(*osd)));
         let fills: Vec<u32> = up.iter().copied().filter(|osd| *osd != first && !fits(*osd)).collect();
-        // While some do not have it all, others who do serve in their place: those who did before first.
+        // During backfill, OSDs with complete copies fill the acting set. Its current members are preferred.
         let mut others: Vec<u32> = all.iter().map(|(osd, _)| *osd).filter(|osd| fits(*osd)).collect();
         others.retain(|osd| !up.contains(osd) && !wants.contains(osd));
         small::sort_by_key(&mut others, |osd| u64::from(!acting.contains(osd)));
@@ -162,7 +163,7 @@ impl Osd {
         self.say(source, id, Peer::Query(history, Some(last)), ctx);
     }
 
-    /// The primary asks.
+    /// Answers the primary's query with this OSD's info or log.
     pub(super) fn queried(
         &mut self,
         from: u32,
@@ -186,7 +187,8 @@ impl Osd {
         self.say(from, id, answer, ctx);
     }
 
-    /// A log: the one that counts, what somebody else has, or what the primary decided.
+    /// Handles a log. A primary receives the authoritative log or a replica's log, and a replica receives the
+    /// log to adopt.
     pub(super) fn logged(&mut self, from: u32, id: u32, log: &Log, ctx: &mut Ctx<'_, Member>) {
         let Some(pg) = self.groups.get_mut(&id) else { return };
         let Some((held, lead)) = pg.leading() else { return self.follow(id, log.info, Some(log), ctx) };
@@ -212,7 +214,7 @@ impl Osd {
         }
     }
 
-    /// GetMissing: it asks those whose log differs from its own.
+    /// GetMissing: queries the replicas whose logs differ from the primary's or that are missing objects.
     fn compare(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let Some((held, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
         lead.step = Step::Missing;
@@ -236,7 +238,7 @@ impl Osd {
         }
     }
 
-    /// WaitUpThru: a later primary has to know that somebody may write in this interval.
+    /// WaitUpThru: waits until the map shows future primaries that this interval may have accepted writes.
     fn ready(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let told = self.maps.last().osds[self.me as usize].up_thru;
         let Some(pg) = self.groups.get_mut(&id) else { return };
@@ -248,7 +250,7 @@ impl Osd {
         }
     }
 
-    /// All who are to have the group get the log, and write it down.
+    /// Activating: sends the authoritative log to all replicas and backfill targets, which persist it.
     fn activate(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let (me, epoch, config) = (self.me, self.maps.epoch(), &self.plan.config);
         let (min_size, limit) = (config.required_copies() as usize, config.log);
@@ -280,13 +282,13 @@ impl Osd {
         self.save(id, Then::Led(id, since), ctx);
     }
 
-    /// A replica does as the primary says.
+    /// Adopts the primary's log and info on a replica.
     fn follow(&mut self, id: u32, info: Info, log: Option<&Log>, ctx: &mut Ctx<'_, Member>) {
         let readable = ctx.elapsed() + self.plan.config.lease();
         let Some(pg) = self.groups.get_mut(&id) else { return };
         let (since, held) = (pg.since, &mut pg.held);
         if let Part::Replica = pg.part {
-            // All of them are active, or have everything.
+            // Already a replica, so this only announces that the PG is active or clean.
             if held.history.learn(info.history) {
                 self.save(id, Then::Nothing, ctx);
             }
@@ -308,7 +310,7 @@ impl Osd {
         self.save(id, Then::Followed(id, since), ctx);
     }
 
-    /// From a replica: it has that on disk. From the primary: go on.
+    /// Handles `pg_info`: a replica's confirmation on the primary, or the primary's activation on a replica.
     pub(super) fn informed(&mut self, from: u32, id: u32, info: Info, ctx: &mut Ctx<'_, Member>) {
         if self.groups.get(&id).is_some_and(|pg| pg.lead().is_some()) {
             self.activated(from, id, ctx);
@@ -317,7 +319,7 @@ impl Osd {
         }
     }
 
-    /// One more has written down what was agreed on. Once all have, clients are served.
+    /// Records that an OSD has persisted its activation. Once all have, peering is complete.
     pub(super) fn activated(&mut self, from: u32, id: u32, ctx: &mut Ctx<'_, Member>) {
         let (min_size, limit, now) =
             (self.plan.config.required_copies() as usize, self.plan.config.log, ctx.elapsed());
@@ -348,7 +350,8 @@ impl Osd {
         self.restore(id, ctx);
     }
 
-    /// The map has changed, but not for these groups: what they wait for may have come, or be gone.
+    /// Rechecks peering after a map change, because an OSD that a PG is waiting for may have come up or gone
+    /// down.
     pub(super) fn look_again(&mut self, ctx: &mut Ctx<'_, Member>) {
         let ids: Vec<u32> =
             self.groups.iter().filter(|(_, pg)| pg.lead().is_some()).map(|(id, _)| *id).collect();
@@ -376,7 +379,7 @@ impl Osd {
         }
     }
 
-    /// The monitors have not answered: it asks again.
+    /// Repeats the requests that the monitors have not answered.
     pub(super) fn ask_again(&mut self, ctx: &mut Ctx<'_, Member>) {
         let mut asks: Vec<Ceph> = Vec::new();
         for (id, pg) in self.groups.iter() {

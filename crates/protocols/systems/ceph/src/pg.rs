@@ -1,45 +1,46 @@
-//! A placement group's copy on one OSD: its log, its objects, and what it lacks (`PGLog`, `pg_info_t`, `pg_missing_t`).
+//! One OSD's copy of a placement group: its log, objects and missing set (`PGLog`, `pg_info_t`,
+//! `pg_missing_t`).
 
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 
 use netsplit_parts::chunked::Chunked;
 
-/// The number of a write: the epoch in which it was made, and a count that goes on (`eversion_t`).
+/// The version of a write: an epoch and a sequence number (`eversion_t`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// The epoch of its primary.
+    /// The primary's map epoch at the time of the write.
     pub epoch: u32,
-    /// One more than that of the write before.
+    /// The sequence number within the PG, which continues across epochs.
     pub number: u64,
 }
 
 /// A write in the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// Its number.
+    /// The version of this write.
     pub at: Version,
-    /// That of the object before; zero where there was none.
+    /// The object's previous version, or zero if the write created it.
     pub before: Version,
     /// The object.
     pub key: u64,
-    /// What it holds now.
+    /// The value written.
     pub value: u64,
-    /// Who asked: the client, and its own number of the operation.
+    /// The request ID: the client and its operation number.
     pub by: (u32, u64),
 }
 
-/// What all OSDs of a group are to know.
+/// The PG's history, which its OSDs share with each other.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     /// The last epoch in which it became active (`last_epoch_started`).
     pub started: u32,
-    /// The last epoch in which all had everything (`last_epoch_clean`).
+    /// The last epoch in which the PG was clean (`last_epoch_clean`).
     pub clean: u32,
 }
 
 impl History {
-    /// Takes what is newer; whether there was anything.
+    /// Merges another history into this one, and returns whether anything changed.
     pub(super) fn learn(&mut self, other: Self) -> bool {
         let before = *self;
         self.started = self.started.max(other.started);
@@ -48,45 +49,45 @@ impl History {
     }
 }
 
-/// What an OSD says of its copy.
+/// An OSD's summary of its copy (`pg_info_t`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Info {
-    /// It has one.
+    /// Whether the OSD has a copy.
     pub exists: bool,
     /// Its newest write.
     pub last: Version,
-    /// The one before the first in its log.
+    /// The version just before its oldest log entry.
     pub tail: Version,
-    /// It is not waiting for a backfill.
+    /// Whether the copy needs no backfill.
     pub whole: bool,
-    /// How many objects it lacks.
+    /// The number of missing objects.
     pub lacks: u32,
-    /// The epoch in which this copy last was active.
+    /// The epoch in which this copy was last activated.
     pub started: u32,
-    /// What it knows of the group.
+    /// The PG's history, as far as this OSD knows it.
     pub history: History,
-    /// For how long reads may go on being answered by those of the interval before (ns).
+    /// The remaining time for which a lease from an earlier interval may be valid (ns).
     pub readable: Nanos,
 }
 
-/// The copy.
+/// The stored copy of a placement group.
 #[derive(Clone, Debug, Default)]
 pub struct Held {
-    /// There is one.
+    /// Whether the copy has been created.
     pub exists: bool,
-    /// The write before the first in the log.
+    /// The version just before the first log entry.
     pub base: Version,
-    /// All writes since. Observers want them all; the protocol uses the last ones (`tail`).
+    /// All writes since `base`. The checkers need all of them, but the protocol uses only those after `tail`.
     pub log: Chunked<Entry>,
-    /// Objects: which write made each, and what it holds.
+    /// Each object's version and value.
     pub objects: Map<u64, (Version, u64)>,
-    /// Objects of which the log knows a newer state than there is here.
+    /// The objects that need recovery, with the versions that the log requires.
     pub missing: Map<u64, Version>,
-    /// It is not waiting for a backfill.
+    /// Whether the copy needs no backfill.
     pub whole: bool,
-    /// The epoch in which this copy last was active.
+    /// The epoch in which this copy was last activated.
     pub started: u32,
-    /// What it knows of the group.
+    /// The PG's history, as far as this OSD knows it.
     pub history: History,
 }
 
@@ -97,7 +98,7 @@ impl Held {
         self.log.len().checked_sub(1).and_then(|at| self.log.get(at)).map_or(self.base, |entry| entry.at)
     }
 
-    /// The write before the first in a log of at most so many.
+    /// The version just before the oldest entry, if the log were trimmed to `limit` entries.
     #[must_use]
     pub fn tail(&self, limit: u32) -> Version {
         let before = self.log.len().checked_sub(limit as usize + 1);
@@ -136,7 +137,7 @@ impl Held {
         self.log.slice(self.place(version), self.log.len())
     }
 
-    /// Adds a write; the object itself only where the copy has it up to here.
+    /// Appends a write to the log, and also stores the object if `object` is set.
     pub fn record(&mut self, entry: Entry, object: bool) {
         self.log.push(entry);
         if object {
@@ -152,7 +153,8 @@ impl Held {
         }
     }
 
-    /// This is the object's right state, whatever it was taken for.
+    /// Records the version that an object should have. An object with another version becomes missing, or is
+    /// deleted if it should not exist.
     fn expect(&mut self, key: u64, version: Version) {
         if self.objects.get(&key).is_some_and(|(has, _)| *has == version) {
             self.missing.remove(&key);
@@ -164,8 +166,8 @@ impl Held {
         }
     }
 
-    /// Takes over an authoritative log: the newest write that both have, and what follows it. Writes of its own that nobody was
-    /// told of are undone (`merge_log`, `rewind_divergent_log`).
+    /// Adopts the authoritative log, given the last version in common and the entries after it. Divergent
+    /// local writes, which were never acknowledged, are rolled back (`merge_log`, `rewind_divergent_log`).
     pub fn merge(&mut self, common: Version, entries: &[Entry]) {
         let at = self.place(common);
         let divergent = self.log.slice(at, self.log.len());
@@ -175,7 +177,8 @@ impl Held {
         entries.iter().for_each(|entry| self.expect(entry.key, entry.at));
     }
 
-    /// What somebody else will lack who takes over this log, by the end of his own and what he lacks now (`proc_replica_log`).
+    /// Computes the objects that a replica will be missing once it adopts this log, from the end of its own
+    /// log and its current missing set (`proc_replica_log`).
     #[must_use]
     pub fn lacking(&self, last: Version, theirs: &[Entry], missing: &[(u64, Version)]) -> Map<u64, Version> {
         let mut lacks: Map<u64, Version> = missing.iter().copied().collect();
@@ -194,7 +197,7 @@ impl Held {
         lacks
     }
 
-    /// What it says of itself.
+    /// Summarizes this copy for peering.
     #[must_use]
     pub fn info(&self, limit: u32, readable: Nanos) -> Info {
         Info {

@@ -1,22 +1,23 @@
-//! Who may know of writes to a group, and whose log counts.
+//! The prior set (the OSDs that may have a PG's latest writes) and the choice of the authoritative log.
 
 use netsplit_sim::small::Set;
 
 use super::Osd;
 use super::pg::{History, Info};
 
-/// Who has to be asked (`PriorSet`).
+/// The OSDs that peering has to query (`PriorSet`).
 #[derive(Default)]
 pub struct Prior {
-    /// Those who are up.
+    /// The running OSDs to query.
     pub probe: Set<u32>,
-    /// Of some interval in which somebody may have written nobody is up.
+    /// Whether no OSD is up from some interval that may have accepted writes.
     pub blocked: bool,
-    /// Somebody of before is down, and may not know it.
+    /// Whether an OSD from such an interval is marked down but may still be running.
     pub unsure: bool,
 }
 
-/// The copy whose log counts: of those that were active last the one with the newest write (`find_best_info`).
+/// Chooses the authoritative copy: the one with the newest write among those activated last
+/// (`find_best_info`).
 pub(super) fn best(all: &[(u32, Info)], me: u32) -> Option<(u32, Info)> {
     let started = |info: &Info| info.history.started.max(if info.whole { info.started } else { 0 });
     let newest = all.iter().map(|(_, info)| started(info)).max()?;
@@ -28,7 +29,7 @@ pub(super) fn best(all: &[(u32, Info)], me: u32) -> Option<(u32, Info)> {
 }
 
 impl Osd {
-    /// Who may know of writes: those that have the group now, and those that had it since all had everything.
+    /// Builds the prior set from the current OSDs and the past intervals that may have accepted writes.
     pub(super) fn prior(&self, id: u32) -> Prior {
         let (map, mut prior) = (self.maps.last(), Prior::default());
         let Some(pg) = self.groups.get(&id) else { return prior };

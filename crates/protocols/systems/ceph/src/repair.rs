@@ -1,5 +1,5 @@
-//! Recovery and backfill: objects that some OSD lacks are copied, a few at a time. Recovery copies what a log names; backfill
-//! compares and copies a whole group.
+//! Recovery and backfill, which copy missing objects a few at a time. Recovery copies the objects that the
+//! log lists, and backfill compares and copies a whole PG.
 
 use netsplit_sim::node::Ctx;
 use netsplit_sim::small::{self, Map, Set};
@@ -30,7 +30,7 @@ fn next(held: &Held, lead: &Lead) -> Option<u64> {
 }
 
 impl Osd {
-    /// Sees to what is still to be done for a group that is served.
+    /// Queues a recovery or backfill if a peered PG needs one, and otherwise tries to mark it clean.
     pub(super) fn restore(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let Some((held, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
         if !lead.has_peered() || lead.repair.is_some() {
@@ -49,7 +49,7 @@ impl Osd {
         self.admit(ctx);
     }
 
-    /// Lets as many repairs begin as may run at the same time, and as many guests.
+    /// Grants local and remote reservations, up to `osd_max_backfills` of each.
     pub(super) fn admit(&mut self, ctx: &mut Ctx<'_, Member>) {
         let most = self.plan.config.backfills as usize;
         let mine: Vec<u32> = self.repairs.iter().take(most).copied().collect();
@@ -73,7 +73,7 @@ impl Osd {
         }
     }
 
-    /// Asks the next one for room, or begins.
+    /// Requests the next remote reservation, or starts copying once all are granted.
     fn reserve(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let Some((_, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
         let Some(repair) = &mut lead.repair else { return };
@@ -93,7 +93,7 @@ impl Osd {
         fills.into_iter().for_each(|osd| self.say(osd, id, Peer::Scan, ctx));
     }
 
-    /// New intervals begin for these groups: whatever was reserved for them is free again.
+    /// Cancels the reservations of PGs that are starting a new interval.
     pub(super) fn withdraw(&mut self, groups: &[u32]) {
         self.repairs.retain(|id| !groups.contains(id));
         self.guests.retain(|(id, ..)| !groups.contains(id));
@@ -132,7 +132,7 @@ impl Osd {
         }
     }
 
-    /// A repair is over: its room is free for the next one.
+    /// Releases a repair's local and remote reservations.
     fn release(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let Some((_, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
         let Some(repair) = lead.repair.take() else { return };
@@ -145,7 +145,7 @@ impl Osd {
         self.admit(ctx);
     }
 
-    /// Sends objects on their way, as many as may be at the same time.
+    /// Starts copying objects, up to `osd_recovery_max_active` at a time.
     fn pump(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let most = self.plan.config.recovery as usize;
         loop {
@@ -184,7 +184,8 @@ impl Osd {
         }
     }
 
-    /// Has an object copied: to itself first, where it lacks it. False where nobody has it.
+    /// Starts copying an object, pulling it first if the primary is missing it. Returns false if no OSD has
+    /// it.
     pub(super) fn fetch(&mut self, id: u32, key: u64, ctx: &mut Ctx<'_, Member>) -> bool {
         let me = self.me;
         let Some((held, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return false };
@@ -220,7 +221,7 @@ impl Osd {
         true
     }
 
-    /// An object has come to somebody, and is on disk.
+    /// Records that an OSD has a copied object on disk, and continues the repair.
     pub(super) fn copied(&mut self, from: u32, id: u32, key: u64, ctx: &mut Ctx<'_, Member>) {
         let Some((held, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
         let at = held.objects.get(&key).map_or(Version::default(), |(at, _)| *at);
@@ -246,7 +247,7 @@ impl Osd {
         running.into_iter().for_each(|id| self.pump(id, ctx));
     }
 
-    /// Everything else that is said about copying.
+    /// Handles the messages for recovery and backfill.
     pub(super) fn repair(&mut self, from: u32, id: u32, what: Peer, ctx: &mut Ctx<'_, Member>) {
         match what {
             Peer::RecoveryReserve(what) => return self.reserved(from, id, what, false, ctx),
@@ -318,7 +319,7 @@ impl Osd {
         }
     }
 
-    /// Nothing is left to be copied: those who are to have the group serve it, and the others may forget it.
+    /// Finishes a repair by removing `pg_temp`, or else by marking the PG clean and deleting stray copies.
     fn finish(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
         let (size, limit, epoch) = (self.plan.config.size as usize, self.plan.config.log, self.maps.epoch());
         let Some(pg) = self.groups.get_mut(&id) else { return };

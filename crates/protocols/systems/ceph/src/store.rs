@@ -1,4 +1,4 @@
-//! What is on an OSD's disk, and on the monitors'.
+//! The persistent state of an OSD or the monitors.
 
 use std::sync::Arc;
 
@@ -17,18 +17,18 @@ pub struct Disk {
     pub groups: Map<u32, Held>,
 }
 
-/// A change of it.
+/// A write to the disk.
 #[derive(Clone, Debug)]
 pub enum Write {
     /// Newer maps.
     Maps(Maps),
-    /// All of a group.
+    /// A whole placement group.
     Group(u32, Arc<Held>),
-    /// A write to an object; false where the object itself is not there yet.
+    /// A log entry for a PG. The flag says whether to store the object too.
     Entry(u32, Entry, bool),
     /// An object that was copied.
     Object(u32, u64, Version, u64),
-    /// A group is gone.
+    /// Deletes a placement group.
     Remove(u32),
 }
 

@@ -48,7 +48,8 @@ fn run_and_observe(
     (sim, observations)
 }
 
-/// Of each operation its key, whether it wrote, when it began, how long it took, and whether it was answered.
+/// Returns each operation's key, whether it is a write, its start time, its latency and whether it was
+/// answered.
 fn operations(seen: &[Observation]) -> Vec<(u64, bool, Nanos, Nanos, bool)> {
     let mut all = Vec::new();
     for Observation { time, node, what, .. } in seen {
@@ -66,7 +67,7 @@ fn operations(seen: &[Observation]) -> Vec<(u64, bool, Nanos, Nanos, bool)> {
     all
 }
 
-/// When somebody first said this, and all who did.
+/// The times of all notes with this ID.
 fn noted(seen: &[Observation], id: &str) -> Vec<Nanos> {
     let said = seen.iter().filter(|one| matches!(&one.what, ObservationKind::Note(text, _) if text.id == id));
     said.map(|one| one.time).collect()
@@ -79,7 +80,7 @@ fn breaches(seen: &[Observation]) -> Vec<&'static str> {
     seen.iter().filter_map(breach).collect()
 }
 
-/// What is measured, in whole numbers.
+/// The current value of a metric, as an integer.
 fn value(sim: &Cluster<Hosted<Member>>, id: &str) -> u64 {
     sim.overview().values.iter().find(|(known, _)| *known == id).expect("measured").1 as u64
 }
@@ -98,7 +99,8 @@ fn a_write_takes_the_clients_hop_and_the_slowest_copy() {
     for (key, wrote, _, took, ok) in operations(&seen) {
         let osds = plan.place(plan.group(key), &[ONE; 12]);
         let place = osds.iter().position(|osd| *osd == slow).map_or(2, |place| place.min(1));
-        // A slow primary is slow to its client and to the others, a slow copy only to its primary.
+        // A slow primary delays both the client's round trip and replication. A slow replica delays only
+        // replication.
         let more = [(2 * extra, 2 * extra), (0, 2 * extra), (0, 0)][place];
         let expected = 2 * TRIP + more.0 + if wrote { 2 * TRIP + more.1 + SYNC } else { 0 };
         assert_eq!((took, ok), (expected, true), "{key} on {osds:?}, written: {wrote}");
@@ -167,7 +169,8 @@ fn who_is_down_for_ten_minutes_is_out_and_its_data_are_copied() {
     }
 }
 
-/// n10 and n7 crash, n4 goes on with their object, and loses its disk before they are back: how many acknowledged writes are gone.
+/// n10 and n7 crash, and n4 keeps serving their object but loses its disk before they return. Counts the
+/// acknowledged writes that are lost.
 fn lost(min_size: i64) -> (usize, usize) {
     let setup = baseline()
         .params(&[("min_size", Value::Int(min_size))])
@@ -235,7 +238,7 @@ fn who_is_taken_out_serves_until_others_have_everything() {
 
 #[test]
 fn nothing_is_copied_to_a_disk_that_is_nearly_full() {
-    // Of 36 objects for which a disk has room it has 30 on average.
+    // Each disk holds 30 objects on average, out of a capacity of 36.
     let setup = baseline()
         .params(&[("scale", Value::Int(10)), ("capacity", Value::Int(36))])
         .workload(calm(1.0))
@@ -248,7 +251,7 @@ fn nothing_is_copied_to_a_disk_that_is_nearly_full() {
     let seen = engine::observations(&mut sim);
     let refused = noted(&seen, "ceph-too-full").len();
     println!("{refused} times a disk was too full; {} copies are misplaced", value(&sim, "misplaced"));
-    // Who had the groups before goes on serving them.
+    // The previous acting sets keep serving the PGs.
     assert!(refused > 0 && value(&sim, "misplaced") > 0);
     assert_eq!([value(&sim, "inactive"), value(&sim, "degraded")], [0; 2]);
 }
@@ -277,8 +280,9 @@ fn random_faults(seed: u64, nodes: u32) -> Vec<Fault> {
     storm.generate_bounded(seed, 0..nodes)
 }
 
-/// Crashes, cuts, pauses and slow disks with a hundredth of the waiting times: no invariant breaks, and in the end everything has
-/// all of its copies. How many operations were answered, and how many groups got new primaries.
+/// Runs random crashes, partitions, pauses and slow disks with timeouts divided by 100. Checks that no
+/// invariant is violated and that everything ends up fully replicated. Returns the numbers of answered
+/// operations and of PGs that got new primaries.
 fn storm(seed: u64, broken: &'static str) -> Result<(usize, usize), String> {
     let word = |what: u64| draw::keyed(draw::mix(seed), what);
     let workload = Workload { clients: 4, rate: 60.0, keys: 20, stop: 12 * SECOND, ..Workload::default() };
@@ -329,7 +333,7 @@ fn all_copies_are_back_after_a_storm() {
 
 #[test]
 fn clients_are_served_soon_after_a_storm() {
-    // With all waiting times as they are, and as many disks as there happen to be.
+    // Uses the real timeouts and a varying number of OSDs.
     let (mut all, mut late) = (0, 0);
     for seed in 0..24 {
         let mut setup =

@@ -1,4 +1,4 @@
-//! What nodes show of themselves, and where everything is.
+//! Node views, cluster metrics and object locations for display.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::small::Map;
@@ -19,22 +19,22 @@ use netsplit_parts::names;
 use netsplit_parts::placement::modulo_moved_fraction;
 
 measures! {
-    /// What is measured of all nodes.
+    /// Cluster-wide metrics.
     pub struct Measured {
-        /// Copies of objects that are nowhere.
+        /// Object replicas that are missing.
         degraded: gauge().in_chart("copies"),
-        /// Copies that are not where they should be.
+        /// Object replicas that are stored outside their up set.
         misplaced: gauge().in_chart("copies"),
-        /// Placement groups that serve nobody.
+        /// Placement groups that are not active.
         inactive: gauge(),
         /// How full the fullest disk is (%).
         fullest: gauge(),
-        /// Requests that were sent by an old map.
+        /// Requests that went to the wrong OSD because of a stale map.
         old_map: total(),
     }
 }
 
-/// The sentence on a disk that is so full.
+/// The message ID of the note for a fullness level.
 pub(super) fn fullness(full: Fullness) -> &'static str {
     match full {
         Fullness::Room => "ceph-full-room",
@@ -44,7 +44,7 @@ pub(super) fn fullness(full: Fullness) -> &'static str {
     }
 }
 
-/// A group's state, as `ceph pg stat` has it.
+/// A PG's state, in the format of `ceph pg stat`.
 fn state(pg: &Pg, lead: &Lead, size: usize) -> String {
     let base = match lead.step {
         Step::Active => "active",
@@ -155,7 +155,7 @@ pub(super) fn monitor(me: &Monitor, _: &NodeStatus, detail: Detail) -> NodeView 
     view
 }
 
-/// A bucket or disk, and what is in it.
+/// Appends the rows for a bucket or disk and everything below it.
 fn branch(me: &Monitor, map: &OsdMap, id: i32, depth: u8, tree: &mut Vec<TreeRow>) {
     let Some(bucket) = usize::try_from(-1 - id).ok().and_then(|at| me.plan.crush.buckets.get(at)) else {
         let state = map.osds[id as usize];
@@ -197,7 +197,7 @@ pub(super) fn objecter(me: &Objecter, detail: Detail, view: &mut NodeView) {
     }
 }
 
-/// Who runs, and the newest map.
+/// The running OSDs and the monitors' maps.
 struct There<'a> {
     osds: Vec<&'a Osd>,
     maps: &'a Maps,
@@ -211,13 +211,13 @@ fn there<'a>(nodes: &[(usize, &'a Member)], up: &[bool]) -> Option<There<'a>> {
 }
 
 impl There<'_> {
-    /// The one that leads a group, with its part: where several think so, the one of the latest interval.
+    /// A PG's primary and its state. If several OSDs claim the role, the latest interval wins.
     fn leader(&self, id: u32) -> Option<(&Osd, &Pg)> {
         let groups = self.osds.iter().filter_map(|osd| Some((*osd, osd.groups.get(&id)?)));
         groups.filter(|(_, pg)| pg.lead().is_some()).max_by_key(|(_, pg)| pg.since)
     }
 
-    /// Copies of a group's objects that are nowhere, and those that are not where they should be.
+    /// Counts a PG's degraded and misplaced object replicas.
     fn astray(&self, id: u32, size: usize) -> (usize, usize) {
         let copies = self.osds.iter().filter_map(|osd| Some((osd.me, &osd.groups.get(&id)?.held)));
         let copies: Vec<_> =
@@ -238,7 +238,8 @@ impl There<'_> {
     }
 }
 
-/// What had to move whenever an OSD was taken in or out. In theory it is the share of the data that this one has, or gets.
+/// The data moved by marking OSDs in or out. The theoretical minimum is the share that those OSDs gain or
+/// lose.
 fn moved(maps: &Maps, plan: &Plan) -> KeyMovement {
     let mut moved = KeyMovement { share: 0.0, theory: 0.0, modulo: 0.0 };
     for pair in maps.after(0).windows(2) {
@@ -318,7 +319,7 @@ impl Overview for Member {
         Some(KeyLocation { hash, at: None, owner, replicas, heir, way: vec![way] })
     }
 
-    /// The order of writes, by the logs of those who serve. Nothing while a group has nobody.
+    /// The order of writes in the primaries' logs. It is unknown while any PG is inactive.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let Some(there) = there(nodes, up) else { return StoredData::default() };
         let Some(first) = there.osds.first() else { return StoredData::default() };

@@ -1,4 +1,4 @@
-//! What must hold whatever fails, checked by an observer who sees every node.
+//! Invariants that must hold under any fault, checked with a global view of all nodes.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
@@ -12,17 +12,18 @@ use super::pg::Version;
 use super::{Member, named};
 use netsplit_parts::host::AsServer;
 
-/// Watches the nodes, event by event.
+/// Checks the invariants after each event, and reports each one at most once.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// Of each group the newest write that a client was told of, and the interval in which it was made.
+    /// Each PG's latest acknowledged write, and the first epoch of that write's interval.
     known: Map<u32, (Version, u32)>,
     told: [bool; 2],
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
-    /// - `all_copies`: when a client is told of a write, every OSD that serves the group has it, unless it has failed since.
-    /// - `whole_log`: who serves a group knows every write that a client was told of.
+    /// - `all_copies`: when a write is acknowledged, every OSD in the acting set has it, unless that OSD has
+    ///   failed since.
+    /// - `whole_log`: an active primary's log has every acknowledged write.
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let osd = |node: u32| nodes.get(node as usize)?.server()?.osd().filter(|_| up[node as usize]);
         let me = osd(who.0)?;
@@ -30,7 +31,7 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
             let pg = me.groups.get(id)?;
             let newest = self.known.get_or_insert_with(*id, || (*at, pg.since));
             *newest = (*newest).max((*at, pg.since));
-            // One that has started again, or is in a later interval, has said that it had it.
+            // Skip OSDs that have restarted or entered a later interval since they confirmed the write.
             let lacks = |other: &&u32| {
                 let theirs =
                     osd(**other).filter(|other| !other.booting).and_then(|other| other.groups.get(id));

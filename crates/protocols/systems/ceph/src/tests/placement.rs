@@ -4,13 +4,14 @@ use super::super::crush::ONE;
 use super::super::*;
 use super::{baseline, calm};
 
-/// Twelve disks, two on each host and four in each rack, as `crushtool --build` has them.
+/// Twelve disks, two per host and four per rack, as `crushtool --build` lays them out.
 fn twelve(weight: impl Fn(u32) -> u32) -> Crush {
     let disks: Vec<(u32, u32, u32)> = (0..12).map(|disk| (disk / 2, disk / 4, weight(disk))).collect();
     Crush::new(&disks)
 }
 
-/// What `crushtool --test --show-mappings` of Ceph 16.2.15 prints for three copies of the first sixteen numbers.
+/// The output of `crushtool --test --show-mappings` in Ceph 16.2.15, for three replicas of the first sixteen
+/// inputs.
 const BY_HOST: [[u32; 3]; 16] = [
     [0, 6, 3],
     [0, 5, 10],
@@ -47,7 +48,7 @@ const BY_RACK: [[u32; 3]; 16] = [
     [1, 9, 7],
     [4, 10, 1],
 ];
-/// The same by host with osd.3 out, and with osd.5 three times as heavy.
+/// The mappings by host with osd.3 out and, in the next table, with osd.5 at three times the weight.
 const WITHOUT_3: [[u32; 3]; 16] = [
     [0, 6, 11],
     [0, 5, 10],
@@ -96,7 +97,7 @@ fn crush_places_as_cephs_own_tool() {
     assert_eq!(all(&twelve(|disk| if disk == 5 { 3 * ONE } else { ONE }), Level::Host, &taken), HEAVY_5);
     taken[3] = 0;
     assert_eq!(all(&even, Level::Host, &taken), WITHOUT_3);
-    // The first 10,000 numbers, as one sum.
+    // A checksum over the first 10,000 inputs.
     let sum = |crush: &Crush, apart| {
         let disks = (0..10_000).flat_map(|x| crush.place(x, 3, apart, &[ONE; 12]));
         disks.fold(0_u32, |sum, disk| sum.wrapping_mul(31).wrapping_add(disk + 1))
@@ -129,7 +130,7 @@ fn names_fall_into_groups_as_in_ceph() {
 
 #[test]
 fn a_heavier_disk_takes_from_all_others_and_nothing_else_moves() {
-    // Each disk is a host in the same rack: one choice, for which the law is exact.
+    // With one disk per host and a single rack, CRUSH makes only one choice, so the distribution is exact.
     let flat = |weight: u32| {
         let disks: Vec<(u32, u32, u32)> =
             (0..12).map(|disk| (disk, 0, if disk == 5 { weight } else { ONE })).collect();
@@ -143,7 +144,7 @@ fn a_heavier_disk_takes_from_all_others_and_nothing_else_moves() {
         assert!(old == new || new == 5, "{x} moves from {old} to {new}");
         moved += u32::from(old != new);
     }
-    // From one part of twelve to three of fourteen.
+    // The disk's share grows from 1/12 to 3/14.
     let (share, theory) = (f64::from(moved) / f64::from(count), 3.0 / 14.0 - 1.0 / 12.0);
     println!("{share:.4} of the numbers move, in theory {theory:.4}");
     assert!((share - theory).abs() < 0.005);

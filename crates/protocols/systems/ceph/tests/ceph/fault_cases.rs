@@ -5,7 +5,7 @@ use netsplit_sim::time::SECOND;
 use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
 
-/// How often the log has a sentence with this text.
+/// Counts the event log entries that contain this text.
 fn logged(x: &Experiment, text: &str) -> usize {
     x.event_log().entries(0, usize::MAX).iter().filter(|entry| entry.sentence.contains(text)).count()
 }
@@ -52,7 +52,7 @@ fn a_min_size_that_crush_cannot_meet_gets_a_warning_and_serves_nothing() {
 
 #[test]
 fn osds_without_a_beacon_are_marked_down_after_900_s() {
-    // The survivors share a host, so their reports don't count. All times are a twentieth.
+    // The survivors share a host, so their reports don't count. All timeouts are divided by 20.
     let mut x = documents::open(&documents::load("ceph", "ceph-no-beacon"));
     documents::advance(&mut x, 44 * SECOND);
     assert_eq!((logged(&x, "no beacon"), results::successes_and_failures(&x, 10..44).0), (0, 0));
