@@ -1,14 +1,16 @@
-//! Leases: the leader alone counts their time, and lets one expire by a command in the log; and the compaction of history.
+//! Lease expiry and automatic compaction. Only the leader tracks lease time, and it expires a lease through
+//! the log.
 //!
-//! etcd's `server/lease/lessor.go`: the lessor of the leader is the primary one. It is promoted when the leader has
-//! applied the first entry of its term, and gives every lease its whole time to live again and an election timeout more,
-//! as it does not know what its predecessor told clients; no clocks need agree for that. Renewals do
-//! not go through the log. Twice a second it looks for leases that are over and proposes to revoke them, and after 3 s
-//! again where that has come to nothing. A lease that is over is not renewed any more: it may be on its way out.
+//! As in `server/lease/lessor.go`, the leader's lessor becomes the primary once the first entry of its term
+//! is applied. It does not know what its predecessor promised clients, so it resets every lease to its full
+//! TTL plus an election timeout. This needs no synchronized clocks. Renewals do not go through the log. Twice
+//! a second the leader proposes to revoke expired leases, and it retries after 3 s. An expired lease cannot
+//! be renewed, because its revocation may be in flight.
 //!
-//! A follower passes keep-alives on to the leader. A leader that was held up, and may not have heard of its successor yet,
-//! renews nothing before a round of heartbeats has confirmed it (`ensureLeadership` of `v3_server.go`, after issue 15247):
-//! the successor counts from earlier on. History is kept for `--auto-compaction-retention`, periodically, by the leader.
+//! Followers forward keep-alives to the leader. A leader that has stalled may have a successor whose lease
+//! timers are already running, so it confirms its leadership with a round of heartbeats before it renews
+//! anything (`ensureLeadership` in `v3_server.go`, after issue 15247). The leader also periodically compacts
+//! the history that is older than `--auto-compaction-retention`.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::small::Map;
@@ -21,38 +23,38 @@ use super::serve::Asking;
 use super::server::{Deed, EtcdCtx, Server, say};
 use super::store::Kind;
 
-/// After so long a revocation is proposed once more (`defaultExpiredleaseRetryInterval`).
+/// The interval after which a revocation is proposed again (`defaultExpiredleaseRetryInterval`).
 const AGAIN: Nanos = 3 * SECOND;
 
-/// A leader that has sent heartbeats within so many of their intervals takes itself for the leader (`isActive`).
+/// A leader counts as active if it has sent heartbeats within this many heartbeat intervals (`isActive`).
 const ACTIVE: Nanos = 3;
 
-/// A lease that a client keeps alive.
+/// A keep-alive request.
 #[derive(Clone, Copy, Debug)]
 pub struct Keep {
-    /// The client.
+    /// The client that sent it.
     pub client: NodeId,
-    /// The member that it asked.
+    /// The member that received it from the client.
     pub via: NodeId,
-    /// The lease.
+    /// The lease to renew.
     pub lease: u64,
 }
 
-/// What a leader knows of the leases' time.
+/// The leader's timers for leases and compaction.
 #[derive(Clone, Debug, Default)]
 pub struct Lessor {
-    /// The term in which it is the primary one.
+    /// The term in which this lessor is the primary, if it is.
     pub term: Option<u64>,
-    /// Until when leases last (ns of `elapsed`).
+    /// The expiry time of each lease (local elapsed time, ns).
     pub expiry: Map<u64, Nanos>,
     /// Leases whose revocation was proposed, and when.
     revoking: Map<u64, Nanos>,
-    /// When history is compacted next, and up to which revision.
+    /// The time and target revision of the next compaction.
     compaction: (Nanos, u64),
 }
 
 impl Server {
-    /// The first entry of its term is applied.
+    /// Makes this lessor the primary, once the first entry of the leader's term is applied.
     pub(super) fn promote(&mut self, ctx: &mut EtcdCtx<'_>) {
         let (now, extend) = (ctx.elapsed(), self.config.election);
         self.lessor.term = Some(self.replica.term);
@@ -66,7 +68,7 @@ impl Server {
         }
     }
 
-    /// It leads no more.
+    /// Stops tracking lease time after the member loses its leadership.
     pub(super) fn demote(&mut self) {
         self.lessor.term = None;
         if !matches!(self.config.broken, Broken::LocalExpiry | Broken::RevokesForwarded) {
@@ -82,7 +84,7 @@ impl Server {
         }
     }
 
-    /// A lease is no more.
+    /// Clears the timers of a revoked lease.
     pub(super) fn ended(&mut self, lease: u64, kind: Kind, ctx: &mut EtcdCtx<'_>) {
         let until = self.lessor.expiry.remove(&lease).unwrap_or(0);
         self.lessor.revoking.remove(&lease);
@@ -94,8 +96,7 @@ impl Server {
         }
     }
 
-    /// A client keeps a lease alive, through the member that it asked. A leader that has sent no heartbeats for a while
-    /// makes sure first that it still leads.
+    /// Handles a keep-alive. A leader that has not sent heartbeats recently confirms its leadership first.
     pub(super) fn keep_alive(&mut self, keep: Keep, ctx: &mut EtcdCtx<'_>) {
         if self.lessor.term.is_some() && !self.active(ctx) {
             self.confirm(Asking::Keep(keep), ctx);
@@ -104,12 +105,12 @@ impl Server {
         }
     }
 
-    /// Whether a leader has sent heartbeats so recently that it takes itself for the leader.
+    /// Whether the leader has sent heartbeats recently enough to assume that it is still the leader.
     fn active(&self, ctx: &EtcdCtx<'_>) -> bool {
         ctx.elapsed().saturating_sub(self.replica.beat_at) <= ACTIVE * self.config.heartbeat
     }
 
-    /// Renews a lease, and answers.
+    /// Renews a lease and sends the reply.
     pub(super) fn renew_for(&mut self, keep: Keep, ctx: &mut EtcdCtx<'_>) {
         let Some(ttl) = self.renew(keep.lease, ctx) else { return };
         if keep.via == self.replica.me() {
@@ -119,7 +120,8 @@ impl Server {
         }
     }
 
-    /// The time to live of a lease that is renewed, 0 where it is gone, where that can be said.
+    /// Renews a lease and returns its TTL, or 0 if it does not exist. Returns `None` if this lessor is not
+    /// the primary or the lease is awaiting revocation.
     fn renew(&mut self, lease: u64, ctx: &EtcdCtx<'_>) -> Option<Nanos> {
         self.lessor.term?;
         let Some(ttl) = self.store.leases.get(&lease) else { return Some(0) };
@@ -130,22 +132,22 @@ impl Server {
         })
     }
 
-    /// Looks for leases that are over.
+    /// Revokes expired leases.
     pub(super) fn look_at_leases(&mut self, ctx: &mut EtcdCtx<'_>) {
         let now = ctx.elapsed();
         let local = self.config.broken == Broken::LocalExpiry;
         let over = self.lessor.expiry.iter().filter(|(_, until)| **until <= now);
         let over: Vec<u64> = over.map(|(lease, _)| *lease).collect();
         if self.lessor.term.is_none() && !local {
-            // Its lessor has not heard yet that it leads no more: only in a member that is broken there is anything.
+            // A former leader still has expiry times only if a bug is planted.
             if let Some(leader) = self.leader() {
                 over.iter().for_each(|lease| say(leader, Etcd::Propose(self.own(Kind::Expire, *lease)), ctx));
                 self.lessor.expiry.clear();
             }
             return;
         }
-        // While it hands over, what it proposed would reach its successor, who counts anew; and so it might after it was held
-        // up (`revokeExpiredLeases` of `server.go`).
+        // During a leadership transfer or after a stall, a revocation could reach a successor that has reset
+        // the lease (`revokeExpiredLeases` in `server.go`).
         let held_up = !self.active(ctx) && self.config.broken != Broken::RevokesForwarded;
         if (self.leader() != Some(self.replica.me()) || held_up) && !local {
             return;
@@ -163,7 +165,7 @@ impl Server {
         }
     }
 
-    /// Drops the history that is older than the retention.
+    /// Proposes to compact the history that is older than the retention period.
     pub(super) fn look_at_history(&mut self, ctx: &mut EtcdCtx<'_>) {
         let (due, revision) = self.lessor.compaction;
         if self.lessor.term.is_none() || self.config.retention == 0 || ctx.elapsed() < due {

@@ -44,7 +44,7 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::raft::Members;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ETCD];
 
 /// etcd, with clients that watch and lock.
@@ -81,7 +81,7 @@ pub static ETCD: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
-/// The cluster itself, for tests that look into members.
+/// Builds the cluster with its concrete node type, so that tests can inspect the members.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
@@ -102,7 +102,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     for (role, prefix, count) in [(1, "w", all.watchers), (2, "p", all.contenders)] {
         for index in 0..count as usize {
             let mut meta = setup.meta(format!("{prefix}{}", index + 1), role);
-            // It closes the connection then.
+            // The client closes a connection that has been silent for this long.
             meta.patience = vec![(0, session::SILENCE)];
             let session = Session::new(index, role == 2, Arc::clone(&config));
             nodes.push((meta, Member::Session(Box::new(session))));

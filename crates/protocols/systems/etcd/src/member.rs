@@ -1,4 +1,4 @@
-//! The kinds of node beside the workload's clients, and what becomes of what reaches them.
+//! The node types other than workload clients, and the dispatch of their events.
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Action, NodeId, NodeStatus};
@@ -21,7 +21,7 @@ use netsplit_parts::raft::Disk;
 use netsplit_parts::roles;
 
 roles! {
-    /// A node that is no client of the workload.
+    /// A member, or a watch or lock client.
     pub enum Member(message: Envelope<Etcd>, timer: Timer, disk: Disk, watch: Watch) {
         /// A member of the cluster.
         server: Server(Server) boxed,
@@ -34,7 +34,8 @@ impl Role<Member> for Server {
     fn start(&mut self, disk: &Disk, ctx: &mut EtcdCtx<'_>) {
         self.begin();
         self.life = ctx.incarnation();
-        // The answer to a question of an earlier life is none to one of this life.
+        // Start a new number range, so that a ReadIndex reply from before the restart cannot match a new
+        // request.
         self.reads.number_from(u64::from(self.life) << 32);
         within(ctx, |ctx| self.replica.start(disk, ctx));
         if self.life > 0 {
@@ -58,7 +59,7 @@ impl Role<Member> for Server {
                 self.hand(Input::Message(from, message), ctx);
             }
             Envelope::Server(Etcd::Propose(command)) => {
-                // Raft drops what it knows nobody for.
+                // Drop the proposal if there is no leader to pass it to, as etcd's Raft does.
                 if self.leader().is_some_and(|leader| leader != from) {
                     self.propose(command, ctx);
                 }

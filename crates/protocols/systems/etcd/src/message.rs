@@ -1,4 +1,4 @@
-//! What members say to each other and to clients that watch or hold leases.
+//! Messages between members, and between members and the clients that watch keys or hold leases.
 
 use std::sync::Arc;
 
@@ -11,29 +11,29 @@ use super::store::{Done, Event, Kind};
 use netsplit_parts::messages;
 use netsplit_parts::raft::{Command, Entry, Payload, Raft};
 
-/// Between a client's watch or lease and a member.
+/// A message between a member and a watch or lock client.
 #[derive(Clone, Debug)]
 pub enum Talk {
-    /// To a member: a request with its number, what it is, and the lease that it speaks of.
+    /// A client's request: (request number, kind, lease id or the TTL to grant).
     Ask(u64, Kind, u64),
-    /// To the client: number, what came of it, the store's revision.
+    /// The reply to a request: (request number, result, store revision).
     Answer(u64, Done, u64),
-    /// To a member: a lease is kept alive.
+    /// A client's keep-alive for a lease.
     KeepAlive(u64),
-    /// To the client: it has its whole time to live again, which is so long (ns; 0: it is gone).
+    /// The reply to a keep-alive: (lease, TTL in ns). A TTL of 0 means that the lease no longer exists.
     Alive(u64, Nanos),
-    /// To a member: which watch of the client's, of which key (all without one), from which revision (0: from now on).
+    /// Creates a watch: (watch id, key or `None` for all keys, start revision or 0 for now).
     Watch(u32, Option<u64>, u64),
-    /// To a member: how far is this watch?
+    /// Requests a progress notification for a watch.
     Progress(u32),
-    /// To the client: of which watch; what follows after which revision, and up to which.
+    /// Events for a watch: (watch id, exclusive start revision, inclusive end revision, events).
     Events(u32, u64, u64, Arc<[Event]>),
-    /// To the client: its watch is cancelled, as history before this revision is gone.
+    /// Cancels a watch because of compaction: (watch id, compact revision).
     Compacted(u32, u64),
 }
 
 messages! {
-    /// How that looks.
+    /// The display categories of [`Talk`] messages.
     enum Look {
         Ask: Client Square "Lease or transaction",
         Answer: Client HollowSquare,
@@ -44,10 +44,10 @@ messages! {
 }
 
 impl Talk {
-    /// How each kind looks, in order.
+    /// The display style of each message kind.
     pub const KINDS: &'static [MessageKind] = Look::KINDS;
 
-    /// Its place in [`Self::KINDS`].
+    /// Returns the message's index in [`Self::KINDS`].
     #[must_use]
     pub fn place(&self) -> u8 {
         let look = match self {
@@ -80,19 +80,20 @@ impl Talk {
 }
 
 messages! {
-    /// What etcd's members and clients exchange beyond gets and puts.
+    /// All etcd messages other than the workload's requests and replies.
     pub enum Etcd {
-        /// The log's own messages.
+        /// A Raft message.
         Raft(Raft): [Raft],
-        /// A proposal, from a member to its leader (MsgProp).
+        /// A proposal that a follower forwards to its leader (MsgProp).
         Propose(Command): Append Hexagon "Forwarded proposal",
-        /// From a member to its leader: up to where must it have applied for its read of this number (MsgReadIndex)?
+        /// Asks the leader for a read index, with a request number (MsgReadIndex).
         ReadIndex(u64): VoteRequest Hexagon "ReadIndex request",
-        /// The answer: number, index (MsgReadIndexResp).
+        /// The leader's reply: (request number, read index) (MsgReadIndexResp).
         ReadIndexed(u64, u64): Vote Hexagon "ReadIndex",
-        /// From a member to its leader: this client keeps this lease alive; back with its time to live (0: it is gone).
+        /// A keep-alive forwarded to the leader: (client, lease, `None`). The reply carries the TTL, or 0 if
+        /// the lease no longer exists.
         Renew(NodeId, u64, Option<Nanos>): Gossip HollowSquare "Forwarded keep-alive",
-        /// Between a member and a client.
+        /// A message between a member and a watch or lock client.
         Talk(Talk): [Talk],
         /// A restarted member connects to a peer (false), and the peer accepts (true).
         Dial(bool): Gossip Hexagon "Peer connection",

@@ -1,4 +1,4 @@
-//! etcd's switches, and what is promised under them.
+//! etcd's parameters, and the guarantees that depend on them.
 
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
@@ -13,7 +13,8 @@ use netsplit_parts::raft::RaftConfig;
 use netsplit_parts::record::Setup;
 use netsplit_parts::{choices, parameters};
 
-/// The log is cut each time that so many entries more are applied (`memorySnapshotCount` of `server/etcdserver/server.go`).
+/// The number of applied entries between log compactions (`memorySnapshotCount` in
+/// `server/etcdserver/server.go`).
 const EVERY: u64 = 100;
 
 parameters! {
@@ -36,35 +37,35 @@ parameters! {
 }
 
 choices! {
-    /// Which reads clients ask for.
+    /// The consistency level of reads.
     pub enum Consistency {
-        /// The leader confirms by a round of heartbeats that it leads.
+        /// The leader confirms its leadership with a round of heartbeats.
         Linearizable = "linearizable",
-        /// Whoever is asked answers from its own state.
+        /// The member answers from its local state, which may be stale.
         Serializable = "serializable",
     }
 }
 
 choices! {
-    /// A deliberate mistake.
+    /// A planted bug.
     pub enum Broken {
         /// etcd as documented.
         Nothing = "none",
         /// Linearizable reads are answered without asking the leader.
         NoReadIndex = "no_read_index",
-        /// A watch that is resumed begins with what comes next.
+        /// A resumed watch skips the events that it missed.
         WatchForgets = "watch_forgets",
-        /// Every member decides by its own clock that a lease is over.
+        /// Each member expires leases by its own clock, bypassing the log.
         LocalExpiry = "local_expiry",
         /// Followers apply a transaction without its comparison.
         Unchecked = "cas_unchecked",
-        /// A leader that was deposed hands its revocations to the next one (etcd's issues 12528 and 15247).
+        /// A deposed leader forwards its revocations to the new leader (etcd issues 12528 and 15247).
         RevokesForwarded = "revokes_forwarded",
     }
 }
 
 impl Config {
-    /// What its log is told.
+    /// Builds the consensus module's configuration.
     pub(super) fn rules(&self) -> RaftConfig {
         RaftConfig {
             election_min: self.election,
@@ -78,12 +79,12 @@ impl Config {
             max_entries: 64,
             inflight: 512,
             batch: 0,
-            // `stepLeader` sends to all as soon as `maybeCommit` says so.
+            // `stepLeader` broadcasts the commit index as soon as `maybeCommit` advances it.
             announce: true,
             in_turn: true,
             compact: self.snapshot_count.min(EVERY),
             keep: self.snapshot_count / 2,
-            // It sends a snapshot as one stream (`snap.Message`).
+            // etcd sends a snapshot as one stream (`snap.Message`).
             chunk: u32::MAX,
             measure_from: 0,
             broken: raft::PlantedBug::Nothing,
@@ -95,13 +96,13 @@ impl Config {
         5 * SECOND + 2 * self.election
     }
 
-    /// The least time to live that is granted: one and a half election timeouts, in whole seconds.
+    /// The minimum lease TTL: 1.5 election timeouts, rounded up to whole seconds.
     pub(super) fn least_ttl(&self) -> Nanos {
         (self.election * 3 / 2).next_multiple_of(SECOND)
     }
 }
 
-/// A broken variant claims what the correct one does.
+/// Returns the guarantees. A planted bug does not change them.
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let linearizable = match Config::of(settings).reads {
         Consistency::Linearizable => LINEARIZABLE,

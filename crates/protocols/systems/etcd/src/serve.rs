@@ -1,14 +1,14 @@
 //! Reads and watches.
 //!
-//! A linearizable read ("etcd API guarantees") needs no entry of the log: the member that was asked learns from its leader
-//! up to which index everything is committed, and the leader confirms by a round of heartbeats that it still leads; once
-//! the member has applied that much, it answers from its own state (ReadIndex; `linearizableReadLoop` of
-//! `server/etcdserver/v3_server.go`: one question at a time, all reads that arrive meanwhile share the next). A
-//! serializable read is answered at once, and may be old.
+//! A linearizable read ("etcd API guarantees") uses ReadIndex instead of a log entry. The member asks the
+//! leader for its commit index, and the leader confirms its leadership with a round of heartbeats. Once the
+//! member has applied that index, it answers from its local state. Only one ReadIndex request is outstanding
+//! at a time, and reads that arrive meanwhile share the next one (`linearizableReadLoop` in
+//! `server/etcdserver/v3_server.go`). A serializable read is answered immediately and may be stale.
 //!
-//! A watch ("etcd API guarantees", Watch APIs) gets all events from a revision on, in order, none twice and none left
-//! out; it may be resumed at any member from the last revision seen. Where history is compacted beyond that it is
-//! cancelled, with the revision from which on there is history.
+//! A watch ("etcd API guarantees", Watch APIs) receives every event from its start revision, in order and
+//! exactly once. A client can resume it on any member from the last revision it saw. If that revision has
+//! been compacted, the watch is canceled and the client is told the compact revision.
 
 use std::sync::Arc;
 
@@ -25,38 +25,38 @@ use super::store::Event;
 use super::turns::Input;
 use netsplit_parts::client::{Answer, Request};
 
-/// What hangs on a leader's knowing that it leads.
+/// A request that is waiting for the leader to confirm its leadership.
 #[derive(Clone, Copy, Debug)]
 pub enum Asking {
-    /// A member's question, by its number.
+    /// A ReadIndex request: (member, request number).
     Index(NodeId, u64),
-    /// A lease that is to be kept alive.
+    /// A lease keep-alive.
     Keep(Keep),
 }
 
-/// Reads that wait.
+/// Pending linearizable reads.
 #[derive(Clone, Debug, Default)]
 pub struct Reads {
-    /// For the next question.
+    /// Reads that will share the next ReadIndex request, with their arrival times.
     queued: Vec<(Nanos, Request)>,
-    /// For the answer to the present one.
+    /// Reads covered by the outstanding ReadIndex request.
     asked: Vec<(Nanos, Request)>,
-    /// The present question's number, and its answer.
+    /// The outstanding request's number, and its read index once that is known.
     current: Option<(u64, Option<u64>)>,
     sent: Nanos,
     count: u64,
-    /// What the log is asked for, by its numbers.
+    /// On the leader, the request behind each pending leadership confirmation.
     whose: Map<u64, Asking>,
     numbers: u64,
 }
 
 impl Reads {
-    /// The number before the first one.
+    /// Sets the counter, so that the next request gets `number + 1`.
     pub(super) fn number_from(&mut self, number: u64) {
         self.count = number;
     }
 
-    /// The leader's answer to a question.
+    /// Records the leader's reply to a ReadIndex request.
     pub(super) fn indexed(&mut self, number: u64, index: u64) {
         if let Some((asked, answer @ None)) = &mut self.current
             && *asked == number
@@ -70,7 +70,7 @@ impl Reads {
         self.queued.iter().chain(&self.asked).map(|(since, _)| *since)
     }
 
-    /// Reads that wait.
+    /// Returns the number of pending reads.
     pub(super) fn len(&self) -> usize {
         self.queued.len() + self.asked.len()
     }
@@ -82,14 +82,14 @@ pub struct Watcher {
     client: NodeId,
     turn: u32,
     key: Option<u64>,
-    /// The first revision that has not been looked at for it.
+    /// The next revision to scan for this watch.
     next: u64,
-    /// Up to which revision its client was told everything.
+    /// The revision up to which the client has been sent every event.
     told: u64,
 }
 
 impl Server {
-    /// A client gets a key.
+    /// Handles a client's read.
     pub(super) fn get(&mut self, request: Request, ctx: &mut EtcdCtx<'_>) {
         if self.config.reads == Consistency::Serializable {
             self.answer(&request, ctx);
@@ -126,7 +126,7 @@ impl Server {
         self.hand(Input::Question, ctx);
     }
 
-    /// Asks the leader, if one is known.
+    /// Requests a read index from the leader, if one is known.
     pub(super) fn ask_index(&mut self, ctx: &mut EtcdCtx<'_>) {
         let number = self.reads.count;
         if self.leads() {
@@ -136,12 +136,13 @@ impl Server {
         }
     }
 
-    /// A leader finds out up to where everything is committed, and that it leads.
+    /// Queues a leadership confirmation for the Raft loop.
     pub(super) fn confirm(&mut self, asking: Asking, ctx: &mut EtcdCtx<'_>) {
         self.hand(Input::Confirm(asking), ctx);
     }
 
-    /// By a round of heartbeats; who leads no more says nothing, and is asked again elsewhere.
+    /// Starts the round of heartbeats that confirms leadership. A former leader drops the request, and its
+    /// sender retries.
     pub(super) fn ask_round(&mut self, asking: Asking, ctx: &mut EtcdCtx<'_>) {
         if !self.leads() {
             return;
@@ -152,7 +153,7 @@ impl Server {
         within(ctx, |ctx| self.replica.read(read, ctx));
     }
 
-    /// Answers the reads that may be answered now.
+    /// Handles completed leadership confirmations, and answers the reads whose read index has been applied.
     pub(super) fn settle_reads(&mut self, ctx: &mut EtcdCtx<'_>) {
         if !self.leads() {
             self.reads.whose.clear();
@@ -206,7 +207,7 @@ impl Server {
         }
     }
 
-    /// A client watches from a revision on, or from now on.
+    /// Creates a watch from revision `start`, or from now if `start` is 0.
     pub(super) fn watch(
         &mut self,
         client: NodeId,
@@ -224,7 +225,7 @@ impl Server {
         self.tell(self.watchers.len() - 1, true, ctx);
     }
 
-    /// Says how far a watch is, where the member is not cut off from its leader.
+    /// Sends a progress notification, unless this member knows no leader.
     pub(super) fn progress(&mut self, client: NodeId, turn: u32, ctx: &mut EtcdCtx<'_>) {
         let of = |watcher: &Watcher| watcher.client == client && watcher.turn == turn;
         if let (Some(at), Some(_)) = (self.watchers.iter().position(of), self.replica.leader) {
@@ -232,7 +233,7 @@ impl Server {
         }
     }
 
-    /// Tells every watcher what is new to it.
+    /// Sends new events to every watcher.
     pub(super) fn notify(&mut self, ctx: &mut EtcdCtx<'_>) {
         if self.notified == self.store.revision {
             return;

@@ -1,12 +1,14 @@
-//! A member: the replicated log, the store on it, and who waits for an answer. Any member takes any request: what
-//! changes the store goes to the leader, who proposes it; whoever took the request answers once it has applied it.
+//! An etcd member: the replicated log, the store on top of it, and pending requests. Any member accepts any
+//! request. It forwards writes to the leader, and replies once it has applied them itself.
 //!
-//! Nobody remembers which requests were done, so a client does not send a change again whose outcome it does not know,
-//! as etcd's client library does not ("etcd3 client design", Client Requirements; its retry policy "non-repeatable"). A
-//! member that knows no leader holds proposals back. A request that is not applied within the request timeout (5 s plus two
-//! election timeouts) fails with "request timed out" (`processInternalRaftRequestOnce` in `server/etcdserver/v3_server.go`).
+//! etcd does not deduplicate requests, so its client library never resends a write whose outcome is unknown
+//! ("etcd3 client design", Client Requirements; the "non-repeatable" retry policy). A member that knows no
+//! leader holds proposals back. A request that is not applied within the request timeout (5 s plus two
+//! election timeouts) fails with "request timed out" (`processInternalRaftRequestOnce` in
+//! `server/etcdserver/v3_server.go`).
 //!
-//! A failed write to the log is fatal (`raftNode.start` in `server/etcdserver/raft.go`), so a member exits on a full disk.
+//! A failed write to the log is fatal (`raftNode.start` in `server/etcdserver/raft.go`), so a member exits on
+//! a full disk.
 
 use std::sync::Arc;
 
@@ -29,21 +31,21 @@ use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::raft::{self, Command, Members, Payload, RaftCtx, Replica, Role, Write};
 
-/// How often a member looks at leases, at reads without an answer and at the time (etcd's lessor: 500 ms; its
-/// `readIndexRetryTime`: 500 ms).
+/// How often a member checks leases, unanswered reads and timeouts. etcd's lessor interval and
+/// `readIndexRetryTime` are both 500 ms.
 pub(super) const TICK: Nanos = 500 * MILLISECOND;
 
 /// `RestartSec` in etcd's `contrib/systemd/etcd.service`.
 const RESTART_DELAY: Nanos = 10 * SECOND;
 
-/// Timers of all nodes.
+/// The timers of members and of watch and lock clients.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// The log's.
+    /// A Raft timer.
     Raft(raft::Timer),
-    /// A member looks around.
+    /// A member's periodic housekeeping.
     Tick,
-    /// A watching or locking client's.
+    /// A timer of a watch or lock client.
     Session(session::Timer),
     /// A request reaches the request timeout.
     RequestTimeout,
@@ -51,16 +53,16 @@ pub enum Timer {
     CheckPeers,
 }
 
-/// What a member did in the present event, as far as invariants speak of it.
+/// Something that a member did during the current event, recorded for the invariant checker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deed {
-    /// A read that is to be linearizable arrived: (client, number).
+    /// A linearizable read arrived: (client, number).
     Asked(NodeId, u64),
-    /// It was answered from this revision.
+    /// A linearizable read was answered: (client, number, revision).
     Answered(NodeId, u64, u64),
-    /// A change was acknowledged, with this revision.
+    /// A write was acknowledged at this revision.
     Acknowledged(u64),
-    /// A lease was revoked as expired that had time left by the clock of this leader.
+    /// This lease was revoked as expired, although it was still valid on this leader's clock.
     Early(u64),
 }
 
@@ -70,20 +72,20 @@ pub(super) enum Asker {
     Session(NodeId, u64),
 }
 
-/// The context of all nodes.
+/// The simulation context of members and of watch and lock clients.
 pub type EtcdCtx<'a> = Context<'a, Envelope<Etcd>, Timer, Write>;
 
-/// A member.
+/// A member of the cluster.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) config: Arc<Config>,
-    /// The log.
+    /// The consensus module and its log.
     pub replica: Replica,
     /// The state machine.
     pub store: Store,
-    /// Index of the last entry in it.
+    /// The index of the last entry applied to the store.
     pub applied: u64,
-    /// Who waits for a command, by its number, and since when.
+    /// Pending requests by id, with their arrival time and sender.
     pub(super) waiting: Map<u64, (Nanos, Asker)>,
     held: Vec<Command>,
     requests: u64,
@@ -91,21 +93,21 @@ pub struct Server {
     pub(super) turns: Turns,
     pub(super) reads: Reads,
     pub(super) watchers: Vec<Watcher>,
-    /// Up to which revision watchers were looked after.
+    /// The revision up to which watchers have been notified.
     pub(super) notified: u64,
-    /// The leases' clocks.
+    /// The expiry times of the leases.
     pub lessor: Lessor,
-    /// Counts its events.
+    /// The number of events handled.
     pub events: u64,
-    /// Which life it is in.
+    /// The member's incarnation number.
     pub life: u32,
-    /// What it did in the present event.
+    /// What the member did during the current event.
     pub deeds: Vec<Deed>,
-    /// Changes that it applied in the present event.
+    /// The changes applied during the current event.
     pub fresh: Vec<Event>,
 }
 
-/// Lets the log act in its own context.
+/// Runs `run` in a context that wraps the consensus module's messages and timers.
 pub(super) fn within<R>(ctx: &mut EtcdCtx<'_>, run: impl FnOnce(&mut RaftCtx<'_>) -> R) -> R {
     ctx.scoped(0, &|message| Envelope::Server(Etcd::Raft(message)), &Timer::Raft, &|write| write, run)
 }
@@ -120,7 +122,7 @@ pub(super) fn reply(request: &Request, answer: Answer, ctx: &mut EtcdCtx<'_>) {
 }
 
 impl Server {
-    /// A member that knows the first configuration.
+    /// Creates a member with the initial cluster configuration.
     #[must_use]
     pub fn new(me: NodeId, config: Arc<Config>, initial: Members) -> Self {
         Self {
@@ -144,7 +146,7 @@ impl Server {
         }
     }
 
-    /// Whom proposals go to; nobody while a leader hands over.
+    /// Returns the leader to send proposals to. There is none during a leadership transfer.
     pub(super) fn leader(&self) -> Option<NodeId> {
         self.replica.leader.filter(|_| self.replica.transfer_target().is_none())
     }
@@ -153,7 +155,7 @@ impl Server {
         self.replica.role == Role::Leader
     }
 
-    /// A command of a member's own, for which nobody waits.
+    /// Builds an internal command that no client is waiting for.
     pub(super) fn own(&self, kind: Kind, key: u64) -> Command {
         let operation = Operation { number: 0, function: Function::Write, key, value: 0, expected: 0 };
         Command { client: self.replica.me(), operation, tag: kind as u64 }
@@ -163,7 +165,7 @@ impl Server {
         self.hand(Input::Propose(command), ctx);
     }
 
-    /// Proposes a command, or hands it to the leader, or keeps it until there is one.
+    /// Proposes a command, forwards it to the leader, or holds it until there is a leader.
     pub(super) fn step(&mut self, command: Command, ctx: &mut EtcdCtx<'_>) {
         match self.leader() {
             Some(leader) if leader == self.replica.me() => {
@@ -236,7 +238,7 @@ impl Server {
         self.replica.begin_event();
     }
 
-    /// Applies what is committed, and answers who waited for it.
+    /// Applies committed entries and answers the clients waiting for them.
     pub(super) fn settle(&mut self, ctx: &mut EtcdCtx<'_>) {
         let leads = self.leads().then_some(self.replica.term);
         if self.lessor.term.is_some() && self.lessor.term != leads {

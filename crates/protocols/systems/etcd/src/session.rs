@@ -1,18 +1,18 @@
-//! A client that watches, and one that holds a lock by a lease and a transaction.
+//! Clients that watch keys or contend for a lock.
 //!
-//! etcd's documentation, "etcd API" (Watch API, Lease API), and "Why etcd", "Notes on the usage of lock and lease". The lock
-//! is that of `client/v3/concurrency/mutex.go`: each client puts a key of its own with its lease, and whose key was created
-//! first holds the lock. Everybody else watches the key just before its own until it is deleted, by its owner or with its
-//! lease, so that nobody else wakes up; then it asks which one is before it now. (The library asks that by a get of its own
-//! after the transaction, whose answer says it here.)
+//! They follow "etcd API" (Watch API, Lease API) and "Notes on the usage of lock and lease" in "Why etcd".
+//! The lock is the one in `client/v3/concurrency/mutex.go`. Each client creates its own key with its lease,
+//! and the oldest key holds the lock. Every other client watches only the preceding key, so a deletion wakes
+//! just one client, which then looks up its new predecessor. The library does that with a separate get; here
+//! the transaction returns it.
 //!
-//! The lease is kept alive as `client/v3/lease.go` does it: twice a second the client looks whether a third of the time to live
-//! has passed since the last answer, and if so asks, again and again until it is answered. It takes the lease for lost once
-//! all of that time has passed. A holder that pauses cannot know better. Who gives the lock back does not rely on it from then
-//! on.
+//! Keep-alives follow `client/v3/lease.go`. Twice a second the client sends one if a third of the TTL has
+//! passed since the last reply. It considers the lease lost after a full TTL without a reply, which a paused
+//! holder cannot notice. A client stops relying on the lock as soon as it starts to release it.
 //!
-//! Like the library with `WithRequireLeader` it leaves a member that knows no leader, and goes on at the next one: a watch
-//! from the revision after the last that it has seen. Where history is gone it begins anew from what there is.
+//! Like the library with `WithRequireLeader`, a client leaves a member that knows no leader. It resumes its
+//! watch on the next member, after the last revision it saw. If that has been compacted, it restarts from the
+//! compact revision.
 
 use std::sync::Arc;
 
@@ -26,118 +26,119 @@ use super::server::{EtcdCtx, Timer as Any, say};
 use super::store::{Done, Event, Kind, LOCK};
 use netsplit_parts::client::lock::{Lock, LockState};
 
-/// How often it asks whether the member is there, and after how long it tries another one.
+/// The interval between progress requests. After `SILENCE` without a reply, the client tries another member.
 const PING: Nanos = SECOND;
 pub(super) const SILENCE: Nanos = 3 * SECOND;
-/// Before it connects to another member.
+/// The delay before connecting to another member.
 const PAUSE: Nanos = 200 * MILLISECOND;
-/// How often it looks whether a lease is to be kept alive (`retryConnWait`).
+/// How often the client checks whether a keep-alive is due (`retryConnWait`).
 const KEEP: Nanos = 500 * MILLISECOND;
 
-/// Settings that all of them share.
+/// Settings shared by all watch and lock clients.
 #[derive(Clone, Debug)]
 pub struct Config {
     /// The members.
     pub servers: Vec<NodeId>,
-    /// Time to live of a lease, as asked for (ns).
+    /// The lease TTL to request (ns).
     pub ttl: Nanos,
-    /// The lock is held for so long (ns); 0: until the lease is lost.
+    /// How long to hold the lock (ns), or 0 to hold it until the lease is lost.
     pub hold: Nanos,
 }
 
-/// Its timers.
+/// A client's timers.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// Is the member there?
+    /// Checks that the member is still responding.
     Ping,
-    /// Connect to the next member, in this turn.
+    /// Connects to the next member, unless this connection attempt has been superseded.
     Connect(u32),
-    /// Is this lease to be kept alive?
+    /// Checks whether this lease needs a keep-alive.
     KeepAlive(u64),
-    /// By now this lease is lost unless it was renewed.
+    /// Gives up this lease unless it has been renewed.
     Deadline(u64),
-    /// The lock was held, or not wanted, for long enough since the how many-th change of that.
+    /// Ends a period of holding the lock or resting. The counter identifies stale timers.
     Hold(u64),
 }
 
-/// How far a lock's client has come.
+/// A client's state in the lock protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// It only watches.
+    /// Only watching, and not contending for the lock.
     Watching,
-    /// Wants a lease.
+    /// Requesting a lease.
     Granting,
-    /// Tries to put the key.
+    /// Creating its key and looking up its predecessor.
     Acquiring,
-    /// Waits until the key before its own is deleted.
+    /// Waiting for the preceding key to be deleted.
     Waiting,
-    /// Holds the lock.
+    /// Holding the lock.
     Holding,
-    /// Deletes the key.
+    /// Deleting its key.
     Releasing,
-    /// Does not want the lock for a while.
+    /// Pausing before it contends again.
     Resting,
 }
 
-/// What its watch was told last: for the invariants.
+/// The last batch of events that a watch received, recorded for the invariant checker.
 #[derive(Clone, Debug)]
 pub struct Told {
-    /// Which one, in all lives.
+    /// The batch's number, which is unique across incarnations.
     pub number: u64,
-    /// It begins anew here.
+    /// Whether this is the first batch of a new watch.
     pub first: bool,
-    /// What follows after this revision …
+    /// The exclusive start revision.
     pub after: u64,
-    /// … up to this one …
+    /// The inclusive end revision.
     pub until: u64,
-    /// … is this.
+    /// The events in that range.
     pub events: Arc<[Event]>,
 }
 
-/// The client.
+/// A client that watches all keys or contends for the lock.
 #[derive(Clone, Debug)]
 pub struct Session {
     pub(super) config: Arc<Config>,
-    /// What it watches: everything without a key; who wants the lock, the key that it waits for, and without one [`LOCK`], which is nobody's.
+    /// The watched key, or `None` for all keys. A contender watches its predecessor's key, or the unused key
+    /// [`LOCK`] if it has no predecessor.
     pub key: Option<u64>,
     at: usize,
     turn: u32,
-    /// The last revision that it has seen everything of.
+    /// The revision up to which the client has seen every event.
     pub revision: u64,
     heard: Nanos,
     begins: bool,
     number: u64,
     asked: Option<(u64, Kind, Nanos)>,
-    /// How far it has come.
+    /// The client's state in the lock protocol.
     pub step: Step,
-    /// Its lease; 0 for none.
+    /// The client's lease, or 0 for none.
     pub lease: u64,
-    /// Its time to live, as granted (ns).
+    /// The lease's TTL, as granted (ns).
     pub(super) ttl: Nanos,
-    /// Until when it believes to have it (ns of `elapsed`).
+    /// When the client expects its lease to expire (local elapsed time, ns).
     pub deadline: Nanos,
-    /// From when on it is to be kept alive (ns of `elapsed`).
+    /// When the next keep-alive is due (local elapsed time, ns).
     renew: Nanos,
-    /// It believes that it holds the lock.
+    /// Whether the client believes that it holds the lock.
     pub holds: bool,
-    /// The lock as the history has it.
+    /// The lock state that is recorded in the operation history.
     lock: Lock,
     changes: u64,
     tells: u64,
-    /// Events told.
+    /// The number of watch events received.
     pub events: u64,
-    /// How often history was gone.
+    /// How many times a watch was canceled by compaction.
     pub compacted: u64,
-    /// How often it held the lock.
+    /// How many times the client acquired the lock.
     pub held: u64,
-    /// Leases lost.
+    /// The number of leases lost.
     pub lost: u64,
-    /// What it was told in the present event.
+    /// The batch received during the current event, if any.
     pub told: Option<Told>,
 }
 
 impl Session {
-    /// The one with this index: it contends for the lock, or watches everything.
+    /// Creates a lock contender if `lock` is true, and otherwise a watcher of all keys.
     #[must_use]
     pub fn new(index: usize, lock: bool, config: Arc<Config>) -> Self {
         Self {
@@ -167,13 +168,13 @@ impl Session {
         }
     }
 
-    /// The member that it is connected to, or tries.
+    /// Returns the member that the client is connected or connecting to.
     #[must_use]
     pub fn server(&self) -> NodeId {
         self.config.servers[self.at]
     }
 
-    /// Says what has become of the lock, after each thing that happened.
+    /// Records the current lock state in the operation history. Called after every event.
     pub(super) fn tell(&mut self, ctx: &mut EtcdCtx<'_>) {
         let hold = match self.step {
             Step::Watching | Step::Resting => LockState::Free,
@@ -189,7 +190,7 @@ impl Session {
     }
 
     pub(super) fn start(&mut self, ctx: &mut EtcdCtx<'_>) {
-        // Numbers of different lives differ.
+        // Include the incarnation, so that numbers stay unique across restarts.
         self.number = u64::from(ctx.incarnation() & 63) << 24;
         self.turn = (ctx.incarnation() & 63) << 24;
         self.tells = u64::from(ctx.incarnation()) << 32;
@@ -197,7 +198,7 @@ impl Session {
         ctx.set_timer(PING, Any::Session(Timer::Ping));
     }
 
-    /// Watches on, and asks again what was not answered.
+    /// Resumes the watch and repeats any unanswered request.
     fn connect(&mut self, ctx: &mut EtcdCtx<'_>) {
         self.turn += 1;
         self.heard = ctx.elapsed();
@@ -212,7 +213,7 @@ impl Session {
         self.keep_alive(ctx);
     }
 
-    /// Watches another key from a revision on.
+    /// Switches the watch to `key`, starting after `revision`.
     fn follow(&mut self, key: Option<u64>, revision: u64, ctx: &mut EtcdCtx<'_>) {
         (self.key, self.revision, self.begins) = (key, revision, true);
         self.turn += 1;
@@ -239,7 +240,7 @@ impl Session {
         self.ask(Kind::Acquire, ctx);
     }
 
-    /// The lock is held for a while, or left to others.
+    /// Starts a period of holding the lock or resting.
     fn hold(&mut self, step: Step, ctx: &mut EtcdCtx<'_>) {
         self.step = step;
         self.holds = step == Step::Holding;
@@ -255,14 +256,14 @@ impl Session {
         ctx.set_timer(ttl, Any::Session(Timer::Deadline(self.lease)));
     }
 
-    /// Asks for the lease's whole time again, if it is time for that.
+    /// Sends a keep-alive if one is due.
     fn keep_alive(&self, ctx: &mut EtcdCtx<'_>) {
         if self.lease > 0 && ctx.elapsed() >= self.renew {
             self.say(Talk::KeepAlive(self.lease), ctx);
         }
     }
 
-    /// Its lease is gone, as far as it knows, and the lock with it.
+    /// Treats the lease and the lock as lost, and requests a new lease.
     fn lose(&mut self, ctx: &mut EtcdCtx<'_>) {
         let (lease, held) = (self.lease, self.holds);
         ctx.notable(|| Text::new(if held { "etcd-loses" } else { "etcd-lease-lost" }).with("lease", lease));
@@ -335,7 +336,7 @@ impl Session {
                 let seen = self.revision;
                 ctx.notable(|| Text::new("etcd-compacted").with("seen", seen).with("revision", revision));
                 self.follow(self.key, revision - 1, ctx);
-                // It may have missed that the key was deleted.
+                // The compacted history may have included the deletion of the preceding key.
                 if self.step == Step::Waiting {
                     self.acquire(ctx);
                 }
@@ -347,7 +348,7 @@ impl Session {
     fn events_came(&mut self, after: u64, until: u64, events: Arc<[Event]>, ctx: &mut EtcdCtx<'_>) {
         let first = std::mem::take(&mut self.begins);
         if !first && after != self.revision {
-            // Something between was lost on the way: once more from there.
+            // A batch was lost, so resume from the last revision seen.
             self.connect(ctx);
             return;
         }
@@ -367,19 +368,19 @@ impl Session {
             (Kind::Grant, Step::Granting) => {
                 self.lease = done.found.unwrap_or(0);
                 self.renewed(done.ttl, ctx);
-                // Its first keep-alive is sent at once.
+                // Send the first keep-alive immediately.
                 self.renew = 0;
                 self.timer(Timer::KeepAlive(self.lease), ctx);
                 self.acquire(ctx);
             }
-            // Its lease is not there.
+            // The lease no longer exists.
             (Kind::Acquire, Step::Acquiring) if !done.ok => self.lose(ctx),
             (Kind::Acquire, Step::Acquiring) if done.found.is_none() => {
                 self.held += 1;
                 ctx.notable(|| Text::new("etcd-holds").with("revision", revision));
                 self.hold(Step::Holding, ctx);
                 if self.key != Some(LOCK) {
-                    // It waits for nobody any more.
+                    // Stop watching the former predecessor.
                     self.follow(Some(LOCK), revision, ctx);
                 }
             }

@@ -1,9 +1,9 @@
 //! The replicated state: keys with their revisions, the history since the last compaction, and the leases.
 //!
-//! etcd's documentation, "etcd API" (Key-Value API, Transaction, Lease API) and "Data model": one counter for the whole
-//! store, which rises with each change; an empty store is at revision 1; a key has the revision of its creation, that of
-//! its last change and a version, which counts from 1 and begins anew after a deletion; all events of one transaction
-//! have one revision. Which requests were done nobody remembers.
+//! It follows "etcd API" (Key-Value API, Transaction, Lease API) and "Data model" in etcd's documentation.
+//! The store has one revision counter, which starts at 1 and increases with each change. A key has a create
+//! revision, a mod revision and a version, which starts at 1 and resets after a deletion. All events of a
+//! transaction share one revision. Requests are not deduplicated.
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::Function;
@@ -13,49 +13,50 @@ use netsplit_sim::time::Nanos;
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::raft::Command;
 
-/// The lock's keys, `lock/` and a lease each, are this number with the lease's: above the workload's keys, below all names.
+/// The `lock/` prefix. A lock key is this bit combined with a lease id, which puts it above the workload's
+/// keys and below all named keys.
 pub const LOCK: u64 = 1 << 51;
 
-/// Whether a key is one of the lock's.
+/// Whether `key` has the `lock/` prefix.
 #[must_use]
 pub const fn locks(key: u64) -> bool {
     key >> 51 == 1
 }
 
-/// A key's present state.
+/// A key's current state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct KeyValue {
-    /// Its value.
+    /// The key's value.
     pub value: u64,
-    /// Revision at which it was created.
+    /// The revision at which the key was created.
     pub create_revision: u64,
-    /// Revision of its last change.
+    /// The revision of the key's last change.
     pub mod_revision: u64,
-    /// Changes since it was created, that one included.
+    /// The number of puts since the key was created, including the first.
     pub version: u64,
-    /// The lease with which it goes; 0 for none.
+    /// The attached lease, or 0 for none.
     pub lease: u64,
 }
 
-/// A change of one key.
+/// A change to one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// The store's revision with it.
+    /// The revision of the change.
     pub revision: u64,
-    /// Which one of its transaction.
+    /// The event's position within its transaction.
     pub sub: u32,
-    /// Put; else deleted.
+    /// True for a put, false for a delete.
     pub put: bool,
     /// The key.
     pub key: u64,
-    /// The value put.
+    /// The value written.
     pub value: u64,
-    /// The lease attached.
+    /// The attached lease, or 0 for none.
     pub lease: u64,
 }
 
 impl Event {
-    /// As a word for digests.
+    /// Returns the event's digest.
     #[must_use]
     pub fn word(&self) -> u64 {
         let what = u64::from(self.sub) << 1 | u64::from(self.put);
@@ -63,20 +64,22 @@ impl Event {
     }
 }
 
-/// What a command asks of the store, in the low byte of its tag.
+/// The type of a command, stored in the low byte of its tag.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// As its operation says: Put, or a Txn that puts if the key has the value `expected` (0: if there is none).
+    /// A workload operation: a Put, or a Txn that puts if the key's value is `expected` (0 for an absent
+    /// key).
     Client,
-    /// Txn: if the key was never created, put it with the lease `expected`; then get the lock's key just before it.
+    /// A Txn that creates the key with the lease `expected` if it is absent, and returns the preceding lock
+    /// key.
     Acquire,
-    /// Txn: if the key has the lease `expected`, delete it.
+    /// A Txn that deletes the key if it has the lease `expected`.
     Release,
     /// `LeaseGrant`, with a time to live of `value` ns.
     Grant,
-    /// `LeaseRevoke` of lease `key`, by its client.
+    /// `LeaseRevoke` of lease `key`, requested by its client.
     Revoke,
-    /// The same, by a leader that saw it expire.
+    /// `LeaseRevoke` of lease `key`, proposed by the leader because the lease expired.
     Expire,
     /// Compaction up to revision `key`.
     Compact,
@@ -93,33 +96,33 @@ impl Kind {
     }
 }
 
-/// What a command came to.
+/// The result of a command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Done {
-    /// Its comparison held, its lease was there.
+    /// Whether the command succeeded: its comparison held, or its lease existed.
     pub ok: bool,
-    /// The new lease; or the lock's key that was created just before one's own, nothing where that is the first.
+    /// The id of a granted lease, or the preceding lock key. `None` for the first key in the lock's queue.
     pub found: Option<u64>,
     /// The new lease's time to live, as granted (ns).
     pub ttl: Nanos,
 }
 
 impl Done {
-    /// As a word for digests.
+    /// Returns the result's digest.
     #[must_use]
     pub fn word(&self) -> u64 {
         digest::of(&[u64::from(self.ok), self.found.map_or(0, |found| 1 + found), self.ttl])
     }
 }
 
-/// The state after all commands up to one.
+/// The state machine: etcd's multiversion key-value store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Store {
-    /// The revision.
+    /// The current revision.
     pub revision: u64,
-    /// History before this revision is gone.
+    /// The compact revision. Earlier history has been discarded.
     pub compacted: u64,
-    /// The keys that there are.
+    /// The keys that currently exist.
     pub keys: Map<u64, KeyValue>,
     /// The leases, with their time to live (ns).
     pub leases: Map<u64, Nanos>,
@@ -168,7 +171,7 @@ impl Store {
         }
     }
 
-    /// A lease ends, and its keys with it, in order.
+    /// Revokes a lease and deletes its keys in key order. Returns whether the lease existed.
     pub fn revoke(&mut self, lease: u64) -> bool {
         let known = self.leases.remove(&lease).is_some();
         let with = self.keys.iter().filter(|(_, held)| known && held.lease == lease);
@@ -177,7 +180,7 @@ impl Store {
         known
     }
 
-    /// Applies the command at this index of the log. With `unchecked` what a Txn compares is not looked at.
+    /// Applies the command at log index `index`. With `unchecked`, a Txn skips its comparison.
     pub fn apply(&mut self, index: u64, command: &Command, unchecked: bool) -> Done {
         let (operation, kind) = (command.operation, Kind::of(command));
         let (key, value, expected) = (operation.key, operation.value, operation.expected);
@@ -226,24 +229,24 @@ impl Store {
         Done { ok, ..Done::default() }
     }
 
-    /// How many of the events kept come before this revision.
+    /// Returns the number of retained events before `revision`.
     fn place(&self, revision: u64) -> usize {
         place(&self.history, |event| event.revision < revision)
     }
 
-    /// The events kept from this revision on.
+    /// Returns the retained events from `revision` on.
     pub fn since(&self, revision: u64) -> impl Iterator<Item = &Event> {
         (self.place(revision)..self.history.len()).filter_map(|at| self.history.get(at))
     }
 
-    /// The lock's key that was created just before this one.
+    /// Returns the lock key that was created immediately before `key`.
     fn before(&self, key: u64) -> Option<u64> {
         let created = self.keys.get(&key)?.create_revision;
         let earlier = self.keys.iter().filter(|(key, held)| locks(**key) && held.create_revision < created);
         earlier.max_by_key(|(_, held)| held.create_revision).map(|(key, _)| *key)
     }
 
-    /// What a key holds.
+    /// Returns a key's value.
     #[must_use]
     pub fn get(&self, key: u64) -> Option<u64> {
         self.keys.get(&key).map(|held| held.value)
@@ -255,7 +258,7 @@ impl Store {
         (40 * self.history.len() + 48 * self.keys.len() + 16 * self.leases.len()) as u32
     }
 
-    /// Bytes that a copy of it does not share.
+    /// Returns the heap bytes that a clone does not share.
     #[must_use]
     pub fn heap(&self) -> usize {
         self.history.heap() + 56 * self.keys.len() + 16 * self.leases.len()
@@ -269,7 +272,7 @@ impl Store {
     }
 }
 
-/// How many events at the start of a list are such.
+/// Returns the length of the prefix of `list` that satisfies `such`, by binary search.
 pub(super) fn place(list: &Chunked<Event>, such: impl Fn(&Event) -> bool) -> usize {
     let (mut from, mut until) = (0, list.len());
     while from < until {

@@ -1,10 +1,10 @@
-//! One loop sends, saves and ticks.
+//! The Raft loop, which sends messages, saves the log and counts ticks on a single thread.
 //!
-//! etcd's `server/etcdserver/raft.go`, `raftNode.start`: the loop takes what Raft has ready; a leader sends it and then saves,
-//! anybody else saves and then sends; then it is the turn of what came meanwhile, all of it together. While a save hangs
-//! nothing more is sent and no tick counts, so a leader with a stalled disk does not notice that its followers elect another
-//! one, and goes on believing that it leads (etcd's issues 13527 and 15247). What needs no Raft goes on: serializable reads,
-//! watches, the clocks of leases.
+//! As in `raftNode.start` (`server/etcdserver/raft.go`), the loop takes Raft's pending output. A leader sends
+//! it and then saves, while other members save first. Input that arrived meanwhile is then processed as one
+//! batch. While a save is stalled, nothing is sent and no ticks count, so a leader with a stalled disk does
+//! not notice that its followers have elected a new one (etcd issues 13527 and 15247). Serializable reads,
+//! watches and lease timers do not need Raft and keep working.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::time::Nanos;
@@ -15,33 +15,33 @@ use super::server::{EtcdCtx, Server, within};
 use super::store::Kind;
 use netsplit_parts::raft::{self, Command, Raft};
 
-/// What is for the loop.
+/// An input to the Raft loop.
 #[derive(Clone, Debug)]
 pub(super) enum Input {
-    /// A message of the log's own.
+    /// A Raft message from a peer.
     Message(NodeId, Raft),
-    /// A proposal, of this member or handed to it.
+    /// A local or forwarded proposal.
     Propose(Command),
-    /// A leader is to confirm that it leads.
+    /// A request to confirm leadership.
     Confirm(Asking),
-    /// This member's reads need an index.
+    /// A request for a read index for this member's reads.
     Question,
-    /// Somebody wants another leader.
+    /// A request to transfer leadership.
     Transfer,
 }
 
-/// What waits while the loop saves.
+/// The input that queues up while the loop is saving.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Turns {
     waiting: Vec<Input>,
-    /// Since when it saves (ns of `elapsed`).
+    /// When the current save began (local elapsed time, ns).
     since: Option<Nanos>,
-    /// A timer fired meanwhile.
+    /// Whether a Raft timer fired during the save.
     fired: bool,
 }
 
 impl Server {
-    /// The loop takes it now, or when it has saved.
+    /// Processes an input now, or queues it until the current save finishes.
     pub(super) fn hand(&mut self, input: Input, ctx: &mut EtcdCtx<'_>) {
         if self.replica.is_syncing() {
             self.turns.waiting.push(input);
@@ -53,7 +53,8 @@ impl Server {
     fn take(&mut self, input: Input, ctx: &mut EtcdCtx<'_>) {
         match input {
             Input::Message(from, message) => within(ctx, |ctx| self.replica.receive(from, message, ctx)),
-            // What a leader wanted to revoke is its successor's to judge.
+            // Drop a former leader's revocation, because only the new leader can tell whether the lease has
+            // expired.
             Input::Propose(command)
                 if Kind::of(&command) == Kind::Expire
                     && !self.leads()
@@ -67,8 +68,8 @@ impl Server {
         }
     }
 
-    /// Somebody wants another leader; false where there is nobody else. To the loop that is a message like others
-    /// (`EtcdServer.MoveLeader`): it waits while the loop saves.
+    /// Requests a leadership transfer, and returns false if there is no other member. Like any other input,
+    /// it waits while the loop is saving (`EtcdServer.MoveLeader`).
     pub(super) fn hand_over(&mut self, ctx: &mut EtcdCtx<'_>) -> bool {
         let others = !self.replica.peers().is_empty();
         if others {
@@ -94,13 +95,13 @@ impl Server {
         }
     }
 
-    /// A sync is done; with the last one the loop goes on.
+    /// Handles a completed sync. The loop resumes after the latest one.
     pub(super) fn saved(&mut self, ticket: u64, ctx: &mut EtcdCtx<'_>) {
         if !self.replica.is_latest_sync(ticket) {
             return;
         }
         let took = self.turns.since.take().map_or(0, |since| ctx.elapsed().saturating_sub(since));
-        // The ticker keeps one tick, and drops the others.
+        // The ticker buffers one tick and drops the rest.
         let lost = took.saturating_sub(self.config.heartbeat);
         let fired = std::mem::take(&mut self.turns.fired);
         within(ctx, |ctx| {

@@ -1,4 +1,4 @@
-//! How etcd wants to be seen.
+//! Node views, metrics and stored data of an etcd cluster.
 
 use netsplit_sim::history::Function;
 use netsplit_sim::node::NodeStatus;
@@ -14,34 +14,34 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 use netsplit_parts::raft::{Entry, Payload, Replica, views};
 
-/// Changes shown.
+/// How many recent revisions the history table shows.
 const CHANGES: u64 = 8;
 
 measures! {
-    /// What is measured of all nodes.
+    /// Cluster-wide metrics.
     pub struct Measured {
-        /// Members that lead.
+        /// The number of members that believe they are the leader.
         leaders: gauge(),
         /// The highest term.
         term: gauge(),
-        /// Entries that somebody knows to be committed.
+        /// The number of entries that at least one member knows to be committed.
         committed: gauge(),
-        /// Snapshots that were installed.
+        /// The number of snapshots installed.
         snapshots: gauge(),
-        /// The store's revision, of the member that has applied most.
+        /// The revision of the member that has applied the most entries.
         revision: gauge(),
-        /// Leases that it has.
+        /// The number of leases on that member.
         leases: gauge(),
-        /// Clients that believe that they hold the lock.
+        /// The number of clients that believe they hold the lock.
         holders: gauge(),
-        /// What watches were told.
+        /// The number of events delivered to watches.
         watch_events: total(),
-        /// Watches whose history was gone.
+        /// The number of watches canceled by compaction.
         watch_gone: gauge(),
     }
 }
 
-/// One more fact: a function of its own, so that many cost little.
+/// Adds a fact to a view. Not inlined, to keep the code small.
 #[inline(never)]
 fn fact(view: &mut NodeView, label: &'static str, value: String) {
     view.items.push(Item::Fact(label, value));
@@ -207,8 +207,9 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
     view
 }
 
-/// Of any majority, the log of the one that would be elected has every committed command: what it would make of its
-/// store is the order of all changes. Nothing can be said where a part of history is gone.
+/// Reconstructs the order of all writes by applying the most up-to-date log in a running majority, which
+/// contains every committed command. The result is empty if there is no majority or if the history has been
+/// compacted.
 pub(super) fn data(members: &[(usize, &Member)], up: &[bool]) -> StoredData {
     let servers = || members.iter().filter_map(|(at, member)| Some((*at, member.server()?)));
     let live: Vec<&Server> = servers().filter(|(at, _)| up[*at]).map(|(_, server)| server).collect();

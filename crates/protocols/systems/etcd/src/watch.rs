@@ -1,13 +1,14 @@
-//! What holds in etcd whatever happens, as somebody checks it who sees every member and client after each event.
+//! etcd's invariants, checked after every event with a global view of all members and clients.
 //!
-//! - `same_revision`: at each revision all members make the same changes, and a member's revision never goes back;
-//! - `watch_gapless`: what a watch is told follows what it was told before, and is exactly what changed meanwhile ("etcd API
-//!   guarantees", Watch APIs: ordered, unique, reliable, atomic, resumable);
-//! - `lease_kept`: no lease is revoked as expired while the leader's clock says that it lasts;
-//! - `lease_keys`: no key has a lease that is not there;
-//! - `fresh_reads`: a linearizable read misses nothing that was acknowledged before it arrived.
+//! - `same_revision`: all members apply the same changes at each revision, and a member's revision never
+//!   decreases.
+//! - `watch_gapless`: each batch of watch events continues from the previous one and contains exactly the
+//!   changes in between ("etcd API guarantees", Watch APIs: ordered, unique, reliable, atomic, resumable).
+//! - `lease_kept`: no lease is revoked as expired while it is valid on the leader's clock.
+//! - `lease_keys`: no key is attached to a lease that does not exist.
+//! - `fresh_reads`: a linearizable read sees every write that was acknowledged before it arrived.
 //!
-//! The log's own invariants are those of the `raft` system, whose tests exercise it.
+//! The tests of the `raft` system cover the invariants of the log itself.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::small::{Map, Set};
@@ -22,31 +23,31 @@ use super::store::{Event, KeyValue, place};
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::host::AsServer;
 
-/// Reads of a client that are remembered.
+/// How many recent reads are remembered per client.
 const KEPT: usize = 256;
 
-/// What is remembered of the run.
+/// The invariant checker for an etcd cluster.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// All changes, as some member made them first.
+    /// Every change, as the first member to apply it saw it.
     history: Chunked<Event>,
-    /// The last event of each member that was looked at, its life, and its revision.
+    /// Each member's state when it was last checked: (event count, incarnation, revision).
     seen: Map<u32, (u64, u32, u64)>,
-    /// What each watch was told last, and up to which revision.
+    /// The last batch that each watch received: (batch number, end revision).
     watched: Map<u32, (u64, u64)>,
     /// The highest revision that was acknowledged.
     acknowledged: u64,
-    /// What was acknowledged when a read arrived.
+    /// The highest acknowledged revision when each read arrived, by client and operation number.
     floors: Map<u32, Map<u64, u64>>,
-    /// What was told of each node: once is enough.
+    /// The violations already reported, so that each is reported once per node.
     told: Set<(u32, &'static str)>,
-    /// Linearizable reads answered.
+    /// The number of linearizable reads answered.
     pub reads: u64,
-    /// Events that watches were told.
+    /// The number of events delivered to watches.
     pub events: u64,
 }
 
-/// A function of its own, so that many breaches cost little.
+/// Builds a violation. Not inlined, to keep the code small.
 #[inline(never)]
 fn breach(who: NodeId, invariant: &'static str, id: &'static str, number: u64) -> Option<Violation> {
     let text = Text::new(id).with("node", who).with("revision", number);
@@ -63,7 +64,7 @@ impl Watch {
         if before.1 == now.1 && now.2 < before.2 {
             return breach(who, "same_revision", "etcd-breach-back", now.2);
         }
-        // All of them, for each keeps its own accounts.
+        // Run both checks, because each updates its own state.
         let (changes, deeds) = (self.changes(who, server), self.deeds(who, server));
         changes.or(deeds).or_else(|| {
             let store = &server.store;
@@ -96,7 +97,7 @@ impl Watch {
         for deed in &server.deeds {
             match *deed {
                 Deed::Asked(client, number) => {
-                    // A read that is asked for again began with its first attempt.
+                    // A retried read counts from its first attempt.
                     let (now, floors) =
                         (self.acknowledged, self.floors.get_or_insert_with(client.0, Map::new));
                     floors.get_or_insert_with(number, || now);

@@ -27,7 +27,7 @@ fn revisions_watches_and_leases_under_random_schedules() {
             &run_and_check_schedule(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why))),
         );
     }
-    // A protocol that does nothing is safe as well: it must also have done its work.
+    // A protocol that does nothing is trivially safe, so check that it also made progress.
     println!("{total:?}");
     assert!(
         total.writes > seeds.scale(50_000)
@@ -57,14 +57,15 @@ fn one_schedule() {
     }
 }
 
-/// n2 leads, crashes and leads again; one of its messages of the earlier life is refused late, in the new term. What that
-/// refusal says of the old life's rounds must not count as an answer to the new one's.
+/// n2 leads, crashes and is reelected. A message from before its crash is then rejected in the new term. The
+/// round number in that rejection must not confirm a round of the new incarnation.
 #[test]
 fn a_leader_that_started_again_is_not_confirmed_by_what_it_sent_before() {
     run_and_check_schedule(1_023_666, "none").unwrap_or_else(|why| panic!("{why}"));
 }
 
-/// A member loses a lease and keeps its key: no mistake on purpose does this, so it is done by hand.
+/// The checker reports a key that outlives its lease. No planted bug does this, so the test edits the store
+/// directly.
 #[test]
 fn a_key_whose_lease_is_gone_is_told() {
     let mut setup = baseline().nodes(3).build();
@@ -93,7 +94,8 @@ fn a_key_whose_lease_is_gone_is_told() {
     assert_eq!(told(&mut sim), ["lease_keys"]);
 }
 
-/// By the watch alone, and by all that is checked. The correct variant passes a thousand of the same schedules above.
+/// Tries the invariant checker alone, and then all checks. The correct variant passes a thousand of the same
+/// schedules above.
 #[test]
 fn each_mistake_is_caught_within_two_hundred_schedules() {
     for bug in PLANTED_BUGS {

@@ -9,7 +9,8 @@ fn ok(x: &Experiment) -> u64 {
     x.report().metrics.operations.ok
 }
 
-/// When a node whose name begins so first said something like this after an instant (s).
+/// Returns the time (s) of the first note after `after` that matches `what`, from a node whose name starts
+/// with `who`.
 fn said(x: &Experiment, who: &str, what: &str, after: f64) -> Option<f64> {
     let lines = x.event_log().entries(0, usize::MAX).into_iter();
     let told = lines.filter(|line| line.node.starts_with(who) && line.sentence.contains(what));
@@ -17,7 +18,7 @@ fn said(x: &Experiment, who: &str, what: &str, after: f64) -> Option<f64> {
     times.find(|time| *time >= after)
 }
 
-/// What was answered to what somebody asked by hand.
+/// Returns the replies to manually issued requests.
 fn answers(x: &Experiment, what: &str) -> Vec<String> {
     let lines = x.event_log().entries(0, usize::MAX);
     let asked = lines.iter().filter(|line| line.sentence.starts_with(what));
@@ -42,13 +43,13 @@ fn without_a_quorum_only_serializable_reads_are_answered() {
 fn a_lease_that_nobody_could_renew_is_kept_by_the_next_leader() {
     for (scenario, due) in [(story("etcd-no-quorum"), 28.0), (alternative("etcd-no-quorum"), 27.5)] {
         let x = run_and_check(&scenario, 100);
-        let (lost, revoked) = (said(&x, "p", "lease", 0.0), said(&x, "n", "revoked lease", due - 0.1));
-        let next = said(&x, "p", "holds the lock", 14.0);
+        let (lost, revoked) = (said(&x, "p", "lease", 0.0), said(&x, "n", "revokes lease", due - 0.1));
+        let next = said(&x, "p", "acquires the lock", 14.0);
         println!("lost at {lost:?}, revoked at {revoked:?}, held again at {next:?}");
         assert!(lost.is_some_and(|at| (14.6..14.8).contains(&at)));
         assert!(revoked.is_some_and(|at| (due - 0.1..due + 0.1).contains(&at)));
         assert!(next.zip(revoked).is_some_and(|(next, revoked)| next > revoked && next < revoked + 0.5));
-        // Those that nobody heard of were revoked as well.
+        // Leases whose grant never reached a client were revoked too.
         assert_eq!((results::counter(&x, "leases"), results::counter(&x, "holders")), (2, 1));
     }
 }
@@ -70,13 +71,13 @@ fn a_watch_is_told_that_history_is_gone_or_goes_on() {
 fn a_lock_goes_with_its_lease() {
     for (id, believers) in [("etcd-lock", 1), ("etcd-lock-pause", 2)] {
         let x = run_and_check(&story(id), 100);
-        let (expired, next) = (said(&x, "n", "revoked lease", 6.0), said(&x, "p2", "holds the lock", 6.0));
+        let (expired, next) = (said(&x, "n", "revokes lease", 6.0), said(&x, "p2", "acquires the lock", 6.0));
         println!("{id}: expired at {expired:?}, p2 holds from {next:?}");
         let (expired, next) = (expired.expect("it expires"), next.expect("p2 holds the lock"));
         assert!((8.5..12.0).contains(&expired) && next >= expired && next < expired + 0.5, "{id}");
         assert_eq!(results::counter(&run_and_check(&story(id), 13), "holders"), believers, "{id}");
         assert!(x.checks().invariant_violations().is_empty(), "{id}");
-        // The history alone shows it, and nobody had promised that it cannot be.
+        // The history alone shows the anomaly, which no guarantee rules out.
         let found = (0..x.checks().violations().len())
             .filter_map(|index| x.checks().finding(index))
             .collect::<Vec<_>>();
@@ -96,7 +97,7 @@ fn a_leader_whose_disk_hangs_does_not_know_that_it_was_replaced() {
     println!("{old:?} {new:?}");
     assert!(bands.len() == 2 && old.0.starts_with("n2") && (18.0..18.2).contains(&old.2));
     assert!(new.0.starts_with("n3") && (7.3..7.5).contains(&new.1));
-    // Clients go on with the new one.
+    // Clients continue with the new leader.
     let answered = [7, 10, 17].map(|at| ok(&run_and_check(&story("etcd-stalled-disk"), at)));
     assert!(answered[1] > answered[0] + 20 && answered[2] > answered[1] + 80, "{answered:?}");
     assert!(x.checks().invariant_violations().is_empty());

@@ -15,13 +15,12 @@ use netsplit_testkit::{engine, faults};
 
 use crate::harness::{Etcd, baseline, servers, sessions};
 
-/// Members, 5 ms from everybody, with disks that take 2 ms; n1 leads from about 150 ms on. One client, who does nothing of
-/// its own.
+/// Builds a cluster with 5 ms links, 2 ms syncs and one idle client. n1 leads from about 150 ms on.
 fn lab(nodes: u32, reads: &'static str, more: &[(&str, Value)]) -> Etcd {
     lab_of(nodes, reads, more, 2 * SECOND)
 }
 
-/// The same with another election timeout of the followers.
+/// Like [`lab`], with a different election timeout for the followers.
 fn lab_of(nodes: u32, reads: &'static str, more: &[(&str, Value)], election: Nanos) -> Etcd {
     let mut setup = baseline().nodes(nodes).build();
     setup.workload.clients = 1;
@@ -50,12 +49,12 @@ fn lab_of(nodes: u32, reads: &'static str, more: &[(&str, Value)], election: Nan
     sim
 }
 
-/// How long an operation takes that the client asks a member for (function 0: read, 1: write, 2: compare and set), what was
-/// answered, and how many messages went between members because of it.
+/// Sends an operation to a member (function 0 is a read, 1 a write, 2 a compare-and-set). Returns its
+/// latency, the number of messages it caused between members, and its result.
 fn ask(sim: &mut Etcd, member: u64, function: u64, value: u64, expected: u64) -> (Nanos, usize, Option<u64>) {
     let client = NodeId(sim.nodes().len() as u32 - 1);
     let start = sim.now() + 7 * MILLISECOND;
-    // The same without the operation, for the heartbeats.
+    // A control run without the operation gives the number of heartbeats to subtract.
     let mut quiet = sim.fork();
     quiet.run(start + 150 * MILLISECOND, u64::MAX);
     let before = sim.events();
@@ -79,9 +78,9 @@ fn ask(sim: &mut Etcd, member: u64, function: u64, value: u64, expected: u64) ->
     (took, messages, answer)
 }
 
-/// At the leader: the client's two hops, and between them a round trip and a sync; AppendEntries to each follower and its
-/// answer, and the same once more to say that it is committed. At a follower the proposal goes to the leader first, and a
-/// message later than the leader it hears that it is committed.
+/// At the leader, a put takes the client's two hops, a round trip and a sync. Each follower exchanges
+/// AppendEntries twice: for the entry and for the commit index. At a follower, the put also needs a hop to
+/// the leader and a hop back with the commit index.
 #[test]
 fn a_put_costs_one_round_and_a_forwarded_one_a_message_more() {
     for nodes in [3, 5] {
@@ -99,7 +98,7 @@ fn a_linearizable_read_costs_one_round_of_heartbeats_and_a_serializable_one_noth
         let round = 2 * (nodes as usize - 1);
         let (took, messages, _) = ask(&mut lab(nodes, "linearizable", &[]), 0, 0, 0, 0);
         assert_eq!((took, messages), ((5 + 10 + 5) * MILLISECOND, round));
-        // A follower asks its leader for the index, and is told.
+        // A follower requests the read index from its leader.
         let (took, messages, _) = ask(&mut lab(nodes, "linearizable", &[]), 1, 0, 0, 0);
         assert_eq!((took, messages), ((5 + 5 + 10 + 5 + 5) * MILLISECOND, round + 2));
         for member in 0..u64::from(nodes) {
@@ -112,7 +111,7 @@ fn a_linearizable_read_costs_one_round_of_heartbeats_and_a_serializable_one_noth
 #[test]
 fn a_transaction_puts_what_its_comparison_allows() {
     let mut sim = lab(3, "linearizable", &[]);
-    // Absent, absent no more, equal, equal no more; and nobody gets anything else than what is there.
+    // Expect an absent key twice and then the old value twice. Only the first of each pair succeeds.
     for (value, expected, held) in [(7, 0, 1), (8, 0, 0), (8, 7, 1), (9, 7, 0)] {
         assert_eq!(ask(&mut sim, 0, 2, value, expected).2, Some(held));
         let now = if held == 1 { value } else { ask(&mut sim, 1, 0, 0, 0).2.unwrap_or(0) };
@@ -120,11 +119,11 @@ fn a_transaction_puts_what_its_comparison_allows() {
     }
     let store = &servers(&sim)[0].store;
     let held = store.keys.iter().next().map(|(_, held)| *held).expect("a key");
-    // An empty store is at revision 1; what does not change it has no revision.
+    // An empty store is at revision 1, and a failed comparison creates no revision.
     assert_eq!((store.revision, held.create_revision, held.mod_revision, held.version), (3, 2, 3, 2));
 }
 
-/// From the last keep-alive on a lease lasts its time to live, and until the leader's next look twice a second.
+/// A lease lasts for its TTL after the last keep-alive, plus the time until the leader's next 500 ms check.
 #[test]
 fn a_lease_lasts_as_long_as_it_was_granted_and_a_new_leader_grants_it_anew() {
     for crash in [false, true] {
@@ -149,7 +148,8 @@ fn a_lease_lasts_as_long_as_it_was_granted_and_a_new_leader_grants_it_anew() {
         let (mut earliest, mut latest) = (last, last + 500 * MILLISECOND + 100 * MILLISECOND);
         if crash {
             fault(&mut sim, 0);
-            // A leader stands after one to two election timeouts of 2 s, and gives all its time and one of them more.
+            // An election starts after 2 to 4 s, and the new leader grants the full TTL plus one election
+            // timeout.
             earliest = sim.now() + 2 * SECOND + 3 * SECOND + 2 * SECOND;
             latest = sim.now() + 4 * SECOND + 3 * SECOND + 2 * SECOND + SECOND;
         }
@@ -161,7 +161,7 @@ fn a_lease_lasts_as_long_as_it_was_granted_and_a_new_leader_grants_it_anew() {
     }
 }
 
-/// A watch costs each event one message, wherever it is, and is told all of them in order.
+/// Each event costs one message per watch on any member, and events arrive in order.
 #[test]
 fn a_watch_is_told_each_change_once() {
     let mut sim = lab(3, "linearizable", &[("watchers", Value::Int(3))]);
@@ -175,7 +175,7 @@ fn a_watch_is_told_each_change_once() {
     }
 }
 
-/// A lease of 100 ms is granted for a second: a client that is cut off for less than that has it still.
+/// A request for 100 ms is granted a TTL of 1 s, so the lease survives a shorter disconnection.
 #[test]
 fn a_client_counts_the_time_that_was_granted() {
     let more = [
@@ -186,7 +186,7 @@ fn a_client_counts_the_time_that_was_granted() {
     let mut sim = lab(3, "linearizable", &more);
     sim.run(4 * SECOND, u64::MAX);
     assert_eq!(servers(&sim)[0].store.leases.values().copied().collect::<Vec<_>>(), [SECOND]);
-    // The answer is 5 ms older when it is there.
+    // The reply takes 5 ms to arrive.
     let counted =
         sessions(&sim)[0].deadline - servers(&sim)[0].lessor.expiry.values().copied().max().unwrap();
     assert_eq!(counted, 5 * MILLISECOND);
@@ -196,7 +196,8 @@ fn a_client_counts_the_time_that_was_granted() {
     assert!(session.holds && (session.held, session.lost) == (1, 0), "{} lost", session.lost);
 }
 
-/// Somebody puts the lock's key by hand, without a lease: all contenders wait until it is deleted, and make no leases.
+/// If a lock key is created manually without a lease, all contenders wait for its deletion and create no new
+/// leases.
 #[test]
 fn a_key_without_a_lease_is_waited_for() {
     let mut sim = lab(3, "linearizable", &[("contenders", Value::Int(2))]);
@@ -212,7 +213,7 @@ fn a_key_without_a_lease_is_waited_for() {
     assert_eq!(servers(&sim)[0].store.get(LOCK), Some(9));
 }
 
-/// Who gives the lock back has it no more, however late the answer is.
+/// A client stops claiming the lock when it sends the release, however late the reply is.
 #[test]
 fn without_a_fault_nobody_believes_in_a_lock_that_another_has() {
     let mut sim = lab(3, "linearizable", &[("contenders", Value::Int(2)), ("hold", Value::Duration(SECOND))]);
@@ -234,8 +235,8 @@ fn without_a_fault_nobody_believes_in_a_lock_that_another_has() {
     assert!(held.iter().all(|held| *held > 5), "{held:?}");
 }
 
-/// For every set of members that are up: changes and linearizable reads are answered if it is a majority, serializable
-/// reads if the member that is asked is up.
+/// For every set of running members, writes and linearizable reads need a majority. Serializable reads need
+/// only the member that receives them.
 #[test]
 fn without_a_majority_only_serializable_reads_are_answered() {
     for (nodes, up) in (1..=5).flat_map(|nodes| (0..1u32 << nodes).map(move |up| (nodes, up))) {
@@ -259,8 +260,9 @@ fn without_a_majority_only_serializable_reads_are_answered() {
     }
 }
 
-/// A leader that was paused while another one was elected finds a keep-alive before it hears of that. It renews nothing on
-/// its own word (`ensureLeadership` of `server/etcdserver/v3_server.go`): the other one counts the lease from earlier on.
+/// A leader that was replaced during a pause receives a keep-alive before it learns of its successor. It must
+/// not renew the lease unconfirmed (`ensureLeadership` in `server/etcdserver/v3_server.go`), because the
+/// successor's timer started earlier.
 #[test]
 fn a_change_of_leader_shortens_no_lease() {
     for pause in (2..30).map(|step| step * 100 * MILLISECOND) {
@@ -268,7 +270,7 @@ fn a_change_of_leader_shortens_no_lease() {
         let more = [("contenders", Value::Int(1)), ("hold", hold), ("ttl", ttl)];
         let mut sim = lab_of(3, "linearizable", &more, 500 * MILLISECOND);
         assert!(sessions(&sim)[0].holds);
-        // Until a keep-alive is about to reach the leader.
+        // Run until a keep-alive is about to reach the leader.
         let before = sessions(&sim)[0].deadline;
         let ttl = servers(&sim)[0].store.leases.values().copied().max().expect("a lease");
         let next = before - ttl + ttl / 3;
@@ -279,7 +281,7 @@ fn a_change_of_leader_shortens_no_lease() {
         };
         fault(&mut sim, 0, FaultKind::Pause, pause);
         sim.run(sim.now() + pause + 20 * MILLISECOND, u64::MAX);
-        // From here on the client is away; its clock is as good as any.
+        // The client is disconnected from here on, and its clock is accurate.
         let until = sessions(&sim)[0].deadline;
         fault(&mut sim, 3, FaultKind::Cut, 60 * SECOND);
         sim.run(until - MILLISECOND, u64::MAX);
@@ -291,7 +293,7 @@ fn a_change_of_leader_shortens_no_lease() {
     }
 }
 
-/// A client puts something by a member.
+/// Sends a put through the given member.
 fn put(sim: &mut Etcd, member: u64, value: u64) {
     let client = NodeId(sim.nodes().len() as u32 - 1);
     let args = vec![1, 3, value, 0, member + 1];
@@ -303,26 +305,27 @@ fn leaders(sim: &Etcd) -> Vec<usize> {
     all.filter(|(_, server)| server.replica.role == Role::Leader).map(|(at, _)| at).collect()
 }
 
-/// The loop of `server/etcdserver/raft.go`: a leader that cannot save sends nothing, and no tick tells it so.
+/// As in the loop in `server/etcdserver/raft.go`, a leader that cannot save sends nothing and counts no
+/// ticks.
 #[test]
 fn a_leader_whose_disk_hangs_is_replaced_and_does_not_know() {
     let mut sim = lab_of(3, "linearizable", &[], 500 * MILLISECOND);
     sim.schedule_fault(faults::on_nodes(sim.now() + 1, 10 * SECOND, FaultKind::StallDisk, &[0]));
-    // As long as there is nothing to save it leads.
+    // It stays the leader as long as it has nothing to save.
     sim.run(sim.now() + 3 * SECOND, u64::MAX);
     assert_eq!(leaders(&sim), [0]);
     put(&mut sim, 0, 9);
     sim.run(sim.now() + 3 * SECOND, u64::MAX);
     let both = leaders(&sim);
     assert!(both.len() == 2 && both[0] == 0, "{both:?}");
-    // What its last message carried is there all the same.
+    // The write in its last message survives.
     let value = |sim: &Etcd, member: usize| servers(sim)[member].store.get(3);
     assert_eq!((value(&sim, 0), value(&sim, both[1])), (None, Some(9)));
     sim.run(sim.now() + 6 * SECOND, u64::MAX);
     assert_eq!((leaders(&sim), value(&sim, 0)), (vec![both[1]], Some(9)));
 }
 
-/// Whoever asks for another leader while the leader saves gets one once it has saved.
+/// A leadership transfer requested during a save happens after that save.
 #[test]
 fn a_transfer_waits_for_the_disk() {
     let mut sim = lab(3, "linearizable", &[]);
@@ -351,7 +354,7 @@ fn a_short_stall_or_one_of_a_follower_changes_no_leader() {
     }
 }
 
-/// As 3.6 does it: every 100 entries, and 5,000 are kept.
+/// As in 3.6, the log is compacted every 100 entries and keeps 5,000.
 #[test]
 fn the_log_is_cut_every_hundred_entries_and_keeps_five_thousand() {
     let mut setup = baseline().nodes(3).build();
@@ -385,7 +388,7 @@ fn a_lock_that_is_given_back_wakes_one_client_in_the_order_of_their_keys() {
     let (told, held): (Vec<u64>, Vec<u64>) =
         sessions(&sim).iter().map(|session| (session.events, session.held)).unzip();
     assert!(held.iter().all(|count| (6..=8).contains(count)), "{held:?}");
-    // Only what it waited for: who holds the lock first waits for nobody.
+    // Each client receives only the deletion it waited for, and the first holder waits for none.
     assert!(
         told.iter().zip(&held).all(|(told, held)| told <= held && told + 1 >= *held),
         "{told:?} {held:?}"
@@ -399,7 +402,7 @@ fn a_keep_alive_is_repeated_until_it_is_answered() {
         [("contenders", Value::Int(2)), ("ttl", Value::Duration(6 * SECOND)), ("hold", Value::Duration(0))];
     let mut sim = lab(3, "linearizable", &more);
     let label = ETCD.messages.iter().position(|kind| kind.label == "Lease keep-alive").expect("known") as u8;
-    // What p2 asks n2.
+    // The keep-alives that p2 sends to n2.
     let asked = |sim: &Etcd, since: Nanos| -> Vec<Nanos> {
         let arrive = |r: &&netsplit_sim::trace::Record| {
             r.time > since && r.kind == Kind::Arrive && r.label == label && (r.node, r.peer) == (1, 4)
