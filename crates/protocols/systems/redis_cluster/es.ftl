@@ -1,47 +1,47 @@
 # Redis Cluster.
 
 redis-cluster = Redis Cluster
-    .summary = Las claves caen por su hash en 16 384 slots. Cada master tiene algunos, copia sus datos después a las réplicas, y los masters votan quién toma el relevo.
+    .summary = Las claves se asignan por hash a 16 384 slots, repartidos entre masters. La replicación es asíncrona, y los masters votan los failovers.
 redis-cluster-param-replicas = Réplicas
-    .help = Cuántas réplicas tiene cada master. Hay al menos tres masters.
+    .help = El número de réplicas por master. Un clúster siempre tiene al menos tres masters (--cluster-replicas).
     .unit = por master
 redis-cluster-param-timeout = Timeout de nodo
-    .help = Se sospecha de quien debe una respuesta durante más tiempo. (cluster-node-timeout)
-redis-cluster-param-full-coverage = Todos los slots o nada
-    .help = Mientras un slot no tiene dueño, ningún servidor responde a nadie. (cluster-require-full-coverage)
+    .help = Un nodo que no responde a un ping en este tiempo se marca como posible fallo, o PFAIL (cluster-node-timeout).
+redis-cluster-param-full-coverage = Exigir cobertura completa
+    .help = Todo el clúster rechaza los comandos mientras algún slot no tenga un master operativo (cluster-require-full-coverage).
 redis-cluster-param-validity = Factor de validez de réplicas
     .help = Una réplica no toma el relevo si lleva más timeouts de nodo que estos desconectada de su master, o si no se ha sincronizado desde que arrancó. 0 desactiva la comprobación. (cluster-replica-validity-factor)
 redis-cluster-param-wait = Esperar a réplicas
-    .help = Tras cada escritura, un cliente espera hasta que la tienen estas réplicas, un segundo como mucho. (WAIT)
+    .help = Tras cada escritura, el cliente espera hasta 1 s a que la confirme este número de réplicas (WAIT).
 redis-cluster-param-tags = Hash tags
-    .help = Las claves vienen en cuatro grupos, y cada grupo está en un slot.
-redis-cluster-param-slots-at-once = Slots que se mueven a la vez
-    .help = Redis mueve un slot tras otro. Con más, un traslado se ve en menos tiempo.
-redis-cluster-param-appendonly = Log de escrituras
-    .help = Dice si las escrituras se anotan en disco, y cuándo se sincroniza el log. (appendonly, appendfsync)
-    .no = Ninguno
+    .help = Da a cada clave uno de cuatro hash tags. Las claves con el mismo tag van al mismo slot.
+redis-cluster-param-slots-at-once = Slots migrados a la vez
+    .help = Redis migra los slots de uno en uno. Un valor mayor acorta el resharding en la simulación.
+redis-cluster-param-appendonly = Archivo append-only
+    .help = Define si las escrituras se registran en el archivo append-only (AOF) y con qué frecuencia se sincroniza con el disco (appendonly, appendfsync).
+    .no = Desactivado
     .everysec = Sync cada segundo
-    .always = Sync al instante
+    .always = Sync en cada escritura
 redis-cluster-param-sync =
-    .help = Tiempo hasta que algo está en disco.
+    .help = El tiempo que tarda en sincronizarse una escritura con el disco.
 redis-cluster-param-broken =
-    .help = Un error para que lo encuentres: quien recibe un slot responde por sus claves también sin ASKING.
+    .help = Introduce un bug para que lo encuentres: un master que importa un slot atiende sus claves aunque el cliente no haya enviado ASKING.
     .no_asking = No hace falta ASKING
 redis-cluster-group-commands = Comandos
 redis-cluster-series-redirects = Redirigidos
-redis-cluster-series-refused = Rechazados: clúster caído
-redis-cluster-series-lag = Cambios atrasados
+redis-cluster-series-refused = Rechazados (CLUSTERDOWN)
+redis-cluster-series-lag = Retraso de réplica (escrituras)
 redis-cluster-lane-masters = Masters
 redis-cluster-action-add-node = Añadir un servidor
-redis-cluster-action-reshard = Dar slots
-redis-cluster-action-drain = Quitar slots
+redis-cluster-action-reshard = Mover slots aquí
+redis-cluster-action-drain = Ceder todos los slots
 redis-cluster-action-force-failover = Forzar un failover
 redis-cluster-action-fix-slots = Reparar slots abiertos
-redis-cluster-promise-linearizable = A un master nuevo le puede faltar lo que el viejo había confirmado, así que una lectura puede volver atrás en el tiempo.
-redis-cluster-promise-one-owner = En una misma época, un slot tiene un solo dueño.
-redis-cluster-promise-one-place = Mientras se mueve un slot, cada una de sus claves está en un solo sitio.
-redis-cluster-promise-durable = Una escritura se confirma antes de que la tenga una réplica, y se pierde si toma el relevo otro master.
-redis-cluster-promise-live = Una clave tiene servicio mientras su master, o una réplica suya, está con la mayoría de los masters.
+redis-cluster-promise-linearizable = A un master nuevo pueden faltarle escrituras que el anterior confirmó, así que las lecturas pueden ser obsoletas.
+redis-cluster-promise-one-owner = Un slot tiene como máximo un dueño en cada época de configuración.
+redis-cluster-promise-one-place = Mientras se migra un slot, cada una de sus claves está en un solo master.
+redis-cluster-promise-durable = Una escritura se confirma antes de replicarse, así que puede perderse en un failover.
+redis-cluster-promise-live = Una clave está disponible mientras su master o una de sus réplicas alcance a la mayoría de los masters.
 
 role-redis-master = Master
 role-redis-replica = Réplica
@@ -49,58 +49,58 @@ redis-state = estado del clúster
 redis-epoch = época de configuración
 redis-current-epoch = época actual
 redis-offset = offset de replicación
-redis-link = enlace con su master
+redis-link = enlace con el master
 redis-map = slots
-redis-peers = los demás
+redis-peers = otros nodos
 redis-slot = slot
 redis-tag = hash tag
-redis-way-any = Cualquier servidor nombra al dueño.
-redis-way-nobody = Este slot no tiene dueño. La respuesta es CLUSTERDOWN.
-redis-way-moved = Otro servidor responde MOVED { $slot } { $owner }, y el cliente lo recuerda.
-redis-way-ask = El slot pasa a { $heir }. Si una clave ya está allí, la respuesta es ASK, y el cliente dice ASKING.
+redis-way-any = El cliente puede preguntar a cualquier servidor, porque todos conocen al dueño del slot.
+redis-way-nobody = Este slot no tiene dueño, así que los servidores responden CLUSTERDOWN.
+redis-way-moved = Cualquier otro servidor responde MOVED { $slot } { $owner }, y el cliente actualiza su mapa de slots.
+redis-way-ask = El slot se está migrando a { $heir }. Si la clave ya se movió, el dueño responde ASK, y el cliente reintenta allí con ASKING.
 
-redis-joins = entra sin slots, y dice MEET a n1
-redis-suspects = sospecha de { $peer }, que no ha respondido dentro del timeout de nodo
-redis-fails = una mayoría de los masters no llega a { $peer }: ha fallado
-redis-collides = tiene la misma época que { $peer }, y toma la { $epoch }
-redis-steps-down = ha perdido todos los slots, y pasa a ser réplica de { $master }
-redis-up = vuelve a aceptar comandos: por lo que sabe, todo va bien
-redis-down-minority = rechaza todos los comandos: no llega a una mayoría de los masters
-redis-down-slots = rechaza todos los comandos: hay slots sin dueño
-redis-will-stand = pedirá votos dentro de { $delay } ms: { $rank ->
-    [one] { $rank } réplica tiene
-   *[other] { $rank } réplicas tienen
- } más que ella
+redis-joins = se une al clúster sin slots enviando MEET a n1
+redis-suspects = marca a { $peer } como PFAIL porque no ha respondido dentro del timeout de nodo
+redis-fails = marca a { $peer } como FAIL porque la mayoría de los masters no lo alcanza
+redis-collides = resuelve una colisión de época de configuración con { $peer } pasando a la época { $epoch }
+redis-steps-down = pasa a ser réplica de { $master } porque ha perdido todos sus slots
+redis-up = vuelve a aceptar comandos porque el estado del clúster es ok
+redis-down-minority = rechaza todos los comandos porque no alcanza a la mayoría de los masters
+redis-down-slots = rechaza todos los comandos porque algunos slots no tienen un master operativo
+redis-will-stand = pedirá votos dentro de { $delay } ms porque hay { $rank ->
+    [one] { $rank } réplica más actualizada
+   *[other] { $rank } réplicas más actualizadas
+ }
 redis-stands = pide a todos los masters su voto en la época { $epoch }
 redis-votes = vota por { $peer } en la época { $epoch }
-redis-no-vote-old = no vota por { $peer }: pide una época anterior a la { $epoch }
-redis-no-vote-twice = no vota por { $peer }: ya ha votado en la época { $epoch }
-redis-no-vote-up = no vota por { $peer }: su master no ha fallado
-redis-no-vote-recent = no vota por { $peer }: acaba de votar por otra réplica del mismo master
-redis-no-vote-slots = no vota por { $peer }: sus slots ya tienen otro dueño
-redis-takes-over = tiene mayoría y se queda con los slots de { $master } en la época { $epoch }
+redis-no-vote-old = no vota por { $peer } porque la solicitud es anterior a la época { $epoch }
+redis-no-vote-twice = no vota por { $peer } porque ya ha votado en la época { $epoch }
+redis-no-vote-up = no vota por { $peer } porque el master de esa réplica no está marcado como FAIL
+redis-no-vote-recent = no vota por { $peer } porque acaba de votar por una réplica del mismo master
+redis-no-vote-slots = no vota por { $peer } porque los slots tienen un dueño con una época de configuración más reciente
+redis-takes-over = gana la elección y asume los slots de { $master } en la época { $epoch }
 redis-too-stale = no releva a { $master }, porque no se ha sincronizado recientemente
 redis-exits = termina porque no puede escribir en su disco lleno
 redis-aof-error = no puede escribir su archivo append-only, y no acepta más escrituras hasta que haya espacio en el disco
 redis-resync-failed = no puede guardar el snapshot de { $master }, porque su disco está lleno
-redis-discards = copia todos los datos de { $master }, y descarta { $count ->
-    [one] { $count } escritura que no está
-   *[other] { $count } escrituras que no están
- } entre ellos
-redis-cli-moves = redis-cli empieza a traer slots aquí, hasta que este servidor tenga su parte
-redis-cli-drains = redis-cli empieza a llevar todos los slots de este servidor a los demás masters
-redis-cli-fixes = redis-cli reanuda la migración de los slots abiertos de este servidor
-redis-cli-done = redis-cli ha movido { $count ->
+redis-discards = hace una resincronización completa desde { $master } y descarta { $count ->
+    [one] { $count } escritura
+   *[other] { $count } escrituras
+ } que el master no tiene
+redis-cli-moves = ejecuta redis-cli para recibir una parte equitativa de los slots
+redis-cli-drains = ejecuta redis-cli para migrar todos sus slots a los demás masters
+redis-cli-fixes = ejecuta redis-cli para terminar de migrar sus slots abiertos
+redis-cli-done = termina el resharding tras migrar { $count ->
     [one] { $count } slot
    *[other] { $count } slots
  }
-redis-cli-stops = redis-cli se para, y deja abierto el slot { $slot }
+redis-cli-stops = interrumpe el resharding y deja abierto el slot { $slot }
 redis-cli-moved = slots movidos
 redis-remedy-failover = { $master } está caído, y su réplica { $replica } está demasiado desactualizada para relevarlo por sí sola. Reinicia { $master }, o fuerza un failover y pierde las escrituras que le faltan a { $replica }.
 redis-remedy-open-slots = Una migración de slots se interrumpió, y { $source } redirige a los clientes a un servidor que ya no importa esos slots. Ejecuta redis-cli --cluster fix para terminar la migración.
 redis-warning-wait = WAIT pide más réplicas de las que tienen algunos masters, así que toda escritura en esos masters agota su timeout.
 redis-breach-owners = { $one } y { $other } son los dos dueños del slot { $slot } en la época { $epoch }
-redis-breach-places = { $key } está en { $source } y en { $target }
+redis-breach-places = { $key } existe tanto en { $source } como en { $target }
 
 kind-cluster-getkeysinslot-answer = Respuesta a CLUSTER GETKEYSINSLOT
 kind-cluster-nodes-answer = Respuesta a CLUSTER NODES
@@ -110,5 +110,5 @@ kind-replication-ping = PING de replicación
 kind-restore-answer = Respuesta a RESTORE
 
 phrase-no-slots = sin slots
-phrase-copies-master = copia { $master }
+phrase-copies-master = réplica de { $master }
 phrase-value-in-slot = { $value }, slot { $slot }

@@ -1,4 +1,5 @@
-//! The cluster bus: pings with gossip, who is suspected and who has failed, and who has which slots under which epoch.
+//! The cluster bus. Nodes ping each other and gossip to detect failures (PFAIL, then FAIL) and to spread slot
+//! ownership. If two masters claim a slot, the higher config epoch wins.
 
 use std::sync::Arc;
 
@@ -16,13 +17,15 @@ const PICK: Purpose = Purpose::named("redis.pick");
 const GOSSIP: Purpose = Purpose::named("redis.gossip");
 
 impl Server {
-    /// Sends on the cluster bus. A connection that does not stand for half the timeout is given up, with what is on it.
+    /// Sends a message on the cluster bus. It is dropped if the connection is unavailable for half the node
+    /// timeout.
     pub(super) fn tell(&self, to: u32, message: Redis, ctx: &mut ServerCtx<'_>) {
         let patience = (self.plan.config.timeout / 2).max(1);
         ctx.send_within(NodeId(to), Envelope::Server(message), patience);
     }
 
-    /// Three others, or a tenth of all if that is more, and whoever is suspected.
+    /// Builds a gossip section: three random nodes, or a tenth of the cluster if that is more, plus all PFAIL
+    /// nodes.
     fn rumours(&mut self, to: u32, ctx: &ServerCtx<'_>) -> Arc<[Rumour]> {
         let now = ctx.elapsed();
         let all: Vec<u32> = self.peers.keys().copied().chain([self.me]).collect();
@@ -61,14 +64,14 @@ impl Server {
         self.tell(to, message, ctx);
     }
 
-    /// Everybody hears what is new.
+    /// Broadcasts this node's configuration in a PONG.
     pub(super) fn publish(&mut self, ctx: &mut ServerCtx<'_>) {
         for peer in self.peers.keys().copied().collect::<Vec<_>>() {
             self.pong(peer, false, ctx);
         }
     }
 
-    /// The other replicas of its master hear how far it is.
+    /// Sends this replica's replication offset to the other replicas of its master.
     pub(super) fn tell_siblings(&mut self, ctx: &mut ServerCtx<'_>) {
         let siblings = self.peers.iter().filter(|(_, peer)| peer.master == self.own.master);
         for sibling in siblings.map(|(node, _)| *node).collect::<Vec<_>>() {
@@ -76,7 +79,7 @@ impl Server {
         }
     }
 
-    /// Pings whom it has to, and suspects who owes an answer for too long. True if it suspects somebody new.
+    /// Sends the pings that are due and flags unresponsive nodes as PFAIL. Returns true if it flagged one.
     pub(super) fn look_around(&mut self, ctx: &mut ServerCtx<'_>) -> bool {
         let (now, timeout) = (ctx.elapsed(), self.plan.config.timeout);
         if self.turns.is_multiple_of(10) {
@@ -101,7 +104,7 @@ impl Server {
                     self.fail_if_agreed(node, ctx);
                 }
             }
-            // A PING on a broken connection is lost, and the new one begins with another.
+            // A PING on a broken connection is lost, so send another, as Redis does when it reconnects.
             if waits > timeout / 2 && tried >= SECOND {
                 self.ping(node, ctx);
             }
@@ -109,7 +112,7 @@ impl Server {
         changed
     }
 
-    /// Of five at random the one that has been silent for longest.
+    /// Samples five random nodes and pings the one with the oldest PONG.
     fn ping_one_of_five(&mut self, ctx: &mut ServerCtx<'_>) {
         let all: Vec<u32> = self.peers.keys().copied().chain([self.me]).collect();
         let mut oldest: Option<(Nanos, u32)> = None;
@@ -126,7 +129,7 @@ impl Server {
         }
     }
 
-    /// A message of the cluster bus.
+    /// Handles a message from the cluster bus.
     pub(super) fn hear(&mut self, from: u32, message: Redis, ctx: &mut ServerCtx<'_>) {
         let header = match &message {
             Redis::Ping(header, _)
@@ -143,7 +146,7 @@ impl Server {
             self.peers.insert(from, Peer::new(header.master, header.shard, header.config_epoch, now));
         }
         let Some(peer) = self.peers.get_mut(&from) else {
-            // Whoever asks is answered, also a stranger.
+            // Answer a PING even from an unknown node.
             if matches!(message, Redis::Ping(..)) {
                 self.pong(from, true, ctx);
             }
@@ -192,7 +195,8 @@ impl Server {
         let back = match peer.state {
             State::Fine => return,
             State::Suspected => true,
-            // A master whose slots nobody took gets them back after a while.
+            // A master that still owns slots stays FAIL for two node timeouts, to give its replicas time to
+            // take over.
             State::Failed => peer.master.is_some() || slots == 0 || now.saturating_sub(peer.since) > undo,
         };
         if back {
@@ -225,7 +229,7 @@ impl Server {
         }
     }
 
-    /// Who is suspected has failed, if a majority of the masters cannot reach it.
+    /// Promotes a node from PFAIL to FAIL if a majority of the masters cannot reach it, and broadcasts that.
     fn fail_if_agreed(&mut self, node: u32, ctx: &mut ServerCtx<'_>) {
         let (now, quorum, own) = (ctx.elapsed(), self.quorum(), usize::from(self.leads()));
         let Some(peer) = self.peers.get_mut(&node) else { return };
@@ -241,7 +245,7 @@ impl Server {
         self.judge(ctx);
     }
 
-    /// What a server says of itself: whether it is a master, and which slots are its.
+    /// Updates the sender's role and slots from a message header, and resolves config epoch collisions.
     fn learn_of(&mut self, from: u32, header: &Header, ctx: &mut ServerCtx<'_>) {
         match header.master {
             None => self.about_mut(from).into_iter().for_each(|peer| peer.master = None),
@@ -264,13 +268,13 @@ impl Server {
         }
     }
 
-    /// A server is somebody's replica.
+    /// Records that `from` is a replica of `master`.
     fn follows(&mut self, from: u32, master: u32, header: &Header) {
         let shard = |server: &Self, node: u32| server.about(node).map(|peer| peer.shard);
         if self.is_master(from) {
             let same = shard(self, master).is_some() && shard(self, master) == shard(self, from);
             if !same || self.config_epoch(from) <= header.config_epoch {
-                // It was a master. Its slots are those of who took over, or nobody's.
+                // A former master's slots go to its successor in the same shard, or else become unassigned.
                 let owner = same.then_some(master);
                 for span in self.slots.of(from) {
                     self.slots.set(span, owner);
@@ -287,7 +291,8 @@ impl Server {
         }
     }
 
-    /// A master claims slots under an epoch: they are its, if their owner's is older.
+    /// Applies a master's claim to slots. It wins those that are unassigned or whose owner has an older
+    /// config epoch.
     fn claim(&mut self, from: u32, epoch: u64, slots: &[Span], ctx: &mut ServerCtx<'_>) {
         let leader = self.leader();
         let (mut changed, mut replaced, mut lost) = (false, false, Vec::new());
@@ -295,7 +300,7 @@ impl Server {
             if owner == Some(from) || owner.is_some_and(|owner| self.config_epoch(owner) >= epoch) {
                 continue;
             }
-            // What is being imported is closed by hand only.
+            // Gossip does not reassign a slot that is being imported. Only SETSLOT does.
             for (part, _) in self.importing.parts(part).into_iter().filter(|(_, source)| source.is_none()) {
                 self.slots.set(part, Some(from));
                 (changed, replaced) = (true, replaced || owner == Some(leader));
@@ -316,7 +321,7 @@ impl Server {
         self.judge(ctx);
     }
 
-    /// Tells a server of the first of its slots that somebody else has under a newer epoch.
+    /// Sends UPDATE if a node claims a slot that another master owns with a newer config epoch.
     fn correct(&self, to: u32, header: &Header, ctx: &mut ServerCtx<'_>) {
         let claimed = header.slots.iter().flat_map(|span| self.slots.parts(*span));
         let newer = |owner: &u32| *owner != to && self.config_epoch(*owner) > header.config_epoch;
@@ -326,7 +331,7 @@ impl Server {
         }
     }
 
-    /// From now on it is a replica of this master, whose slots it had, or its master had.
+    /// Becomes a replica of `master`, which has taken the last slots of this node or of its previous master.
     pub(super) fn follow(&mut self, master: u32, ctx: &mut ServerCtx<'_>) {
         let led = self.leads();
         self.own.shard = self.about(master).map_or(master, |peer| peer.shard);

@@ -1,4 +1,4 @@
-//! What is on a server's disk: `nodes.conf`, and the log of writes where there is one.
+//! A server's persistent state: `nodes.conf` and, if enabled, the append-only file (AOF).
 
 use std::sync::Arc;
 
@@ -8,16 +8,16 @@ use netsplit_sim::small::Map;
 use super::message::{Change, Dump};
 use super::slots::Slots;
 
-/// What is known of a server.
+/// A node's entry in `nodes.conf`.
 #[derive(Clone, Copy, Debug)]
 pub struct Known {
-    /// Who.
+    /// The node's index.
     pub node: u32,
-    /// Its master.
+    /// Its master, if it is a replica.
     pub master: Option<u32>,
-    /// What both are part of.
+    /// Its shard: a master and that master's replicas.
     pub shard: u32,
-    /// The epoch of its slots.
+    /// Its config epoch, which versions its claim to its slots.
     pub config_epoch: u64,
 }
 
@@ -32,13 +32,13 @@ pub struct Saved {
     pub nodes: Vec<Known>,
     /// Owners of all slots.
     pub slots: Slots,
-    /// Where slots go.
+    /// The target of each MIGRATING slot.
     pub migrating: Slots,
-    /// Where slots come from.
+    /// The source of each IMPORTING slot.
     pub importing: Slots,
 }
 
-/// Keys with their values, the last of which counts.
+/// Each key's history of values. The last one is current.
 pub type Items = Map<u64, Vec<u64>>;
 
 /// Applies a change.
@@ -55,7 +55,7 @@ pub fn change(items: &mut Items, change: &Change) {
 pub struct Disk {
     /// The last `nodes.conf`.
     pub saved: Option<Arc<Saved>>,
-    /// What the log of writes comes to.
+    /// The data that replaying the AOF produces.
     pub items: Items,
 }
 
@@ -64,9 +64,9 @@ pub struct Disk {
 pub enum Write {
     /// A new `nodes.conf`.
     Nodes(Arc<Saved>),
-    /// A change.
+    /// A change appended to the AOF.
     Change(Change),
-    /// All data anew.
+    /// A rewrite of the AOF from a snapshot.
     Rewrite(Arc<Dump>),
 }
 

@@ -1,4 +1,4 @@
-//! Whether the cluster works, and who takes over from a master that has failed.
+//! The cluster state (ok or fail), and the election in which a replica replaces its failed master.
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::NodeId;
@@ -10,7 +10,7 @@ use super::server::{Server, ServerCtx, State, Then};
 use super::slots::Span;
 
 const DELAY: Purpose = Purpose::named("redis.delay");
-/// `CLUSTER_WRITABLE_DELAY`: a master that starts is of no use for so long.
+/// `CLUSTER_WRITABLE_DELAY`: the time for which a restarted master refuses commands.
 const STARTS: Nanos = 2 * SECOND;
 /// `repl-ping-replica-period`.
 pub(super) const REPLICA_PING: Nanos = 10 * SECOND;
@@ -18,20 +18,21 @@ pub(super) const REPLICA_PING: Nanos = 10 * SECOND;
 /// `CLUSTER_MF_TIMEOUT`: a manual failover is abandoned after this long.
 const MANUAL_TIMEOUT: Nanos = 5 * SECOND;
 
-/// A replica that wants to take over.
+/// A replica's attempt to be elected.
 #[derive(Clone, Debug)]
 pub struct Candidacy {
-    /// When it asks for votes.
+    /// The time at which it requests votes.
     at: Nanos,
-    /// How many replicas have more than it.
+    /// The number of replicas with a higher replication offset.
     rank: u64,
-    /// The epoch of the vote, once it has asked.
+    /// The election's epoch, once it has requested votes.
     epoch: Option<u64>,
     votes: usize,
 }
 
 impl Server {
-    /// Whether the cluster's state is ok: all slots have an owner that has not failed, and a majority of the masters is there.
+    /// Updates the cluster state. It is ok if a majority of the masters is reachable and, when full coverage
+    /// is required, every slot has an owner that has not failed.
     pub(super) fn judge(&mut self, ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
         if self.leads() && !self.fine && ctx.incarnation() > 0 && now < STARTS {
@@ -48,7 +49,7 @@ impl Server {
         if fine == self.fine {
             return;
         }
-        // After a partition it waits for news before it takes writes again.
+        // After a partition, a master waits for configuration updates before it accepts writes again.
         let pause = self.plan.config.timeout.clamp(500 * MILLISECOND, 5 * SECOND);
         if fine && self.leads() && self.minority.is_some_and(|at| now.saturating_sub(at) < pause) {
             return;
@@ -62,7 +63,7 @@ impl Server {
         ctx.notable(|| Text::new(why));
     }
 
-    /// How many replicas of its master have more than it.
+    /// The number of its master's other replicas that have a higher replication offset.
     fn rank(&self) -> u64 {
         let better =
             |peer: &&super::server::Peer| peer.master == self.own.master && peer.offset > self.data.offset;
@@ -94,7 +95,8 @@ impl Server {
         true
     }
 
-    /// `clusterHandleSlaveFailover`: a replica whose master has failed takes over, step by step.
+    /// `clusterHandleSlaveFailover`: if the master has failed, schedules an election, requests votes or
+    /// counts them.
     pub(super) fn take_over(&mut self, ctx: &mut ServerCtx<'_>) {
         let was_too_stale = std::mem::take(&mut self.too_stale);
         let Some(master) = self.failed_master() else { return };
@@ -132,7 +134,7 @@ impl Server {
         }
     }
 
-    /// Asks everybody for a vote.
+    /// Broadcasts a request for votes.
     pub(super) fn canvass(&mut self, ctx: &mut ServerCtx<'_>) {
         let epoch = self.epoch;
         ctx.note(|| Text::new("redis-stands").with("epoch", epoch));
@@ -142,7 +144,7 @@ impl Server {
         }
     }
 
-    /// A replica asks for this master's vote.
+    /// Decides whether this master votes for a replica.
     pub(super) fn vote_on(&mut self, from: u32, request: &Header, ctx: &mut ServerCtx<'_>) {
         if !self.leads() || self.slots.count(self.me) == 0 {
             return;

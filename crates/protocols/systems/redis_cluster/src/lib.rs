@@ -1,19 +1,21 @@
-//! Redis Cluster: 16,384 slots on masters that replicate asynchronously, gossip about who is there, and votes of the masters on who
-//! takes over.
+//! Redis Cluster. Keys hash to 16,384 slots, which are divided among masters that replicate asynchronously.
+//! Nodes detect failures by gossip, and the masters elect a replica to replace a failed master.
 //!
-//! - **A write** (`serve`, `replicate`): the master of the key's slot executes it, answers, and sends it to its replicas. It waits for
-//!   none of them, unless the client says WAIT. Any other server answers MOVED with the one that it takes for the owner.
-//! - **A failover** (`bus`, `failover`): every server pings another one each second, and all of them within half the node timeout.
-//!   Who owes an answer for longer is suspected (PFAIL), and failed (FAIL) once a majority of the masters says so in its gossip. Its
-//!   replicas wait for 0.5 s, up to 0.5 s more, and 1 s for each other replica that has more. Then they ask all masters for their
-//!   vote, which each of them gives once in an epoch. The winner claims the slots under that epoch, and whoever has an older one
-//!   learns of it by PONG or UPDATE.
-//! - **A move of slots** (`migrate`, `operator`): redis-cli, started on a server's machine, opens a slot at its target
-//!   (IMPORTING) and source (MIGRATING), has the source send ten keys at a time, and closes it at the target, the source and all
-//!   other masters, in this order. Meanwhile the source answers ASK for what it has not got, and the target answers only those who
-//!   say ASKING.
-//! - **The disk** (`persist`): a server blocks while it syncs `nodes.conf`, or the append-only file (AOF) with `appendfsync always`.
-//!   With the default, `appendonly no`, a server that crashes comes back empty.
+//! - **Writes** (`serve`, `replicate`): the master of the key's slot executes the write, replies and sends it
+//!   to its replicas. It does not wait for them unless the client uses WAIT. Any other server replies MOVED
+//!   with the owner that it knows.
+//! - **Failover** (`bus`, `failover`): each server pings one other every second, and any that it has not
+//!   heard from for half the node timeout. A node that does not answer within the node timeout is flagged
+//!   PFAIL, and becomes FAIL once a majority of the masters reports it. Each of its replicas waits 0.5 s to 1
+//!   s, plus 1 s for every replica with newer data, and then requests votes. A master votes once per epoch.
+//!   The winner claims the slots with the new epoch, and nodes with an older configuration learn of it by
+//!   PONG or UPDATE.
+//! - **Resharding** (`migrate`, `operator`): redis-cli, running on a server's machine, marks a slot as
+//!   IMPORTING on the target and MIGRATING on the source, and has the source send ten keys at a time. It then
+//!   assigns the slot on the target, the source and the other masters, in that order. Meanwhile, the source
+//!   replies ASK for keys that it does not have, and the target serves only clients that send ASKING.
+//! - **Persistence** (`persist`): a server blocks while it syncs `nodes.conf`, or the append-only file (AOF)
+//!   with `appendfsync always`. With the default, `appendonly no`, a server that crashes comes back empty.
 //!
 //! `fidelity.json` lists the sources, assumptions and omissions.
 
@@ -56,7 +58,7 @@ use netsplit_parts::record::{
     Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, REPLICATION, SHARDING, Setup,
 };
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&REDIS_CLUSTER];
 
 /// Redis Cluster.
@@ -93,16 +95,16 @@ pub static REDIS_CLUSTER: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
-/// What all nodes know from the start.
+/// The settings and initial layout, shared by all nodes.
 #[derive(Debug)]
 pub struct Plan {
     /// Settings.
     pub config: Config,
-    /// Servers that are there from the start. The first of them are masters.
+    /// The number of initial servers. The first `masters` of them are masters.
     pub first: u32,
-    /// How many masters.
+    /// The number of initial masters.
     pub masters: u32,
-    /// All servers, with those that may join.
+    /// The total number of servers, including spares that may join.
     pub servers: u32,
 }
 
@@ -112,7 +114,7 @@ impl Plan {
         redis_slot(name(key, self.config.tags).as_bytes())
     }
 
-    /// Who has which slot at first, as `redis-cli --cluster create` deals them.
+    /// The initial slot assignment, as `redis-cli --cluster create` makes it.
     fn dealt(&self) -> Slots {
         let mut slots = Slots::none();
         let end =
@@ -126,7 +128,7 @@ impl Plan {
         slots
     }
 
-    /// Whose replica a server is at first.
+    /// A server's initial master, if it starts as a replica.
     fn master_of(&self, server: u32) -> Option<u32> {
         (server >= self.masters && server < self.first).then(|| (server - self.masters) % self.masters)
     }
@@ -150,11 +152,11 @@ fn tagged_slot(key: u64) -> u64 {
 pub enum Timer {
     /// `clusterCron`, ten times a second.
     Cron,
-    /// redis-cli has had no answer to the command of this number.
+    /// redis-cli's timeout for the command with this number.
     Silent(u64),
 }
 
-/// The cluster itself, for tests that look into servers.
+/// Builds the cluster with its concrete type, so that tests can inspect the servers.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let config = Config::of(&setup.settings);

@@ -1,4 +1,4 @@
-//! What servers say on the cluster bus, what masters say to replicas, and what redis-cli says.
+//! The messages of the cluster bus, replication and redis-cli.
 
 use std::sync::Arc;
 
@@ -8,35 +8,35 @@ use super::server::State;
 use super::slots::Span;
 use netsplit_parts::messages;
 
-/// What stands at the head of every message of the cluster bus.
+/// The header of every message on the cluster bus.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Header {
     /// The highest epoch that the sender knows.
     pub epoch: u64,
-    /// The epoch under which the sender, or its master, has its slots.
+    /// The config epoch of the sender or, for a replica, of its master.
     pub config_epoch: u64,
-    /// These slots.
+    /// The slots that the sender or its master owns.
     pub slots: Arc<[Span]>,
     /// Its master, if it is a replica.
     pub master: Option<u32>,
-    /// What the sender and its master are both part of.
+    /// The sender's shard.
     pub shard: u32,
-    /// How many changes its data have seen.
+    /// The sender's replication offset, counted in changes.
     pub offset: u64,
 }
 
-/// What a server says about another one.
+/// A gossip entry: the sender's view of another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rumour {
-    /// About whom.
+    /// The node that the entry describes.
     pub node: u32,
-    /// Whether it answers.
+    /// Its failure state.
     pub state: State,
-    /// How long ago it did (ns).
+    /// The time since its last PONG (ns).
     pub ago: Nanos,
 }
 
-/// A change of the data. Values are kept with those before them: judges want to know which write followed which.
+/// A change to the data. Keys keep their earlier values so that the checkers can tell the order of writes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Change {
     /// SET: key and value.
@@ -47,25 +47,25 @@ pub enum Change {
     Restore(u64, Arc<[u64]>),
 }
 
-/// All data of a master.
+/// A snapshot of a master's data.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Dump {
     /// Its replication id.
     pub id: u64,
-    /// How many changes made it.
+    /// Its replication offset.
     pub offset: u64,
-    /// Keys with their values, the last of which counts.
+    /// Each key's history of values. The last one is current.
     pub items: Vec<(u64, Vec<u64>)>,
 }
 
-/// What SETSLOT says of a slot.
+/// A subcommand of CLUSTER SETSLOT.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Setting {
-    /// It comes from this master.
+    /// IMPORTING from this master.
     Importing(u32),
-    /// It goes to this one.
+    /// MIGRATING to this master.
     Migrating(u32),
-    /// It belongs to this one.
+    /// NODE: assigns the slot to this master.
     Node(u32),
 }
 
@@ -73,55 +73,56 @@ type Head = Arc<Header>;
 type Rumours = Arc<[Rumour]>;
 
 messages! {
-    /// Between servers, and with redis-cli. A number in the first place is that of a command.
+    /// A message between servers or with redis-cli. The commands of redis-cli and their replies start with a
+    /// command number.
     pub enum Redis {
-        /// Are you there?
+        /// A heartbeat with gossip.
         Ping(Head, Rumours): Gossip HollowSquare "PING",
-        /// An answer to that, or news for everybody (false).
+        /// The reply to a PING (`true`), or an unsolicited configuration update (`false`).
         Pong(Head, Rumours, bool): Gossip TickSquare "PONG",
-        /// From a server that joins.
+        /// A new server's request to join the cluster.
         Meet(Head, Rumours): Gossip Hexagon "MEET",
-        /// A majority of the masters cannot reach this one.
+        /// Announces that a majority of the masters cannot reach this node.
         Fail(Head, u32): Gossip Diamond "FAIL",
-        /// From a replica: shall I take over?
+        /// A replica's request for a vote.
         AuthRequest(Head): VoteRequest Diamond "FAILOVER_AUTH_REQUEST",
-        /// From a master: yes.
+        /// A master's vote.
         AuthAck(Head): Vote Triangle "FAILOVER_AUTH_ACK",
-        /// These slots are somebody else's, under this epoch.
+        /// Corrects a stale configuration with the real owner, its config epoch and its slots.
         Update(Head, u32, u64, Arc<[Span]>): Gossip Pill "UPDATE",
-        /// From a replica: what follows this offset of the data with this id?
+        /// A replica's request to resume from this replication ID and offset.
         Psync(u64, u64): Append HollowSquare "PSYNC",
-        /// Everything.
+        /// A full resynchronization from a snapshot.
         FullResync(Arc<Dump>): Data Pill "FULLRESYNC",
-        /// These changes, of data that have this id now.
+        /// A partial resynchronization: the current replication ID and the missed changes.
         Continue(u64, Arc<[Change]>): Data Pill "CONTINUE",
-        /// To a replica: the change with this offset.
+        /// A change for a replica, with its offset.
         Replicate(u64, Change): Append Square "Replicated command",
-        /// To a replica: I am there.
+        /// A master's keepalive to its replicas.
         Alive: Append HollowSquare "Replication PING",
-        /// I am no master, or know none.
+        /// The sender is not a master, or has no replication link to the recipient.
         NoMasterLink: Append HollowTriangle "NOMASTERLINK",
-        /// To a replica: how far are you?
+        /// Asks a replica for its offset.
         GetAck: Append HollowSquare "REPLCONF GETACK",
-        /// So far.
+        /// A replica's offset.
         Ack(u64): Append TickSquare "REPLCONF ACK",
-        /// From master to master: these keys are yours now.
+        /// Keys that are migrating from one master to another.
         Restore(u64, Arc<[(u64, Vec<u64>)]>): Data Pill "RESTORE-ASKING",
-        /// Done, or refused.
+        /// Whether the target accepted the keys.
         Restored(u64, bool): Data TickSquare "RESTORE answer",
-        /// From redis-cli: who has which slots?
+        /// Asks for the slot assignment.
         Nodes(u64): Client Diamond "CLUSTER NODES",
         /// All masters with their slots.
         Known(u64, Arc<[(u32, Vec<Span>)]>): Client HollowSquare "CLUSTER NODES answer",
-        /// From redis-cli.
+        /// Changes the state or owner of these slots.
         SetSlot(u64, Span, Setting): Client Hexagon "CLUSTER SETSLOT",
-        /// From redis-cli: some keys of these slots.
+        /// Asks for a batch of keys in these slots.
         GetKeys(u64, Span): Client Diamond "CLUSTER GETKEYSINSLOT",
-        /// These.
+        /// The batch of keys.
         Keys(u64, Arc<[u64]>): Client HollowSquare "CLUSTER GETKEYSINSLOT answer",
-        /// From redis-cli: send these keys to that master.
+        /// Tells the source to send these keys to the target master.
         Migrate(u64, u32, Arc<[u64]>): Client Pill "MIGRATE",
-        /// Done, or refused.
+        /// Whether the command succeeded.
         Done(u64, bool): Client TickSquare "OK or ERR",
     }
 }

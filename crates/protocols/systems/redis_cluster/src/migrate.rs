@@ -1,4 +1,4 @@
-//! A server's part in the move of slots: what redis-cli tells it, and MIGRATE.
+//! The server's side of slot migration: CLUSTER SETSLOT, MIGRATE and RESTORE.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{Nanos, SECOND};
@@ -9,12 +9,12 @@ use super::server::{Server, ServerCtx, Then};
 use super::slots::Span;
 use netsplit_parts::host::Envelope;
 
-/// redis-cli moves so many keys at a time.
+/// The number of keys that redis-cli migrates at a time.
 const KEYS: usize = 10;
-/// … and gives MIGRATE so much time.
+/// The timeout that redis-cli passes to MIGRATE.
 const TIMEOUT: Nanos = 60 * SECOND;
 
-/// Keys on their way to another master.
+/// A MIGRATE in progress.
 #[derive(Clone, Debug)]
 pub struct Moving {
     operator: NodeId,
@@ -97,7 +97,7 @@ impl Server {
         self.save(Then::Nothing, ctx);
     }
 
-    /// A new epoch without anybody's vote, so that others take its word for the slots.
+    /// Takes a new config epoch without an election, so that its claim to the imported slots wins.
     fn bump(&mut self, ctx: &mut ServerCtx<'_>) {
         let highest = self.peers.values().map(|peer| peer.config_epoch).fold(self.epoch, u64::max);
         if self.own.config_epoch == 0 || self.own.config_epoch != highest {
@@ -108,7 +108,7 @@ impl Server {
         self.save(Then::Publish, ctx);
     }
 
-    /// MIGRATE: nothing else happens here until the target has answered.
+    /// MIGRATE, which blocks client commands until the target replies.
     pub(super) fn migrate(
         &mut self,
         from: NodeId,
@@ -127,7 +127,7 @@ impl Server {
         answer(NodeId(target), Redis::Restore(number, there.into()), ctx);
     }
 
-    /// Keys from another master. One that is here with another value is not overwritten.
+    /// Stores keys from another master. Refuses the batch if a key already exists with a different value.
     pub(super) fn restore(
         &mut self,
         from: NodeId,
@@ -172,14 +172,14 @@ impl Server {
         }
     }
 
-    /// It is no master any more: nobody waits for it in vain.
+    /// Ends any MIGRATE and WAIT when the server becomes a replica, so that no client stays blocked.
     pub(super) fn release(&mut self, ctx: &mut ServerCtx<'_>) {
         self.moving = None;
         self.give_up_waits(true, ctx);
         self.resume(ctx);
     }
 
-    /// Ends what has taken too long.
+    /// Times out overdue WAIT and MIGRATE commands.
     pub(super) fn lose_patience(&mut self, ctx: &mut ServerCtx<'_>) {
         self.give_up_waits(false, ctx);
         let late = self.moving.as_ref().filter(|moving| moving.until <= ctx.elapsed());

@@ -1,4 +1,5 @@
-//! Somebody at redis-cli, who moves slots: to a master until it has its even share, or all away from one.
+//! An operator running redis-cli to reshard: either giving a master an even share of the slots, or draining
+//! it.
 
 use std::sync::Arc;
 
@@ -12,23 +13,23 @@ use super::server::ServerCtx;
 use super::slots::{SLOTS, Slots, Span};
 use netsplit_parts::host::Envelope;
 
-/// It waits so long for an answer.
+/// The timeout for a reply to a command.
 const PATIENCE: Nanos = 65 * SECOND;
 
-/// What it waits for.
+/// The command whose reply redis-cli is waiting for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Step {
-    /// Who has which slots.
+    /// CLUSTER NODES, for the slot assignment.
     Nodes,
-    /// The target opens the slots.
+    /// SETSLOT IMPORTING on the target.
     Importing,
-    /// The source does.
+    /// SETSLOT MIGRATING on the source.
     Migrating,
-    /// Keys that are still at the source.
+    /// GETKEYSINSLOT, for the keys that remain on the source.
     Keys,
-    /// They go to the target.
+    /// MIGRATE, which moves those keys to the target.
     Migrate,
-    /// Masters hear whose the slots are; these have not yet.
+    /// SETSLOT NODE, with the masters that have yet to receive it.
     Node(Vec<u32>),
 }
 
@@ -40,30 +41,30 @@ pub(super) struct Part {
     pub(super) target: u32,
 }
 
-/// A move under way.
+/// A resharding in progress.
 #[derive(Clone, Debug)]
 struct Job {
-    /// Who is to get its share, or to lose all.
+    /// The master that gains its share or is drained.
     node: u32,
     drains: bool,
     step: Step,
     masters: Vec<u32>,
-    /// The first one is moving.
+    /// The remaining batches of slots. The first is being migrated.
     todo: Vec<Part>,
     moved: u32,
 }
 
-/// Somebody at redis-cli.
+/// The state of redis-cli on one server's machine.
 #[derive(Clone, Debug, Default)]
 pub struct Operator {
-    /// Of the last command.
+    /// The number of the latest command.
     number: u64,
-    /// Who executes it.
+    /// The server that received the latest command.
     asked: u32,
     job: Option<Job>,
 }
 
-/// So many slots of a master, the first ones first, a few at once.
+/// Splits the first `left` slots of `spans` into batches of at most `at_once`, and appends them to `todo`.
 fn cut(spans: &[Span], mut left: u32, at_once: u32, (source, target): (u32, u32), todo: &mut Vec<Part>) {
     for span in spans {
         let mut from = span.from;
@@ -75,8 +76,8 @@ fn cut(spans: &[Span], mut left: u32, at_once: u32, (source, target): (u32, u32)
     }
 }
 
-/// What moves. A master that is to get its share gets it from those that have more; one that is drained gives each of the others
-/// as much.
+/// Plans the migrations. A master gains slots from those with more than an even share, and a drained master
+/// divides its slots equally among the others.
 fn shares(table: &[(u32, Vec<Span>)], node: u32, drains: bool, at_once: u32) -> Vec<Part> {
     let count = |spans: &[Span]| spans.iter().map(Span::width).sum::<u32>();
     let own = table.iter().find(|(known, _)| *known == node).map_or(&[][..], |(_, spans)| spans);
@@ -117,7 +118,7 @@ impl Operator {
         }
     }
 
-    /// Opens the next slots, or is done.
+    /// Starts migrating the next batch of slots, or finishes the job.
     fn next(&mut self, ctx: &mut ServerCtx<'_>) {
         let Some(job) = &mut self.job else { return };
         let Some(Part { span, source, target }) = job.todo.first().copied() else {
@@ -130,7 +131,7 @@ impl Operator {
         self.ask(target, |number| Redis::SetSlot(number, span, Setting::Importing(source)), ctx);
     }
 
-    /// A command was executed.
+    /// Continues after a command has succeeded.
     fn done(&mut self, ctx: &mut ServerCtx<'_>) {
         let Some(job) = &mut self.job else { return };
         let Some(Part { span, source, target }) = job.todo.first().copied() else { return };
@@ -160,7 +161,7 @@ impl Operator {
         let Some(job) = &mut self.job else { return };
         let Some(Part { source, target, .. }) = job.todo.first().copied() else { return };
         if keys.is_empty() {
-            // The target first: it tells the others, also if redis-cli does not get that far.
+            // Tell the target first, because it announces the new owner even if redis-cli stops early.
             let others = job.masters.iter().copied().filter(|master| *master != target && *master != source);
             job.step = Step::Node([target, source].into_iter().chain(others).collect());
             return self.done(ctx);
@@ -176,7 +177,7 @@ impl Operator {
         }
     }
 
-    /// An answer to a command; so many slots move at once.
+    /// Handles the reply to a command. `at_once` is the number of slots per batch.
     pub(super) fn hear(&mut self, message: Redis, at_once: u32, ctx: &mut ServerCtx<'_>) {
         match message {
             Redis::Known(number, table) if number == self.number => {
@@ -195,7 +196,7 @@ impl Operator {
         }
     }
 
-    /// Nothing came of the command of this number.
+    /// Stops the job if the command with this number is still unanswered.
     pub(super) fn silent(&mut self, number: u64, ctx: &mut ServerCtx<'_>) {
         if number == self.number {
             self.stop(ctx);
@@ -209,7 +210,7 @@ impl Operator {
         }
     }
 
-    /// Begins to move slots: to this server, or all that it has to the others.
+    /// Starts migrating slots to this server or, if `drains` is set, away from it.
     pub(super) fn begin(&mut self, drains: bool, ctx: &mut ServerCtx<'_>) -> bool {
         self.start(drains, Vec::new(), if drains { "redis-cli-drains" } else { "redis-cli-moves" }, ctx)
     }
@@ -231,7 +232,7 @@ impl Operator {
         true
     }
 
-    /// Slots moved, and slots left, while it is at it.
+    /// The numbers of migrated and remaining slots, while a job is running.
     pub(super) fn progress(&self) -> Option<(u32, u32)> {
         let job = self.job.as_ref()?;
         Some((job.moved, job.todo.iter().map(|part| part.span.width()).sum()))

@@ -1,4 +1,4 @@
-//! Settings, with the defaults of `redis.conf`, and what is promised under them.
+//! The settings, with the defaults of `redis.conf`, and the guarantees.
 
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
@@ -21,7 +21,7 @@ parameters! {
         full_coverage: bool = switch(true),
         /// cluster-replica-validity-factor.
         validity: u32 = count(10, 0, 1000),
-        /// WAIT after each write, for so many replicas and one second.
+        /// The number of replicas to WAIT for after each write, with a timeout of 1 s.
         wait: u32 = count(0, 0, 5).in_group("commands"),
         /// Keys have hash tags.
         tags: bool = switch(false).in_group("commands"),
@@ -36,23 +36,23 @@ parameters! {
 }
 
 choices! {
-    /// Whether there is a log of writes on disk, and how often it is synced.
+    /// The append-only file (AOF) and its sync policy.
     pub enum Append {
-        /// There is none.
+        /// No AOF.
         No = "no",
-        /// Each second.
+        /// Synced every second.
         EverySecond = "everysec",
-        /// Before each answer.
+        /// Synced before each reply.
         Always = "always",
     }
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Broken {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// Who imports a slot answers for its keys also without ASKING.
+        /// A master that is importing a slot serves its keys without ASKING.
         NoAsking = "no_asking",
     }
 }
@@ -64,14 +64,14 @@ impl Config {
     }
 }
 
-/// Settings that make no sense together.
+/// Warns if WAIT asks for more replicas than some master has.
 pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
     let config = Config::of(&setup.settings);
     let fewest_replicas = setup.nodes / config.masters(setup.nodes) - 1;
     (config.wait > fewest_replicas).then(|| Text::new("redis-warning-wait")).into_iter().collect()
 }
 
-/// Nobody fails while slots move.
+/// The conditions for a slot migration without faults.
 const QUIET_MOVE: &[Condition] =
     &[Condition::NoCrashInMove, Condition::NoMessageLost, Condition::NobodyPauses];
 

@@ -15,7 +15,7 @@ use super::params::Append;
 use super::server::{Server, ServerCtx, Then};
 use netsplit_parts::host::Envelope;
 
-/// How long the supervisor waits before it restarts a server that exited (ns).
+/// The supervisor's delay before it restarts a server that exited (ns).
 const RESTART_DELAY: Nanos = SECOND;
 /// The ticket of a sync that blocks the event loop. At most one is in progress.
 const BLOCKING: u64 = 1;
@@ -55,7 +55,7 @@ impl Persistence {
         !self.aof_buffer.is_empty()
     }
 
-    /// About how many bytes a copy takes beyond its own size.
+    /// The approximate heap size, in bytes.
     pub(super) fn heap(&self) -> usize {
         self.inbox.len() * size_of::<Event>() + self.aof_buffer.len() * size_of::<Write>()
     }
@@ -96,7 +96,7 @@ impl Server {
         }
     }
 
-    /// Does something after this iteration's sync, or at once if there will be none.
+    /// Runs `then` after this iteration's sync, or immediately if no sync is needed.
     pub(super) fn after(&mut self, then: Then, ctx: &mut ServerCtx<'_>) {
         if self.disk.needs_sync {
             self.disk.after_sync.push(then);

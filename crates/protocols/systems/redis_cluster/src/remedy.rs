@@ -15,7 +15,8 @@ pub(super) fn find(running: &[&Server]) -> Option<Remedy> {
     stale_replica(running).or_else(|| interrupted_migration(running))
 }
 
-/// A master is down, all of its replicas are too stale to take over, and enough masters are there to vote for one.
+/// Detects a master that is down while all of its replicas are too stale to take over, although enough
+/// masters could vote.
 fn stale_replica(running: &[&Server]) -> Option<Remedy> {
     running.iter().find_map(|replica| {
         let master = replica.failed_master()?;

@@ -1,5 +1,5 @@
-//! Data and their copies: a master sends each change to its replicas after it has answered, and a replica that was away asks for
-//! what it lacks.
+//! Asynchronous replication. A master streams changes to its replicas without waiting for them. A replica
+//! that reconnects catches up from the backlog (PSYNC), or else loads a full snapshot.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use super::slots::Span;
 use netsplit_parts::client::{Answer, Request};
 use netsplit_parts::host::Envelope;
 
-/// About so many changes fit into `repl-backlog-size`, 1 MB.
+/// The approximate number of changes that fit in `repl-backlog-size` (1 MB).
 const BACKLOG: usize = 20_000;
 /// `repl-timeout`.
 const SILENCE: Nanos = 60 * SECOND;
@@ -25,30 +25,30 @@ const SILENCE: Nanos = 60 * SECOND;
 /// A replica's connection to its master.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Link {
-    /// There is none.
+    /// Disconnected.
     Down,
-    /// It has asked, at this time.
+    /// PSYNC was sent at this time and is unanswered.
     Asked(Nanos),
-    /// It gets all changes.
+    /// Connected and receiving changes.
     Up,
 }
 
-/// Data with their history.
+/// The data and its replication state.
 #[derive(Clone, Debug)]
 pub struct Dataset {
     pub(super) items: Items,
-    /// How many changes made them.
+    /// The replication offset, counted in changes.
     pub(super) offset: u64,
-    /// The replication id: data with the same one have the same changes up to any offset.
+    /// The replication ID. Datasets with the same ID and offset are identical.
     id: u64,
-    /// The id before that, and how far it holds.
+    /// The previous replication ID, and the offset up to which it is valid.
     before: (u64, u64),
-    /// The latest changes.
+    /// The replication backlog: the most recent changes.
     pub(super) backlog: Vec<Change>,
-    /// Of a master: its replicas, and what they have.
+    /// On a master, the offset that each connected replica has acknowledged.
     pub(super) replicas: Map<u32, u64>,
     pub(super) link: Link,
-    /// Of a replica: when its master last said anything, or the connection broke.
+    /// On a replica, the time of the last message from its master or of the disconnection.
     pub(super) last: Nanos,
     /// Whether it has synchronized with a master since it started or last was a master. Until then its data counts as infinitely old
     /// (`repl_down_since` is 0).
@@ -56,7 +56,7 @@ pub struct Dataset {
 }
 
 impl Dataset {
-    /// Nothing yet; the replicas are connected.
+    /// Creates an empty dataset with the replicas already connected.
     pub(super) fn new(master: u32, replicas: impl Iterator<Item = u32>) -> Self {
         Self {
             items: Items::new(),
@@ -71,7 +71,7 @@ impl Dataset {
         }
     }
 
-    /// A new life begins, with what the disk has.
+    /// Resets replication after a restart, with a new replication ID.
     pub(super) fn begin(&mut self, id: u64) {
         (self.id, self.link, self.has_synced) = (id, Link::Down, false);
         self.replicas.clear();
@@ -85,14 +85,15 @@ impl Dataset {
         self.link = Link::Down;
     }
 
-    /// A replica becomes a master: its data go on under another id.
+    /// Switches to a new replication ID when a replica is promoted, and remembers the old one for partial
+    /// resyncs.
     pub(super) fn lead(&mut self, id: u64) {
         self.before = (self.id, self.offset);
         self.id = id;
         self.replicas.clear();
     }
 
-    /// The changes after an offset of data with this id, where it still has them.
+    /// The changes after this replication ID and offset, if the backlog still has them.
     fn since(&self, id: u64, offset: u64) -> Option<&[Change]> {
         let known = id == self.id && offset <= self.offset || id == self.before.0 && offset <= self.before.1;
         let behind = self.offset.checked_sub(offset)? as usize;
@@ -119,14 +120,14 @@ impl Server {
         self.append(Write::Change(change.clone()), ctx);
     }
 
-    /// A master changes its data, and sends that to its replicas.
+    /// Applies a change on a master and sends it to the replicas.
     pub(super) fn execute(&mut self, change: Change, ctx: &mut ServerCtx<'_>) {
         self.apply(&change, ctx);
         let message = Envelope::Server(Redis::Replicate(self.data.offset, change));
         ctx.send_all(self.data.replicas.keys().copied().map(NodeId), &message);
     }
 
-    /// Keys of slots that are no longer its are deleted.
+    /// Deletes the keys in slots that this master has lost.
     pub(super) fn forget(&mut self, lost: &[Span], ctx: &mut ServerCtx<'_>) {
         let gone = |key: &&u64| lost.iter().any(|span| span.has(self.plan.slot(**key)));
         let keys: Vec<u64> = self.data.items.keys().filter(gone).copied().collect();
@@ -135,7 +136,8 @@ impl Server {
         }
     }
 
-    /// Once a second: a replica says how far it is or connects, a master says now and then that it is there.
+    /// Runs once a second. A replica acknowledges its offset or reconnects, and a master pings its replicas
+    /// every 10 s.
     pub(super) fn replicate(&mut self, ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
         let Some(master) = self.own.master else {
@@ -159,7 +161,7 @@ impl Server {
         ctx.send(NodeId(master), Envelope::Server(message));
     }
 
-    /// A replica connects.
+    /// Answers a replica's PSYNC with a partial or full resynchronization.
     pub(super) fn psync(&mut self, from: u32, id: u64, offset: u64, ctx: &mut ServerCtx<'_>) {
         if !self.leads() {
             return ctx.send(NodeId(from), Envelope::Server(Redis::NoMasterLink));
@@ -178,7 +180,7 @@ impl Server {
         ctx.send(NodeId(from), Envelope::Server(message));
     }
 
-    /// Whether this server is a replica of that one and has asked it, or hears it.
+    /// Whether this server is replicating from `from`. If so, records the time of the contact.
     fn copies(&mut self, from: u32, ctx: &ServerCtx<'_>) -> bool {
         let copies = self.own.master == Some(from) && self.data.link != Link::Down;
         if copies {
@@ -187,7 +189,7 @@ impl Server {
         copies
     }
 
-    /// All data of its master, in the place of its own.
+    /// Replaces this replica's data with its master's snapshot.
     pub(super) fn resync(&mut self, from: u32, dump: &Arc<Dump>, ctx: &mut ServerCtx<'_>) {
         if !self.copies(from, ctx) {
             return;
@@ -213,7 +215,7 @@ impl Server {
         self.append(Write::Rewrite(Arc::clone(dump)), ctx);
     }
 
-    /// What it lacked.
+    /// Applies the changes of a partial resynchronization.
     pub(super) fn go_on_copying(&mut self, from: u32, id: u64, changes: &[Change], ctx: &mut ServerCtx<'_>) {
         if self.copies(from, ctx) {
             changes.iter().for_each(|change| self.apply(change, ctx));
@@ -221,7 +223,7 @@ impl Server {
         }
     }
 
-    /// A change of its master's data.
+    /// Applies one replicated change, or disconnects if there is a gap before it.
     pub(super) fn copy(&mut self, from: u32, offset: u64, change: &Change, ctx: &mut ServerCtx<'_>) {
         if self.data.link != Link::Up || !self.copies(from, ctx) || offset <= self.data.offset {
             return;
@@ -233,7 +235,7 @@ impl Server {
         self.copies(from, ctx);
     }
 
-    /// WAIT: the client is answered when enough replicas have the write.
+    /// WAIT: delays the reply until enough replicas have acknowledged the write.
     pub(super) fn wait(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
         let until = ctx.elapsed() + SECOND;
         self.waits.push(Wait { offset: self.data.offset, request, until });
@@ -259,7 +261,7 @@ impl Server {
         }
     }
 
-    /// Whoever waits for too long hears that too few replicas have the write.
+    /// Ends the WAITs that have timed out, or all of them. The outcome of those writes is unknown.
     pub(super) fn give_up_waits(&mut self, all: bool, ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
         let over = |wait: &Wait| all || wait.until <= now;

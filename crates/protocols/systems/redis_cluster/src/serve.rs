@@ -1,4 +1,4 @@
-//! Clients' commands: who answers them, by `getNodeByQuery`.
+//! Client commands, which a server executes, redirects or refuses as in `getNodeByQuery`.
 
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::NodeId;
@@ -8,7 +8,7 @@ use super::params::Broken;
 use super::server::{Server, ServerCtx, Then};
 use netsplit_parts::client::{ASKING, Answer, ClientMessage, Reply, Request};
 
-/// Who answers a command.
+/// The routing decision for a command.
 enum Who {
     Here,
     /// MOVED.
@@ -37,7 +37,7 @@ impl Server {
         if self.importing.owner(slot).is_some() && asked { Who::Here } else { Who::Moved(owner) }
     }
 
-    /// A client's command. While keys are on their way to another master everything waits.
+    /// Handles a client's command, or queues it while a MIGRATE is in progress.
     pub(super) fn command(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
         if self.moving.is_some() {
             return self.held.push(request);

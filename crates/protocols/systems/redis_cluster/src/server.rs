@@ -1,4 +1,4 @@
-//! A server: what it knows and has, and who sees to which message.
+//! A server's state, and the dispatch of its messages and timers.
 
 use std::sync::Arc;
 
@@ -28,18 +28,18 @@ pub(super) type ServerCtx<'a> = Ctx<'a, Server>;
 pub(super) const TICK: Nanos = 100 * MILLISECOND;
 const PHASE: Purpose = Purpose::named("redis.phase");
 
-/// Whether a server answers.
+/// A node's failure state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum State {
-    /// It does.
+    /// Reachable.
     Fine,
-    /// Not in time: PFAIL.
+    /// PFAIL: it has not answered within the node timeout.
     Suspected,
-    /// A majority of the masters says so: FAIL.
+    /// FAIL: a majority of the masters cannot reach it.
     Failed,
 }
 
-/// What a server knows of another one, and of itself.
+/// A server's record of a cluster node, which may be itself.
 #[derive(Clone, Debug)]
 pub struct Peer {
     pub(super) master: Option<u32>,
@@ -47,17 +47,17 @@ pub struct Peer {
     pub(super) config_epoch: u64,
     pub(super) offset: u64,
     pub(super) state: State,
-    /// It has failed since.
+    /// The time at which it was marked as FAIL.
     pub(super) since: Nanos,
-    /// It owes an answer since.
+    /// The time of the oldest unanswered PING.
     pub(super) pinged: Option<Nanos>,
-    /// The last time that somebody tried.
+    /// The time of the latest PING.
     pub(super) tried: Nanos,
-    /// It last answered.
+    /// The time of its latest PONG, received directly or reported by gossip.
     pub(super) ponged: Nanos,
-    /// It last said anything.
+    /// The time of its latest message of any kind.
     pub(super) heard: Nanos,
-    /// Masters that cannot reach it, and since when they say so.
+    /// The masters that report it as failing, with the time of each one's latest report.
     pub(super) reports: Map<u32, Nanos>,
     /// When this server last voted for one of its replicas.
     pub(super) voted: Option<Nanos>,
@@ -82,18 +82,18 @@ impl Peer {
     }
 }
 
-/// What follows once something is on disk.
+/// The step to take once a write is on disk.
 #[derive(Clone, Debug)]
 pub enum Then {
     /// Nothing.
     Nothing,
-    /// Everybody hears what is new.
+    /// Broadcast the new configuration.
     Publish,
-    /// All masters are asked for their vote.
+    /// Request votes from all masters.
     Canvass,
-    /// This replica has the vote.
+    /// Send a vote to this replica.
     Vote(u32),
-    /// A client is answered.
+    /// Reply to a client.
     Reply(Request, Answer),
 }
 
@@ -113,14 +113,14 @@ pub struct Server {
     pub(super) importing: Slots,
     /// The cluster's state is ok, as far as this server knows.
     pub(super) fine: bool,
-    /// When it last was with a minority.
+    /// The last time at which it could not reach a majority of the masters.
     pub(super) minority: Option<Nanos>,
     pub(super) candidacy: Option<Candidacy>,
     /// Its master has failed, but its data is too old for an automatic failover.
     pub(super) too_stale: bool,
-    /// Until when an operator's forced failover may proceed (ns of elapsed time).
+    /// The deadline for an operator's forced failover (ns of elapsed time).
     pub(super) forced_until: Nanos,
-    /// Turns of `clusterCron`.
+    /// The number of times that `clusterCron` has run.
     pub(super) turns: u64,
     pub(super) pings: u64,
     pub(super) data: Dataset,
@@ -131,18 +131,18 @@ pub struct Server {
     /// Writes that wait for replicas.
     pub(super) waits: Vec<Wait>,
     pub(super) served: u64,
-    /// MOVED and ASK.
+    /// The number of MOVED and ASK replies.
     pub(super) redirected: u64,
-    /// CLUSTERDOWN.
+    /// The number of CLUSTERDOWN replies.
     pub(super) refused: u64,
     /// The key that the latest event set here.
     pub(super) set: Option<u64>,
-    /// Somebody at redis-cli, on this machine.
+    /// The redis-cli that an operator can run on this machine.
     pub(super) cli: Operator,
 }
 
 impl Server {
-    /// One of a cluster that was created before, or one that may join it.
+    /// Creates a member of an existing cluster, or a spare that may join it.
     pub(super) fn new(plan: Arc<Plan>, me: u32) -> Self {
         let master = plan.master_of(me);
         let about = |node: u32| {
@@ -183,7 +183,7 @@ impl Server {
         }
     }
 
-    /// What it knows of a server, itself included.
+    /// The record of a node, which may be this server.
     pub(super) fn about(&self, node: u32) -> Option<&Peer> {
         if node == self.me { Some(&self.own) } else { self.peers.get(&node) }
     }
@@ -211,7 +211,7 @@ impl Server {
         self.own.master.unwrap_or(self.me)
     }
 
-    /// Masters with slots, and how many of them are not suspected.
+    /// The number of masters with slots, and the number of those that are neither PFAIL nor FAIL.
     pub(super) fn size(&self) -> (usize, usize) {
         let all = self.peers.iter().map(|(node, peer)| (*node, peer)).chain([(self.me, &self.own)]);
         let masters = all.filter(|(node, peer)| peer.master.is_none() && self.slots.count(*node) > 0);
@@ -219,12 +219,12 @@ impl Server {
         (masters.len(), masters.iter().filter(|state| **state == State::Fine).count())
     }
 
-    /// So many masters are a majority.
+    /// The size of a majority of the masters with slots.
     pub(super) fn quorum(&self) -> usize {
         self.size().0 / 2 + 1
     }
 
-    /// Writes `nodes.conf`, and goes on when it is on disk.
+    /// Writes `nodes.conf`, and continues with `then` once it is on disk.
     pub(super) fn save(&mut self, then: Then, ctx: &mut ServerCtx<'_>) {
         let known = |(node, peer): (u32, &Peer)| Known {
             node,
@@ -255,7 +255,7 @@ impl Server {
         }
     }
 
-    /// What stands at the head of its messages. A replica speaks of its master's slots.
+    /// Builds the header for cluster bus messages. A replica reports its master's slots and config epoch.
     pub(super) fn header(&self) -> Arc<Header> {
         let leader = self.leader();
         Arc::new(Header {
@@ -268,7 +268,7 @@ impl Server {
         })
     }
 
-    /// `clusterCron`, and what Redis does each second.
+    /// `clusterCron`, plus the tasks that Redis runs once a second.
     fn cron(&mut self, ctx: &mut ServerCtx<'_>) {
         self.turns += 1;
         let changed = self.look_around(ctx);

@@ -1,16 +1,16 @@
-//! Who has which slots. They come in long runs, so runs are what is kept.
+//! The map from hash slots to servers. It is run-length encoded, because servers own long ranges.
 
 use netsplit_parts::keyhash::REDIS_SLOTS;
 
-/// How many slots there are.
+/// The number of hash slots.
 pub const SLOTS: u16 = REDIS_SLOTS;
 
-/// Slots from the first to the last, both included.
+/// An inclusive range of slots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Span {
-    /// The first.
+    /// The first slot.
     pub from: u16,
-    /// The last.
+    /// The last slot.
     pub to: u16,
 }
 
@@ -18,41 +18,41 @@ impl Span {
     /// All slots.
     pub const ALL: Self = Self { from: 0, to: SLOTS - 1 };
 
-    /// How many.
+    /// The number of slots in the range.
     #[must_use]
     pub fn width(&self) -> u32 {
         u32::from(self.to - self.from) + 1
     }
 
-    /// Whether a slot is among them.
+    /// Whether the range contains a slot.
     #[must_use]
     pub fn has(&self, slot: u16) -> bool {
         (self.from..=self.to).contains(&slot)
     }
 }
 
-/// A server, or nobody, for each slot.
+/// A map from each slot to an optional server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Slots {
-    /// Where each run begins, and whose it is; no two neighbours are the same.
+    /// The first slot and the owner of each run. Adjacent runs have different owners.
     runs: Vec<(u16, Option<u32>)>,
 }
 
 impl Slots {
-    /// Nobody has any.
+    /// Creates a map with every slot unassigned.
     #[must_use]
     pub fn none() -> Self {
         Self { runs: vec![(0, None)] }
     }
 
-    /// Who has a slot.
+    /// The owner of a slot.
     #[must_use]
     pub fn owner(&self, slot: u16) -> Option<u32> {
         let after = self.runs.partition_point(|(from, _)| *from <= slot);
         self.runs[after - 1].1
     }
 
-    /// These have another owner now.
+    /// Assigns a range of slots to `owner`.
     pub fn set(&mut self, span: Span, owner: Option<u32>) {
         let next = span.to + 1;
         let rest = (next < SLOTS).then(|| (next, self.owner(next)));
@@ -75,20 +75,20 @@ impl Slots {
             .collect()
     }
 
-    /// All that a server has.
+    /// The ranges that a server owns.
     #[must_use]
     pub fn of(&self, server: u32) -> Vec<Span> {
         let all = self.parts(Span::ALL).into_iter();
         all.filter(|(_, owner)| *owner == Some(server)).map(|(span, _)| span).collect()
     }
 
-    /// How many slots a server has.
+    /// The number of slots that a server owns.
     #[must_use]
     pub fn count(&self, server: u32) -> u32 {
         self.of(server).iter().map(Span::width).sum()
     }
 
-    /// Whether nobody has any.
+    /// Whether every slot is unassigned.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.runs.len() == 1 && self.runs[0].1.is_none()

@@ -54,13 +54,13 @@ fn redis(sim: &Cluster<Hosted<Server>>, node: u32) -> &Server {
     sim.nodes()[node as usize].server().expect("a server")
 }
 
-/// When notes with this id were made, and by whom.
+/// The time and node of each note with this ID.
 fn noted(seen: &[Observation], id: &str) -> Vec<(Nanos, u32)> {
     let is = |o: &&Observation| matches!(&o.what, ObservationKind::Note(text, _) if text.id == id);
     seen.iter().filter(is).map(|o| (o.time, o.node.0)).collect()
 }
 
-/// Writes that were acknowledged: key, value and when.
+/// The key, value and time of each acknowledged write.
 fn acknowledged(seen: &[Observation]) -> Vec<(u64, u64, Nanos)> {
     let mut open = Vec::new();
     let mut done = Vec::new();
@@ -90,7 +90,7 @@ fn a_command_takes_one_round_trip_once_the_client_knows_the_slot() {
             _ => {}
         }
     }
-    // The first command for a slot may go to a server that names another one.
+    // The first command for a slot may be redirected with MOVED.
     let redirected = took.iter().filter(|took| **took == 4 * TRIP).count() as u64;
     assert!(took.iter().all(|took| *took == 2 * TRIP || *took == 4 * TRIP), "{took:?}");
     assert_eq!(redirected, (0..6).map(|node| redis(&sim, node).redirected).sum::<u64>());
@@ -102,7 +102,7 @@ fn a_command_takes_one_round_trip_once_the_client_knows_the_slot() {
         let arrived = sim.core().trace.iter().filter(|it| it.kind == Kind::Arrive);
         arrived.filter(|it| label(it.label) == Some(name)).count()
     };
-    // Each master has one replica, which says each second how far it is. Nobody waits for it.
+    // Each master has one replica, which acknowledges its offset every second. Writes do not wait for it.
     assert_eq!(sent("Replicated command"), writes);
     assert!((3 * 18..=3 * 20).contains(&sent("REPLCONF ACK")), "{}", sent("REPLCONF ACK"));
     println!("{} commands, {redirected} redirected, {writes} writes", took.len());
@@ -142,7 +142,7 @@ fn slots_move_in_the_order_of_redis_cli() {
     }
     assert_eq!(order, expected);
     assert!(order.iter().any(|(_, what)| *what == migrate), "no key moved");
-    // n1 has none left, and follows who took the last ones.
+    // n1 has no slots left, so it becomes a replica of the master that took the last ones.
     assert_eq!((redis(&sim, 0).leads(), redis(&sim, 1).slots.count(0)), (false, 0));
     assert_eq!(redis(&sim, 1).slots.count(1) + redis(&sim, 1).slots.count(2), 16_384);
     assert!(redis(&sim, 0).redirected > 0 && noted(&seen, "redis-cli-done").len() == 1);
@@ -184,7 +184,7 @@ fn a_replica_takes_over_within_the_timeout_and_a_few_seconds() {
         ];
         let times = steps.map(|id| first(id).0);
         assert!(times.windows(2).all(|two| two[0] <= two[1]), "{seed}: {times:?}");
-        // 0.5 s and up to 0.5 s more, in steps of a tenth.
+        // The delay is 0.5 s plus up to 0.5 s of jitter, rounded up to the next 100 ms tick.
         let delay = times[3] - times[2];
         assert!((500 * MILLISECOND..=1100 * MILLISECOND).contains(&delay), "{seed}: {delay}");
         assert_eq!(first("redis-takes-over").1, 3);
@@ -198,7 +198,7 @@ fn a_replica_takes_over_within_the_timeout_and_a_few_seconds() {
     assert!(all[0] > 15_000 && all[29] < 25_000 && all[15] < 21_500);
 }
 
-/// Acknowledged writes that are gone, and how many there were, when n1 and a client are cut off for 40 s.
+/// Isolates n1 and one client for 40 s. Returns the number of acknowledged writes lost, and the total.
 fn isolated(seed: u64, wait: i64) -> (usize, usize) {
     let workload = Workload { clients: 2, rate: 30.0, read_share: 0.3, keys: 20, ..Workload::default() };
     let setup = baseline().seed(seed).params(&[("wait", Value::Int(wait))]).workload(workload).build();
@@ -210,7 +210,8 @@ fn isolated(seed: u64, wait: i64) -> (usize, usize) {
         !redis(&sim, owner).data.items.get(key).is_some_and(|values| values.contains(value))
     });
     let gone: Vec<Nanos> = gone.map(|(.., at)| *at).collect();
-    // It stops when it reaches no majority: at most half a timeout until it asks, and one until it knows.
+    // n1 stops accepting writes within 1.5 node timeouts: half a timeout until it pings, and one more to
+    // detect the partition.
     assert!(gone.iter().all(|at| (5 * SECOND..29 * SECOND).contains(at)), "{gone:?}");
     (gone.len(), done.len())
 }
@@ -242,8 +243,8 @@ fn without_an_owner_for_a_slot_everybody_is_refused_unless_told_otherwise() {
     }
 }
 
-/// Servers crash, pause and are cut off, with a timeout of 0.3 s. Whatever happens a slot has one owner under one epoch, and when it is
-/// over everybody agrees, and clients are served.
+/// Runs random crashes, pauses and partitions with a node timeout of 0.3 s. A slot must never have two owners
+/// in one epoch, and afterward all servers must agree and serve clients.
 #[test]
 fn one_owner_an_epoch_and_all_agree_in_the_end() {
     let seeds = seeds(32, 80);

@@ -1,4 +1,4 @@
-//! What servers show of themselves, and who really has which slots.
+//! Node views, cluster metrics and the actual slot ownership, for display.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{
@@ -16,13 +16,13 @@ use netsplit_parts::measures;
 use netsplit_parts::{names, shard_map};
 
 measures! {
-    /// What is measured of all servers.
+    /// Cluster-wide metrics.
     pub struct Measured {
-        /// MOVED and ASK.
+        /// MOVED and ASK replies.
         redirects: total(),
-        /// CLUSTERDOWN.
+        /// CLUSTERDOWN replies.
         refused: total(),
-        /// Changes that the slowest replica lacks.
+        /// The lag of the slowest replica, in changes.
         lag: gauge(),
     }
 }
@@ -107,7 +107,7 @@ fn servers<'a>(nodes: &[(usize, &'a Server)]) -> Vec<(u32, &'a Server)> {
     nodes.iter().map(|(at, server)| (*at as u32, *server)).collect()
 }
 
-/// Whose the slots are: of all masters that claim one, the one with the highest epoch has it.
+/// The actual owner of each slot: the claiming master with the highest config epoch.
 fn owners(servers: &[(u32, &Server)]) -> Slots {
     let mut masters: Vec<&(u32, &Server)> = servers.iter().filter(|(_, server)| server.leads()).collect();
     netsplit_sim::small::sort_by_key(&mut masters, |(_, server)| server.own.config_epoch);
@@ -118,7 +118,7 @@ fn owners(servers: &[(u32, &Server)]) -> Slots {
     slots
 }
 
-/// Where a slot comes from, while it moves.
+/// The migrating parts of a range, each with its source and target.
 fn sources(servers: &[(u32, &Server)], span: Span) -> Vec<(Span, Option<(u32, u32)>)> {
     let opens = servers.iter().filter(|(_, server)| !server.importing.is_empty());
     let mut moving = Vec::new();
@@ -214,8 +214,8 @@ impl Overview for Server {
         Some(KeyLocation { hash, at, owner, replicas, heir, way })
     }
 
-    /// Of each key the values that its owner has had. Nothing while an owner is down, for a replica may take over with less, nor
-    /// while somebody still has what counts no more.
+    /// Each key's history of values on its owner. The result is unknown while an owner is down, because a
+    /// replica with less data may take over, or while another server holds a value that the owner lacks.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let servers = servers(nodes);
         let owners = owners(&servers);

@@ -1,4 +1,5 @@
-//! Under one epoch a slot has one owner, and while it moves each of its keys is in one place.
+//! The invariants: a slot has one owner per config epoch, and each key of a migrating slot is on only one
+//! master.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::small::Set;
@@ -10,16 +11,16 @@ use super::Server;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
 
-/// What it has told already.
+/// Checks the invariants, and remembers the violations that it has already reported.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// Pairs of masters.
+    /// The pairs of masters already reported for owning the same slot.
     pairs: Set<(u32, u32)>,
     keys: Set<u64>,
 }
 
 impl Watch {
-    /// `one_owner`.
+    /// Checks `one_owner`: no two masters claim a slot with the same config epoch.
     fn owners(&mut self, own: &Server, others: &[(u32, &Server)]) -> Option<Violation> {
         let same = |other: &&(u32, &Server)| {
             other.1.leads() && other.0 != own.me && other.1.own.config_epoch == own.own.config_epoch
@@ -39,7 +40,7 @@ impl Watch {
         None
     }
 
-    /// `one_place`.
+    /// Checks `one_place`: the target of a migration does not write a key that the source still has.
     fn places(&mut self, own: &Server, others: &[(u32, &Server)]) -> Option<Violation> {
         let key = own.set?;
         let source = own.importing.owner(own.plan.slot(key))?;

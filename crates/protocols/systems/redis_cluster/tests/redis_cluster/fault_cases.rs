@@ -14,7 +14,7 @@ fn is_serving_after(x: &Experiment, second: u64) -> bool {
     operations.iter().filter(|operation| operation.is_ok()).count() * 10 > operations.len() * 9
 }
 
-/// Runs a document, and at one point takes the action that it asks for.
+/// Runs a scenario and applies its suggested remedy at time `at`.
 fn run_with_remedy(document: &Value, at: u64, action: &str, node: &str) -> Experiment {
     let mut x = documents::open(document);
     documents::advance(&mut x, at * SECOND);

@@ -6,7 +6,7 @@ use netsplit_testkit::stories::{
     alternative, assert_story_mentions, run_to_end, run_until, story, successes_during,
 };
 
-/// The share of the ring that a server has, in slots of so many.
+/// A server's share of the ring, scaled to a total of `all` slots.
 fn slots(x: &Experiment, node: &str, all: f64) -> f64 {
     let frame = x.frame();
     let id = frame.nodes.iter().find(|known| known.name == node).map(|known| known.id);
@@ -24,7 +24,7 @@ fn redis_discards_as_many_writes_as_its_story_says() {
         sentence.split(' ').find_map(|word| word.parse().ok()).expect("it says how many it discards");
     assert_story_mentions(id, &format!("has given up {count} writes"));
     assert!(at < 44.0 && at > 40.0, "a moment at 44 s speaks of it: {at}");
-    // Whoever waits for a replica is not told that they are done.
+    // With WAIT, the client gets no acknowledgment for those writes.
     let waited = run_to_end(&alternative(id));
     assert!(
         waited.checks().invariant_violations().is_empty() && !x.checks().invariant_violations().is_empty(),
