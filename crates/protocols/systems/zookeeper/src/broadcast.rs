@@ -1,4 +1,4 @@
-//! A leader's proposals and commits: Zab's broadcast (Junqueira, Reed and Serafini 2011, phase 3), and `sync`.
+//! Zab's broadcast phase on the leader (Junqueira, Reed and Serafini 2011, phase 3), and `sync`.
 
 use std::sync::Arc;
 
@@ -12,10 +12,10 @@ use super::server::{Server, ZkCtx};
 use super::tree::Change;
 
 impl Server {
-    /// A client's write becomes a transaction, unless it already is one, or its session has moved: what comes through
-    /// another server than that is refused (checkSession in PrepRequestProcessor.java; a session's own beginning and end
-    /// are not checked there). That a request is known by its number and done once is more than ZooKeeper does: there a
-    /// client that asks again has to look first.
+    /// Proposes a client's write as a transaction. A duplicate is ignored. A request is refused if its
+    /// session has moved to another server, except for opening and closing the session (checkSession in
+    /// PrepRequestProcessor.java). Real ZooKeeper does not deduplicate requests: its clients must check
+    /// before they retry.
     pub(super) fn propose(
         &mut self,
         server: NodeId,
@@ -72,7 +72,7 @@ impl Server {
         self.when_durable(Effect::OwnAck(txn.zxid), ctx);
     }
 
-    /// Commits, in order, what a quorum has on disk.
+    /// Commits, in order, the transactions that a quorum has on disk.
     pub(super) fn advance(&mut self, ctx: &mut ZkCtx<'_>) {
         if self.leading.stage != Stage::Broadcast {
             return;
@@ -99,8 +99,8 @@ impl Server {
         }
     }
 
-    /// `sync`: answered in the stream of commits, after all that was proposed before. It asks nobody else: a leader that
-    /// was deposed and does not know yet answers as well.
+    /// Answers a `sync` in the commit stream, after all earlier proposals. It involves no quorum, so a leader
+    /// that does not know it has been deposed answers too.
     pub(super) fn sync_for(&mut self, server: NodeId, client: NodeId, number: u64, ctx: &mut ZkCtx<'_>) {
         let last = self.last();
         if last <= self.commit {

@@ -1,13 +1,13 @@
-//! A client with a session that takes part in an election: ZooKeeper's recipe for locks.
+//! A client with a session that runs ZooKeeper's lock recipe, which also serves for leader election.
 //!
-//! ZooKeeper's documentation, "ZooKeeper Recipes and Solutions", Locks: create an ephemeral sequential child; list the
-//! children without a watch; the lowest holds the lock; otherwise watch the next lower one, and list again when it is gone.
-//! With `herd` everybody watches the holder instead, and all wake up when it goes (Hunt et al. 2010, section 2.4: "Simple
-//! Locks", and "Simple Locks without Herd Effect").
+//! The recipe is from "ZooKeeper Recipes and Solutions", Locks. The client creates an ephemeral sequential
+//! child and lists the children without a watch. The lowest child holds the lock. Every other client watches
+//! its predecessor, and lists again when that is deleted. With `herd`, all clients watch the holder and wake
+//! up together (Hunt et al. 2010, section 2.4: "Simple Locks" and "Simple Locks without Herd Effect").
 //!
-//! The session: a ping after a third of its timeout without anything else, another server after two thirds without an
-//! answer, or, while it connects, after the timeout divided by the number of servers (ClientCnxn's readTimeout and
-//! connectTimeout). Who is not connected does not know whether its session expired: only a server can tell.
+//! The client pings every third of its session timeout. It moves to another server after two thirds without a
+//! reply or, while connecting, after the timeout divided by the number of servers (ClientCnxn's readTimeout
+//! and connectTimeout). Only a server can tell a client that its session has expired.
 
 use std::sync::Arc;
 
@@ -34,75 +34,75 @@ pub const LOCK: u64 = 1 << 52 | 0x6c << 21 | 0x6f << 14 | 0x63 << 7 | 0x6b;
 /// Settings that all contenders share.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Servers.
+    /// The servers of the ensemble.
     pub servers: Vec<NodeId>,
     /// Session timeout, as negotiated (ns).
     pub timeout: Nanos,
-    /// Everybody watches the holder.
+    /// Whether all contenders watch the holder instead of their predecessor.
     pub herd: bool,
-    /// Who holds the lock gives it back after so long (ns); 0: never.
+    /// How long to hold the lock (ns), or 0 to never release it.
     pub hold: Nanos,
 }
 
-/// How far it has come.
+/// A contender's state in the lock recipe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
     /// Not connected.
     Away,
-    /// Wants a child of its own.
+    /// Creating its ephemeral sequential child.
     Creating,
-    /// Looks who is before it.
+    /// Listing the children to find its predecessor.
     Listing,
-    /// Waits for an event.
+    /// Waiting for a watch event.
     Waiting,
-    /// Holds the lock.
+    /// Holding the lock.
     Holding,
-    /// Gives it back, and does not rely on it any more.
+    /// Releasing the lock, on which it no longer relies.
     Leaving,
 }
 
 type Ctx<'a> = Context<'a, Envelope<Zk>, Timer, Write>;
 
-/// The client.
+/// A client that contends for the lock.
 #[derive(Clone, Debug)]
 pub struct Contender {
     pub(super) config: Arc<Config>,
-    /// Which of the servers it is connected to, or tries.
+    /// The index of the server that it is connected or connecting to.
     pub(super) at: usize,
-    /// Connections so far.
+    /// A counter that identifies the current connection attempt.
     turn: u32,
     connected: bool,
-    /// Its session, as far as it knows; 0 for none.
+    /// The session id, or 0 for none. The session may have expired without the client knowing.
     pub session: u64,
-    /// The highest zxid that a server told it.
+    /// The highest zxid seen.
     pub zxid: u64,
     number: u64,
-    /// The request under way.
+    /// The number of the outstanding request.
     asked: u64,
-    /// How far it has come.
+    /// The client's state in the lock recipe.
     pub step: Step,
-    /// Its child of the lock, as far as it knows.
+    /// The sequence number of its child of the lock, if known.
     pub child: Option<u32>,
-    /// It believes that it holds the lock.
+    /// Whether the client believes that it holds the lock.
     pub holds: bool,
-    /// The lock as the history has it.
+    /// The lock state that is recorded in the operation history.
     lock: Lock,
-    /// What it watches, and since which zxid (0: it has not heard yet whether it does).
+    /// The watched znode, and the zxid at which the watch was set (0 until the server confirms it).
     pub watches: Option<(Path, u64)>,
     heard: Nanos,
-    /// Watch events received.
+    /// The number of watch events received.
     pub events: u64,
-    /// How often it held the lock.
+    /// How many times the client acquired the lock.
     pub held: u64,
-    /// Sessions that it was told had expired.
+    /// How many times the client was told that its session had expired.
     pub expired: u64,
-    /// A server told it a lower zxid than it had seen.
+    /// Whether a server has ever replied with a lower zxid than the client had seen.
     pub regressed: bool,
     holding: u64,
 }
 
 impl Contender {
-    /// The contender with this index.
+    /// Creates a contender. `index` selects its first server.
     #[must_use]
     pub fn new(index: usize, config: Arc<Config>) -> Self {
         Self {
@@ -128,7 +128,7 @@ impl Contender {
         }
     }
 
-    /// The server that it is connected to, or tries.
+    /// Returns the server that the client is connected or connecting to.
     #[must_use]
     pub fn server(&self) -> NodeId {
         self.config.servers[self.at]
@@ -145,18 +145,18 @@ impl Contender {
     }
 
     pub(super) fn start(&mut self, ctx: &mut Ctx<'_>) {
-        // Numbers of different lives differ, as the workload's do.
+        // Include the incarnation, so that request numbers stay unique across restarts.
         self.number = u64::from(ctx.incarnation() & 63) << 24;
         self.connect(ctx);
         ctx.set_timer(self.config.timeout / 6, Timer::Session);
     }
 
-    /// Says what has become of the lock, after each thing that happened.
+    /// Records the current lock state in the operation history. Called after every event.
     pub(super) fn tell(&mut self, ctx: &mut Ctx<'_>) {
         let hold = match self.step {
             _ if self.holds => LockState::Has,
             Step::Leaving => LockState::Returns,
-            // Whether it was given back it will learn when it is connected again.
+            // The outcome of a pending acquire or release stays unknown until the client reconnects.
             Step::Away if self.lock.state() != LockState::Has => return,
             Step::Away => LockState::Free,
             _ => LockState::Wants,
@@ -180,7 +180,7 @@ impl Contender {
         ctx.set_timer(patience, Timer::Connecting(self.turn));
     }
 
-    /// Another server, after up to a second.
+    /// Disconnects, and tries the next server after a random delay of up to a second.
     fn leave(&mut self, ctx: &mut Ctx<'_>) {
         self.at = (self.at + 1) % self.config.servers.len();
         self.turn += 1;
@@ -252,7 +252,7 @@ impl Contender {
                     self.session = session;
                     self.ask(Ask::Create, Step::Creating, ctx);
                 } else {
-                    // Whether its last request was done it does not know: it looks.
+                    // The outcome of the last request is unknown, so list the children to find out.
                     self.list(ctx);
                 }
             }
@@ -323,7 +323,7 @@ impl Contender {
             }
             Step::Waiting => {
                 if answer == 0 {
-                    // Gone already.
+                    // The znode has already been deleted.
                     self.watches = None;
                     self.list(ctx);
                 } else if let Some((_, since)) = &mut self.watches {
@@ -334,7 +334,8 @@ impl Contender {
         }
     }
 
-    /// Closes its session: its child goes at once, and it begins anew with another one.
+    /// Closes the session, which deletes its child immediately. The client then starts over with a new
+    /// session.
     pub(super) fn close(&mut self, ctx: &mut Ctx<'_>) -> bool {
         if !self.connected || self.session == 0 {
             return false;

@@ -1,7 +1,8 @@
-//! A server's disk: what it keeps there, and what waits until that is durable.
+//! A server's persistent state, and the actions that wait for it to be synced.
 //!
-//! An I/O error in the thread that writes the transaction log is fatal (`SyncRequestProcessor.run`, `ZooKeeperCriticalThread`), so a
-//! server exits on a full disk. The administrator's guide ("Supervision") expects a supervisor to restart it.
+//! An I/O error in the thread that writes the transaction log is fatal (`SyncRequestProcessor.run`,
+//! `ZooKeeperCriticalThread`), so a server exits on a full disk. The administrator's guide ("Supervision")
+//! expects a supervisor to restart it.
 
 use std::sync::Arc;
 
@@ -18,27 +19,27 @@ use netsplit_parts::chunked::Chunked;
 /// How long the supervisor waits before it restarts a server that has exited.
 const RESTART_DELAY: Nanos = 5 * SECOND;
 
-/// What a server keeps on disk.
+/// A server's persistent state.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    /// The last epoch accepted (the paper's f.p).
+    /// The last epoch accepted (`acceptedEpoch`, or f.p in the paper).
     pub accepted: u64,
-    /// The epoch of the last leader with which it was in sync (f.a).
+    /// The epoch of the last leader that the server synchronized with (`currentEpoch`, or f.a in the paper).
     pub current: u64,
-    /// The last snapshot: the state up to some zxid.
+    /// The latest snapshot.
     pub base: Arc<Tree>,
-    /// Transactions after it.
+    /// The transactions after the snapshot.
     pub log: Chunked<Txn>,
 }
 
-/// One write.
+/// A write to the disk.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// Accepted and current epoch.
+    /// Sets the accepted and the current epoch.
     Epochs(u64, u64),
-    /// Keep so many transactions, then append these.
+    /// Truncates the log to this length, then appends these transactions.
     Log(u32, Arc<[Txn]>),
-    /// A snapshot, and the transactions after it.
+    /// Replaces the snapshot and the transactions after it.
     Snapshot(Arc<Tree>, Arc<[Txn]>),
 }
 
@@ -60,18 +61,18 @@ impl Storage for Disk {
     }
 }
 
-/// What waits until the writes before it are durable.
+/// An action that must wait until all earlier writes are durable.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Effect {
-    /// An acknowledgement on this connection to the leader.
+    /// Sends ACK to the leader: (connection, zxid).
     Ack(u64, u64),
-    /// The acceptance of its epoch, and whether it counts.
+    /// Sends ACKEPOCH to the leader: (connection, whether it counts toward the quorum).
     AckEpoch(u64, bool),
-    /// A leader's own acceptance of its epoch.
+    /// Counts the leader's own acceptance of its new epoch.
     OwnEpoch(u64),
-    /// Its own entry into it.
+    /// Counts the leader's own acknowledgment of NEWLEADER.
     OwnNewLeader(u64),
-    /// Its own transaction.
+    /// Counts the leader's own acknowledgment of this zxid.
     OwnAck(u64),
 }
 
@@ -130,7 +131,7 @@ impl Server {
         }
     }
 
-    /// All writes before the sync with this ticket are durable.
+    /// Runs the effects that were waiting for the sync with this ticket.
     pub(super) fn saved(&mut self, ticket: u64, ctx: &mut ZkCtx<'_>) {
         self.pending.synced = self.pending.synced.max(ticket);
         let at = self.pending.waiting.partition_point(|(needed, _)| *needed <= ticket);
@@ -167,7 +168,7 @@ impl Server {
         self.role == Role::Leading && self.leading.epoch == epoch
     }
 
-    /// Committed transactions beyond what is kept go into the snapshot.
+    /// Compacts the log by moving all but the last `commitLogCount` committed transactions into the snapshot.
     pub(super) fn fold(&mut self, ctx: &mut ZkCtx<'_>) {
         let committed = self.place(self.tree.zxid);
         let kept = self.config.kept as usize;

@@ -1,9 +1,10 @@
-//! Fast leader election. It is ZooKeeper's, not the Zab paper's, which leaves the choice of a prospective leader open.
+//! ZooKeeper's fast leader election. The Zab paper leaves the choice of a prospective leader open.
 //!
-//! Medeiros, "ZooKeeper's atomic broadcast protocol: theory and practice", 2012, section 4 (Implementation), with
-//! FastLeaderElection.java of ZooKeeper 3.x: everybody tells its vote, takes over a better one (by epoch, then zxid, then
-//! id), and stops once a quorum of this round agrees and no better vote has come for `finalizeWait`. Who is already in an
-//! ensemble answers with its vote, and a newcomer believes a quorum of such answers.
+//! This follows FastLeaderElection.java in ZooKeeper 3.x and section 4 of Medeiros, "ZooKeeper's atomic
+//! broadcast protocol: theory and practice", 2012. Each server broadcasts its vote and adopts any better one,
+//! comparing epoch, then zxid, then server id. It decides once a quorum in its round agrees and no better
+//! vote arrives within `finalizeWait`. Servers that already have a leader reply with their vote, and a
+//! joining server accepts a quorum of such replies.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -42,7 +43,7 @@ impl Server {
         );
     }
 
-    /// A new round.
+    /// Starts a new election round.
     pub(super) fn elect(&mut self, ctx: &mut ZkCtx<'_>) {
         self.turn += 1;
         self.round += 1;
@@ -68,7 +69,7 @@ impl Server {
             self.notified = ctx.elapsed();
             ctx.set_timer(self.span, Timer::Notify(self.turn));
         } else {
-            // Never less than what a drifting clock can tell from nothing.
+            // Wait at least 1 ms, because a drifting clock could round a shorter delay to zero.
             ctx.set_timer((self.span - silent).max(MILLISECOND), Timer::Notify(self.turn));
         }
     }
@@ -109,7 +110,8 @@ impl Server {
         self.heard.insert(from.0, (vote, round, role));
         let leader = vote.leader;
         let known = self.heard.get(&leader.0).is_some_and(|(.., role)| *role == Role::Leading);
-        // Those of this round, and those that look no more, whatever their round.
+        // Count the leader's supporters in this round, and separately those in any round that have already
+        // decided.
         let (mut same, mut others) = (0, 0);
         for (_, round, role) in self.heard.values().filter(|(vote, ..)| vote.leader == leader) {
             same += usize::from(*round == self.round);
@@ -123,7 +125,7 @@ impl Server {
         }
     }
 
-    /// Votes that agree with its own, its own included.
+    /// Counts the votes that match this server's vote, including its own.
     fn backing(&self) -> usize {
         let mine = |(vote, round, _): &&(Vote, u64, Role)| (*vote, *round) == (self.vote, self.round);
         1 + self.heard.values().filter(mine).count()

@@ -1,8 +1,8 @@
-//! A follower: Zab's phases seen from below.
+//! The follower's side of Zab.
 //!
-//! Junqueira, Reed and Serafini 2011, phases 1 to 3, with the messages of Follower.java and Learner.java: it accepts an epoch
-//! only if it is above every other that it accepted, has its history brought in line, and acknowledges NEWLEADER and each
-//! proposal once they are on its disk.
+//! This covers phases 1 to 3 of Junqueira, Reed and Serafini 2011, with the messages of Follower.java and
+//! Learner.java. A follower rejects an epoch older than one it has accepted, synchronizes its history with
+//! the leader's, and acknowledges NEWLEADER and each proposal once they are on disk.
 
 use std::sync::Arc;
 
@@ -17,19 +17,19 @@ use super::server::{Server, Timer, ZkCtx};
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::host::Envelope;
 
-/// Attempts to reach an elected leader that does not answer yet.
+/// How many times a follower retries connecting to a newly elected leader.
 const TRIES: u32 = 5;
 
-/// What a follower knows of its leader.
+/// The state of a follower's connection to its leader.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Following {
     pub leader: NodeId,
-    /// Names the connection.
+    /// The connection's id.
     pub link: u64,
     sent: u32,
     got: u32,
     tries: u32,
-    /// The leader has answered.
+    /// Whether the leader has replied with LEADERINFO.
     joined: bool,
     since: Nanos,
     pub heard: Nanos,
@@ -52,7 +52,7 @@ impl Server {
         self.up(Zab::FollowerInfo(self.accepted), ctx);
     }
 
-    /// Says something to the leader.
+    /// Sends a message to the leader.
     pub(super) fn up(&mut self, zab: Zab, ctx: &mut ZkCtx<'_>) {
         let following = &mut self.following;
         let message = Zk::Zab(following.link, following.sent, zab);
@@ -60,12 +60,13 @@ impl Server {
         ctx.send(following.leader, Envelope::Server(message));
     }
 
-    /// The connection to the leader is gone: while it has not answered yet, once more.
+    /// Handles a lost connection to the leader. Retries if the leader has not replied yet, and otherwise
+    /// starts an election.
     pub(super) fn cut_off(&mut self, ctx: &mut ZkCtx<'_>) {
         let following = &mut self.following;
         if !following.joined && following.tries < TRIES {
             following.tries += 1;
-            // leaderConnectDelayDuringRetryMs: 100 of a tick of 2,000.
+            // leaderConnectDelayDuringRetryMs: 100 ms at the default tick of 2,000 ms.
             ctx.set_timer(self.config.tick / 20, Timer::Connect(self.turn));
         } else {
             let leader = following.leader;
@@ -94,7 +95,7 @@ impl Server {
             return;
         }
         if place != following.got {
-            // A message of this connection is missing: it was broken in between.
+            // A gap in the sequence numbers means that the connection broke.
             self.cut_off(ctx);
             return;
         }
@@ -154,8 +155,9 @@ impl Server {
         }
     }
 
-    /// An epoch below one that it accepted is refused. As in Learner.java, whoever accepted the epoch of a leader that came
-    /// to nothing stays out until the ensemble that went on without it elects again.
+    /// Handles LEADERINFO, and rejects an epoch below the accepted one. As in Learner.java, a server that
+    /// accepted the epoch of a failed prospective leader cannot rejoin until the rest of the ensemble holds
+    /// another election.
     fn leader_info(&mut self, epoch: u64, ctx: &mut ZkCtx<'_>) {
         self.following.joined = true;
         let fresh = epoch > self.accepted;
@@ -173,7 +175,7 @@ impl Server {
         self.when_durable(Effect::AckEpoch(self.following.link, counts), ctx);
     }
 
-    /// Gives up what the leader does not have.
+    /// Handles TRUNC by discarding the transactions after `zxid`, which the leader does not have.
     fn truncate(&mut self, zxid: u64, ctx: &mut ZkCtx<'_>) {
         let keep = self.place(zxid);
         let gone = (self.log.len() - keep) as u64;

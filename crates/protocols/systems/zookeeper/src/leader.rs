@@ -1,7 +1,7 @@
-//! A leader: what it keeps, what it hears from its followers, and its clock.
+//! The leader's state, its handling of follower messages, and its timeouts.
 //!
-//! Zab's phases as Junqueira, Reed and Serafini 2011 have them, seen from above: `recovery` has discovery and
-//! synchronisation, `broadcast` the third.
+//! Zab's phases (Junqueira, Reed and Serafini 2011) are in two other modules: `recovery` has discovery and
+//! synchronization, and `broadcast` has the third phase.
 
 use std::sync::Arc;
 
@@ -15,41 +15,41 @@ use super::message::{Role, Zab, Zk};
 use super::server::{Server, ZkCtx};
 use netsplit_parts::host::Envelope;
 
-/// How far a leader has come.
+/// The Zab phase that a leader is in.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Stage {
-    /// Finds out which epoch is new.
+    /// Choosing a new epoch.
     #[default]
     Discovery,
-    /// Brings followers in line.
+    /// Bringing the followers up to date.
     Synchronisation,
-    /// Proposes.
+    /// Proposing client writes.
     Broadcast,
 }
 
-/// A leader's own state.
+/// The state that only a leader has.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Leading {
     pub stage: Stage,
-    /// Its epoch; 0 before it is chosen.
+    /// The leader's epoch, or 0 before it is chosen.
     pub epoch: u64,
     pub announced: bool,
     pub learners: Map<u32, Learner>,
-    /// It has itself entered the epoch, on disk.
+    /// Whether the leader has synced the new epoch to disk as its current epoch.
     pub entered: bool,
-    /// The last of its own transactions on disk.
+    /// The zxid of the last proposal on the leader's own disk.
     pub durable: u64,
     since: Nanos,
     halves: u64,
-    /// `sync`s that wait for what was proposed before them: (zxid, server, client, number).
+    /// `sync` requests that are waiting for earlier proposals to commit: (zxid, server, client, number).
     pub syncs: Vec<(u64, NodeId, NodeId, u64)>,
     /// When each session expires.
     pub sessions: Map<u64, Nanos>,
-    /// Through which server each session was connected last (setOwner in SessionTrackerImpl.java).
+    /// The server that owns each session (setOwner in SessionTrackerImpl.java).
     pub owners: Map<u64, NodeId>,
-    /// Through which server each client without a session has last asked for something.
+    /// The server that forwarded the latest request of each client without a session.
     pub asked: Map<u32, NodeId>,
-    /// It does not hear a quorum.
+    /// Whether the leader has not heard from a quorum recently.
     pub in_doubt: bool,
 }
 
@@ -62,7 +62,7 @@ impl Server {
         self.discover(ctx);
     }
 
-    /// Says something to a follower.
+    /// Sends a message to a follower.
     pub(super) fn down(&mut self, to: u32, zab: Zab, ctx: &mut ZkCtx<'_>) {
         if let Some(learner) = self.leading.learners.get_mut(&to) {
             let message = Zk::Zab(learner.link, learner.sent, zab);
@@ -71,7 +71,7 @@ impl Server {
         }
     }
 
-    /// Its followers of which this is true.
+    /// Returns the followers that satisfy `which`.
     pub(super) fn learners(&self, which: fn(&Learner) -> bool) -> Vec<u32> {
         let learners = self.leading.learners.iter();
         learners.filter(|(_, learner)| which(learner)).map(|(to, _)| *to).collect()
@@ -98,7 +98,7 @@ impl Server {
         ctx: &mut ZkCtx<'_>,
     ) {
         if self.role != Role::Leading {
-            // Nobody listens here.
+            // Only a leader accepts follower connections.
             ctx.send(from, Envelope::Server(Zk::Close(link)));
             return;
         }
@@ -165,7 +165,8 @@ impl Server {
             }
             return;
         }
-        // Whoever has not answered the last two pings is doubted before it is given up.
+        // A follower that missed the last two pings counts as unresponsive well before syncLimit disconnects
+        // it.
         let heard = |l: &&Learner| l.synced && now.saturating_sub(l.heard) <= tick + tick / 2;
         leading.in_doubt = leading.learners.values().filter(heard).count() + 1 < majority;
         let synced = leading.learners.values().filter(|l| l.synced).count();

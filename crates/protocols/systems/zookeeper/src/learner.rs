@@ -1,30 +1,31 @@
-//! What a leader keeps of one follower (LearnerHandler.java).
+//! The leader's state for one follower (LearnerHandler.java).
 
 use netsplit_sim::time::Nanos;
 
-/// What a leader knows of a follower.
+/// A follower's connection and progress, as the leader tracks them.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Learner {
     pub link: u64,
     pub sent: u32,
     pub got: u32,
     pub accepted: u64,
-    /// Its current epoch and last zxid, once it has acknowledged the epoch.
+    /// The follower's current epoch and last zxid, from its ACKEPOCH.
     pub history: Option<(u64, u64)>,
     pub counts: bool,
-    /// It has been sent what it lacks: proposals follow.
+    /// Whether the follower has been sent its missing history, and so receives new proposals.
     pub forwarding: bool,
-    /// It has acknowledged NEWLEADER.
+    /// Whether the follower has acknowledged NEWLEADER.
     pub synced: bool,
     pub acked: u64,
-    /// The proposal whose acknowledgement it waits for, and the last one after it: zxid and when it was sent.
+    /// The proposal whose acknowledgment is being timed, and the latest one after it: (zxid, time sent).
     pub waits: [Option<(u64, Nanos)>; 2],
     pub heard: Nanos,
     pub since: Nanos,
 }
 
 impl Learner {
-    /// A proposal is sent. One is watched at a time (SyncLimitCheck in LearnerHandler.java), once the learner is in sync.
+    /// Records a proposal sent to a synchronized follower. Only one is timed at once (SyncLimitCheck in
+    /// LearnerHandler.java).
     pub(super) fn proposed(&mut self, zxid: u64, now: Nanos) {
         if self.synced {
             self.waits[usize::from(self.waits[0].is_some())] = Some((zxid, now));
@@ -38,7 +39,8 @@ impl Learner {
         }
     }
 
-    /// Whether it is to be given up: it was silent, or has not acknowledged, for too long.
+    /// Whether the follower should be disconnected because it has been silent, or has owed an acknowledgment,
+    /// for too long.
     pub(super) fn late(&self, now: Nanos, init: Nanos, sync: Nanos) -> bool {
         let (start, limit) = if self.synced { (self.heard, sync) } else { (self.since, init) };
         let waits = self.waits[0].is_some_and(|(_, sent)| now.saturating_sub(sent) >= sync);

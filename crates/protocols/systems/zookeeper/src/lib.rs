@@ -48,7 +48,7 @@ use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, LEADER_ELECTION, REPLICATION, Setup};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ZOOKEEPER];
 
 /// ZooKeeper, with clients that contend for a lock.
@@ -71,7 +71,7 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
-/// The cluster itself, for tests that look into servers.
+/// Builds the cluster with its concrete node type, so that tests can inspect the servers.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
@@ -82,7 +82,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
         meta.sync = config.sync.clone();
-        // The sockets' read timeout once they are in sync (Learner.java and LearnerHandler.java, `setSoTimeout`).
+        // The socket read timeout after synchronization (`setSoTimeout` in Learner.java and
+        // LearnerHandler.java).
         meta.patience = vec![(0, config.sync_limit * config.tick)];
         let peers = servers.iter().copied().filter(|peer| peer != me).collect();
         nodes.push((meta, Member::Server(Box::new(Server::new(Arc::new(config), *me, peers)))));

@@ -1,4 +1,4 @@
-//! The kinds of node beside the workload's clients.
+//! The node types other than workload clients.
 
 use netsplit_sim::node::{Action, NodeId, NodeStatus};
 use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData};
@@ -14,7 +14,7 @@ use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::roles;
 
 roles! {
-    /// A node that is no client of the workload.
+    /// A server or a lock contender.
     pub enum Member(message: Envelope<Zk>, timer: Timer, disk: Disk, watch: Watch) {
         /// A server of the ensemble.
         server: Server(Server) boxed,

@@ -1,7 +1,8 @@
-//! What servers say to each other.
+//! Messages between servers.
 //!
-//! Zab's messages have ZooKeeper's names; the paper's in brackets: FOLLOWERINFO (CEPOCH), LEADERINFO (NEWEPOCH), ACKEPOCH
-//! (ACK-E); DIFF, TRUNC and SNAP carry what NEWLEADER carries in the paper.
+//! Zab's messages use ZooKeeper's names, with the paper's in parentheses: FOLLOWERINFO (CEPOCH), LEADERINFO
+//! (NEWEPOCH) and ACKEPOCH (ACK-E). DIFF, TRUNC and SNAP carry the history that NEWLEADER carries in the
+//! paper.
 
 use std::sync::Arc;
 
@@ -12,64 +13,64 @@ use super::talk::Talk;
 use super::tree::{Change, Tree};
 use netsplit_parts::messages;
 
-/// The epoch of a zxid: its upper half. The lower half counts the epoch's transactions from 1; with 0 it stands for the
-/// epoch's beginning.
+/// Returns a zxid's epoch, which is its upper 32 bits. The lower 32 bits number the epoch's transactions from
+/// 1, and 0 marks the start of the epoch.
 #[must_use]
 pub const fn epoch(zxid: u64) -> u64 {
     zxid >> 32
 }
 
-/// The count of a zxid within its epoch.
+/// Returns a zxid's counter within its epoch.
 #[must_use]
 pub const fn counter(zxid: u64) -> u64 {
     zxid & 0xffff_ffff
 }
 
-/// A transaction: what a leader proposes.
+/// A transaction that a leader proposes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Txn {
-    /// Epoch and count.
+    /// The transaction id: an epoch and a counter.
     pub zxid: u64,
-    /// Who asked for it; the leader itself where a session expired.
+    /// The client that requested it, or the leader for a session expiry.
     pub client: NodeId,
-    /// Number of the request among the client's.
+    /// The client's request number.
     pub number: u64,
     /// The change.
     pub change: Change,
 }
 
 impl Txn {
-    /// As a word for digests.
+    /// Returns the transaction's digest.
     #[must_use]
     pub fn word(&self) -> u64 {
         digest::of(&[self.zxid, u64::from(self.client.0), self.number, self.change.word()])
     }
 }
 
-/// What a server is.
+/// A server's state in the ensemble.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// Looks for a leader.
+    /// Taking part in a leader election.
     Looking,
-    /// Follows.
+    /// Following a leader.
     Following,
-    /// Leads, or prepares to.
+    /// Leading, or establishing a new epoch.
     Leading,
 }
 
-/// A vote: for whom, and what speaks for that server.
+/// A vote in fast leader election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Vote {
     /// The server voted for.
     pub leader: NodeId,
-    /// Its current epoch: of the last leader with which it was in sync.
+    /// That server's current epoch.
     pub epoch: u64,
-    /// Its last zxid.
+    /// That server's last zxid.
     pub zxid: u64,
 }
 
 impl Vote {
-    /// What decides between two votes: epoch, zxid, id.
+    /// Returns the key by which votes are compared: epoch, zxid and server id.
     #[must_use]
     pub fn rank(&self) -> (u64, u64, u32) {
         (self.epoch, self.zxid, self.leader.0)
@@ -77,53 +78,55 @@ impl Vote {
 }
 
 messages! {
-    /// Over a connection between a follower and its leader.
+    /// A message between a follower and its leader.
     pub enum Zab {
         /// From a follower: the last epoch that it accepted.
         FollowerInfo(u64): Vote Triangle "FOLLOWERINFO",
         /// From the leader: the new epoch.
         LeaderInfo(u64): VoteRequest Diamond "LEADERINFO",
-        /// From a follower: its current epoch, its last zxid, and whether this counts (it had not accepted this epoch before).
+        /// From a follower: its current epoch, its last zxid, and whether it counts toward the quorum, which
+        /// it does only on first accepting the epoch.
         AckEpoch(u64, u64, bool): Vote Triangle "ACKEPOCH",
-        /// What the follower lacks.
+        /// The transactions that the follower is missing.
         Diff(Arc<[Txn]>): Data Pill "DIFF",
-        /// Give up everything after this zxid.
+        /// Tells the follower to discard every transaction after this zxid.
         Trunc(u64): Data HollowTriangle "TRUNC",
-        /// The whole state instead.
+        /// A full snapshot that replaces the follower's state.
         Snap(Arc<Tree>): Data Pill "SNAP",
-        /// The history of this epoch begins with what was sent.
+        /// Ends synchronization: the history sent so far is the initial history of this epoch.
         NewLeader(u64): VoteRequest Square "NEWLEADER",
-        /// Serve clients; everything up to this zxid is committed.
+        /// Tells the follower that everything up to this zxid is committed, and that it may serve clients.
         UpToDate(u64): VoteRequest HollowSquare "UPTODATE",
-        /// A transaction.
+        /// Proposes a transaction.
         Proposal(Txn): Append Square "PROPOSAL",
-        /// It is on disk, and all before it.
+        /// Acknowledges that every transaction up to this zxid is on disk.
         Ack(u64): Append TickSquare "ACK",
-        /// It is committed, and all before it.
+        /// Commits every transaction up to this zxid.
         Commit(u64): Append TickSquare "COMMIT",
-        /// From the leader, or a follower's answer: sessions heard of since the last one.
+        /// The leader's heartbeat, or a follower's reply with the sessions that have been active since its
+        /// last one.
         Ping(Arc<[u64]>): Append HollowSquare "PING",
-        /// A client's write, from the server that it asked.
+        /// A client's write, forwarded to the leader.
         Request(NodeId, u64, Change): Client Pill "REQUEST",
         /// A client's `sync`, to the leader and back.
         Sync(NodeId, u64): Client Hexagon "SYNC",
-        /// Whether this session still exists, asked for a client; and the answer.
+        /// Asks whether a reconnecting client's session is still valid, or carries the answer.
         Revalidate(NodeId, u64, Option<bool>): Client Hexagon "REVALIDATE",
-        /// From the leader: this client's request is not taken, as the client has asked through another server since.
+        /// From the leader: a request is refused because its client has moved to another server.
         Moved(NodeId, u64): Client HollowTriangle "SESSIONMOVED",
     } by hand
 }
 
 messages! {
-    /// What servers (and sessions) exchange.
+    /// All ZooKeeper messages other than the workload's requests and replies.
     pub enum Zk {
-        /// Fast leader election: a vote, the round in which it was cast, what its sender is.
+        /// A fast leader election notification: (vote, round, sender's state).
         Vote(Vote, u64, Role): VoteRequest Diamond "Notification",
-        /// The n-th message of this connection, in this direction: connection, n, content.
+        /// A Zab message: (connection, sequence number in this direction, message).
         Zab(u64, u32, Zab): [Zab],
-        /// This connection is closed.
+        /// Closes this connection.
         Close(u64): Vote HollowTriangle,
-        /// Between a session's client and a server.
+        /// A message between a contender and a server.
         Talk(Talk): [Talk],
     } by hand
 }

@@ -1,4 +1,4 @@
-//! ZooKeeper's switches, and what is promised under them.
+//! ZooKeeper's parameters, and the guarantees that depend on them.
 
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
@@ -14,12 +14,12 @@ parameters! {
     pub struct Config {
         /// tickTime (ns).
         tick: Nanos = duration(2 * SECOND, 10 * MILLISECOND, 60 * SECOND),
-        /// initLimit: ticks within which a leader and its followers come into sync.
+        /// initLimit: the ticks that followers have to synchronize with a new leader.
         init_limit: u64 = count(10, 1, 1000),
-        /// syncLimit: ticks without a word after which either gives the other up.
+        /// syncLimit: the ticks of silence after which a leader and a follower disconnect.
         sync_limit: u64 = count(5, 1, 1000),
         reads: Reads = Reads::OPTION,
-        /// commitLogCount: committed transactions kept, out of which a follower that lags is sent what it lacks.
+        /// commitLogCount: how many committed transactions are kept for lagging followers.
         kept: u64 = count(500, 1, 100_000),
         contenders: u64 = count(0, 0, 100).in_group("sessions"),
         recipe: Recipe = Recipe::OPTION.in_group("sessions"),
@@ -42,46 +42,46 @@ impl Config {
 choices! {
     /// How reads of the workload are served.
     pub enum Reads {
-        /// From the server's own state.
+        /// From the server's local state.
         Local = "local",
         /// After a `sync`.
         Sync = "sync",
-        /// After a write of nothing, which takes its place in the order.
+        /// After a no-op write, which orders the read among the writes.
         Write = "write",
     }
 }
 
 choices! {
-    /// Whom those watch who wait for the lock.
+    /// Which znode a waiting contender watches.
     pub enum Recipe {
-        /// The one just before.
+        /// Its immediate predecessor.
         Predecessor = "predecessor",
-        /// The holder: all wake up when it goes.
+        /// The holder's, so a release wakes every contender.
         Holder = "holder",
     }
 }
 
 choices! {
-    /// Deliberate mistakes.
+    /// A planted bug.
     pub enum Broken {
-        /// None.
+        /// The correct protocol.
         Nothing = "none",
-        /// A new leader does not bring its followers' histories in line with its own.
+        /// A new leader does not synchronize its followers' histories with its own.
         Synchronisation = "no_synchronisation",
-        /// Epochs are not compared: neither in votes nor when a leader proposes one.
+        /// Epochs are ignored, both in votes and when a leader proposes a new one.
         Epochs = "no_epoch_check",
-        /// Effects do not wait for the disk.
+        /// Servers acknowledge writes before they are on disk.
         Sync = "ack_before_sync",
-        /// A server takes any client, whatever that has seen.
+        /// A server accepts clients that have seen a later zxid than it has.
         Seen = "no_zxid_check",
-        /// Whoever compares sets the data whatever its version is by then (the API's version -1).
+        /// Compare-and-set writes with version -1, which matches any version.
         Version = "no_version",
         /// Watch events wait for the next tick.
         Watches = "late_watches",
     }
 }
 
-/// A broken variant claims what the correct one does.
+/// Returns the guarantees. A planted bug does not change them.
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let (promised, sentence) = match Config::of(settings).reads {
         Reads::Write => (true, "linearizable-written"),

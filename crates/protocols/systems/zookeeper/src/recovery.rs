@@ -1,8 +1,9 @@
-//! A leader's way to its first proposal: Zab's recovery.
+//! Zab's recovery: the steps from a leader's election to its first proposal.
 //!
-//! Junqueira, Reed and Serafini 2011: discovery (phase 1) and synchronisation (phase 2), as built in Leader.java and
-//! LearnerHandler.java (Medeiros 2012, section 4): as the election picks the server with the latest history, a leader
-//! brings its followers in line with its own and gives up when one turns out to have a later one.
+//! These are discovery (phase 1) and synchronization (phase 2) in Junqueira, Reed and Serafini 2011, as
+//! implemented in Leader.java and LearnerHandler.java (Medeiros 2012, section 4). The election picks the
+//! server with the latest history, so the leader synchronizes its followers to its own, and steps down if a
+//! follower has a later one.
 
 use std::sync::Arc;
 
@@ -16,7 +17,7 @@ use super::params::Broken;
 use super::server::{Server, ZkCtx};
 
 impl Server {
-    /// With a quorum connected: an epoch above all that any of it has accepted.
+    /// Once a quorum has connected, chooses an epoch above any that its members have accepted.
     pub(super) fn discover(&mut self, ctx: &mut ZkCtx<'_>) {
         if self.leading.epoch > 0 || self.leading.learners.len() + 1 < self.majority() {
             return;
@@ -66,24 +67,25 @@ impl Server {
         self.when_durable(Effect::OwnNewLeader(self.leading.epoch), ctx);
     }
 
-    /// DIFF, TRUNC or SNAP, then what is proposed but not committed, then NEWLEADER.
+    /// Synchronizes a follower: sends DIFF, TRUNC or SNAP, then the uncommitted proposals, then NEWLEADER.
     ///
-    /// As `syncFollower` of LearnerHandler.java decides since 3.5.0 (ZOOKEEPER-1413): a follower that has transactions which
-    /// are not here has its log cut back (TRUNC) only where what comes next here, if anything does, is of the same epoch.
-    /// Otherwise it gets the whole state. What it lacks after a TRUNC, ZooKeeper sends as proposals; here it is one DIFF.
+    /// The choice follows `syncFollower` in LearnerHandler.java since 3.5.0 (ZOOKEEPER-1413). A follower with
+    /// extra transactions gets TRUNC only if the leader's next transaction, if any, is in the same epoch.
+    /// Otherwise it gets a snapshot. After a TRUNC, ZooKeeper sends the missing transactions as proposals,
+    /// while this model sends one DIFF.
     fn bring_in_line(&mut self, to: u32, ctx: &mut ZkCtx<'_>) {
         let Some((_, theirs)) = self.leading.learners.get(&to).and_then(|l| l.history) else { return };
         let committed =
             if self.leading.stage == Stage::Broadcast { self.place(self.commit) } else { self.log.len() };
         let mut proposed = committed;
         if self.config.broken != Broken::Synchronisation {
-            // The last of its transactions that is here as well.
+            // Find the last transaction that both logs share.
             let shared = self.place(theirs).min(committed);
             let last = if shared == 0 { self.base.zxid } else { self.zxid_at(shared - 1) };
             let lacks = self.log.slice(shared, committed);
             let crosses = lacks.first().is_some_and(|next| epoch(next.zxid) != epoch(theirs));
             if theirs < self.base.zxid || last < theirs && crosses {
-                // No further than what is known to be committed: a state cannot be cut back.
+                // The snapshot contains only committed transactions, because it cannot be truncated later.
                 proposed = self.place(self.tree.zxid);
                 if last < theirs {
                     let (follower, of) = (NodeId(to), epoch(theirs));
@@ -112,7 +114,8 @@ impl Server {
         self.log.get(place).map_or(0, |txn| txn.zxid)
     }
 
-    /// With a quorum in line, itself included: its history is committed, and it is the primary.
+    /// Once a quorum, including the leader, is synchronized, commits the leader's history and starts the
+    /// broadcast phase.
     pub(super) fn establish(&mut self, ctx: &mut ZkCtx<'_>) {
         let synced = self.learners(|l| l.synced).len();
         if self.leading.stage != Stage::Synchronisation
@@ -128,7 +131,7 @@ impl Server {
         self.serving = true;
         let (epoch, now) = (self.leading.epoch, ctx.elapsed());
         ctx.notable(|| Text::new("zk-leads").with("epoch", epoch).with("servers", synced as u64 + 1));
-        // Every session gets its whole timeout again.
+        // A new leader resets the timeout of every session.
         let sessions: Vec<u64> = self.tree.sessions.keys().copied().collect();
         for session in sessions {
             self.leading.sessions.insert(session, 0);

@@ -1,15 +1,16 @@
-//! A server and its clients: reads from its own state, writes through the leader, watches, sessions.
+//! Client requests: local reads, writes through the leader, watches and sessions.
 //!
-//! Hunt, Konar, Junqueira and Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", 2010: section 2.3 for
-//! the guarantees (linearizable writes, FIFO client order; a notification comes before the new state), section 4.4 for
-//! `sync`, pings and sessions, and for the zxid in each answer: a server refuses a client that has seen more than it has.
+//! This follows Hunt, Konar, Junqueira and Reed, "ZooKeeper: Wait-free coordination for Internet-scale
+//! systems", 2010. Section 2.3 gives the guarantees: linearizable writes, FIFO client order, and
+//! notifications that arrive before the new state. Section 4.4 covers `sync`, pings, sessions, and the zxid
+//! in each reply, which lets a server refuse a client that has seen a later state.
 //!
-//! Compare and set is what a client makes of getData, which gives data and version, and of setData with that version,
-//! which is BadVersion if it is another by then. Its server takes both steps for it; the second has its place among the
-//! writes, and the first is a read like others: what it finds different may be old.
+//! A real client builds compare-and-set from getData and a setData with the returned version, which fails
+//! with BadVersion if the znode has changed. Here the server performs both steps. The second is ordered among
+//! the writes, but the first is an ordinary read, so a mismatch may come from stale data.
 //!
-//! The workload's clients need of a session only its order: their requests say the highest zxid seen and are answered in
-//! the order in which they came. Contenders have whole sessions.
+//! Workload clients need only the ordering of a session: their requests carry the highest zxid seen and are
+//! answered in FIFO order. Contenders have full sessions.
 
 use std::sync::Arc;
 
@@ -27,16 +28,17 @@ use super::tree::{ANY, Change, NEVER, Path};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
 
-/// In the number of a comparison's second request. Numbers of clients have 32 bits.
+/// The flag in a request number that marks the write step of a compare-and-set. Client request numbers have
+/// 32 bits.
 const SWAP: u64 = 1 << 32;
 
-/// What a request wants when its turn has come.
+/// The work to do when a request reaches the front of its queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Want {
     Read(u64),
-    /// If this key's znode has this data, other data: key, expected, new.
+    /// The read step of a compare-and-set: (key, expected, new).
     Compare(u64, u64, u64),
-    /// Its answer: whether it had.
+    /// The reply to a compare-and-set, which says whether it succeeded.
     Compared,
     Done,
     Children,
@@ -44,56 +46,56 @@ enum Want {
     Session(u32),
 }
 
-/// A request in its client's line.
+/// A request in a client's queue.
 #[derive(Clone, Copy, Debug)]
 struct Item {
     number: u64,
     attempt: u32,
     want: Want,
-    /// The highest zxid that its client had seen.
+    /// The highest zxid that the client had seen.
     seen: u64,
-    /// Its write, or `sync`, is done.
+    /// Whether the request's write or `sync` has completed.
     ready: bool,
     answer: u64,
 }
 
-/// A client's requests, in order.
+/// A client's FIFO queue of requests.
 #[derive(Clone, Debug, Default)]
 struct Line {
     items: Vec<Item>,
-    /// Its session; 0 where it has none.
+    /// The client's session, or 0 for none.
     session: u64,
     contender: bool,
 }
 
-/// What a server knows of its clients.
+/// A server's state for its connected clients.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Clients {
     lines: Map<u32, Line>,
     /// One-shot watches, in the order in which they were set.
     watches: Vec<(Path, NodeId)>,
     heard: Set<u64>,
-    /// Events that its clients are told with the next tick, if it is broken.
+    /// Watch events that the `late_watches` bug delays until the next tick.
     late: Vec<(NodeId, Path, u64)>,
-    /// It answered a client out of an older state than that had seen: never, unless it is broken.
+    /// Whether a client was answered from an older state than it had seen. Only a planted bug causes this.
     pub regressed: bool,
 }
 
 impl Clients {
-    /// Sessions heard of since the last time.
+    /// Returns the sessions that have been active since the last call.
     pub(super) fn touched(&mut self) -> Arc<[u64]> {
         let heard = std::mem::take(&mut self.heard);
         heard.keys().copied().collect()
     }
 
-    /// Number of sessions here, and of watches.
+    /// Returns the numbers of connected sessions and of watches.
     pub(super) fn counts(&self) -> (usize, usize) {
         (self.lines.values().filter(|line| line.session > 0).count(), self.watches.len())
     }
 }
 
 impl Server {
-    /// A request of the workload.
+    /// Handles a request from a workload client.
     pub(super) fn request(&mut self, request: &Request, ctx: &mut ZkCtx<'_>) {
         let operation = request.operation;
         let behind = self.behind(request.session);
@@ -144,12 +146,12 @@ impl Server {
         }
     }
 
-    /// Whether a client has seen more than this server has.
+    /// Whether a client has seen a later zxid than this server has applied.
     fn behind(&self, seen: u64) -> bool {
         seen > self.tree.zxid && self.config.broken != Broken::Seen
     }
 
-    /// To the leader, or its own business.
+    /// Forwards a write to the leader, or proposes it if this server is the leader.
     fn forward(&mut self, client: NodeId, number: u64, change: Change, ctx: &mut ZkCtx<'_>) {
         if self.role == Role::Leading {
             self.propose(self.me, client, number, change, ctx);
@@ -168,7 +170,7 @@ impl Server {
         ctx.send(client, Envelope::Server(Zk::Talk(talk)));
     }
 
-    /// A request's write or `sync` is done.
+    /// Marks a request's write or `sync` as completed.
     pub(super) fn ready(&mut self, client: NodeId, number: u64, answer: u64, ctx: &mut ZkCtx<'_>) {
         let line = self.clients.lines.get_mut(&client.0);
         let item = line.and_then(|line| line.items.iter_mut().find(|item| item.number == number));
@@ -178,8 +180,8 @@ impl Server {
         }
     }
 
-    /// A request will not be done: whoever still waits for it will not be answered here. A session whose client is here
-    /// after all (it was renewed at another server too late) has to connect anew (FinalRequestProcessor.java).
+    /// Drops a request that the leader refused with SESSIONMOVED. A contender that is still connected here,
+    /// because another server revalidated its session late, must reconnect (FinalRequestProcessor.java).
     pub(super) fn moved(&mut self, client: NodeId, number: u64, ctx: &mut ZkCtx<'_>) {
         let Some(line) = self.clients.lines.get_mut(&client.0) else { return };
         let all = line.items.len();
@@ -192,7 +194,7 @@ impl Server {
         }
     }
 
-    /// Answers a client's requests from the front of its line, as far as they are ready.
+    /// Answers the ready requests at the front of a client's queue.
     fn drain(&mut self, client: NodeId, ctx: &mut ZkCtx<'_>) {
         while let Some(line) = self.clients.lines.get_mut(&client.0) {
             let Some(mut item) = line.items.first().copied().filter(|item| item.ready) else { return };
@@ -201,7 +203,8 @@ impl Server {
                 let (held, version) = self.tree.held(key);
                 let number = item.number | SWAP;
                 let done = self.tree.done(client, number);
-                // Where an earlier attempt may be under way, its answer or that it comes too late is in the order.
+                // An earlier attempt may be in flight, so a retry goes through the leader even if the value
+                // does not match.
                 if done.is_none() && (held == expected || item.attempt > 0) {
                     let any = self.config.broken == Broken::Version;
                     let version = if any { ANY } else { version };
@@ -251,7 +254,7 @@ impl Server {
         Self::say(client, Talk::Answer(item.number, self.tree.zxid, answer, children.into()), ctx);
     }
 
-    /// A transaction was applied: first who watches hears of it, then who asked for it.
+    /// Notifies watchers of an applied transaction, and then answers the client that requested it.
     pub(super) fn applied(&mut self, txn: &Txn, answer: u64, gone: &[Path], ctx: &mut ZkCtx<'_>) {
         let mut at = 0;
         while let Some((path, client)) = self.clients.watches.get(at).copied() {
@@ -292,7 +295,7 @@ impl Server {
 
     // ---- sessions ----
 
-    /// A session's client says something.
+    /// Handles a message from a contender.
     pub(super) fn talk(&mut self, from: NodeId, talk: Talk, ctx: &mut ZkCtx<'_>) {
         match talk {
             Talk::Connect(session, zxid, turn, number) => {
@@ -357,7 +360,7 @@ impl Server {
         }
     }
 
-    /// The leader's word on a session whose client wants to go on here.
+    /// Handles the leader's answer on whether a reconnecting client's session is still valid.
     pub(super) fn revalidated(&mut self, client: NodeId, session: u64, valid: bool, ctx: &mut ZkCtx<'_>) {
         let Some(line) = self.clients.lines.get_mut(&client.0) else { return };
         let Some(item) = line.items.first_mut().filter(|item| item.answer == session && !item.ready) else {
@@ -370,20 +373,20 @@ impl Server {
         }
     }
 
-    /// A client is gone, or begins anew.
+    /// Drops the queue and watches of a client that has disconnected or is reconnecting.
     pub(super) fn forget(&mut self, client: NodeId) {
         self.clients.lines.remove(&client.0);
         self.clients.watches.retain(|(_, who)| *who != client);
         self.clients.late.retain(|(who, ..)| *who != client);
     }
 
-    /// Closes all connections: whoever waits asks another server.
+    /// Closes all client connections, so that waiting clients try another server.
     pub(super) fn hang_up(&mut self, ctx: &mut ZkCtx<'_>) {
         for (client, line) in std::mem::take(&mut self.clients.lines) {
             if line.contender {
                 Self::say(NodeId(client), Talk::Refused(u32::MAX), ctx);
             }
-            // Whether a comparison that is under way will be done nobody can say: it is not answered.
+            // The outcome of an in-flight compare-and-set is unknown, so it gets no reply.
             for item in line.items.iter().filter(|item| !line.contender && item.number & SWAP == 0) {
                 self.reply(NodeId(client), item.number, item.attempt, Answer::Redirect(None), ctx);
             }

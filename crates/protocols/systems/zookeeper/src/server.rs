@@ -1,4 +1,4 @@
-//! A server: what it keeps, and which part handles what.
+//! A server's state, and the dispatch of its events.
 
 use std::sync::Arc;
 
@@ -23,31 +23,31 @@ use netsplit_parts::client::ClientMessage;
 use netsplit_parts::declare;
 use netsplit_parts::host::Envelope;
 
-/// Timers of servers and of sessions' clients.
+/// The timers of servers and contenders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// Nobody was heard for some time: tell the vote again.
+    /// Resends the vote after a period without notifications.
     Notify(u64),
-    /// No better vote came.
+    /// Ends the election, because no better vote arrived within `finalizeWait`.
     Finalise(u64),
-    /// Try the leader once more.
+    /// Retries the connection to the leader.
     Connect(u64),
-    /// Half a tick is over.
+    /// Fires every half tick.
     Tick(u64),
-    /// A session's client looks after its connection.
+    /// A contender pings its server or times out on it.
     Session,
-    /// The server that it tries does not answer.
+    /// A contender's connection attempt times out.
     Connecting(u32),
-    /// It tries another server.
+    /// A contender connects to the next server.
     Reconnect(u32),
-    /// It has held the lock for long enough.
+    /// A contender releases the lock.
     Hold(u64),
 }
 
 /// Context of a server.
 pub(super) type ZkCtx<'a> = Context<'a, Envelope<Zk>, Timer, Write>;
 
-/// The server.
+/// A server of the ensemble.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) config: Arc<Config>,
@@ -55,29 +55,29 @@ pub struct Server {
     pub(super) peers: Vec<NodeId>,
     /// The last epoch accepted.
     pub accepted: u64,
-    /// The epoch of the last leader with which it was in sync.
+    /// The epoch of the last leader that this server synchronized with.
     pub current: u64,
     /// The last snapshot.
     pub base: Arc<Tree>,
-    /// Transactions after it.
+    /// The transactions after the snapshot.
     pub log: Chunked<Txn>,
-    /// The state up to what is committed, as far as it knows.
+    /// The data tree, with every transaction applied that is known to be committed.
     pub tree: Tree,
-    /// It knows that everything up to here is committed.
+    /// The highest zxid known to be committed.
     pub commit: u64,
-    /// What it is.
+    /// Whether the server is looking, following or leading.
     pub role: Role,
-    /// It answers clients.
+    /// Whether the server accepts client requests.
     pub serving: bool,
-    /// Changes of role, so that timers of an earlier one say nothing.
+    /// A counter of role changes, which identifies stale timers.
     pub(super) turn: u64,
-    /// Connections to leaders so far.
+    /// The number of connections opened to leaders.
     pub(super) links: u64,
-    /// Its vote.
+    /// The server's current vote.
     pub vote: Vote,
-    /// Round of the election (its logical clock).
+    /// The election round (`logicalclock` in ZooKeeper).
     pub round: u64,
-    /// The last vote of each other server, its round, and what that server was.
+    /// The last notification from each peer: (vote, round, state).
     pub(super) heard: Map<u32, (Vote, u64, Role)>,
     pub(super) span: Nanos,
     pub(super) notified: Nanos,
@@ -85,17 +85,17 @@ pub struct Server {
     pub(super) following: Following,
     pub(super) leading: Leading,
     pub(super) clients: Clients,
-    /// Sessions that it expired, in this life.
+    /// The number of sessions expired in this incarnation.
     pub(super) expiries: u64,
     pub(super) pending: Pending,
-    /// Transactions that it had to give up, in this life.
+    /// The number of transactions truncated in this incarnation.
     pub truncated: u64,
-    /// Snapshots that it was sent, in this life.
+    /// The number of snapshots received in this incarnation.
     pub snapshots: u64,
 }
 
 impl Server {
-    /// A server that knows its peers.
+    /// Creates a server with an empty history.
     #[must_use]
     pub fn new(config: Arc<Config>, me: NodeId, peers: Vec<NodeId>) -> Self {
         Self {
@@ -139,25 +139,25 @@ impl Server {
         if end == 0 { self.base.zxid } else { self.log.get(end - 1).map_or(0, |txn| txn.zxid) }
     }
 
-    /// How many transactions of the log are not later than this one.
+    /// Returns the number of logged transactions up to and including `zxid`.
     pub(super) fn place(&self, zxid: u64) -> usize {
         let later = self.log.iter().rev().take_while(|txn| txn.zxid > zxid).count();
         self.log.len() - later
     }
 
-    /// Leads, and has its followers' acknowledgements: the primary.
+    /// Whether this server is an established leader: a quorum has acknowledged its NEWLEADER.
     #[must_use]
     pub fn established(&self) -> bool {
         self.role == Role::Leading && self.serving
     }
 
-    /// The leader's epoch, of whoever leads or prepares to.
+    /// Returns the epoch that this server leads or is establishing, or 0.
     #[must_use]
     pub fn epoch(&self) -> u64 {
         self.leading.epoch
     }
 
-    /// Whom it follows, or itself.
+    /// Returns the current leader, which may be this server.
     #[must_use]
     pub fn leader(&self) -> Option<NodeId> {
         match self.role {
@@ -167,7 +167,7 @@ impl Server {
         }
     }
 
-    /// A connection was closed at its other end.
+    /// Handles a connection that the peer has closed.
     fn closed(&mut self, from: NodeId, link: u64, ctx: &mut ZkCtx<'_>) {
         match self.role {
             Role::Following if self.following.leader == from && self.following.link == link => {
@@ -180,7 +180,7 @@ impl Server {
         }
     }
 
-    /// Leaves what it was, and looks for a leader.
+    /// Abandons the current role and starts a leader election.
     pub(super) fn look(&mut self, ctx: &mut ZkCtx<'_>) {
         match self.role {
             Role::Looking => {}
@@ -206,7 +206,7 @@ impl Server {
         self.elect(ctx);
     }
 
-    /// Applies what is committed, wakes who watches, answers who waits.
+    /// Applies committed transactions, fires watches and answers waiting clients.
     pub(super) fn apply(&mut self, ctx: &mut ZkCtx<'_>) {
         let mut at = self.place(self.tree.zxid);
         while let Some(txn) = self.log.get(at).copied().filter(|txn| txn.zxid <= self.commit) {
@@ -237,7 +237,7 @@ impl declare::Role<Member> for Server {
             Envelope::Client(_) => {}
             Envelope::Server(Zk::Vote(vote, round, role)) => self.notification(from, vote, round, role, ctx),
             Envelope::Server(Zk::Zab(link, place, zab)) => match zab {
-                // Only followers say these.
+                // Only followers send these messages.
                 Zab::FollowerInfo(_)
                 | Zab::AckEpoch(..)
                 | Zab::Ack(_)

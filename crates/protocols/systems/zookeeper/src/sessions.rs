@@ -1,4 +1,5 @@
-//! A leader's sessions: when each expires, and through which server its client asks (SessionTrackerImpl.java).
+//! The leader's session tracker: when each session expires, and which server owns it
+//! (SessionTrackerImpl.java).
 
 use netsplit_sim::NodeId;
 use netsplit_sim::time::Nanos;
@@ -8,7 +9,7 @@ use super::server::{Server, ZkCtx};
 use super::tree::Change;
 
 impl Server {
-    /// A session was heard of: it lives for its timeout from now, rounded up to the next tick (ExpiryQueue).
+    /// Extends a session to one timeout from now, rounded up to the next tick (ExpiryQueue).
     pub(super) fn touch(&mut self, session: u64, now: Nanos) {
         let tick = self.config.tick;
         let until = (now + self.config.timeout()) / tick * tick + tick;
@@ -17,7 +18,7 @@ impl Server {
         }
     }
 
-    /// A client goes on with its session at this server: if it lives, that is where it is from now on.
+    /// Moves a reconnecting client's session to `server`. Returns whether the session is still valid.
     pub(super) fn revalidate(&mut self, server: NodeId, session: u64, now: Nanos) -> bool {
         self.touch(session, now);
         let valid = self.leading.sessions.contains_key(&session);
@@ -27,7 +28,7 @@ impl Server {
         valid
     }
 
-    /// A session has ended.
+    /// Stops tracking a session that has ended.
     pub(super) fn untrack(&mut self, session: u64) {
         self.leading.sessions.remove(&session);
         self.leading.owners.remove(&session);
@@ -47,14 +48,15 @@ impl Server {
         }
     }
 
-    /// Whether a session is connected through another server. Whoever asks first in a leader's time is believed.
+    /// Whether another server owns the session. Under a new leader, the first server to use a session becomes
+    /// its owner.
     pub(super) fn belongs_elsewhere(&mut self, session: u64, server: NodeId) -> bool {
         let lives = self.leading.sessions.contains_key(&session);
         lives && *self.leading.owners.get_or_insert_with(session, || server) != server
     }
 
-    /// The same for a client without a session: what comes after a later request of its, by another server than that, or
-    /// so late that nobody remembers whether it was done.
+    /// Whether to refuse a request from a client without a session. It is refused if a later request has
+    /// overtaken it, and it either comes through another server or is too old to deduplicate.
     pub(super) fn out_of_order(&mut self, server: NodeId, client: NodeId, number: u64, late: bool) -> bool {
         let late = late || self.tree.passed(client, number);
         let before = self.leading.asked.get(&client.0) == Some(&server);

@@ -1,4 +1,4 @@
-//! What a session's client and a server say to each other.
+//! Messages between a contender and a server.
 
 use std::sync::Arc;
 
@@ -8,42 +8,43 @@ use netsplit_sim::digest::{self, Digest};
 use super::tree::Path;
 use netsplit_parts::messages;
 
-/// What a session's client asks.
+/// A contender's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ask {
-    /// A new ephemeral sequential child of the lock.
+    /// Creates an ephemeral sequential child of the lock.
     Create,
-    /// This child of the lock goes.
+    /// Deletes this child of the lock.
     Delete(u32),
-    /// The session ends.
+    /// Closes the session.
     Close,
-    /// The children of the lock.
+    /// Lists the children of the lock.
     Children,
-    /// Whether this child exists, and watch it.
+    /// Checks whether this child exists, and sets a watch if it does.
     Exists(u32),
 }
 
-/// Between a session's client and a server.
+/// A message between a contender and a server.
 #[derive(Clone, Debug)]
 pub enum Talk {
-    /// To a server: session (0 for a new one), last zxid seen, which connection of the client's, number of the request.
+    /// A connect request: (session or 0 for a new one, last zxid seen, connection attempt, request number).
     Connect(u64, u64, u32, u64),
-    /// To the client: which connection, the session, or 0 where it has expired.
+    /// The reply to a connect request: (connection attempt, session or 0 if it has expired).
     Connected(u32, u64),
-    /// To the client: the server does not serve it (any more); which connection, or `u32::MAX` for the present one.
+    /// The server refuses this connection attempt, or closes the current connection if the value is
+    /// `u32::MAX`.
     Refused(u32),
-    /// To a server: number, what.
+    /// A request, with its number.
     Ask(u64, Ask),
-    /// To the client: number, the server's last zxid, answer, children.
+    /// A reply: (request number, the server's last zxid, result, children).
     Answer(u64, u64, u64, Arc<[(u32, u64)]>),
-    /// To a server and back (with its last zxid): still here.
+    /// A session heartbeat. The server's reply carries its last zxid.
     Ping(u64),
-    /// To the client: what it watched has changed; with the zxid that changed it.
+    /// A watch event: the znode, and the zxid that changed it.
     Event(Path, u64),
 }
 
 messages! {
-    /// How that looks.
+    /// The display categories of [`Talk`] messages.
     enum Look {
         Connect: Client Diamond,
         Ask: Client Circle "Session request",
@@ -54,10 +55,10 @@ messages! {
 }
 
 impl Talk {
-    /// How each kind looks, in order.
+    /// The display style of each message kind.
     pub const KINDS: &'static [MessageKind] = Look::KINDS;
 
-    /// Its place in [`Self::KINDS`].
+    /// Returns the message's index in [`Self::KINDS`].
     #[must_use]
     pub fn place(&self) -> u8 {
         let look = match self {

@@ -1,4 +1,4 @@
-//! The replicated state: znodes, sessions, and which requests were done.
+//! The replicated state: znodes, sessions, and the results of recent requests.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::digest::{self, Digest};
@@ -6,54 +6,54 @@ use netsplit_sim::small::Map;
 
 use super::message::Txn;
 
-/// Answers remembered for each client, so that a request that comes again is not done again.
+/// How many results are kept per client to deduplicate retries.
 const KEPT: usize = 32;
 
-/// Where a sequential child is: of which key, and how many were made before it (the parent's cversion).
+/// The path of a sequential child: its parent's key and its sequence number (the parent's cversion).
 pub type Path = (u64, u32);
 
 /// A znode.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Znode {
-    /// Its data.
+    /// The znode's data.
     pub value: u64,
-    /// Changes of its data.
+    /// The number of writes to its data.
     pub version: u32,
     /// The zxid that created it.
     pub created: u64,
     /// The zxid that last changed it.
     pub changed: u64,
-    /// The session with which it goes; 0 for none (children are ephemeral, and only they).
+    /// The session that owns an ephemeral znode, or 0. In this model, exactly the children are ephemeral.
     pub owner: u64,
 }
 
-/// What a transaction changes.
+/// The state change that a transaction makes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// Nothing: a write that only has its place in the order.
+    /// A no-op, which only takes a position in the order of writes.
     Nothing,
-    /// A znode's data, which is created if need be.
+    /// Sets a znode's data, creating the znode if necessary: (key, value).
     Set(u64, u64),
-    /// The same, if its version is this one (0: there is none, [`ANY`]: whatever it is); else nothing, which is
-    /// BadVersion.
+    /// Like `Set`, but fails with BadVersion unless the version matches. Version 0 matches an absent znode,
+    /// and [`ANY`] always matches.
     SetIf(u64, u64, u32),
-    /// A new ephemeral sequential child: of this key, for this session.
+    /// Creates an ephemeral sequential child: (parent key, session).
     Create(u64, u64),
-    /// A child goes.
+    /// Deletes a child.
     Delete(Path),
-    /// A new session, named after this transaction.
+    /// Opens a session, whose id is this transaction's zxid.
     Open,
-    /// A session ends: closed by its client, or expired by the leader (true).
+    /// Ends a session. The flag is true if the leader expired it, and false if its client closed it.
     Close(u64, bool),
 }
 
-/// The version that every znode has (the API's -1).
+/// The version that matches any znode (-1 in the API).
 pub const ANY: u32 = u32::MAX;
-/// One that none has.
+/// A version that matches no znode.
 pub const NEVER: u32 = u32::MAX - 1;
 
 impl Change {
-    /// As a word for digests.
+    /// Returns the change's digest.
     #[must_use]
     pub fn word(&self) -> u64 {
         digest::of(&match *self {
@@ -68,28 +68,28 @@ impl Change {
     }
 }
 
-/// A client's requests of one kind: its number above the low 24 bits, so that what a person asks by hand does not count
-/// as later than what the workload asks.
+/// Identifies a client's request sequence by the bits above the low 24, so that manual requests are ordered
+/// separately from the workload's.
 fn lane(client: NodeId, number: u64) -> (u32, u64) {
     (client.0, number >> 24)
 }
 
-/// The state after all transactions up to one.
+/// The state machine: ZooKeeper's data tree and sessions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tree {
-    /// The last transaction applied.
+    /// The zxid of the last transaction applied.
     pub zxid: u64,
     /// A znode for each key: `/k5`.
     pub znodes: Map<u64, Znode>,
     /// Their ephemeral sequential children: `/lock/3`.
     pub children: Map<Path, Znode>,
-    /// Sessions, and whose they are.
+    /// The open sessions and their clients.
     pub sessions: Map<u64, NodeId>,
-    /// Sequential children so far, by parent.
+    /// The next sequence number for each parent.
     sequence: Map<u64, u32>,
-    /// The last requests done, by client: (number, answer).
+    /// The results of each client's recent requests: (number, result).
     done: Map<(u32, u64), Vec<(u64, u64)>>,
-    /// Sessions that expired.
+    /// The number of sessions that have expired.
     pub expired: u64,
 }
 
@@ -101,8 +101,9 @@ impl Tree {
         znode.version += 1;
     }
 
-    /// Applies the next transaction. Gives its answer (a new session; whether a child was made, which it is not where its
-    /// session is gone; whether the version was the expected one) and the children that went.
+    /// Applies the next transaction, and returns its result and the children that it deleted. The result is
+    /// the id of a new session, whether a child was created (its session must exist), or whether the version
+    /// matched.
     pub fn apply(&mut self, txn: &Txn) -> (u64, Vec<Path>) {
         self.zxid = txn.zxid;
         let mut gone = Vec::new();
@@ -155,34 +156,34 @@ impl Tree {
         (answer, gone)
     }
 
-    /// The answer to a request that was done before.
+    /// Returns the result of a request that has already been applied.
     #[must_use]
     pub fn done(&self, client: NodeId, number: u64) -> Option<u64> {
         let done = self.done.get(&lane(client, number))?;
         done.iter().rev().find(|(known, _)| *known == number).map(|(_, answer)| *answer)
     }
 
-    /// Whether a later request of this client was done: then this one came too late to be in order.
+    /// Whether a later request from this client has been applied, so that this one would be out of order.
     #[must_use]
     pub fn passed(&self, client: NodeId, number: u64) -> bool {
         let done = self.done.get(&lane(client, number));
         done.is_some_and(|done| done.iter().any(|(known, _)| *known > number))
     }
 
-    /// Whether it may have been done so long ago that nobody remembers.
+    /// Whether a request is too old to tell if it has been applied.
     #[must_use]
     pub fn forgotten(&self, client: NodeId, number: u64) -> bool {
         let done = self.done.get(&lane(client, number));
         done.is_some_and(|done| done.len() == KEPT && done.iter().all(|(known, _)| *known > number))
     }
 
-    /// What a key's znode holds.
+    /// Returns the data of a key's znode.
     #[must_use]
     pub fn get(&self, key: u64) -> Option<u64> {
         self.znodes.get(&key).map(|znode| znode.value)
     }
 
-    /// The same with its version; 0 and 0 where there is none.
+    /// Returns the data and version of a key's znode, or (0, 0) if it does not exist.
     #[must_use]
     pub fn held(&self, key: u64) -> (u64, u32) {
         self.znodes.get(&key).map_or((0, 0), |znode| (znode.value, znode.version))
@@ -200,7 +201,7 @@ impl Tree {
         self.znodes.len() + self.children.len() + self.sessions.len()
     }
 
-    /// Nothing in it.
+    /// Whether there are no znodes and no sessions.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0

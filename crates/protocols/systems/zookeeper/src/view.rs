@@ -1,4 +1,4 @@
-//! How ZooKeeper wants to be seen.
+//! Node views, metrics and stored data of a ZooKeeper ensemble.
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small;
@@ -17,26 +17,26 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// What is measured of all nodes.
+    /// Cluster-wide metrics.
     pub struct Measured {
-        /// Servers that lead, and have a quorum's acknowledgement.
+        /// The number of established leaders.
         leaders: gauge(),
-        /// The highest epoch of a leader with which somebody was in sync.
+        /// The highest current epoch of any running server.
         epoch: gauge(),
-        /// Transactions that are committed in the latest epoch.
+        /// The number of transactions committed in the latest epoch.
         committed: gauge(),
-        /// Sessions in the latest state.
+        /// The number of open sessions on the most up-to-date server.
         sessions: gauge().in_chart("zk-sessions"),
-        /// Sessions that expired, in that state.
+        /// The number of expired sessions on that server.
         expired: gauge().in_chart("zk-sessions"),
-        /// Clients that believe that they hold the lock.
+        /// The number of clients that believe they hold the lock.
         holders: gauge(),
-        /// What clients that watch were told.
+        /// The number of watch events delivered.
         watch_events: total(),
     }
 }
 
-/// Cells of the log shown.
+/// How many recent log entries a node shows.
 const CELLS: usize = 8;
 
 fn zxid(zxid: u64) -> String {
@@ -47,7 +47,7 @@ fn server_name(node: netsplit_sim::NodeId) -> String {
     format!("n{}", node.0 + 1)
 }
 
-/// One more fact: a function of its own, so that many cost little.
+/// Adds a fact to a view. Not inlined, to keep the code small.
 #[inline(never)]
 fn fact(view: &mut NodeView, label: &'static str, value: String) {
     view.items.push(Item::Fact(label, value));
@@ -85,7 +85,7 @@ pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> Node
     if look.up {
         fact(&mut view, "zk-committed", zxid(server.tree.zxid));
     } else {
-        // Up to where its log is committed is not kept.
+        // The commit point is not persisted, so show the last logged zxid.
         fact(&mut view, "zk-last", zxid(server.last()));
     }
     if detail < Detail::Full {
@@ -101,7 +101,7 @@ pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> Node
     view
 }
 
-/// What a change is, in a word.
+/// Formats a change for the log table.
 fn change(change: &Change) -> String {
     match *change {
         Change::Nothing | Change::SetIf(_, _, NEVER) => "-".to_owned(),
@@ -118,7 +118,7 @@ fn change(change: &Change) -> String {
     }
 }
 
-/// What a server knows that runs, and forgets when it crashes.
+/// Adds a running server's volatile state to its view.
 fn memory(server: &Server, view: &mut NodeView) {
     let leader = server.leader().map_or_else(|| "-".to_owned(), server_name);
     fact(view, "zk-leader", leader);
@@ -184,7 +184,7 @@ pub(super) fn contender(client: &Contender, look: &NodeStatus, detail: Detail) -
     let mut view = NodeView::new(Body::Client, role);
     view.mark = match (client.holds, client.connected()) {
         (true, true) => Mark::Leader,
-        // It cannot know whether its session has expired meanwhile.
+        // A disconnected client cannot know whether its session has expired.
         (true, false) => Mark::LeaderInDoubt,
         _ => Mark::None,
     };
@@ -262,8 +262,9 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
     view
 }
 
-/// Of any majority, the log of the one that would be elected has every committed transaction: the order of all writes.
-/// Nothing can be said where a part of it is only in snapshots.
+/// Reconstructs the order of all writes from the most up-to-date log in a running majority, which contains
+/// every committed transaction. The result is empty if there is no majority or if that log has been
+/// compacted.
 pub(super) fn data(members: &[(usize, &Member)], up: &[bool]) -> StoredData {
     let servers = || members.iter().filter_map(|(at, member)| Some((*at, member.server()?)));
     let live: Vec<&Server> = servers().filter(|(at, _)| up[*at]).map(|(_, server)| server).collect();

@@ -1,8 +1,9 @@
-//! What Zab guarantees, watched while it runs by somebody who sees every server.
+//! The invariants of Zab and ZooKeeper, checked after every event with a global view of all nodes.
 //!
-//! Junqueira, Reed and Serafini 2011: integrity, total order, agreement, local primary order, global primary
-//! order, primary integrity. To deliver is to apply. And of ZooKeeper: what a session has seen never goes back, ephemeral
-//! znodes go only with their session or by their owner's hand, and a watch fires before its client hears of anything later.
+//! Zab's are integrity, total order, agreement, local primary order, global primary order and primary
+//! integrity (Junqueira, Reed and Serafini 2011). A server delivers a transaction by applying it. ZooKeeper
+//! adds three more: a session never sees an older state than before, an ephemeral znode lasts until it is
+//! deleted or its session ends, and a watch fires before its client sees any later state.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::small::{Map, Set};
@@ -25,33 +26,32 @@ struct Delivered {
     word: u64,
 }
 
-/// What a server was like when it was last looked at.
+/// A server's state when it was last checked.
 #[derive(Clone, Debug, Default)]
 struct Seen {
     delivered: u64,
     last: u64,
-    /// It leads this epoch.
+    /// The epoch that the server leads, or 0.
     leads: u64,
     ephemerals: Vec<Path>,
 }
 
-/// Everything that the invariants need to remember. All of it is about the run, none of it about a server's memory, so
-/// crashes change nothing.
+/// The invariant checker for an ensemble. Its state describes the whole run, so crashes do not affect it.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// All that was delivered, in the order of its first delivery.
+    /// Every delivered transaction, in order of first delivery.
     order: Chunked<Delivered>,
-    /// What primaries broadcast: zxid and word.
+    /// The digest of each transaction that a primary has broadcast, by zxid.
     broadcast: Map<u64, u64>,
-    /// The latest epoch that a primary began, and what it had delivered by then.
+    /// The latest established epoch, and the last zxid that its primary had delivered at its start.
     primary: (u64, u64),
-    /// Znodes that were deleted by request, and sessions that ended, with the zxid of that.
+    /// The zxid that explicitly deleted each znode. The next field has the zxid that ended each session.
     deleted: Map<Path, u64>,
     ended: Map<u64, u64>,
-    /// Whose ephemeral znodes are, or were.
+    /// The owning session of every ephemeral znode seen so far.
     owners: Map<Path, u64>,
     seen: Map<u32, Seen>,
-    /// What was told of each node: once is enough.
+    /// The violations already reported, so that each is reported once per node.
     told: Set<(u32, &'static str)>,
 }
 
@@ -60,7 +60,8 @@ fn zxid_of(text: Text, zxid: u64) -> Text {
 }
 
 impl Watch {
-    /// Before a primary broadcasts it has delivered all that was delivered of earlier epochs (primary integrity).
+    /// Primary integrity: a new primary must have delivered every transaction that was delivered in earlier
+    /// epochs.
     fn begins(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
         let (own, delivered) = (server.epoch(), server.tree.zxid);
         if own <= self.primary.0 {
@@ -71,7 +72,7 @@ impl Watch {
         (missing.zxid > delivered).then(|| integrity(who, own, missing.zxid))
     }
 
-    /// What a primary appends is broadcast.
+    /// Records the transactions that a primary has appended as broadcast.
     fn broadcasts(&mut self, server: &Server, from: usize) {
         for at in from..server.log.len() {
             if let Some(txn) = server.log.get(at).filter(|txn| epoch(txn.zxid) == server.epoch()) {
@@ -80,7 +81,7 @@ impl Watch {
         }
     }
 
-    /// The next transaction that a server delivers, after this one.
+    /// Checks the delivery of `txn` by a server whose previous delivery was the zxid `before`.
     fn delivers(&mut self, who: NodeId, txn: &Txn, before: u64) -> Option<Violation> {
         let told = |invariant, text| told(who, invariant, text, txn.zxid);
         match txn.change {
@@ -115,7 +116,7 @@ impl Watch {
         }
     }
 
-    /// How many delivered transactions are not later than this one.
+    /// Returns the number of delivered transactions up to and including `zxid`.
     fn place(&self, zxid: u64) -> usize {
         let (mut from, mut until) = (0, self.order.len());
         while from < until {
@@ -129,7 +130,7 @@ impl Watch {
         from
     }
 
-    /// What was not told of this node before: it hides nothing that comes after it.
+    /// Filters out a violation that was already reported for this node, so that it cannot mask a new one.
     fn news(&self, who: NodeId, found: Option<Violation>) -> Option<Violation> {
         found.filter(|breach| !self.told.contains(&(who.0, breach.invariant)))
     }
@@ -147,7 +148,8 @@ impl Watch {
         }
         let known = (seen.delivered, seen.last, seen.leads);
         (seen.delivered, seen.last, seen.leads) = (delivered, last, leads);
-        // A snapshot from the leader is delivered as a whole; a new life begins at its own.
+        // A snapshot from the leader counts as delivered in full, and a restarted server resumes from its own
+        // snapshot.
         let mut before = known.0.max(server.base.zxid);
         if delivered < known.0 {
             before = server.base.zxid;
@@ -169,7 +171,7 @@ impl Watch {
         breach.or_else(|| self.ephemerals(who, server))
     }
 
-    /// The zxid with which an ephemeral znode went, by request or with its session.
+    /// Returns the zxid that deleted an ephemeral znode, explicitly or by ending its session.
     fn gone(&self, path: Path) -> Option<u64> {
         let ended = self.owners.get(&path).and_then(|owner| self.ended.get(owner));
         self.deleted.get(&path).or(ended).copied()
@@ -194,7 +196,7 @@ impl Watch {
         Some(Violation { invariant: "ephemeral", nodes: vec![who], text })
     }
 
-    /// What a session's client has seen.
+    /// Checks session order and watch order for a contender.
     fn contender(&mut self, who: NodeId, client: &Contender) -> Option<Violation> {
         if client.regressed {
             let text = Text::new("zk-breach-session").with("node", who);
@@ -209,7 +211,7 @@ impl Watch {
     }
 }
 
-/// A function of its own, so that many breaches cost little.
+/// Builds a violation. Not inlined, to keep the code small.
 #[inline(never)]
 fn told(who: NodeId, invariant: &'static str, text: Text, zxid: u64) -> Option<Violation> {
     Some(Violation { invariant, nodes: vec![who], text: zxid_of(text.with("node", who), zxid) })

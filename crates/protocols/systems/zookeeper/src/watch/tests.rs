@@ -18,7 +18,7 @@ fn set(epoch: u64, count: u64) -> Txn {
     txn(epoch, count, Change::Set(1, epoch << 8 | count))
 }
 
-/// Three servers and a contender, of which only what is seen of them is there.
+/// Three servers and a contender, whose states the tests set directly.
 struct Story {
     watch: Watch,
     members: Vec<Member>,
@@ -47,7 +47,7 @@ impl Story {
         let Member::Contender(client) = &mut self.members[3] else { panic!("a contender") };
         client
     }
-    /// A server has this log, and has delivered all of it but the last few.
+    /// Makes a server a follower with this log, of which the last `open` transactions are undelivered.
     fn follows(&mut self, at: usize, log: &[Txn], open: usize) {
         let server = self.at(at);
         server.role = Role::Following;
@@ -56,7 +56,7 @@ impl Story {
         server.tree.zxid = log.len().checked_sub(open + 1).map_or(0, |last| log[last].zxid);
         self.look(at);
     }
-    /// The same as the primary of an epoch.
+    /// Like `follows`, but makes the server the primary of epoch `own`.
     fn leads(&mut self, at: usize, own: u64, log: &[Txn], open: usize) {
         let server = self.at(at);
         (server.role, server.serving, server.leading.epoch) = (Role::Leading, true, own);
@@ -81,26 +81,26 @@ fn each_of_zabs_guarantees_is_told_where_it_is_broken() {
         assert!(story.told.is_empty(), "{:?}", story.told);
         story
     };
-    // n1 delivers what is of the earlier epoch after what is of the later one.
+    // n1 delivers a transaction of an earlier epoch after one of a later epoch.
     let mut story = begin();
     story.follows(0, &[a, c], 0);
     story.told.clear();
     story.follows(0, &[a, c, b], 0);
     assert_eq!(story.told, ["global_primary_order"]);
-    // The second of an epoch without the first.
+    // An epoch's second transaction is delivered without its first.
     let mut story = begin();
     story.follows(0, &[b], 0);
     assert_eq!(story.told, ["local_primary_order"]);
-    // Nobody broadcast it.
+    // No primary broadcast this transaction.
     let mut story = begin();
     story.follows(0, &[a, b, txn(2, 1, Change::Set(1, 9))], 0);
     assert_eq!(story.told, ["integrity"]);
-    // c is delivered before d elsewhere, and d without c here.
+    // Another server delivered c before d, but this one delivers d without c.
     let mut story = begin();
     story.leads(2, 3, &[a, b, c, d], 0);
     story.follows(0, &[a, b, d], 0);
     assert_eq!(story.told, ["total_order"]);
-    // c is delivered elsewhere, and in its place here d, which nobody else has.
+    // Another server delivered c, but this one delivers d in its place, which no other server has delivered.
     let mut story = begin();
     story.leads(2, 3, &[a, b, c], 0);
     story.leads(2, 3, &[a, b, c, d], 1);
@@ -110,7 +110,7 @@ fn each_of_zabs_guarantees_is_told_where_it_is_broken() {
     let mut story = begin();
     story.leads(0, 3, &[a, b], 0);
     assert_eq!(story.told, ["primary_integrity"]);
-    // What is broken is told once of each node.
+    // Each violation is reported once per node.
     story.leads(0, 4, &[a, b], 0);
     assert_eq!(story.told, ["primary_integrity"]);
 }
@@ -130,9 +130,10 @@ fn what_clients_must_not_see_is_told() {
         story.told
     };
     let at = |count: u64| 1 << 32 | count;
-    // It has heard of the deletion, or of something later, and its watch has not fired.
+    // The client has seen the deletion's zxid, but its watch has not fired.
     assert_eq!(watches(at(1), at(2), true), ["watch_order"]);
-    // It has not heard so much; does not know yet whether it watches; or watched when the znode was gone.
+    // No violation if the client is still behind, its watch is unconfirmed, or it set the watch after the
+    // deletion.
     assert!(watches(at(1), at(1), true).is_empty());
     assert!(watches(0, at(2), true).is_empty());
     assert!(watches(at(2), at(2), true).is_empty());

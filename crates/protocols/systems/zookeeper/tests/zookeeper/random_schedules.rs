@@ -7,7 +7,8 @@ use netsplit_testkit::{requested_seed, seeds, soak_seeds};
 
 use crate::harness::{Stats, run_and_check_schedule, watched_violations};
 
-/// What the mistakes break often enough; all others have observations made by hand, beside the watch.
+/// The invariants that planted bugs violate often enough to test here. `src/watch/tests.rs` covers the
+/// others.
 const INVARIANTS: [&str; 8] = [
     "total_order",
     "agreement",
@@ -41,7 +42,7 @@ fn zab_and_sessions_under_random_schedules() {
             &run_and_check_schedule(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why))),
         );
     }
-    // A protocol that does nothing is safe as well: it must also have done its work.
+    // A protocol that does nothing is trivially safe, so check that it also made progress.
     println!("{total:?}");
     assert!(
         total.writes > seeds.scale(100_000)
@@ -55,7 +56,7 @@ fn zab_and_sessions_under_random_schedules() {
             && total.snapshots > seeds.scale(300)
     );
     assert!(total.expired > seeds.scale(1_000) && total.held > seeds.scale(10_000));
-    // The checkers were not put off: hardly a history was left open.
+    // The checkers reached a verdict on almost every history.
     assert!(total.undecided * 50 < seeds.count);
 }
 
@@ -68,8 +69,8 @@ fn one_schedule() {
     }
 }
 
-/// By the watch alone, and by all that is checked. The correct variant passes a thousand of the same schedules above.
-/// Most guarantees are broken by some mistake in some schedule.
+/// Tries the invariant checker alone, and then all checks. The correct variant passes a thousand of the same
+/// schedules above. Most invariants are violated by at least one bug.
 #[test]
 fn each_mistake_is_caught_within_two_hundred_schedules() {
     let mut told: BTreeMap<&str, u32> = BTreeMap::new();
@@ -83,7 +84,7 @@ fn each_mistake_is_caught_within_two_hundred_schedules() {
         }
         let all = (0..200).find_map(|seed| Some((seed, run_and_check_schedule(seed, bug).err()?)));
         println!("{bug}: watched {first:?}, found {all:?}");
-        // What a client was told of its comparison no server's state contradicts.
+        // A wrong compare-and-set result shows only in the history, not in any server's state.
         assert!((first.is_some() || bug == "no_version") && all.is_some(), "{bug}");
     }
     println!("{told:?}");

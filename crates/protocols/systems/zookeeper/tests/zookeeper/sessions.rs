@@ -15,8 +15,8 @@ use netsplit_testkit::faults;
 use crate::ensemble;
 use crate::ensemble::{Ensemble, baseline, contenders, servers};
 
-/// Contenders, servers at 5 ms from everybody, ticks of a second; no other clients. The last server leads, and the first
-/// contender, who was refused at n1 while nobody did, is connected to n2.
+/// Builds an ensemble with 5 ms links, 1 s ticks and no clients other than contenders. The last server leads.
+/// The first contender is connected to n2, because n1 refused it during the election.
 fn world(nodes: u32, contenders: i64, session: Nanos, hold: Nanos, give_up: Nanos) -> Ensemble {
     let begun = (0..100).map(|seed| {
         let mut sim = begin(seed, nodes, contenders, session, hold, give_up);
@@ -45,7 +45,7 @@ fn begin(seed: u64, nodes: u32, contenders: i64, session: Nanos, hold: Nanos, gi
     zookeeper::cluster(&setup)
 }
 
-/// Runs until something is so, and says when.
+/// Runs until the condition holds, and returns the time.
 fn until(sim: &mut Ensemble, limit: Nanos, so: impl Fn(&Ensemble) -> bool) -> Nanos {
     while !so(sim) {
         assert!(sim.now() < limit, "not within {limit} ns");
@@ -60,8 +60,8 @@ fn arrived(sim: &Ensemble, label: &str, since: Nanos) -> usize {
     records.filter(|r| r.time >= since && r.kind == Kind::Arrive && r.label == kind).count()
 }
 
-/// p1 has its child deleted through n2, which is slow to reach the leader n3, and goes on at n3. When the deletion arrives
-/// the session belongs to n3: it is refused, and p1 has the lock that it has found it still has.
+/// p1 sends a delete through n2, which has a slow link to the leader n3, and then reconnects to n3. The
+/// delete arrives after the session has moved and is refused, so p1 keeps the lock, as it believes.
 #[test]
 fn a_request_through_the_server_that_a_session_has_left_is_refused() {
     let mut sim = world(3, 2, 6 * SECOND, 10 * SECOND, 300 * MILLISECOND);
@@ -80,8 +80,8 @@ fn a_request_through_the_server_that_a_session_has_left_is_refused() {
     until(&mut sim, back + 11 * SECOND, |sim| contenders(sim)[1].holds);
 }
 
-/// p1's session is renewed through n3 only after p1 has given n3 up and gone on at n4: leader and client disagree on where
-/// it is. What p1 asks at n4 is refused, and it connects anew instead of waiting for ever (ZOOKEEPER-710).
+/// n3 revalidates p1's session only after p1 has moved on to n4, so the leader has the wrong owner. p1's
+/// request at n4 is refused, and it reconnects instead of waiting forever (ZOOKEEPER-710).
 #[test]
 fn a_session_that_was_renewed_elsewhere_too_late_is_connected_anew() {
     let mut sim = world(5, 2, 12 * SECOND, 20 * SECOND, 300 * MILLISECOND);
@@ -93,14 +93,14 @@ fn a_session_that_was_renewed_elsewhere_too_late_is_connected_anew() {
         let client = contenders(sim)[0];
         client.connected() && client.server() == NodeId(3)
     });
-    // n4's question and its answer; n3's is under way.
+    // n4's request and its reply have arrived, while n3's request is still in flight.
     assert_eq!(arrived(&sim, "REVALIDATE", start), 2);
     until(&mut sim, away + 40 * SECOND, |sim| arrived(sim, "SESSIONMOVED", start) > 0);
     until(&mut sim, away + 60 * SECOND, |sim| contenders(sim)[1].holds);
     assert_eq!(contenders(&sim)[0].expired, 0);
 }
 
-/// Who gives the lock back has it no more, however late the answer is.
+/// A client stops claiming the lock when it sends the release, however late the reply is.
 #[test]
 fn without_a_fault_nobody_believes_in_a_lock_that_another_has() {
     let mut sim = world(3, 2, 6 * SECOND, 500 * MILLISECOND, SECOND);
@@ -122,8 +122,8 @@ fn without_a_fault_nobody_believes_in_a_lock_that_another_has() {
     assert!(contenders(&sim).iter().all(|client| client.held > 5));
 }
 
-/// A server that does not take a session is left after the timeout divided by the number of servers, and up to a second
-/// later the next one is tried.
+/// A client abandons a connection attempt after the session timeout divided by the number of servers, and
+/// tries the next server within a second.
 #[test]
 fn a_silent_server_is_given_up_after_its_share_of_the_timeout() {
     for nodes in [3, 5] {
@@ -140,7 +140,7 @@ fn a_silent_server_is_given_up_after_its_share_of_the_timeout() {
     }
 }
 
-/// The parent counts its sequential children from 0, and never the same number twice.
+/// Sequence numbers start at 0 and are never reused.
 #[test]
 fn the_first_sequential_child_is_number_0() {
     let mut sim = world(3, 1, 6 * SECOND, 100 * MILLISECOND, SECOND);
@@ -151,7 +151,8 @@ fn the_first_sequential_child_is_number_0() {
     }
 }
 
-/// n1 pings, but its disk does not finish: the leader gives it up when a proposal has waited for syncLimit ticks.
+/// n1 answers pings but its disk hangs, so the leader disconnects it once a proposal has waited for syncLimit
+/// ticks.
 #[test]
 fn a_follower_that_acknowledges_nothing_is_given_up() {
     let mut sim = world(3, 1, 6 * SECOND, 300 * MILLISECOND, SECOND);
@@ -165,8 +166,8 @@ fn a_follower_that_acknowledges_nothing_is_given_up() {
     until(&mut sim, stalled + 40 * SECOND, |sim| servers(sim).iter().all(|server| server.serving));
 }
 
-/// A client that is cut off keeps its ephemeral znode, and believes in its lock, until the leader expires its session; it
-/// is told only when it reaches a server again.
+/// A disconnected client keeps its ephemeral znode until the leader expires its session. It believes that it
+/// holds the lock until it reaches a server again.
 #[test]
 fn a_session_expires_at_the_leader_first() {
     let mut setup = baseline().seed(5).nodes(3).build();
@@ -180,7 +181,8 @@ fn a_session_expires_at_the_leader_first() {
     let from = vec![Selector::Node(NodeId(3 + holder as u32))];
     let cut = faults::on(2 * SECOND, 2 * SECOND, FaultKind::Partition(vec![from.clone()]), Vec::new());
     sim.schedule_fault(cut);
-    // Not before the timeout, counted from its last ping at the latest a third before the cut.
+    // The session lasts a full timeout from its last ping, which was at most a third of the timeout before
+    // the cut.
     sim.run(2 * SECOND + timeout * 2 / 3 - 60 * MILLISECOND, u64::MAX);
     assert_eq!(servers(&sim).iter().map(|server| server.tree.expired).max(), Some(0));
     sim.run(3 * SECOND + 500 * MILLISECOND, u64::MAX);
@@ -195,7 +197,7 @@ fn a_session_expires_at_the_leader_first() {
     assert!(servers(&sim).iter().all(|server| server.tree.sessions.len() == 2));
 }
 
-/// A session that its client closes ends at once, and with it its ephemeral znode: nothing need expire.
+/// Closing a session deletes its ephemeral znode immediately, without waiting for expiry.
 #[test]
 fn a_closed_session_gives_the_lock_back_at_once() {
     let mut setup = baseline().seed(5).nodes(3).build();

@@ -8,13 +8,13 @@ fn seconds(ns: u64) -> f64 {
     ns as f64 / 1e9
 }
 
-/// When somebody first said something like this.
+/// Returns the time of the first note that matches `what`.
 fn said(x: &Experiment, what: &str) -> Option<f64> {
     let lines = x.event_log().entries(0, usize::MAX);
     lines.iter().find(|line| line.sentence.contains(what)).map(|line| seconds(line.time))
 }
 
-/// What a client was answered to what somebody let it read.
+/// Returns the replies to a client's manually issued reads.
 fn answers(x: &Experiment, client: &str) -> Vec<String> {
     let start = format!("{client} read ");
     let lines = x.event_log().entries(0, usize::MAX);
@@ -40,8 +40,8 @@ fn a_session_expires_while_its_client_cannot_know() {
     let x = run_to_end(&story("zookeeper-session-expires"));
     let expired = said(&x, "expires session").expect("it expires");
     let holds = x.event_log().entries(0, usize::MAX);
-    let second = holds.iter().filter(|line| line.sentence.contains("holds the lock")).nth(1).expect("p2");
-    let told = said(&x, "is told that its session").expect("told");
+    let second = holds.iter().filter(|line| line.sentence.contains("acquires the lock")).nth(1).expect("p2");
+    let told = said(&x, "learns that its session").expect("told");
     println!("expired {expired}, next holder {}, told {told}", seconds(second.time));
     assert!((8.0..12.0).contains(&expired) && seconds(second.time) < expired + 0.5 && told > 20.0);
 }
@@ -65,7 +65,7 @@ fn a_deposed_leader_answers_a_sync_but_commits_no_write() {
 #[test]
 fn a_returning_leader_gives_up_what_it_alone_had() {
     let x = run_to_end(&story("zookeeper-trunc"));
-    assert!(said(&x, "sends n5 its whole state").is_some_and(|at| at > 12.0));
+    assert!(said(&x, "sends n5 a snapshot").is_some_and(|at| at > 12.0));
     assert!(x.checks().invariant_violations().is_empty());
 }
 

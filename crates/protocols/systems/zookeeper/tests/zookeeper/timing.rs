@@ -18,15 +18,16 @@ use crate::ensemble::{Ensemble, baseline, contenders, servers};
 
 const CALM: Nanos = 5 * SECOND;
 
-/// One client that asks nothing by itself; links of 5 ms, and of `one_way` ms between the last server and the others in
-/// order. Server k needs k ms to sync; with equal histories the last server, of the highest id, is elected.
+/// Builds a setup with one idle client and 5 ms links, except for `one_way` ms between the last server and
+/// each other one. Server k syncs in k ms. Histories are equal, so the last server wins the election by its
+/// id.
 fn quiet(one_way: &[u64]) -> Setup {
     let nodes = one_way.len() as u32 + 1;
     let mut setup = baseline().nodes(nodes).build();
     setup.workload.clients = 1;
     setup.workload.think = Distribution::Constant(3600 * SECOND);
     setup.workload.timeout = 10 * SECOND;
-    // Pings are rare enough to keep out of the way.
+    // Make pings rare enough not to interfere.
     setup.settings.set("tick", Value::Duration(4 * SECOND)).unwrap();
     setup.settings.set("service", Value::Duration(0)).unwrap();
     setup.overrides = (1..=u64::from(nodes))
@@ -47,7 +48,7 @@ fn quiet(one_way: &[u64]) -> Setup {
     setup
 }
 
-/// Writes once at a server, and says how long that took.
+/// Sends one write to a server and returns its latency.
 fn write(sim: &mut Ensemble, at: Nanos, server: u32, value: u64) -> Nanos {
     let client = sim.nodes().len() as u32 - 1;
     let args = vec![1, 3, value, 0, u64::from(server) + 1];
@@ -61,12 +62,13 @@ fn write(sim: &mut Ensemble, at: Nanos, server: u32, value: u64) -> Nanos {
     done.expect("it is answered").time - at
 }
 
-/// Client's hop and, at a follower, the hop to the leader; the leader's sync beside the floor(n/2)-th fastest follower's
-/// round trip and sync; at a follower, COMMIT's hop back; the answer's hop.
+/// A write takes the client's two hops plus the commit. The leader's sync runs in parallel with the round
+/// trip and sync of the floor(n/2)-th fastest follower. A write at a follower adds a hop to the leader and
+/// the COMMIT's hop back.
 #[test]
 fn a_write_takes_exactly_as_long_as_the_law_says() {
     for slowest in [40, 400] {
-        // One way and sync of the followers n1 to n4; the leader n5 syncs in 5 ms.
+        // The one-way latencies of the followers n1 to n4. The leader n5 syncs in 5 ms.
         let one_way = [3, 7, slowest, 12];
         let mut sim = zookeeper::cluster(&quiet(&one_way));
         sim.run(CALM, u64::MAX);
@@ -82,8 +84,8 @@ fn a_write_takes_exactly_as_long_as_the_law_says() {
     }
 }
 
-/// Compare and set: each with what is expected of key 3, what is set, and the server, at one instant; the answers of all,
-/// what the znode holds then, and its version.
+/// Runs simultaneous compare-and-sets on key 3, each given as (expected, new, server). Returns their results,
+/// and the znode's final data and version.
 fn compared(broken: &'static str, all: &[(u64, u64, u32)]) -> (Vec<Option<u64>>, (u64, u32)) {
     let mut setup = quiet(&[5, 5]);
     for (_, own) in &mut setup.overrides {
@@ -110,8 +112,8 @@ fn compared(broken: &'static str, all: &[(u64, u64, u32)]) -> (Vec<Option<u64>>,
     (answers.into_iter().map(|(_, answer)| answer).collect(), held[0])
 }
 
-/// Who expects something else is told so and writes nothing; of two that read the same, at different servers, the second
-/// is BadVersion.
+/// A compare-and-set with the wrong expected value writes nothing. If two read the same version on different
+/// servers, the second fails with BadVersion.
 #[test]
 fn a_comparison_holds_once_for_each_version() {
     assert_eq!(compared("none", &[(7, 8, 0)]), (vec![Some(1)], (8, 2)));
@@ -120,11 +122,11 @@ fn a_comparison_holds_once_for_each_version() {
     let (answers, (value, version)) = compared("none", &[(7, 8, 0), (7, 9, 1)]);
     assert_eq!((answers.iter().flatten().sum::<u64>(), version), (1, 2), "{answers:?}");
     assert_eq!(answers, if value == 8 { [Some(1), Some(0)] } else { [Some(0), Some(1)] });
-    // Set with the version -1, both hold.
+    // With version -1, both succeed.
     assert_eq!(compared("no_version", &[(7, 8, 0), (7, 9, 1)]).0, [Some(1), Some(1)]);
 }
 
-/// 2(n-1) for PROPOSAL and ACK, as in any commit by acknowledgements, and n-1 more: COMMIT is a message of its own.
+/// A commit costs 2(n-1) messages for PROPOSAL and ACK, plus n-1 because COMMIT is a separate message.
 #[test]
 fn a_commit_costs_three_messages_a_follower() {
     for nodes in 3..=7u64 {
@@ -165,7 +167,8 @@ fn progress_if_and_only_if_a_majority_is_up() {
     }
 }
 
-/// All watch the holder: each release wakes all the others. Each watches its predecessor: each release wakes one.
+/// If all contenders watch the holder, a release wakes them all. If each watches its predecessor, it wakes
+/// one.
 #[test]
 fn a_release_wakes_the_herd_or_one() {
     for (recipe, woken) in [("holder", 9), ("predecessor", 1)] {
@@ -182,7 +185,7 @@ fn a_release_wakes_the_herd_or_one() {
             (events, all.iter().map(|client| client.held).sum::<u64>())
         };
         let mut at = 3 * SECOND;
-        // From one moment to another at which somebody holds it and all others wait.
+        // Measure between two moments at which one client holds the lock and all others are waiting.
         let mut settled = |sim: &mut Ensemble| loop {
             at += MILLISECOND;
             sim.run(at, u64::MAX);
@@ -202,8 +205,8 @@ fn a_release_wakes_the_herd_or_one() {
     }
 }
 
-/// n3 leads, has a transaction on its own disk only, and crashes; when it is back the others have another leader. Which of
-/// these messages it is sent then.
+/// The leader n3 crashes with a transaction that only it has logged, and returns under a new leader. Returns
+/// the synchronization messages that it receives.
 fn returns(others_write: bool) -> Vec<&'static str> {
     let mut setup = quiet(&[5, 5]);
     for (_, own) in &mut setup.overrides {
