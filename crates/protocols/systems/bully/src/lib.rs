@@ -1,8 +1,9 @@
-//! The bully algorithm: the running node with the highest number coordinates.
+//! The bully algorithm: the running node with the highest ID becomes the coordinator.
 //!
-//! A node that misses the coordinator sends Election to every higher node. A higher node answers and holds its own election. A node
-//! that gets no answer sends Coordinator to every lower node. A restarted node holds an election, and so displaces a lower
-//! coordinator. With `Check`, the coordinator periodically asks all other nodes whom they follow.
+//! A node that times out on the coordinator sends Election to every higher node. A higher node answers and
+//! holds its own election. A node that gets no answer sends Coordinator to every lower node. A restarted node
+//! holds an election, and so displaces a lower coordinator. With `Check`, the coordinator periodically asks
+//! all other nodes whom they follow.
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
@@ -31,7 +32,7 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
 use netsplit_parts::{choices, parameters};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&BULLY];
 
 /// The bully algorithm.
@@ -68,17 +69,17 @@ parameters! {
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// The correct algorithm.
         Nothing = "none",
-        /// Whoever holds an election announces itself at once.
+        /// A node that starts an election announces itself without waiting for answers.
         NoWait = "no_wait",
     }
 }
 
 fn promises(settings: &Settings) -> Vec<Promise> {
-    // Whoever is asked less often than it loses patience takes a coordinator for crashed that is not.
+    // If the coordinator timeout is too short for the check interval, nodes suspect a healthy coordinator.
     let config = Config::of(settings);
     let promised = config.patience >= config.check + config.timeout;
     let mut promises = PROMISES.to_vec();
@@ -90,7 +91,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 
 static PROMISES: [Promise; 2] = synchronous_promises("");
 
-/// The cluster itself, for tests that look into servers.
+/// Builds the cluster with its concrete node type, so that tests can inspect the servers.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();

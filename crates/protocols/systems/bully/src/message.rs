@@ -1,4 +1,4 @@
-//! What nodes say to each other.
+//! The messages of the bully algorithm.
 
 use netsplit_sim::digest;
 use netsplit_sim::node::{Message, NodeId};
@@ -6,18 +6,18 @@ use netsplit_sim::node::{Message, NodeId};
 use netsplit_parts::messages;
 
 messages! {
-    /// Between nodes.
+    /// A message between nodes.
     #[derive(PartialEq, Eq)]
     pub enum Bully {
-        /// To every higher node: is anybody up?
+        /// Starts an election. Sent to every higher node.
         Election: VoteRequest Diamond,
-        /// To the lower node that asked: yes, and I take over.
+        /// Tells a lower node that the sender is running and takes over the election.
         Answer: Vote HollowTriangle,
-        /// To every lower node: I coordinate.
+        /// Announces the sender as coordinator. Sent to every lower node.
         Coordinator: Vote Triangle,
-        /// From the coordinator: do you follow me?
+        /// The coordinator's periodic request for a node's current coordinator.
         Check: Append HollowSquare,
-        /// Whom this node follows.
+        /// The reply to `Check`: the coordinator that the sender follows, if any.
         Follows(Option<NodeId>): Append TickSquare,
     } by hand
 }
@@ -26,7 +26,7 @@ impl Message for Bully {
     fn kind(&self) -> u8 {
         self.place()
     }
-    /// As runs had it before messages had digests by themselves.
+    /// Written out instead of derived, so that existing trace hashes stay the same.
     fn digest(&self) -> u64 {
         let whom = if let Self::Follows(Some(node)) = self { u64::from(node.0) + 1 } else { 0 };
         digest::of(&[u64::from(self.kind()), whom])

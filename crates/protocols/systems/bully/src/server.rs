@@ -1,4 +1,4 @@
-//! A node that may coordinate.
+//! A node that runs the bully algorithm.
 
 use std::sync::Arc;
 
@@ -17,46 +17,46 @@ use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::measures;
 
 measures! {
-    /// What is measured of all nodes.
+    /// Cluster-wide metrics.
     pub struct Measured {
-        /// Nodes that coordinate.
+        /// The number of nodes that believe they are the coordinator.
         coordinators: gauge(),
-        /// Nodes in an election.
+        /// The number of nodes in an election.
         electing: gauge(),
-        /// What coordinators did for clients.
+        /// The number of client jobs that coordinators have completed.
         jobs: gauge(),
     }
 }
 
-/// What a node is doing.
+/// A node's phase in the election protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
-    /// It follows or coordinates.
+    /// No election is in progress: the node is a follower or the coordinator.
     Normal,
-    /// It has asked the higher nodes.
+    /// The node has sent `Election` to the higher nodes and is waiting for answers.
     Asking,
-    /// A higher node answered; its announcement is due.
+    /// A higher node has answered, and this node is waiting for a `Coordinator` message.
     Awaiting,
 }
 
-/// A node.
+/// A node that can become the coordinator.
 #[derive(Clone, Debug)]
 pub struct Server {
     config: Arc<Config>,
     me: NodeId,
     count: u32,
-    /// Whom it follows; itself where it coordinates.
+    /// The node that this one regards as coordinator, which may be itself.
     pub coordinator: Option<NodeId>,
-    /// What it is doing.
+    /// The current phase.
     pub phase: Phase,
-    /// Elections that it has begun, in this life.
+    /// The number of elections started in this incarnation.
     pub elections: u64,
-    /// Messages sent in this life: election, answer, coordinator.
+    /// The number of `Election`, `Answer` and `Coordinator` messages sent in this incarnation.
     pub sent: [u64; 3],
-    /// Since when it has heard nothing that contradicts what it will do next (ns of its elapsed time): the last
-    /// check of the coordinator, or the beginning of its election.
+    /// When the node last heard from its coordinator or started an election (local elapsed time, ns). Its
+    /// next decision rests on the silence since then.
     pub evidence: Nanos,
-    /// When its last event was (ns of its elapsed time).
+    /// The time of the node's last event (local elapsed time, ns).
     pub now: Nanos,
     jobs: u64,
     timer: Option<TimerId>,
@@ -81,19 +81,19 @@ impl Server {
         }
     }
 
-    /// It believes that it coordinates.
+    /// Whether the node believes that it is the coordinator.
     #[must_use]
     pub fn coordinates(&self) -> bool {
         self.coordinator == Some(self.me)
     }
 
-    /// So long after the last crash or restart all follow one node: a silence is noticed, elections that met the crash are
-    /// held again, and the coordinator's next check finds whoever heard otherwise.
+    /// An upper bound on the time from the last crash or restart until all nodes agree. It covers detecting
+    /// the failure, repeating interrupted elections, and the check that finds nodes with another coordinator.
     pub(super) fn settles(&self) -> Nanos {
         2 * (self.config.patience + self.config.check) + 8 * self.config.timeout
     }
 
-    /// A node has one timer; what it is for follows from what the node is doing.
+    /// Resets the node's only timer, whose meaning depends on the phase.
     fn arm(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Self>) {
         if let Some(timer) = self.timer.take() {
             ctx.cancel(timer);
@@ -158,7 +158,8 @@ impl Server {
             Bully::Answer => {
                 if self.phase == Phase::Asking {
                     self.phase = Phase::Awaiting;
-                    // The higher one may have to wait for answers itself, and its word takes a trip.
+                    // The higher node may have to wait for answers itself, and its announcement takes time to
+                    // arrive.
                     self.arm(self.config.timeout.saturating_mul(2), ctx);
                 }
             }
@@ -229,7 +230,7 @@ impl Node for Server {
             Phase::Normal => {
                 let missed = self.coordinator.unwrap_or_default();
                 ctx.note(|| Text::new("bully-misses").with("coordinator", missed));
-                // The only higher node is the one that it misses: there is nobody to ask.
+                // The failed coordinator is the only higher node, so no election messages are needed.
                 if missed.0 + 1 == self.count && self.me.0 + 1 == missed.0 {
                     self.announce(ctx);
                 } else {
@@ -262,7 +263,7 @@ impl Node for Server {
         }
         let follows = self.coordinator.map_or_else(|| localized("phrase-nobody", &[]), names);
         view.caption = match self.phase {
-            // Nobody follows itself: the crown says it.
+            // The crown already marks the coordinator, so it needs no caption.
             Phase::Normal if self.coordinates() => String::new(),
             Phase::Normal if self.coordinator.is_none() => localized("phrase-follows-nobody", &[]),
             Phase::Normal => localized("phrase-follows", &[("leader", &follows)]),

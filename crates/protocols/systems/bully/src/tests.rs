@@ -32,7 +32,7 @@ fn whom_a_higher_one_answers_waits_for_its_word_and_follows() {
     assert_eq!(waits.set, [(400 * MILLISECOND, ())]);
     bench.receive(NodeId(4), Envelope::Server(Bully::Coordinator));
     assert_eq!(bench.node().coordinator, Some(NodeId(4)));
-    // Its coordinator falls silent: an election begins anew.
+    // The coordinator goes silent, so a new election starts.
     let misses = bench.fire(SECOND, ());
     assert_eq!(misses.sent.len(), 2);
 }

@@ -1,4 +1,4 @@
-//! What must hold while the algorithm's assumptions do, checked by an observer who sees every node.
+//! The invariants that hold under the algorithm's assumptions, checked with a global view of all nodes.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::Nanos;
@@ -10,36 +10,37 @@ use super::server::Server;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::stability::StabilityTracker;
 
-/// What the observer remembers of a node.
+/// A node's state after its last event.
 #[derive(Clone, Copy, Debug, Default)]
 struct Seen {
     up: bool,
-    /// Number of the event with which this life began.
+    /// The number of the event that started this incarnation.
     since: u64,
-    /// Its evidence, and the number of the event at which that became what it is.
+    /// The node's [`Server::evidence`]. The next field is the number of the event that last changed it.
     evidence: Nanos,
     asked: u64,
     coordinates: bool,
-    /// When its last event was, by its own clock.
+    /// The time of the node's last event, on its own clock.
     now: Nanos,
 }
 
-/// Watches the nodes, event by event.
+/// The invariant checker for the bully algorithm.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     event: u64,
     seen: Vec<Seen>,
     calm: StabilityTracker,
-    /// Nodes that became coordinator.
+    /// How many times a node has become the coordinator.
     pub announced: u64,
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
-    /// After `who` handled an event; `up[i]` says whether node i is running.
+    /// Checks the invariants after `who` has handled an event. `up[i]` says whether node i is running.
     ///
-    /// - `bully_highest`: nobody begins to coordinate while a higher node has been up for as long as it looked for
-    ///   one.
-    /// - `all_follow`: all follow the highest one that is up, once crashes and restarts have paused for long enough.
+    /// - `bully_highest`: no node becomes the coordinator if a higher node was running throughout its
+    ///   election.
+    /// - `all_follow`: once crashes and restarts have stopped for long enough, all nodes follow the highest
+    ///   running node.
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         self.event += 1;
         self.seen.resize(nodes.len(), Seen::default());
@@ -54,7 +55,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         let count = nodes.iter().filter_map(AsServer::server).count();
         let calm = self.calm.check_stable(count, up, (me, server.now), server.settles());
         let seen = &mut self.seen[me];
-        // Nobody did anything while it was down.
+        // The node's clock went back, so it restarted without any event occurring while it was down.
         if server.now < seen.now {
             *seen = Seen { up: true, since: self.event, asked: self.event, ..Seen::default() };
         }
@@ -86,7 +87,7 @@ fn id(node: usize) -> NodeId {
     NodeId(node as u32)
 }
 
-/// A node's name.
+/// Returns a node's display name.
 pub(super) fn names(node: NodeId) -> String {
     format!("n{}", node.0 + 1)
 }

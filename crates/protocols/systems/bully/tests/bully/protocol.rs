@@ -15,8 +15,8 @@ use netsplit_system_bully::{self as bully, BULLY, Server, Watch};
 use netsplit_testkit::schedules::crashes::{self, Observer, Schedule};
 use netsplit_testkit::{engine, faults, requested_seed, seeds};
 
-/// In so long after the last crash or restart all agree: the silence is noticed, an election that meets a crash is
-/// held again, and the coordinator's next check finds whoever heard otherwise.
+/// The time from the last crash or restart until all nodes must agree. It covers detecting the failure,
+/// repeating an interrupted election, and the coordinator's next check.
 const SETTLE: u64 = 3_500 * MILLISECOND;
 
 #[derive(Default)]
@@ -105,7 +105,7 @@ fn a_planted_mistake_is_caught() {
     assert!(caught.len() >= 20, "{}", caught.len());
 }
 
-/// Crashes that come together, delays that a timeout of 200 ms just covers twice, and up to ten nodes.
+/// Uses bursts of crashes, up to ten nodes, and round trips that barely fit the 200 ms timeout.
 #[test]
 fn all_agree_after_many_crashes_at_once() {
     let mut agreed = 0;
@@ -139,7 +139,8 @@ fn all_agree_after_many_crashes_at_once() {
     println!("bully: {agreed} times a node followed the highest");
 }
 
-/// A node is made to follow another one: no mistake on purpose does this, so it is done by hand. It is told once.
+/// The checker reports a node with the wrong coordinator exactly once. No planted bug causes this, so the
+/// test edits the node directly.
 #[test]
 fn who_follows_another_one_is_told_once() {
     let mut sim = bully::cluster(&crashes::baseline(&BULLY).seed(5).nodes(5).rate(4.0).build());
@@ -159,7 +160,8 @@ fn who_follows_another_one_is_told_once() {
     assert_eq!(told(&mut sim), ["all_follow"]);
 }
 
-/// n nodes with constant, unequal delays; node k misses the coordinator first, at once all the others much later.
+/// Counts messages among `count` nodes with constant, unequal delays. Node `first` times out on the
+/// coordinator long before the others.
 fn counted(count: u32, first: u32) -> [u64; 3] {
     let mut setup: Setup = crashes::baseline(&BULLY).seed(2).nodes(count).rate(0.01).build();
     setup.workload.clients = 1;
