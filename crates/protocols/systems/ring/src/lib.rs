@@ -40,10 +40,10 @@ use netsplit_parts::{choices, parameters};
 
 const ORDER: Purpose = Purpose::named("ring.order");
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&RING];
 
-/// Election on a ring.
+/// The Chang-Roberts ring election.
 pub static RING: Algorithm = Algorithm {
     id: "ring",
     pattern: LEADER_ELECTION,
@@ -80,23 +80,23 @@ parameters! {
 }
 
 choices! {
-    /// The numbers along the ring.
+    /// The order of the IDs along the ring.
     pub enum Order {
-        /// Drawn.
+        /// A random order.
         Shuffled = "shuffled",
-        /// Each is swallowed by the next node.
+        /// The best case: the next node discards every ID but the highest.
         Rising = "rising",
-        /// Each travels as far as it can.
+        /// The worst case: each ID travels as far as possible.
         Falling = "falling",
     }
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// The correct algorithm.
         Nothing = "none",
-        /// Every number is passed on.
+        /// Nodes forward IDs that are lower than their own.
         PassesAll = "passes_all",
     }
 }
@@ -112,7 +112,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
     Vec::from_iter((retry <= lap).then_some(text))
 }
 
-/// The number of each node, from 1, in the order of the ring.
+/// Returns each node's ID in ring order. IDs start at 1.
 fn numbers(setup: &Setup) -> Vec<u32> {
     let count = setup.nodes;
     match Config::of(&setup.settings).order {
@@ -127,7 +127,7 @@ fn numbers(setup: &Setup) -> Vec<u32> {
     }
 }
 
-/// The cluster itself, for tests that look into servers.
+/// Builds the cluster with its concrete node type, so that tests can inspect the servers.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();

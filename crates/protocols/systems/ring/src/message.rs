@@ -1,31 +1,31 @@
-//! What nodes say to each other.
+//! The messages of the ring election.
 
 use netsplit_sim::digest;
 use netsplit_sim::node::{Message, NodeId};
 
 use netsplit_parts::messages;
 
-/// A number on its way round the ring.
+/// A candidate's ID as it travels around the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Token {
-    /// The number.
+    /// The candidate's ID.
     pub number: u32,
-    /// Whose it is.
+    /// The candidate node.
     pub owner: NodeId,
-    /// Which of its owner's starts this is: in one life after the other, one after the other.
+    /// Identifies the owner's election attempt. It increases with each attempt, even across restarts.
     pub start: u64,
 }
 
 messages! {
-    /// Between nodes.
+    /// A message between nodes.
     pub enum Ring {
-        /// To the neighbour: a number that may be the highest.
+        /// Passes a candidate's ID to the next node.
         Election(Token): VoteRequest Diamond,
-        /// To the neighbour: this number is the highest.
+        /// Passes the winner's ID to the next node.
         Elected(Token): Vote Triangle,
-        /// Are you there? The number of the check.
+        /// A liveness check, with its sequence number.
         Check(u64): Append HollowSquare,
-        /// Yes, to the check of this number.
+        /// The reply to the check with this sequence number.
         Here(u64): Append TickSquare,
     } by hand
 }
@@ -34,7 +34,7 @@ impl Message for Ring {
     fn kind(&self) -> u8 {
         self.place()
     }
-    /// As runs had it before messages had digests by themselves: a token without its owner.
+    /// Written out instead of derived, so that existing trace hashes stay the same. It omits a token's owner.
     fn digest(&self) -> u64 {
         let kind = u64::from(self.kind());
         match self {

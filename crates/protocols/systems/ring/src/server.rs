@@ -16,43 +16,43 @@ use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 /// A node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// Time to ask the neighbours.
+    /// The next neighbor check is due.
     Check,
-    /// The neighbours had their time to answer the check of this number.
+    /// The check with this sequence number has timed out.
     Answers(u64),
-    /// The result of the election should have come.
+    /// The election has timed out without a result.
     Retry,
 }
 
-/// A node.
+/// A node that runs the Chang-Roberts algorithm.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) config: Arc<Config>,
     numbers: Arc<[u32]>,
     me: NodeId,
-    /// How far along the ring the next node is that seems to be up: 1 for the neighbour, n for nobody.
+    /// The distance to the next node that seems to be running: 1 for the direct neighbor, n if there is none.
     pub ahead: u32,
-    /// Whether it has heard from that one since it began to send to it.
+    /// Whether that successor has responded since it was chosen.
     confirmed: bool,
-    /// An election is to begin as soon as it knows its neighbour.
+    /// Whether an election should start as soon as the successor is confirmed.
     due: bool,
-    /// Takes part in an election: it has sent a number on and knows no result.
+    /// Whether the node has sent or forwarded an ID and is waiting for the result.
     pub participant: bool,
-    /// Whom it follows; itself where it coordinates.
+    /// The node that this one regards as coordinator, which may be itself.
     pub coordinator: Option<NodeId>,
-    /// Its latest start.
+    /// Identifies the node's latest election attempt.
     pub start: u64,
-    /// The latest number that it passed on, where its own is higher.
+    /// The last token of another node that this node forwarded.
     pub passed: Option<Token>,
-    /// Messages sent in this life: election, elected.
+    /// The number of `Election` and `Elected` messages sent in this incarnation.
     pub sent: [u64; 2],
-    /// When its last event was (ns of its elapsed time).
+    /// The time of the node's last event (local elapsed time, ns).
     pub now: Nanos,
     checks: u64,
     answered: u32,
     pub(super) jobs: u64,
     retry: Option<TimerId>,
-    /// Since when it has waited for a result (ns of its elapsed time).
+    /// When the node started waiting for a result (local elapsed time, ns).
     pub(super) armed: Nanos,
 }
 
@@ -79,8 +79,8 @@ impl Server {
         }
     }
 
-    /// So long after the last crash or restart all follow one node: the ring closes, a number that was lost with a node is
-    /// sent again, and that may meet a result of before.
+    /// An upper bound on the time from the last crash or restart until all nodes agree. It covers repairing
+    /// the ring and resending a lost ID, which may then run into an outdated result.
     pub(super) fn settles(&self) -> Nanos {
         let closes = 2 * (self.config.check + Nanos::from(self.count()) * self.config.timeout);
         closes + 3 * self.config.retry
@@ -90,7 +90,7 @@ impl Server {
         self.numbers.len() as u32
     }
 
-    /// Its number.
+    /// Returns the node's election ID.
     #[must_use]
     pub fn number(&self) -> u32 {
         self.number_of(self.me)
@@ -100,24 +100,24 @@ impl Server {
         self.numbers[node.index()]
     }
 
-    /// Mistake: it swallows nothing.
+    /// Whether the planted bug that forwards lower IDs is on.
     fn passes_all(&self) -> bool {
         self.config.broken == Mistake::PassesAll
     }
 
-    /// It believes that it coordinates.
+    /// Whether the node believes that it is the coordinator.
     #[must_use]
     pub fn coordinates(&self) -> bool {
         self.coordinator == Some(self.me)
     }
 
-    /// The node that is so far along the ring.
+    /// Returns the node that is `steps` positions further along the ring.
     #[must_use]
     pub fn along(&self, steps: u32) -> NodeId {
         NodeId((self.me.0 + steps) % self.count())
     }
 
-    /// Sends a number on, unless its owner was left out: then it would go round for ever.
+    /// Forwards a token, unless its owner is being skipped, in which case it would circulate forever.
     fn pass(&mut self, message: Ring, ctx: &mut Ctx<'_, Self>) {
         let (kind, token) = match message {
             Ring::Election(token) => (0, token),
@@ -131,7 +131,7 @@ impl Server {
         ctx.send(self.along(self.ahead), Envelope::Server(message));
     }
 
-    /// Whether it sends past this node, which seemed to be down.
+    /// Whether `node` is being skipped because it seemed to be down.
     fn leaves_out(&self, node: NodeId) -> bool {
         (1..self.ahead).contains(&((node.0 + self.count() - self.me.0) % self.count()))
     }
@@ -159,7 +159,7 @@ impl Server {
     fn election(&mut self, token: Token, ctx: &mut Ctx<'_, Self>) {
         let number = self.number();
         if token.owner == self.me {
-            // An earlier start of its own says nothing about now.
+            // Ignore tokens from this node's earlier attempts.
             if token.start == self.start {
                 self.participant = false;
                 self.coordinator = Some(self.me);
@@ -184,7 +184,7 @@ impl Server {
         if token.owner == self.me {
             return;
         }
-        // Whoever announced it did not know of this node.
+        // The winner has a lower ID, so its election must have skipped this node.
         if token.number < self.number() && !self.passes_all() {
             if !self.participant {
                 self.elect(ctx);
@@ -192,7 +192,8 @@ impl Server {
             return;
         }
         if self.leaves_out(token.owner) {
-            // It crashed as it was elected. Nobody asks after it any more: those behind would follow it for ever.
+            // The winner crashed just after its election and is no longer checked, so later nodes would
+            // follow it forever.
             ctx.note(|| Text::new("ring-drops").with("node", token.owner));
             (self.participant, self.coordinator, self.due) = (false, None, true);
             return;
@@ -208,7 +209,7 @@ impl Server {
         self.pass(Ring::Elected(token), ctx);
     }
 
-    /// Asks the next node, and those before it that were left out.
+    /// Sends a liveness check to the successor and to every skipped node before it.
     fn check(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.checks += 1;
         self.answered = self.count();
@@ -230,13 +231,13 @@ impl Server {
         }
     }
 
-    /// Whoever sends is up: a node that was left out is taken back.
+    /// Takes a skipped node back into the ring, because its message proves that it is running.
     fn hear(&mut self, from: NodeId, ctx: &mut Ctx<'_, Self>) {
         if self.leaves_out(from) {
             self.ahead = (from.0 + self.count() - self.me.0) % self.count();
             self.confirmed = true;
             ctx.note(|| Text::new("ring-back").with("node", from));
-            // It has missed what went round meanwhile, or had a ring of its own.
+            // That node has missed elections, or was part of a separate ring.
             self.due |= !self.participant;
         }
     }
@@ -284,7 +285,7 @@ impl Node for Server {
         self.now = ctx.elapsed();
         self.start = u64::from(ctx.incarnation()) << 32;
         if ctx.incarnation() == 0 {
-            // All are there, and all start.
+            // At the start of a run all nodes are up, and each starts an election.
             self.elect(ctx);
         } else {
             self.due = true;

@@ -1,4 +1,4 @@
-//! How a node of the ring wants to be seen, and what is measured of all of them.
+//! Node views and metrics of the ring.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, localized};
@@ -8,13 +8,13 @@ use netsplit_parts::declare::gauge;
 use netsplit_parts::measures;
 
 measures! {
-    /// What is measured of all nodes.
+    /// Cluster-wide metrics.
     pub struct Measured {
-        /// Nodes that coordinate.
+        /// The number of nodes that believe they are the coordinator.
         coordinators: gauge(),
-        /// Numbers that were sent on as candidates.
+        /// The number of `Election` messages sent.
         election_messages: gauge(),
-        /// What coordinators did for clients.
+        /// The number of client jobs that coordinators have completed.
         jobs: gauge(),
     }
 }

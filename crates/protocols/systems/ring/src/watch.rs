@@ -1,4 +1,4 @@
-//! What must hold while the algorithm's assumptions do, checked by an observer who sees every node.
+//! The invariants that hold under the algorithm's assumptions, checked with a global view of all nodes.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
@@ -10,36 +10,37 @@ use super::server::Server;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::stability::StabilityTracker;
 
-/// What the observer remembers of a node.
+/// A node's state after its last event.
 #[derive(Clone, Copy, Debug, Default)]
 struct Seen {
-    /// Its latest start, and the event with which it began.
+    /// The node's latest election attempt. The next field is the number of the event that started it.
     start: u64,
     started: u64,
     coordinates: bool,
     passed: Option<Token>,
 }
 
-/// Watches the nodes, event by event.
+/// The invariant checker for the ring election.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     event: u64,
-    /// Since which event every live node sends to the next live one; 0 while that is not so.
+    /// The event since which every running node has sent to the next running node, or 0 while the ring is
+    /// broken.
     whole: u64,
     seen: Vec<Seen>,
     calm: StabilityTracker,
-    /// Nodes that became coordinator.
+    /// How many times a node has become the coordinator.
     pub elected: u64,
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
-    /// After `who` handled an event; `up[i]` says whether node i is running.
+    /// Checks the invariants after `who` has handled an event. `up[i]` says whether node i is running.
     ///
-    /// - `ring_highest`: nobody is elected while a node with a higher number is up, where the ring has been whole and
-    ///   the same since the winner sent its own number.
-    /// - `ring_passed`: nobody passes on a number that is lower than its own.
-    /// - `all_follow`: all follow the highest number that is up, once crashes and restarts have paused for long
-    ///   enough.
+    /// - `ring_highest`: no node wins while a node with a higher ID is running, provided that the ring has
+    ///   been intact since the winner sent its ID.
+    /// - `ring_passed`: no node forwards an ID that is lower than its own.
+    /// - `all_follow`: once crashes and restarts have stopped for long enough, all nodes follow the running
+    ///   node with the highest ID.
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         self.event += 1;
         let servers: Vec<&Server> = nodes.iter().filter_map(AsServer::server).collect();

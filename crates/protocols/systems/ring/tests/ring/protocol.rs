@@ -14,8 +14,8 @@ use netsplit_system_ring::{self as ring, RING, Server, Watch};
 use netsplit_testkit::schedules::crashes::{self, Observer, Schedule};
 use netsplit_testkit::{engine, faults, requested_seed, seeds};
 
-/// In so long after the last crash or restart all agree: the ring closes (a wait for each that is left out), a
-/// number that was lost with a node is sent again, and goes round twice.
+/// The time from the last crash or restart until all nodes must agree. It covers one timeout per skipped
+/// node, resending a lost ID, and two laps of the ring.
 const SETTLE: u64 = 6_500 * MILLISECOND;
 
 #[derive(Default)]
@@ -104,7 +104,7 @@ fn a_planted_mistake_is_caught() {
     assert!(caught.len() >= 20, "{}", caught.len());
 }
 
-/// Crashes that come together, delays that a timeout of 200 ms just covers twice, and up to ten nodes.
+/// Uses bursts of crashes, up to ten nodes, and round trips that barely fit the 200 ms timeout.
 #[test]
 fn all_agree_after_many_crashes_at_once() {
     let mut agreed = 0;
@@ -139,7 +139,8 @@ fn all_agree_after_many_crashes_at_once() {
     println!("ring: {agreed} times a node followed the highest");
 }
 
-/// A node is made to follow another one: no mistake on purpose does this, so it is done by hand. It is told once.
+/// The checker reports a node with the wrong coordinator exactly once. No planted bug causes this, so the
+/// test edits the node directly.
 #[test]
 fn who_follows_another_one_is_told_once() {
     let mut sim = ring::cluster(&crashes::baseline(&RING).seed(5).nodes(5).rate(4.0).build());
@@ -159,13 +160,13 @@ fn who_follows_another_one_is_told_once() {
     assert_eq!(told(&mut sim), ["all_follow"]);
 }
 
-/// The winner crashes while its result is on its way, and the node before it leaves it out before the result gets there:
-/// nobody follows it for ever.
+/// The winner crashes while its announcement is circulating, and its predecessor skips it before the
+/// announcement arrives. No node may keep following it.
 #[test]
 fn whoever_crashes_as_it_is_elected_is_not_followed() {
     for (count, from) in [3u32, 5, 8, 12].into_iter().flat_map(|n| (0..30).map(move |from| (n, from))) {
         let mut setup = crashes::baseline(&RING).seed(from).nodes(count).rate(0.5).build();
-        // As slow as a round trip may be that a neighbour's answer is waited for.
+        // A round trip barely fits the neighbor timeout.
         let (delay, turn) = (90 * MILLISECOND, u64::from(count) * 90 * MILLISECOND);
         setup.network = Network::uniform(Profile::new(Distribution::Constant(delay), Transport::Datagram));
         for (id, value) in [("order", Value::Choice("rising")), ("retry", Value::Duration(2 * turn + SECOND))]
@@ -184,11 +185,11 @@ fn whoever_crashes_as_it_is_elected_is_not_followed() {
     }
 }
 
-/// Election messages and announcements when all n start.
+/// Counts election messages and announcements when all nodes start an election.
 fn counted(seed: u64, count: u32, order: &'static str) -> (u64, u64) {
     let mut setup = crashes::baseline(&RING).seed(seed).nodes(count).rate(0.01).build();
     setup.settings.set("order", Value::Choice(order)).expect("declared");
-    // Links keep the order, as the paper has it: a number that was overtaken by the result would start anew.
+    // The paper assumes FIFO links. An ID that the result overtakes would start another election.
     setup.network.profiles[0].transport = Transport::Stream;
     let mut sim = ring::cluster(&setup);
     sim.run(8 * SECOND, u64::MAX);
@@ -201,7 +202,7 @@ fn counted(seed: u64, count: u32, order: &'static str) -> (u64, u64) {
 #[test]
 fn the_numbers_of_messages_are_exact() {
     for n in 1..=20u64 {
-        // Whatever the delays: they differ from link to link and from seed to seed.
+        // The counts must not depend on the delays, which vary by link and by seed.
         for seed in 0..4 {
             assert_eq!(counted(seed, n as u32, "rising"), (2 * n - 1, n), "best order of {n}");
             assert_eq!(counted(seed, n as u32, "falling"), (n * (n + 1) / 2, n), "worst order of {n}");
