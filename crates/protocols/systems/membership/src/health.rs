@@ -1,25 +1,26 @@
-//! A member's doubt in itself (Lifeguard, section 3.1): whoever misses what others surely sent is slow itself, and gives them
-//! more time.
+//! Lifeguard's local health score (section 3.1). A member that misses expected messages may be slow itself,
+//! so it extends its timeouts.
 
-/// Greatest score and one more (memberlist: `AwarenessMaxMultiplier`).
+/// The largest timeout multiplier, which is one more than the highest score (`AwarenessMaxMultiplier` in
+/// memberlist).
 const MOST: u32 = 8;
 
-/// From 0, healthy, to 7.
+/// A score from 0 (healthy) to 7.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Health(u32);
 
 impl Health {
-    /// Something points at its own slowness, so many times.
+    /// Raises the score after evidence that this member is slow.
     pub fn worse(&mut self, by: u32) {
         self.0 = (self.0 + by).min(MOST - 1);
     }
 
-    /// A probe went as it should.
+    /// Lowers the score after a successful probe.
     pub fn better(&mut self) {
         self.0 = self.0.saturating_sub(1);
     }
 
-    /// By how much it stretches its own timeouts.
+    /// Returns the multiplier for this member's timeouts.
     pub fn factor(self) -> u64 {
         u64::from(self.0) + 1
     }

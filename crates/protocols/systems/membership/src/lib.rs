@@ -1,12 +1,14 @@
-//! Membership: each member keeps its own view of which others are up, and detects failures in one of three ways.
+//! Group membership: each member keeps its own view of which others are up, and detects failures in one of
+//! three ways.
 //!
-//! - SWIM: in each period a member pings one other member. Without an answer it asks `helpers` others to ping it too. Findings travel
-//!   on pings and their answers. With suspicion (section 4.2), a silent member has time to refute it with a higher incarnation number,
-//!   which only it can raise. With round robin (4.3), every member is pinged within twice as many periods as there are members.
-//! - SWIM with Lifeguard: a member that notices its own slowness gives others more time, a suspicion lasts longer until others confirm
-//!   it, and a suspected member is told first.
-//! - Heartbeats to all members, with a fixed timeout or with the phi accrual detector. That detector learns how heartbeats usually
-//!   arrive, and phi is -log10 of the probability of the current silence.
+//! - SWIM: in each period a member pings one other member. If no ack arrives, it asks `helpers` others to
+//!   ping the target too. Membership updates are piggybacked on pings and acks. With suspicion (section 4.2),
+//!   a suspected member has time to refute with a higher incarnation number, which only it can raise. With
+//!   round robin (4.3), every member is pinged within twice as many periods as there are members.
+//! - SWIM with Lifeguard: a member that notices it is slow extends its timeouts, a suspicion lasts longer
+//!   until others confirm it, and a suspected member is told first.
+//! - Heartbeats to all members, with a fixed timeout or with the phi accrual detector. That detector learns
+//!   the distribution of heartbeat intervals, and phi is -log10 of the probability of the current silence.
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
@@ -40,10 +42,10 @@ use netsplit_parts::record::{
 };
 use netsplit_parts::{choices, parameters};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&MEMBERSHIP];
 
-/// Membership.
+/// Group membership with a choice of failure detectors.
 pub static MEMBERSHIP: Algorithm = Algorithm {
     id: "membership",
     pattern: EVENTUAL_CONSISTENCY,
@@ -103,31 +105,31 @@ parameters! {
 choices! {
     /// How failures are detected.
     pub enum Detector {
-        /// A ping to one member a period, and others who help.
+        /// SWIM: one probe per period, with indirect probes as a fallback.
         Swim = "swim",
-        /// Heartbeats to all, and a fixed timeout.
+        /// All-to-all heartbeats with a fixed timeout.
         Heartbeats = "heartbeats",
-        /// Heartbeats to all, and phi.
+        /// All-to-all heartbeats with the phi accrual detector.
         Phi = "phi",
     }
 }
 
 choices! {
-    /// Whom a member pings next.
+    /// How a member picks its next probe target.
     pub enum Order {
-        /// Everybody once, in an order that is shuffled after each round.
+        /// Each member once per round, reshuffled after every round.
         RoundRobin = "round_robin",
-        /// Anybody.
+        /// A random member each time.
         Random = "random",
     }
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// The correct algorithm.
         Nothing = "none",
-        /// Whatever arrives last is believed, whatever its incarnation number.
+        /// The last update to arrive wins, regardless of its incarnation number.
         AnyIncarnation = "any_incarnation",
     }
 }
@@ -167,7 +169,7 @@ static PRESETS: &[Preset] = &[
 
 fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
-    // A member that is drawn at random may be left out for any time.
+    // Random target selection can skip a member indefinitely, so detection time is unbounded.
     let bounded = config.detector != Detector::Swim || config.order == Order::RoundRobin;
     vec![
         Promise {
@@ -187,7 +189,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     ]
 }
 
-/// The members in one world.
+/// Builds the cluster with its concrete node type, so that tests can inspect the members.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Member> {
     let plain = Arc::new(Config::of(&setup.settings));

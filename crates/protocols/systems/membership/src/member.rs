@@ -1,4 +1,4 @@
-//! What a member does.
+//! A group member: probing, suspicion, gossip and heartbeats.
 
 use std::sync::Arc;
 
@@ -22,29 +22,29 @@ const TARGET: Purpose = Purpose::named("membership.target");
 const HELPER: Purpose = Purpose::named("membership.helper");
 const COMPARE: Purpose = Purpose::named("membership.compare");
 
-/// A helper gives up on a ping after so much of the timeout, in percent (memberlist).
+/// The percentage of the probe timeout after which an indirect prober sends a nack, as in memberlist.
 const NACK_AFTER: u64 = 80;
 
-/// What a member thinks of another.
+/// One member's view of another.
 #[derive(Clone, Debug, Default)]
 pub struct Opinion {
-    /// What it takes it for.
+    /// Whether the other member is considered alive, suspect or dead.
     pub state: State,
-    /// The incarnation that it last heard of.
+    /// The other member's latest known incarnation number.
     pub incarnation: u32,
-    /// Since when, by its own clock (ns).
+    /// When this entry last changed (local elapsed time, ns).
     pub since: Nanos,
-    /// Who has said that it is suspect.
+    /// The members that have reported the current suspicion.
     pub accusers: Vec<u32>,
 }
 
-/// A ping that has no answer yet.
+/// The probe of the current period.
 #[derive(Clone, Copy, Debug)]
 struct Probe {
     target: u32,
     number: u64,
     answered: bool,
-    /// Helpers that were asked, and those that were heard of.
+    /// The number of indirect probes requested. The next field counts the nacks received.
     asked: u32,
     heard: u32,
 }
@@ -52,19 +52,19 @@ struct Probe {
 /// A member's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// A period begins.
+    /// A protocol period begins.
     Period,
-    /// The ping of this number has had its time.
+    /// The direct ping with this sequence number has timed out.
     Late(u64),
-    /// The ping of this number, for somebody else, has had most of its time.
+    /// A nack is due for the indirect ping with this sequence number.
     Helped(u64),
-    /// A suspicion of this member's incarnation may be old enough.
+    /// A suspicion may have timed out: (member, incarnation).
     Judge(u32, u32),
-    /// Time to compare all that it knows.
+    /// A push/pull exchange of the full state is due.
     Compare,
 }
 
-/// A member.
+/// A member of the group.
 #[derive(Clone, Debug)]
 pub struct Member {
     config: Arc<Config>,
@@ -74,17 +74,17 @@ pub struct Member {
     pub(super) health: Health,
     probe: Option<Probe>,
     number: u64,
-    /// Pings for others: who asked, and by which number.
+    /// Indirect pings in progress, by sequence number: the requester and its own sequence number.
     helping: Map<u64, (NodeId, u64)>,
-    /// The order of this round, and how far it has come.
+    /// The remaining probe targets of this round, last one first.
     round: Vec<u32>,
     rounds: u64,
     arrivals: Vec<Arrivals>,
-    /// Messages sent.
+    /// The number of messages sent.
     pub(super) sent: u64,
-    /// When its next period begins, by its own clock, and how long this one is (ns).
+    /// The start of the next period (local elapsed time) and the length of the current one, in ns.
     pub(super) next: (Nanos, Nanos),
-    /// Its own clock at its last event (ns).
+    /// The time of the member's last event (local elapsed time, ns).
     pub(super) now: Nanos,
 }
 
@@ -108,13 +108,13 @@ impl Member {
         }
     }
 
-    /// What it thinks of each member, itself included.
+    /// Returns this member's view of every member, including itself.
     #[must_use]
     pub fn opinions(&self) -> &[Opinion] {
         &self.opinions
     }
 
-    /// Messages that it has sent in this life.
+    /// Returns the number of messages sent in this incarnation.
     #[must_use]
     pub fn sent(&self) -> u64 {
         self.sent
@@ -125,18 +125,19 @@ impl Member {
         ctx.send(NodeId(to), message);
     }
 
-    /// The next period begins after this span.
+    /// Schedules the next period to begin after `span`.
     fn wait(&mut self, span: Nanos, ctx: &mut Ctx<'_, Self>) {
         self.next = (ctx.elapsed() + span, span);
         ctx.set_timer(span, Timer::Period);
     }
 
-    /// By how much the size of the group stretches things: log10(n + 1), at least 1 (memberlist).
+    /// The scale factor for the group size: log10(n + 1), but at least 1 (memberlist).
     fn scale(&self) -> f64 {
         (math::ln(self.opinions.len() as f64 + 1.0) / std::f64::consts::LN_10).max(1.0)
     }
 
-    /// What rides on a message to this member. Lifeguard tells a suspect first that it is one.
+    /// Picks the updates to piggyback on a message to `to`. With Lifeguard, a suspicion of the recipient goes
+    /// first.
     fn riders(&mut self, to: u32) -> Riders {
         let times = (f64::from(self.config.retransmit_mult) * self.scale()) as u32;
         let known = &self.opinions[to as usize];
@@ -145,12 +146,13 @@ impl Member {
         self.news.riders(tells.then_some(first), times)
     }
 
-    /// How long a suspicion lasts before it is a death: less, the more members confirm it (Lifeguard, section 3.2).
+    /// Returns the suspicion timeout, which shrinks as more members confirm the suspicion (Lifeguard, section
+    /// 3.2).
     fn suspicion(&self, confirmations: u32) -> Nanos {
         let least =
             (f64::from(self.config.suspicion_mult) * self.scale() * self.config.period as f64) as Nanos;
         let wanted = self.config.suspicion_mult.saturating_sub(2);
-        // A group too small for so many confirmations waits for none (memberlist).
+        // As in memberlist, a group too small to supply the confirmations uses the minimum timeout.
         if !self.config.lifeguard || wanted == 0 || self.opinions.len() < wanted as usize + 2 {
             return least;
         }
@@ -160,14 +162,15 @@ impl Member {
         most - (share * (most - least) as f64) as Nanos
     }
 
-    /// Longest time from a crash until all know of it, where each is pinged in turn and nothing is lost.
+    /// An upper bound on the time until all members know of a crash, with round-robin probes and no message
+    /// loss.
     pub(super) fn settles(&self) -> Nanos {
         let (config, members) = (&self.config, self.opinions.len() as u64);
         match config.detector {
             Detector::Swim => {
                 let waits = if config.suspicion { self.suspicion(0) } else { 0 };
                 let slowest = if config.lifeguard { 8 } else { 1 };
-                // Twice around, and then so long again for the word to spread.
+                // Two rounds to detect the failure, and one more for the update to spread.
                 config.period * slowest * (3 * members + 2) + 2 * waits
             }
             Detector::Heartbeats => config.patience + 3 * config.period,
@@ -175,7 +178,7 @@ impl Member {
         }
     }
 
-    /// Takes in what somebody says about a member.
+    /// Applies a membership update, or refutes it if it wrongly accuses this member.
     fn hear(&mut self, update: Update, ctx: &mut Ctx<'_, Self>) {
         let Some(known) = self.opinions.get_mut(update.member as usize) else { return };
         let believes = self.config.broken == Mistake::AnyIncarnation && update.state != known.state;
@@ -231,13 +234,13 @@ impl Member {
         if update.state == State::Dead && update.from == self.me { ctx.notable(text) } else { ctx.note(text) }
     }
 
-    /// It has found something out itself.
+    /// Applies a state change that this member detected itself.
     fn find(&mut self, member: u32, state: State, ctx: &mut Ctx<'_, Self>) {
         let incarnation = self.opinions[member as usize].incarnation;
         self.hear(Update { member, state, incarnation, from: self.me }, ctx);
     }
 
-    /// Whom it pings next.
+    /// Picks the next probe target.
     fn next(&mut self, ctx: &Ctx<'_, Self>) -> Option<u32> {
         let (me, opinions) = (self.me, &self.opinions);
         let pinged = |member: &u32| *member != me && opinions[*member as usize].state != State::Dead;
@@ -262,14 +265,14 @@ impl Member {
         None
     }
 
-    /// A period of SWIM: what came of the last ping, and the next one.
+    /// Runs one SWIM period: evaluates the last probe and starts the next.
     fn ping(&mut self, ctx: &mut Ctx<'_, Self>) {
         if let Some(probe) = self.probe.take() {
             if probe.answered {
                 self.health.better();
             } else {
                 ctx.complete(probe.number, Outcome::Unknown(Cause::Timeout), 1);
-                // Helpers that were not heard of either point at its own slowness.
+                // Missing nacks suggest that this member is the slow one.
                 self.health.worse(if probe.asked == 0 { 1 } else { probe.asked - probe.heard });
                 let state = if self.config.suspicion { State::Suspect } else { State::Dead };
                 self.find(probe.target, state, ctx);
@@ -291,7 +294,7 @@ impl Member {
         if self.config.lifeguard { self.health.factor() } else { 1 }
     }
 
-    /// No answer to a ping so far: others try it too, in case only this link is bad.
+    /// Requests indirect probes after a direct ping times out, in case only the direct link is faulty.
     fn late(&mut self, number: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(probe) = self.probe.filter(|probe| probe.number == number && !probe.answered) else {
             return;
@@ -314,7 +317,7 @@ impl Member {
         }
     }
 
-    /// An answer, to its own ping or to one for somebody else.
+    /// Handles an ack for this member's own probe, or relays the ack for an indirect one.
     fn answered(&mut self, number: u64, ctx: &mut Ctx<'_, Self>) {
         if let Some((asked, theirs)) = self.helping.remove(&number) {
             let riders = self.riders(asked.0);
@@ -326,7 +329,7 @@ impl Member {
         }
     }
 
-    /// Heartbeats: one to everybody, and a look at who has been silent for too long.
+    /// Sends a heartbeat to every member, and declares dead those that have been silent for too long.
     fn beat(&mut self, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
         for other in (0..self.opinions.len() as u32).filter(|other| *other != self.me).collect::<Vec<_>>() {
@@ -347,7 +350,7 @@ impl Member {
         }
     }
 
-    /// How unlikely the silence of a member is; nothing without that detector.
+    /// Returns a member's current phi, or `None` if another detector is in use.
     pub(super) fn phi(&self, member: u32, now: Nanos) -> Option<f64> {
         let arrivals =
             self.arrivals.get(member as usize).filter(|_| self.config.detector == Detector::Phi)?;
@@ -364,7 +367,7 @@ impl Member {
         (0..).zip(&self.opinions).map(update).collect()
     }
 
-    /// Compares all that it knows with somebody who is up, and with somebody who may be.
+    /// Starts a push/pull exchange with one live member and with one that is marked as dead.
     fn compare(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.number += 1;
         for dead in [false, true] {
@@ -393,7 +396,7 @@ impl Node for Member {
         if self.config.detector != Detector::Swim {
             self.arrivals = vec![expecting; self.opinions.len()];
         } else if self.config.compare_every > 0 {
-            // Who starts again joins by asking somebody.
+            // A restarted member rejoins with an immediate push/pull.
             let first = ctx.draw(PHASE, 1) % self.config.compare_every + 1;
             ctx.set_timer(if ctx.incarnation() > 0 { 1 } else { first }, Timer::Compare);
         }
@@ -438,7 +441,8 @@ impl Node for Member {
             }
             Gossip::Members(all, asks) => {
                 for update in all.iter() {
-                    // What is said to be dead is only suspected, so that it can object (memberlist).
+                    // As in memberlist, downgrade a reported death to a suspicion, so that the member can
+                    // refute it.
                     let state =
                         update.state.min(if self.config.suspicion { State::Suspect } else { State::Dead });
                     let own = &self.opinions[update.member as usize];

@@ -1,59 +1,61 @@
-//! What members say to each other.
+//! The messages of the membership protocols.
 
 use std::sync::Arc;
 
 use netsplit_parts::messages;
 
-/// What one member thinks of another.
+/// A member's state, as another member sees it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum State {
-    /// It answers.
+    /// The member is considered healthy.
     #[default]
     Alive,
-    /// It did not answer, and has time to object.
+    /// The member failed a probe, but can still refute the suspicion.
     Suspect,
-    /// It is gone.
+    /// The member has been declared failed.
     Dead,
 }
 
-/// Something about a member that travels on pings and answers.
+/// A membership update, piggybacked on pings and acks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Update {
-    /// Whom it is about.
+    /// The member that the update is about.
     pub member: u32,
-    /// What became of it.
+    /// That member's new state.
     pub state: State,
-    /// The incarnation of which that is said. Only the member itself raises it.
+    /// The incarnation number that the state applies to. Only the member itself raises it.
     pub incarnation: u32,
-    /// Who found it.
+    /// The member that originated the update.
     pub from: u32,
 }
 
 impl Update {
-    /// Whether it says more than what is known: a higher incarnation, or worse of the same one. Death is final for an incarnation.
+    /// Whether this update supersedes the known state: it has a higher incarnation, or a worse state in the
+    /// same one. Death is final within an incarnation.
     #[must_use]
     pub fn overrides(&self, state: State, incarnation: u32) -> bool {
         self.incarnation > incarnation || self.incarnation == incarnation && self.state > state
     }
 }
 
-/// Updates that travel with something else.
+/// Updates that are piggybacked on a message.
 pub type Riders = Arc<[Update]>;
 
 messages! {
-    /// Between members.
+    /// A message between members.
     pub enum Gossip {
-        /// Are you there? With a number for the answer.
+        /// A probe, with its sequence number.
         Ping(u64, Riders): Append HollowSquare,
-        /// I am: the answer to the ping of this number.
+        /// The reply to the ping with this sequence number.
         Ack(u64, Riders): Append TickSquare,
-        /// Please ping this member for me, and pass its answer on.
+        /// Asks the recipient to ping a member and relay its ack.
         PingReq(u64, u32, Riders): VoteRequest Diamond "Ping request",
-        /// It does not answer me either (Lifeguard): at least you hear from me.
+        /// Reports that an indirect ping got no ack, which shows the requester that it can still receive
+        /// (Lifeguard).
         Nack(u64): Vote HollowTriangle,
-        /// I am alive, to everybody.
+        /// A heartbeat, sent to every member.
         Heartbeat: Append HollowSquare,
-        /// All that the sender knows, and whether it wants the same in return.
+        /// The sender's full state for a push/pull exchange, and whether it wants the recipient's in return.
         Members(Riders, bool): Gossip Hexagon,
     }
 }

@@ -1,29 +1,31 @@
-//! What a member has to tell: updates that ride on its messages, those first that were told least (SWIM, section 4.1).
+//! The queue of updates to piggyback on outgoing messages. The least-sent updates go first (SWIM, section
+//! 4.1).
 
 use std::sync::Arc;
 
 use super::message::{Riders, Update};
 
-/// Updates on one message.
+/// The maximum number of updates per message.
 const MOST: usize = 6;
 
-/// Updates with how often each was told.
+/// Pending updates, each with the number of times it has been sent.
 #[derive(Clone, Debug, Default)]
 pub struct News(Vec<(u32, Update)>);
 
 impl News {
-    /// Something new about a member: it replaces what there was to tell about it.
+    /// Queues an update, replacing any earlier one about the same member.
     pub fn add(&mut self, update: Update) {
         self.0.retain(|(_, other)| other.member != update.member);
         self.0.insert(0, (0, update));
     }
 
-    /// What goes on the next message. `first` goes in any case; the others until each was told `times` times.
+    /// Picks the updates for the next message. `first` is always included. Others are dropped after `times`
+    /// sends.
     pub fn riders(&mut self, first: Option<Update>, times: u32) -> Riders {
         if self.0.is_empty() {
             return first.into_iter().collect();
         }
-        // Stable: of those told equally often the newest comes first.
+        // The sort is stable, so the newest update wins a tie.
         self.0.sort_by_key(|(told, _)| *told);
         let mut all: Vec<Update> = first.into_iter().collect();
         for (told, update) in &mut self.0 {
@@ -36,7 +38,7 @@ impl News {
         Arc::from(all)
     }
 
-    /// How many there are.
+    /// Returns the number of pending updates.
     pub fn len(&self) -> usize {
         self.0.len()
     }

@@ -14,7 +14,8 @@ fn baseline() -> SetupBuilder {
     SetupBuilder::new(&MEMBERSHIP).no_service_time().constant_latency(10 * MILLISECOND).datagrams()
 }
 
-/// 1 / (1 - (1 - 1/(n-1))^(n-1)) periods from a crash until somebody knows, and two messages a member and period before.
+/// The first detection takes 1 / (1 - (1 - 1/(n-1))^(n-1)) periods on average. Before the crash, each member
+/// sends two messages per period.
 #[test]
 fn failures_are_detected_as_soon_as_published() {
     const MEMBERS: u32 = 50;
@@ -27,7 +28,7 @@ fn failures_are_detected_as_soon_as_published() {
     let (mut periods, mut messages) = (0, 0);
     for seed in 0..RUNS {
         let mut sim = cluster(&baseline().seed(seed).nodes(MEMBERS).params(&random).build());
-        // A period is over when the next one begins; the crash falls between two.
+        // Crash just before a period boundary.
         sim.run(3 * SECOND - 1, u64::MAX);
         messages += sim.nodes().iter().map(Member::sent).sum::<u64>();
         sim.schedule_fault(faults::on_nodes(3 * SECOND - 1, None, FaultKind::Crash { host: true }, &[7]));
@@ -48,7 +49,7 @@ fn failures_are_detected_as_soon_as_published() {
     assert!((each / 2.0 - 1.0).abs() < 0.02, "{each}");
 }
 
-/// Whole seconds since the crash, and one more.
+/// Returns the number of whole seconds since the crash, plus one.
 fn periods_of(sim: &Cluster<Member>) -> u64 {
     (sim.now() + 1) / SECOND + 1 - 3
 }
@@ -100,7 +101,7 @@ fn without_an_answer_others_are_asked_and_then_it_is_suspected() {
     assert!(asks.sent.len() == 2 && asks.sent.iter().all(helped), "{asks:?}");
     bench.fire(500 * MILLISECOND, Timer::Period);
     assert_eq!(bench.node().opinions()[target.index()].state, State::Suspect);
-    // Nobody objects.
+    // The suspicion times out without a refutation.
     bench.fire(5 * SECOND, Timer::Judge(target.0, 0));
     assert_eq!(bench.node().opinions()[target.index()].state, State::Dead);
 }

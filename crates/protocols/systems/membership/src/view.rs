@@ -1,4 +1,4 @@
-//! What a member shows of itself, and how its opinions compare with the truth.
+//! Node views, and metrics that compare the members' views with the true state.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, localized};
@@ -9,20 +9,20 @@ use netsplit_parts::declare::gauge;
 use netsplit_parts::measures;
 
 measures! {
-    /// What is measured of all members.
+    /// Cluster-wide metrics.
     pub struct Measured {
-        /// Members that are up, and that somebody takes for dead.
+        /// The number of running members that at least one member has marked as dead.
         wrongly_dead: gauge(),
-        /// Members that are up, and that somebody suspects.
+        /// The number of running members that at least one member suspects.
         suspected: gauge(),
-        /// Members that are down, and that somebody still takes for alive.
+        /// The number of crashed members that at least one member still considers alive.
         not_noticed: gauge(),
-        /// Messages that each member sent so far.
+        /// The mean number of messages sent per member.
         messages: gauge(),
     }
 }
 
-/// Hue classes of opinions.
+/// Returns the hue class for a state.
 fn hue(state: State) -> u32 {
     match state {
         State::Alive => 3,
@@ -57,7 +57,7 @@ fn opinion_label(opinion: &Opinion, phi: Option<f64>) -> String {
     localized(id, &[("incarnation", &opinion.incarnation), ("phi", &phi)])
 }
 
-/// What a member shows.
+/// Builds a member's node view.
 pub(super) fn member(of: &Member, me: u32, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-member");
     let others = || (0..).zip(&of.opinions).filter(|(at, _)| *at != me);
@@ -86,9 +86,9 @@ pub(super) fn member(of: &Member, me: u32, look: &NodeStatus, detail: Detail) ->
     view
 }
 
-/// How all opinions compare with the truth.
+/// Compares the views of all running members with the true state.
 pub(super) fn overview(nodes: &[Member], up: &[bool]) -> ClusterView {
-    // Of each member the worst and the best that a living one thinks of it.
+    // The worst and the best state that any running member assigns to each member.
     let (mut worst, mut best) = (vec![State::Alive; nodes.len()], vec![State::Dead; nodes.len()]);
     for (me, node) in nodes.iter().enumerate().filter(|(me, _)| up[*me]) {
         for (at, known) in node.opinions.iter().enumerate().filter(|(at, _)| *at != me) {
@@ -121,7 +121,7 @@ pub(super) fn overview(nodes: &[Member], up: &[bool]) -> ClusterView {
     }
 }
 
-/// A member's name.
+/// Converts a member's index to its node id.
 pub(super) fn id(member: usize) -> NodeId {
     NodeId(member as u32)
 }

@@ -1,4 +1,4 @@
-//! Whether opinions come to be true, checked by an observer who sees every member.
+//! Checks that the members' views converge to the true state.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
@@ -11,17 +11,17 @@ use super::view::id;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::stability::StabilityTracker;
 
-/// Watches the members, event by event.
+/// The invariant checker for group membership.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     calm: StabilityTracker,
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
-    /// Once nobody has come or gone for long enough:
+    /// Checks these invariants once crashes and restarts have stopped for long enough:
     ///
-    /// - `dead_are_known`: nobody takes a crashed member for alive;
-    /// - `living_are_known`: nobody takes a living member for dead.
+    /// - `dead_are_known`: no member considers a crashed member alive.
+    /// - `living_are_known`: no member considers a running member dead.
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let me = who.index();
         let member = nodes.get(me).filter(|_| up[me]).and_then(AsServer::server)?;
