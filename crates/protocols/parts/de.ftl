@@ -1,14 +1,14 @@
-# What several systems have alike.
+# Messages that several systems share.
 
-group-broken = Absichtlich falsch
+group-broken = Eingebaute Fehler
 group-log = Log
 group-machine = Rechner
 
 param-broken = Eingebauter Fehler
     .none = Keiner
-param-service = Arbeit pro Nachricht
-    .help = Prozessorzeit für eine Nachricht. Die Störung „Langsam“ vervielfacht sie.
-param-sync = Sync der Platte
+param-service = CPU-Zeit pro Nachricht
+    .help = So lange verarbeitet ein Knoten eine Nachricht. Die Störung „Langsam“ vervielfacht diese Zeit.
+param-sync = fsync-Dauer
     .help = So lange dauert es, bis Daten dauerhaft gespeichert sind. Stimmen und Bestätigungen warten darauf.
 
 values = Werte
@@ -16,14 +16,14 @@ log = Log
 
 series-leaders = Leader
 series-coordinators = Koordinatoren
-series-holders = Glauben, dass sie die Sperre halten
+series-holders = Vermeintliche Lock-Inhaber
 series-jobs = Erledigte Aufträge
 series-watch-events = Watch-Ereignisse
 lane-holders = Sperre
 
-promise-linearizable = Wer liest, sieht alles, was vorher schon bestätigt war.
-promise-durable = Was bestätigt ist, liegt auf den Platten einer Mehrheit.
-promise-live = Ein Leader wird gewählt, und Anfragen werden beantwortet.
-promise-live-synchronous = Stürzt der Koordinator ab, koordiniert bald ein anderer Knoten.
+promise-linearizable = Jeder Lesezugriff sieht alle Schreibzugriffe, die vor seinem Beginn bestätigt wurden.
+promise-durable = Jeder bestätigte Schreibzugriff liegt bei einer Mehrheit der Server auf der Platte.
+promise-live = Der Cluster wählt schließlich einen Leader und beantwortet Anfragen.
+promise-live-synchronous = Stürzt der Koordinator ab, übernimmt bald ein anderer Knoten.
 warning-election-heartbeat = Das Heartbeat-Intervall ({ $other }) liegt nicht unter dem minimalen Wahl-Timeout ({ $min }). Follower beginnen deshalb Wahlen gegen einen gesunden Leader.
 warning-election-range = Der maximale Wahl-Timeout ({ $other }) liegt unter dem minimalen ({ $min }). Jeder Server wartet deshalb genau das Minimum ab.

@@ -1,29 +1,29 @@
-# What several systems have alike.
+# Messages that several systems share.
 
-group-broken = Roto a propósito
+group-broken = Errores deliberados
 group-log = Log
 group-machine = Máquina
 
-param-broken = Error
+param-broken = Error deliberado
     .none = Ninguno
-param-service = Trabajo por mensaje
-    .help = Tiempo de procesador de un mensaje; el fallo de lentitud lo multiplica.
-param-sync = Sync del disco
-    .help = Tiempo hasta que una escritura es durable. Los votos y las confirmaciones lo esperan.
+param-service = Tiempo de CPU por mensaje
+    .help = Cuánto tarda un nodo en procesar un mensaje. El fallo de lentitud multiplica este tiempo.
+param-sync = Duración de fsync
+    .help = Cuánto tarda fsync en hacer duradera una escritura. Los votos y las confirmaciones esperan a que termine.
 
 values = valores
 log = log
 
 series-leaders = Líderes
 series-coordinators = Coordinadores
-series-holders = Creen que tienen el lock
+series-holders = Clientes que creen tener el lock
 series-jobs = Trabajos hechos
 series-watch-events = Eventos de watch
 lane-holders = Lock
 
 promise-linearizable = Toda lectura ve todas las escrituras confirmadas antes de que empezara.
-promise-durable = Una escritura confirmada está en los discos de una mayoría.
-promise-live = Se elige algún líder y las peticiones reciben respuesta.
-promise-live-synchronous = Algún nodo coordina poco después de que se caiga el coordinador.
-warning-election-heartbeat = El intervalo de latidos ({ $other }) no es menor que el timeout mínimo de elección ({ $min }), así que los seguidores inician elecciones contra un líder sano.
+promise-durable = Toda escritura confirmada está en disco en una mayoría de los servidores.
+promise-live = El clúster acaba eligiendo un líder y respondiendo a las peticiones.
+promise-live-synchronous = Si el coordinador se cae, otro nodo lo releva pronto.
+warning-election-heartbeat = El intervalo de heartbeats ({ $other }) no es menor que el timeout mínimo de elección ({ $min }), así que los seguidores inician elecciones contra un líder sano.
 warning-election-range = El timeout máximo de elección ({ $other }) es menor que el mínimo ({ $min }), así que cada servidor espera exactamente el mínimo.
