@@ -1,18 +1,18 @@
 cassandra = Cassandra
-    .summary = Jeder Knoten koordiniert Lesen und Schreiben. Jede Zeile hat Kopien auf mehreren Knoten eines Rings, und der späteste Zeitstempel gewinnt.
+    .summary = Jeder Knoten kann Anfragen koordinieren, und jede Zeile hat mehrere Replikate auf einem Token-Ring. Die Konsistenzstufe legt fest, wie viele antworten müssen. Der höchste Zeitstempel gewinnt.
 cassandra-group-levels = Konsistenzstufen
 cassandra-group-ring = Ring
-cassandra-group-hints = Hints
+cassandra-group-hints = Hints und Tombstones
 cassandra-group-gossip = Gossip
-cassandra-param-write = Schreiben wartet auf
-    .help = So viele Replikate müssen beim Schreiben antworten. Geschickt wird es bei jeder Stufe an alle.
+cassandra-param-write = Konsistenzstufe für Writes
+    .help = Wie viele Replikate einen Write bestätigen müssen. Er geht bei jeder Stufe an alle Replikate. Bei ANY genügt ein Hint auf dem Koordinator.
     .one = ONE
     .quorum = QUORUM
     .local_quorum = LOCAL_QUORUM
     .all = ALL
     .any = ANY
-cassandra-param-read = Lesen wartet auf
-    .help = So viele Replikate werden beim Lesen gefragt und müssen antworten.
+cassandra-param-read = Konsistenzstufe für Reads
+    .help = Wie viele Replikate auf einen Read antworten müssen. Das nächstgelegene schickt die Daten, die anderen schicken Digests.
     .one = ONE
     .quorum = QUORUM
     .local_quorum = LOCAL_QUORUM
@@ -22,86 +22,86 @@ cassandra-param-timestamps = Zeitstempel beim Schreiben
     .client = Client
     .coordinator = Koordinator
 cassandra-param-read-repair = Read Repair
-    .help = Unterscheiden sich Replikate, bringt das Lesen die gefragten vor der Antwort auf den neuesten Stand. Oder es liefert einfach das Neueste (read_repair der Tabelle).
+    .help = Im blockierenden Modus aktualisiert ein Read vor seiner Antwort die befragten veralteten Replikate. Andernfalls liefert er nur die neueste Version (Tabellenoption read_repair).
     .blocking = Blockierend
     .none = Keins
 cassandra-param-speculative-retry = Speculative Retry
-    .help = Dauert das Lesen länger als in 99 von 100 Fällen, wird noch ein Replikat gefragt (speculative_retry der Tabelle).
-cassandra-param-lwt = Leichte Transaktionen
-    .help = Jedes Lesen und Schreiben ist eine Transaktion unter den Replikaten der Zeile (IF …, und Lesen mit SERIAL). Ein Vergleich von Hand ist immer eine.
-cassandra-param-replication = Kopien
-    .help = So viele Knoten eines Rechenzentrums haben jede Zeile (der Replikationsfaktor). Danach richten sich die Stufen, auch wenn es weniger Knoten gibt.
-cassandra-param-strategy = Kopien gehen an
-    .help = Knoten in verschiedenen Racks, und so viele in jedem Rechenzentrum. Oder einfach die nächsten Knoten auf dem Ring (die Replikationsstrategie).
+    .help = Dauert ein Read länger als das 99. Perzentil, fragt der Koordinator ein weiteres Replikat (speculative_retry = 99p).
+cassandra-param-lwt = Lightweight Transactions
+    .help = Jeder Write ist eine Lightweight Transaction (IF …) mit Paxos in vier Roundtrips, und jeder Read nutzt SERIAL. Ein manuelles Compare-and-Set ist immer eine Transaktion.
+cassandra-param-replication = Replikationsfaktor
+    .help = Die Zahl der Replikate jeder Zeile (replication_factor), bei NetworkTopologyStrategy pro Rechenzentrum. Konsistenzstufen rechnen auch dann mit dieser Zahl, wenn es weniger Knoten gibt.
+cassandra-param-strategy = Replikationsstrategie
+    .help = NetworkTopologyStrategy verteilt die Replikate in jedem Rechenzentrum auf verschiedene Racks. SimpleStrategy nimmt die nächsten Knoten im Ring.
     .network_topology = NetworkTopologyStrategy
     .simple = SimpleStrategy
-cassandra-param-zones = Zonen sind
-    .help = Wofür die Zonen des Szenarios stehen: Racks eines Rechenzentrums oder Rechenzentren.
+cassandra-param-zones = Bedeutung der Zonen
+    .help = Ob die Zonen des Szenarios Racks eines Rechenzentrums oder eigene Rechenzentren sind.
     .racks = Racks
     .datacenters = Rechenzentren
 cassandra-param-num-tokens = Tokens pro Knoten
-    .help = An so vielen Stellen des Rings gehört einem Knoten ein Bereich (num_tokens). Vor 4.0 waren es 256.
-cassandra-param-allocate-tokens = Tokens werden zugeteilt
-    .help = Ein Knoten wählt seine Tokens so, dass allen gleich viel gehört. Oder zufällig (allocate_tokens_for_local_replication_factor).
-cassandra-param-replace = Ersetzt einen toten Knoten
-    .help = Ein neuer Knoten übernimmt die Tokens eines ausgefallenen (replace_address_first_boot), statt eigene zu wählen.
-cassandra-param-gc-grace = Tombstones bleiben
-    .help = Vom Löschen bleibt ein Tombstone. Ist er weg, bringt ein Replikat, das ihn nie hatte, die Zeile zurück. Repariert werden muss also öfter (gc_grace_seconds).
-cassandra-param-days = Stunden und Tage geteilt durch
-    .help = So viel kürzer bleiben Tombstones und bekommen Knoten Hints, damit man zusehen kann. Mit 86.400 dauert ein Tag eine Sekunde.
+    .help = Die Zahl der virtuellen Knoten (Vnodes), die jeder Knoten im Ring hat (num_tokens). Vor Cassandra 4.0 war der Standardwert 256.
+cassandra-param-allocate-tokens = Token-Zuteilung
+    .help = Wählt die Tokens so, dass alle Knoten ähnlich große Anteile am Ring haben (allocate_tokens_for_local_replication_factor). Andernfalls sind sie zufällig.
+cassandra-param-replace = Ausgefallenen Knoten ersetzen
+    .help = Ein neuer Knoten übernimmt die Tokens eines ausgefallenen Knotens (cassandra.replace_address_first_boot).
+cassandra-param-gc-grace = Aufbewahrungsfrist für Tombstones
+    .help = Wie lange Tombstones erhalten bleiben (gc_grace_seconds). Verpasst ein Replikat eine Löschung und wird nicht innerhalb der Frist repariert, kann die Zeile wieder auftauchen.
+cassandra-param-days = Zeitraffer für lange Fristen
+    .help = Teilt die Tombstone-Frist und das Hint-Fenster durch diesen Faktor, damit sie in einen kurzen Lauf passen. Bei 86.400 dauert ein Tag eine Sekunde.
 cassandra-param-hinted-handoff = Hinted Handoff
-    .help = Koordinatoren merken sich, was ein Knoten verpasst, solange er weg ist, und schicken es später (hinted_handoff_enabled).
-cassandra-param-hint-window = Hints für
-    .help = Wer länger weg war, bekommt keine Hints mehr und braucht eine Reparatur (max_hint_window).
-cassandra-param-hint-throttle = Hints werden gesendet mit
-    .help = So schnell spielt ein Knoten Hints ab, geteilt unter allen anderen (hinted_handoff_throttle). Ein Hint zählt als 1 KiB.
+    .help = Der Koordinator speichert für jeden verpassten Write einen Hint und liefert ihn nach, sobald das Replikat zurück ist (hinted_handoff_enabled).
+cassandra-param-hint-window = Maximales Hint-Fenster
+    .help = Ist ein Knoten so lange ausgefallen, werden keine Hints mehr für ihn gespeichert. Er braucht dann einen Repair (max_hint_window).
+cassandra-param-hint-throttle = Drosselung des Hinted Handoff
+    .help = Begrenzt die Senderate für Hints (hinted_handoff_throttle). Jeder Knoten teilt sie durch die Zahl der anderen Knoten. Ein Hint zählt als 1 KiB.
     .unit = KiB/s
-cassandra-param-scale = Lange Zeiten geteilt durch
-    .help = Gossip jede Sekunde, ein Ring, der 30 s auf Neues wartet, Hints alle 10 s, ein Commit-Log mit Sync alle 10 s: All das ist so viel kürzer, damit man zusehen kann.
-cassandra-param-phi-convict-threshold = Verdacht
-    .help = So unwahrscheinlich muss das Schweigen eines Knotens sein, bis er als ausgefallen gilt, als Zehnerpotenz (phi_convict_threshold).
-cassandra-param-commitlog-sync = Commit-Log
-    .help = Es kommt alle 10 s auf die Platte, und bestätigt wird schon vorher. Oder jedes Schreiben wartet auf die Platte (commitlog_sync).
+cassandra-param-scale = Zeitraffer für Timer
+    .help = Teilt das Gossip-Intervall (1 s), das Ring Delay (30 s) und die Intervalle für Hints und Commit-Log-Sync (10 s) durch diesen Faktor.
+cassandra-param-phi-convict-threshold = Phi-Schwellenwert
+    .help = Oberhalb dieses Werts markiert der Phi-Accrual-Fehlerdetektor einen Knoten als ausgefallen (phi_convict_threshold). Bei 8 dauert das etwa 18 Gossip-Intervalle ohne Heartbeat.
+cassandra-param-commitlog-sync = Commit-Log-Sync
+    .help = Im periodischen Modus bestätigt ein Replikat Writes sofort und synchronisiert alle 10 s. Im Batch-Modus synchronisiert es vor der Bestätigung (commitlog_sync).
     .periodic = Periodisch
     .batch = Batch
 cassandra-param-sync =
     .help = So lange dauert es, bis Daten dauerhaft gespeichert sind.
 cassandra-param-broken =
-    .help = Ein Fehler zum Finden: Beim Lesen kommt die Antwort, bevor die reparierten Replikate den neuesten Wert haben. Oder Hints werden aufbewahrt und nie abgespielt. Oder Löschen entfernt einfach die Zeile.
-    .early_read = Antwortet vor der Reparatur
-    .hints_stay = Spielt Hints nie ab
-    .no_tombstone = Hinterlässt keine Tombstones
+    .help = Baut einen Bug zum Suchen ein: Ein Read antwortet vor dem Ende seines Read Repair, Hints werden nie nachgeliefert, oder eine Löschung hinterlässt keinen Tombstone.
+    .early_read = Read wartet nicht auf Read Repair
+    .hints_stay = Hints werden nie nachgeliefert
+    .no_tombstone = Löschen ohne Tombstone
 cassandra-series-no-quorum = Ring ohne Quorum
     .unit = %
-cassandra-series-behind = Kopien, die zurückliegen
-cassandra-series-hints = Wartende Hints
-cassandra-series-repaired = Beim Lesen reparierte Kopien
-cassandra-series-shadowed = Mit altem Zeitstempel geschrieben
+cassandra-series-behind = Veraltete Replikate
+cassandra-series-hints = Gespeicherte Hints
+cassandra-series-repaired = Read Repairs
+cassandra-series-shadowed = Von höherem Zeitstempel verdeckte Writes
 cassandra-series-tombstones = Tombstones
 cassandra-lane-members = Mitglieder
 cassandra-action-add-node = Knoten aufnehmen
-cassandra-action-decommission = Austreten
+cassandra-action-decommission = Außer Betrieb nehmen
     .short = Austreten
-cassandra-action-repair = Seine Bereiche reparieren
+cassandra-action-repair = Repair starten
 cassandra-action-restart-node = Cassandra neu starten
-cassandra-promise-transactions = Jede Transaktion sieht alles, was vor ihr endete, egal was die Uhren sagen.
-cassandra-promise-linearizable = Der späteste Zeitstempel gewinnt. Stammt er von einer Uhr, die nachgeht, kann ein Schreibvorgang bestätigt und nie gesehen werden.
-cassandra-promise-overlap = Wer liest, sieht alles, was vorher bestätigt war, oder etwas mit späterem Zeitstempel. Gelöschtes so lange, wie Tombstones bleiben.
-cassandra-promise-no-way-back = Niemand liest etwas Älteres, als schon jemand gelesen hat.
-cassandra-promise-eventual = Alle Kopien einer Zeile werden gleich, durch Hints, Lesen und Reparaturen.
-cassandra-promise-durable = Was bestätigt ist, liegt bei einer Mehrheit der Replikate.
+cassandra-promise-transactions = Jede Lightweight Transaction sieht alle zuvor abgeschlossenen, auch bei abweichenden Uhren.
+cassandra-promise-linearizable = Der höchste Zeitstempel gewinnt. Stammt er von einer nachgehenden Uhr, kann ein Write bestätigt, aber nie gelesen werden.
+cassandra-promise-overlap = Ein Read sieht jeden zuvor bestätigten Write oder einen mit höherem Zeitstempel. Für Löschungen gilt das, bis der Tombstone entfernt wird.
+cassandra-promise-no-way-back = Reads sind monoton: Kein Read liefert eine ältere Version als ein früherer.
+cassandra-promise-eventual = Die Replikate einer Zeile konvergieren durch Hinted Handoff, Read Repair und Anti-Entropy-Repair.
+cassandra-promise-durable = Ein bestätigter Write liegt auf einer Mehrheit seiner Replikate.
 cassandra-promise-live = Anfragen werden beantwortet, solange genug Replikate der Zeile laufen.
 
 role-cassandra = Knoten
 cassandra-rows = Zeilen
 cassandra-hints = Hints für andere
-cassandra-open = unterwegs
-cassandra-peers = wer läuft
-cassandra-mismatches = Unterschiede beim Lesen
-cassandra-is-new = hört zu, wer da ist
-cassandra-is-joining = kommt dazu: hier wird schon geschrieben, aber noch nicht gelesen
-cassandra-is-rebuilding = hat seine Platte verloren und kopiert seine Zeilen von anderen
-cassandra-is-leaving = geht: andere kopieren seine Zeilen
+cassandra-open = in Bearbeitung
+cassandra-peers = Status der Peers
+cassandra-mismatches = Digest-Abweichungen
+cassandra-is-new = erkundet den Ring
+cassandra-is-joining = tritt bei: nur Writes
+cassandra-is-rebuilding = stellt Daten wieder her
+cassandra-is-leaving = tritt aus: streamt Zeilen
 cassandra-is-out = hat den Ring verlassen
 cassandra-is-stopped = nach einem Plattenfehler angehalten, braucht einen Neustart
 cassandra-is-refused = durfte nicht beitreten, braucht einen Neustart
@@ -112,58 +112,70 @@ cassandra-remedy-disk = { $node } hat angehalten, als die Platte voll war. Sie h
 cassandra-remedy-join = { $node } konnte nicht beitreten, während ein anderer Knoten beitrat oder austrat. Das ist vorbei: Nach einem Neustart tritt { $node } bei.
 cassandra-warning-replication = Der Replikationsfaktor ist { $factor }, aber die Zahl der Knoten für diese Replikate ist nur { $nodes }. Die Konsistenzstufen zählen die fehlenden Replikate trotzdem mit.
 cassandra-warning-simple-strategy = SimpleStrategy ignoriert Rechenzentren. LOCAL_QUORUM scheitert daher bei Zeilen mit zu wenigen Replikaten im Rechenzentrum des Koordinators.
-cassandra-down = hält { $node } für ausgefallen: seit { $silence } kein neuer Heartbeat
-cassandra-up = sieht, dass { $node } wieder läuft
-cassandra-hears-joins = hört, dass { $node } dazukommt, und schickt ihm auch, was in seine Bereiche geschrieben wird
-cassandra-hears-leaves = hört, dass { $node } geht, und schickt auch seinen Erben, was an ihn ginge
-cassandra-hears-left = hört, dass { $node } den Ring verlassen hat
-cassandra-joins = tritt dem Ring mit { $tokens ->
-    [one] { $tokens } Token
-   *[other] { $tokens } Tokens
- } bei
-cassandra-replaces = kommt anstelle von { $node } dazu, der ausgefallen ist, mit dessen Tokens
-cassandra-nobody-dead = findet niemanden zum Ersetzen: alle Mitglieder laufen
-cassandra-source-away = kann noch nicht dazukommen: { $node }, der seine Zeilen hat, ist ausgefallen
+cassandra-down = markiert { $node } nach { $silence } ohne Heartbeat als ausgefallen
+cassandra-up = markiert { $node } als erreichbar
+cassandra-hears-joins = erfährt, dass { $node } beitritt, und schickt Writes auch an dieses künftige Replikat
+cassandra-hears-leaves = erfährt, dass { $node } austritt, und schickt Writes auch an die Knoten, die dessen Bereiche übernehmen
+cassandra-hears-left = erfährt, dass { $node } den Ring verlassen hat
+cassandra-joins = kündigt { $tokens ->
+        [one] sein Token
+       *[other] seine { $tokens } Tokens
+    } an und beginnt den Bootstrap
+cassandra-replaces = übernimmt die Tokens des ausgefallenen Knotens { $node }
+cassandra-nobody-dead = findet keinen ausgefallenen Knoten, den er ersetzen könnte
+cassandra-source-away = kann noch nicht beitreten, weil die Streaming-Quelle { $node } nicht verfügbar ist
 cassandra-joined = hat { $count ->
     [one] { $count } Zeile
    *[other] { $count } Zeilen
  } kopiert und ist Mitglied des Rings
-cassandra-leaves = beginnt zu gehen: andere sollen seine Zeilen bekommen
-cassandra-left = hat den Ring verlassen
-cassandra-unavailable = lehnt { $key } ab: { $up } der Replikate laufen, und { $needs } müssen antworten
-cassandra-write-timeout = weiß nicht, was aus dem Schreiben von { $key } wird: { $acks } von { $needs } Antworten in 2 s
-cassandra-read-timeout = gibt das Lesen von { $key } auf: { $answers } von { $needs } Antworten in 5 s
-cassandra-hint = behält einen Hint für { $node }, dem etwas zu { $key } entgangen ist
-cassandra-no-hint = behält keinen Hint für { $node }, dem etwas zu { $key } entgangen ist
+cassandra-leaves = beginnt die Außerbetriebnahme (Decommission)
+cassandra-left = hat seine Zeilen an andere Knoten gestreamt und den Ring verlassen
+cassandra-unavailable = lehnt die Anfrage für { $key } mit Unavailable ab (nötige Replikate: { $needs }, erreichbar: { $up })
+cassandra-write-timeout = meldet für { $key } nach 2 s WriteTimeout mit { $acks } von { $needs } Bestätigungen; das Ergebnis ist unbekannt
+cassandra-read-timeout = meldet für { $key } nach 5 s ReadTimeout mit { $answers } von { $needs } Antworten
+cassandra-hint = speichert einen Hint, weil { $node } den Write auf { $key } verpasst hat
+cassandra-no-hint = speichert keinen Hint, obwohl { $node } den Write auf { $key } verpasst hat
 cassandra-replays = schickt { $count ->
     [one] { $count } Hint
    *[other] { $count } Hints
  } für { $node }
-cassandra-older = bleibt bei { $key } = { $kept }, denn das hat einen späteren Zeitstempel als { $value }
-cassandra-future = verwirft { $key } = { $value }: hat { $kept } mit einem Zeitstempel, der { $ahead } vor der eigenen Uhr liegt
-cassandra-speculates = wartet länger als sonst auf { $key } und fragt auch { $node }
-cassandra-mismatch = findet, dass sich die Replikate von { $key } unterscheiden, und fragt alle nach ihren Daten
-cassandra-read-repair = bringt { $key } = { $value } zu Replikaten, denen es fehlt: { $count }
+cassandra-older = behält { $key } = { $kept }, weil es Vorrang vor dem eintreffenden { $value } hat
+cassandra-future = ignoriert { $key } = { $value }, weil der Zeitstempel von { $kept } der eigenen Uhr um { $ahead } voraus ist
+cassandra-speculates = schickt einen Speculative Retry für { $key } an { $node }
+cassandra-mismatch = stellt abweichende Digests für { $key } fest und fordert die vollständigen Daten an
+cassandra-read-repair = schickt { $key } = { $value } an { $count ->
+        [one] { $count } veraltetes Replikat
+       *[other] { $count } veraltete Replikate
+    } (Read Repair)
 cassandra-tree = Merkle-Baum
 cassandra-token = Murmur3-Token
-cassandra-way-any = Ein Client fragt irgendeinen Knoten. Der koordiniert und kennt den Ring.
-cassandra-way-copies = Dem Besitzer gehört das nächste Token auf dem Ring. Weitere Kopien liegen bei den nächsten passenden Knoten.
-cassandra-lwt-timeout = gibt eine Transaktion auf { $key } auf: andere waren im Weg, oder zu wenige Replikate stimmen zu
-cassandra-finishes = beendet eine Transaktion auf { $key }, die { $node } begonnen hatte
-cassandra-gives-way = weicht einer anderen Transaktion auf { $key }
-cassandra-purges = räumt den Tombstone von { $key } weg: er lag lange genug
-cassandra-old-hint = beachtet einen Hint für { $key } nicht: er ist älter, als Tombstones bleiben
-cassandra-repairs = repariert seine Bereiche: Replikate bauen Merkle-Bäume, Gruppen von Replikaten: { $count }
-cassandra-no-repair = kann seine Bereiche nicht reparieren: { $node } ist ausgefallen
-cassandra-repair-fails = gibt seine Reparatur auf: jemand antwortet nicht mehr
-cassandra-differ = findet Unterschiede zwischen den Bäumen von { $a } und { $b }, Teile: { $count }. Sie tauschen die Zeilen dort aus
-cassandra-repaired = hat seine Bereiche repariert, Teile mit Unterschieden: { $count }
-invariant-hints-go = Hints kommen an
-invariant-transactions-rise = Transaktionen in Reihenfolge
-cassandra-breach-hints = { $node } behält Hints für { $other }, der läuft, und schickt sie nicht
-cassandra-breach-transaction = { $node } hat { $key } mit einer Transaktion geschrieben, die älter ist als eine schon beendete
-invariant-reads-meet-writes = Lesen findet neue Werte
-invariant-reads-go-on = Lesen geht nie zurück
+cassandra-way-any = Der Client wendet sich an einen beliebigen Knoten, der damit zum Koordinator wird.
+cassandra-way-copies = Die Zeile gehört dem Knoten mit dem nächsten Token im Ring. Die Replikationsstrategie wählt die übrigen Replikate aus den folgenden Knoten.
+cassandra-lwt-timeout = bricht die Transaktion auf { $key } wegen Konflikten oder fehlender Antworten mit einem Timeout ab
+cassandra-finishes = schließt zuerst das offene Proposal von { $node } für { $key } ab
+cassandra-gives-way = wartet kurz, weil eine andere Transaktion auf { $key } ein höheres Ballot hat
+cassandra-purges = entfernt den Tombstone von { $key }, weil gc_grace_seconds abgelaufen ist
+cassandra-old-hint = verwirft einen Hint für { $key }, der älter als gc_grace_seconds ist
+cassandra-repairs = startet einen Repair für { $count ->
+        [one] { $count } Gruppe
+       *[other] { $count } Gruppen
+    } von Bereichen
+cassandra-no-repair = kann keinen Repair starten, weil { $node } ausgefallen ist
+cassandra-repair-fails = bricht den Repair ab, weil ein Replikat nicht mehr antwortet
+cassandra-differ = stellt fest, dass die Merkle-Bäume von { $a } und { $b } in { $count ->
+        [one] { $count } Blatt
+       *[other] { $count } Blättern
+    } abweichen, und lässt diese Zeilen austauschen
+cassandra-repaired = schließt den Repair mit { $count ->
+        [one] { $count } gefundenen Abweichung
+       *[other] { $count } gefundenen Abweichungen
+    } ab
+invariant-hints-go = Zustellung von Hints
+invariant-transactions-rise = Reihenfolge der Transaktionen
+cassandra-breach-hints = { $node } liefert seine Hints für { $other } nicht nach, obwohl { $other } läuft
+cassandra-breach-transaction = { $node } hat eine Transaktion auf { $key } committet, die vor einer bereits abgeschlossenen eingeordnet ist
+invariant-reads-meet-writes = Überlappung von Lese- und Schreibquorum
+invariant-reads-go-on = monotone Reads
 cassandra-breach-missed = { $node } liest { $seen } aus { $key }, obwohl { $known } vorher bestätigt war und neuer ist
 cassandra-breach-back = { $node } liest { $seen } aus { $key }, obwohl { $known } schon gelesen wurde und neuer ist
 
@@ -186,5 +198,4 @@ kind-validation-request = Prüfung anfordern
 
 phrase-transaction-ballot = Transaktion, Ballot { $ballot }
 phrase-nodes = { $number } Knoten
-# Noch nicht übersetzt.
-phrase-deleted-at-time = deleted at { $time } s
+phrase-deleted-at-time = gelöscht bei { $time } s

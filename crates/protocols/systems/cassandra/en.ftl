@@ -1,18 +1,18 @@
 cassandra = Cassandra
-    .summary = Any node coordinates reads and writes. Each row has copies on several nodes of a ring; the latest timestamp wins.
+    .summary = Any node coordinates a request, and each row has several replicas on a token ring. The consistency level sets how many must respond, and the highest timestamp wins.
 cassandra-group-levels = Consistency levels
 cassandra-group-ring = Ring
-cassandra-group-hints = Hints
+cassandra-group-hints = Hints and tombstones
 cassandra-group-gossip = Gossip
-cassandra-param-write = Writes wait for
-    .help = How many replicas have to answer a write. It goes to all of them whatever the level is.
+cassandra-param-write = Write consistency level
+    .help = How many replicas must acknowledge a write. The write goes to all replicas at every level. With ANY, a hint on the coordinator is enough.
     .one = ONE
     .quorum = QUORUM
     .local_quorum = LOCAL_QUORUM
     .all = ALL
     .any = ANY
-cassandra-param-read = Reads wait for
-    .help = How many replicas are asked, and have to answer a read.
+cassandra-param-read = Read consistency level
+    .help = How many replicas must respond to a read. The nearest sends the data, and the others send digests.
     .one = ONE
     .quorum = QUORUM
     .local_quorum = LOCAL_QUORUM
@@ -22,86 +22,86 @@ cassandra-param-timestamps = Write timestamps
     .client = Client
     .coordinator = Coordinator
 cassandra-param-read-repair = Read repair
-    .help = Where replicas differ, a read brings those that it asked up to date before it answers; or it just returns the newest (read_repair of the table).
+    .help = In blocking mode, a read updates the stale replicas that it contacted before it responds. Otherwise it just returns the newest version (the table option read_repair).
     .blocking = Blocking
     .none = None
 cassandra-param-speculative-retry = Speculative retry
-    .help = A read that takes longer than 99 of 100 asks one more replica (speculative_retry of the table).
-cassandra-param-lwt = Light-weight transactions
-    .help = Every read and write is a transaction among the replicas of its row (IF …, and reads at SERIAL). A comparison by hand always is one.
-cassandra-param-replication = Copies
-    .help = How many nodes of a datacentre have each row (the replication factor). Levels count these, also where there are fewer nodes.
-cassandra-param-strategy = Copies go to
-    .help = Nodes in different racks, and so many in each datacentre; or just the next nodes on the ring (the replication strategy).
+    .help = If a read takes longer than the 99th percentile, the coordinator asks one more replica (speculative_retry = 99p).
+cassandra-param-lwt = Lightweight transactions
+    .help = Every write is a lightweight transaction (IF …), which runs Paxos in four round trips, and every read uses SERIAL. A manual compare-and-set is always a transaction.
+cassandra-param-replication = Replication factor
+    .help = The number of replicas of each row (replication_factor), per datacenter with NetworkTopologyStrategy. Consistency levels count this number even if there are fewer nodes.
+cassandra-param-strategy = Replication strategy
+    .help = NetworkTopologyStrategy places replicas in different racks of each datacenter. SimpleStrategy takes the next nodes on the ring.
     .network_topology = NetworkTopologyStrategy
     .simple = SimpleStrategy
-cassandra-param-zones = Zones are
-    .help = What the zones of the scenario stand for: racks of one datacentre, or datacentres.
+cassandra-param-zones = Meaning of zones
+    .help = Whether the scenario's zones are racks in one datacenter, or separate datacenters.
     .racks = Racks
-    .datacenters = Datacentres
-cassandra-param-num-tokens = Tokens of a node
-    .help = In how many places of the ring a node owns a range (num_tokens). 256 was the default before 4.0.
-cassandra-param-allocate-tokens = Tokens are allocated
-    .help = A node takes its tokens so that all own the same; or at random (allocate_tokens_for_local_replication_factor).
-cassandra-param-replace = Joins in place of a dead node
-    .help = A node that is added takes over the tokens of one that is down (replace_address_first_boot), instead of tokens of its own.
-cassandra-param-gc-grace = Tombstones are kept for
-    .help = A deletion is a tombstone. Once it has gone, a replica that never had it brings the row back, so repairs have to be more frequent (gc_grace_seconds).
-cassandra-param-days = Hours and days divided by
-    .help = How long tombstones are kept and nodes get hints, divided by this, to be watched: with 86,400 a day takes a second.
+    .datacenters = Datacenters
+cassandra-param-num-tokens = Tokens per node
+    .help = The number of virtual nodes (vnodes) that each node has on the ring (num_tokens). The default was 256 before Cassandra 4.0.
+cassandra-param-allocate-tokens = Token allocation
+    .help = Chooses tokens so that nodes own similar shares of the ring (allocate_tokens_for_local_replication_factor). Otherwise tokens are random.
+cassandra-param-replace = Replace a dead node
+    .help = A new node takes over the tokens of a dead node (cassandra.replace_address_first_boot).
+cassandra-param-gc-grace = Tombstone grace period
+    .help = How long tombstones are kept (gc_grace_seconds). If a replica misses a delete and is not repaired in that time, the deleted row can come back.
+cassandra-param-days = Speedup of long periods
+    .help = Divides the tombstone grace period and the hint window by this factor, so that they fit into a short run. At 86,400, a day takes one second.
 cassandra-param-hinted-handoff = Hinted handoff
-    .help = Coordinators keep what a node misses while it is away, and send it later (hinted_handoff_enabled).
-cassandra-param-hint-window = Hints for
-    .help = Who has been away for longer gets no more hints, and needs a repair (max_hint_window).
-cassandra-param-hint-throttle = Hints are sent at
-    .help = How fast a node replays hints, shared among all others (hinted_handoff_throttle). A hint counts as 1 KiB.
+    .help = The coordinator stores a hint for each write that a replica misses, and replays it when the replica is back (hinted_handoff_enabled).
+cassandra-param-hint-window = Maximum hint window
+    .help = Coordinators stop storing hints for a node that has been down for this long, so the node then needs a repair (max_hint_window).
+cassandra-param-hint-throttle = Hinted handoff throttle
+    .help = Limits the rate of hint replay (hinted_handoff_throttle). Each node divides it by the number of other nodes. A hint counts as 1 KiB.
     .unit = KiB/s
-cassandra-param-scale = Long times divided by
-    .help = Gossip every second, a ring that waits 30 s for news, hints looked at every 10 s, a commit log synced every 10 s: all of them are so many times shorter, to be watched.
-cassandra-param-phi-convict-threshold = Suspicion
-    .help = How unlikely a node's silence has to be before it is taken for down, as a power of ten (phi_convict_threshold).
-cassandra-param-commitlog-sync = Commit log
-    .help = It is synced every 10 s, and writes are acknowledged before; or each write waits until it is on disk (commitlog_sync).
+cassandra-param-scale = Speedup of timers
+    .help = Divides the gossip interval (1 s), the ring delay (30 s), and the periods of hint replay and commit log sync (10 s) by this factor.
+cassandra-param-phi-convict-threshold = Phi convict threshold
+    .help = The phi accrual failure detector marks a node as down above this value (phi_convict_threshold). At 8, that takes about 18 gossip intervals without a heartbeat.
+cassandra-param-commitlog-sync = Commit log sync
+    .help = In periodic mode, a replica acknowledges writes immediately and syncs every 10 s. In batch mode, it syncs before it acknowledges (commitlog_sync).
     .periodic = Periodic
     .batch = Batch
 cassandra-param-sync =
-    .help = Time until what was written is durable.
+    .help = How long it takes to sync writes to disk (fsync).
 cassandra-param-broken =
-    .help = A mistake to find: a read answers before the replicas that it repairs have the newest value; or hints are kept and never replayed; or a deletion just removes the row.
-    .early_read = Answers before the repair
-    .hints_stay = Never replays hints
-    .no_tombstone = Leaves no tombstones
+    .help = Plants a bug for you to find: a read responds before its read repair completes, hints are never replayed, or a delete removes the row without a tombstone.
+    .early_read = A read doesn't wait for read repair
+    .hints_stay = Hints are never replayed
+    .no_tombstone = A delete leaves no tombstone
 cassandra-series-no-quorum = Ring without a quorum
     .unit = %
-cassandra-series-behind = Copies that are behind
-cassandra-series-hints = Hints that wait
-cassandra-series-repaired = Copies repaired by reads
-cassandra-series-shadowed = Writes with an old timestamp
+cassandra-series-behind = Stale replicas
+cassandra-series-hints = Stored hints
+cassandra-series-repaired = Read repairs
+cassandra-series-shadowed = Writes shadowed by a higher timestamp
 cassandra-series-tombstones = Tombstones
 cassandra-lane-members = Members
 cassandra-action-add-node = Add a node
-cassandra-action-decommission = Leave the ring
+cassandra-action-decommission = Decommission
     .short = Leave
-cassandra-action-repair = Repair its ranges
+cassandra-action-repair = Run a repair
 cassandra-action-restart-node = Restart Cassandra
-cassandra-promise-transactions = Each transaction sees all that ended before it, whatever clocks say.
-cassandra-promise-linearizable = The latest timestamp wins. A write may be acknowledged and never seen if the clock that stamped it is behind.
-cassandra-promise-overlap = A read sees every write that was acknowledged before it, or one with a later timestamp; deletions for as long as tombstones are kept.
-cassandra-promise-no-way-back = No read returns something older than a read before it did.
-cassandra-promise-eventual = All copies of a row become the same, by hints, reads and repairs.
+cassandra-promise-transactions = Each lightweight transaction sees all that completed before it, regardless of clock skew.
+cassandra-promise-linearizable = The highest timestamp wins. If the clock that stamps a write is behind, the write can be acknowledged but never read.
+cassandra-promise-overlap = A read sees every previously acknowledged write, or one with a higher timestamp. For deletes, this holds until the tombstone is purged.
+cassandra-promise-no-way-back = Reads are monotonic: a read never returns an older version than an earlier read.
+cassandra-promise-eventual = The replicas of a row converge through hinted handoff, read repair and anti-entropy repair.
 cassandra-promise-durable = An acknowledged write is on a majority of its replicas.
-cassandra-promise-live = Requests are answered while enough replicas of their row are up.
+cassandra-promise-live = Requests succeed as long as enough replicas of the row are up.
 
 role-cassandra = Node
 cassandra-rows = rows
 cassandra-hints = hints for others
-cassandra-open = under way
-cassandra-peers = who is up
-cassandra-mismatches = reads that found a difference
-cassandra-is-new = listens who is there
-cassandra-is-joining = joins: writes go here as well, reads do not yet
-cassandra-is-rebuilding = has lost its disk, and copies its rows from others
-cassandra-is-leaving = leaves: others copy its rows
+cassandra-open = in progress
+cassandra-peers = peer status
+cassandra-mismatches = digest mismatches
+cassandra-is-new = discovering the ring
+cassandra-is-joining = joining: writes, no reads
+cassandra-is-rebuilding = rebuilding a lost disk
+cassandra-is-leaving = leaving: streaming rows
 cassandra-is-out = has left the ring
 cassandra-is-stopped = stopped after a disk error, and needs a restart
 cassandra-is-refused = was not allowed to join, and needs a restart
@@ -112,60 +112,72 @@ cassandra-remedy-disk = { $node } stopped when its disk filled up. The disk has 
 cassandra-remedy-join = { $node } could not join while another node was joining or leaving. That has finished, so restart { $node } to let it join.
 cassandra-warning-replication = The replication factor is { $factor }, but the number of nodes that can hold those replicas is only { $nodes }. Consistency levels still count the missing replicas.
 cassandra-warning-simple-strategy = SimpleStrategy ignores datacenters, so LOCAL_QUORUM fails for rows with too few replicas in the coordinator's datacenter.
-cassandra-down = takes { $node } for down: no news of its heartbeat for { $silence }
-cassandra-up = takes { $node } for up again
-cassandra-hears-joins = hears that { $node } joins, and sends it the writes of its ranges as well
-cassandra-hears-leaves = hears that { $node } leaves, and sends its writes to its heirs as well
-cassandra-hears-left = hears that { $node } has left the ring
-cassandra-joins = joins the ring with { $tokens ->
-    [one] { $tokens } token
-   *[other] { $tokens } tokens
- }
-cassandra-replaces = joins in place of { $node }, which is down, with its tokens
-cassandra-nobody-dead = finds nobody to replace: all members are up
-cassandra-source-away = cannot join yet: { $node }, which has its rows, is down
-cassandra-joined = has copied { $count ->
-    [one] { $count } row
-   *[other] { $count } rows
- } and is a member of the ring
-cassandra-leaves = begins to leave: others are to have its rows
-cassandra-left = has left the ring
-cassandra-unavailable = refuses { $key }: { $up } of its replicas are up, and { $needs } have to answer
-cassandra-write-timeout = does not know what becomes of the write to { $key }: { $acks } of { $needs } answers within 2 s
-cassandra-read-timeout = gives up reading { $key }: { $answers } of { $needs } answers within 5 s
-cassandra-hint = keeps a hint for { $node }, which has missed a write to { $key }
-cassandra-no-hint = keeps no hint for { $node }, which has missed a write to { $key }
-cassandra-replays = sends { $count ->
-    [one] { $count } hint
-   *[other] { $count } hints
- } for { $node }
-cassandra-older = stays with { $key } = { $kept }, which has a later timestamp than { $value }
-cassandra-future = drops { $key } = { $value }: it has { $kept } with a timestamp that is { $ahead } ahead of its own clock
-cassandra-speculates = waits longer for { $key } than usual, and asks { $node } as well
-cassandra-mismatch = finds that the replicas of { $key } differ, and asks all of them for their data
-cassandra-read-repair = brings { $key } = { $value } to replicas that lack it: { $count }
+cassandra-down = marks { $node } as down after { $silence } without a heartbeat
+cassandra-up = marks { $node } as up
+cassandra-hears-joins = learns that { $node } is joining, and sends writes to it as a pending replica
+cassandra-hears-leaves = learns that { $node } is leaving, and also sends writes to the nodes that take over its ranges
+cassandra-hears-left = learns that { $node } has left the ring
+cassandra-joins = announces { $tokens ->
+        [one] its token
+       *[other] its { $tokens } tokens
+    } and starts to bootstrap
+cassandra-replaces = takes over the tokens of the dead node { $node }
+cassandra-nobody-dead = finds no dead node to replace
+cassandra-source-away = cannot bootstrap yet because { $node }, which it must stream from, is unavailable
+cassandra-joined = is a member of the ring after streaming { $count ->
+        [one] { $count } row
+       *[other] { $count } rows
+    }
+cassandra-leaves = starts to decommission
+cassandra-left = has streamed its rows to other nodes and left the ring
+cassandra-unavailable = rejects the request for { $key } as Unavailable (replicas required: { $needs }, alive: { $up })
+cassandra-write-timeout = returns WriteTimeout for { $key } after 2 s with { $acks } of { $needs } acknowledgments, so the outcome is unknown
+cassandra-read-timeout = returns ReadTimeout for { $key } after 5 s with { $answers } of { $needs } responses
+cassandra-hint = stores a hint because { $node } missed the write to { $key }
+cassandra-no-hint = stores no hint, although { $node } missed the write to { $key }
+cassandra-replays = replays { $count ->
+        [one] { $count } hint
+       *[other] { $count } hints
+    } for { $node }
+cassandra-older = keeps { $key } = { $kept }, which supersedes the incoming { $value }
+cassandra-future = ignores { $key } = { $value } because the timestamp of { $kept } is { $ahead } ahead of its own clock
+cassandra-speculates = sends a speculative retry for { $key } to { $node }
+cassandra-mismatch = finds a digest mismatch for { $key } and requests the full data
+cassandra-read-repair = sends { $key } = { $value } to { $count ->
+        [one] { $count } stale replica
+       *[other] { $count } stale replicas
+    } (read repair)
 cassandra-tree = Merkle tree
 cassandra-token = Murmur3 token
-cassandra-way-any = A client asks any node. That one coordinates, and knows the ring.
-cassandra-way-copies = The owner has the next token on the ring; further copies are on the next nodes that fit.
-cassandra-lwt-timeout = gives up a transaction on { $key }: others were in its way, or too few replicas agree
-cassandra-finishes = finishes a transaction on { $key } that { $node } had begun
-cassandra-gives-way = gives way to another transaction on { $key }
-cassandra-purges = purges the tombstone of { $key }: it has been kept for long enough
-cassandra-old-hint = ignores a hint for { $key }, which is older than tombstones are kept
-cassandra-repairs = repairs its ranges: replicas make Merkle trees, groups of replicas { $count }
-cassandra-no-repair = cannot repair its ranges: { $node } is down
-cassandra-repair-fails = gives up its repair: somebody does not answer any more
-cassandra-differ = finds that the trees of { $a } and { $b } differ, parts { $count }: they exchange the rows there
-cassandra-repaired = has repaired its ranges: parts that differed { $count }
-invariant-hints-go = hints that go
-invariant-transactions-rise = transactions in order
-cassandra-breach-hints = { $node } keeps hints for { $other }, which is up, and does not send them
-cassandra-breach-transaction = { $node } has written { $key } by a transaction that is older than one that had ended before
-invariant-reads-meet-writes = reads that meet writes
-invariant-reads-go-on = reads that never go back
-cassandra-breach-missed = { $node } reads { $seen } from { $key }, though { $known } was acknowledged before and is newer
-cassandra-breach-back = { $node } reads { $seen } from { $key }, though { $known } was read before and is newer
+cassandra-way-any = The client contacts any node, which becomes the coordinator.
+cassandra-way-copies = The node with the next token on the ring owns the row. The replication strategy picks the other replicas from the nodes that follow.
+cassandra-lwt-timeout = times out the lightweight transaction on { $key } because of contention or too few responses
+cassandra-finishes = first completes the unfinished proposal of { $node } for { $key }
+cassandra-gives-way = backs off because another transaction on { $key } has a higher ballot
+cassandra-purges = purges the tombstone of { $key } because gc_grace_seconds has passed
+cassandra-old-hint = drops a hint for { $key } that is older than gc_grace_seconds
+cassandra-repairs = starts a repair of { $count ->
+        [one] { $count } group of ranges
+       *[other] { $count } groups of ranges
+    }
+cassandra-no-repair = cannot start a repair because { $node } is down
+cassandra-repair-fails = aborts the repair because a replica has stopped responding
+cassandra-differ = finds that the Merkle trees of { $a } and { $b } differ in { $count ->
+        [one] { $count } leaf
+       *[other] { $count } leaves
+    }, and has them exchange those rows
+cassandra-repaired = completes the repair, which found { $count ->
+        [one] { $count } difference
+       *[other] { $count } differences
+    }
+invariant-hints-go = hint delivery
+invariant-transactions-rise = transaction order
+cassandra-breach-hints = { $node } does not replay its hints for { $other }, although { $other } is up
+cassandra-breach-transaction = { $node } committed a transaction on { $key } that is ordered before one that had already completed
+invariant-reads-meet-writes = read-write quorum overlap
+invariant-reads-go-on = monotonic reads
+cassandra-breach-missed = { $node } returned { $key } = { $seen }, although the newer write of { $known } was already acknowledged
+cassandra-breach-back = { $node } returned { $key } = { $seen }, although an earlier read had returned the newer { $known }
 
 phrase-deleted-at-time = deleted at { $time } s
 phrase-transaction-ballot = transaction, ballot { $ballot }

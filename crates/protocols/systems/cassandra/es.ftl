@@ -1,18 +1,18 @@
 cassandra = Cassandra
-    .summary = Cualquier nodo coordina lecturas y escrituras. Cada fila tiene copias en varios nodos de un anillo; gana la última marca de tiempo.
+    .summary = Cualquier nodo coordina una petición, y cada fila tiene varias réplicas en un anillo de tokens. El nivel de consistencia fija cuántas deben responder, y gana la marca de tiempo más alta.
 cassandra-group-levels = Niveles de consistencia
 cassandra-group-ring = Anillo
-cassandra-group-hints = Hints
+cassandra-group-hints = Hints y tombstones
 cassandra-group-gossip = Gossip
-cassandra-param-write = Las escrituras esperan
-    .help = Cuántas réplicas tienen que responder a una escritura. Va a todas, sea cual sea el nivel.
+cassandra-param-write = Nivel de consistencia de escritura
+    .help = Cuántas réplicas deben confirmar una escritura. Se envía a todas con cualquier nivel. Con ANY basta un hint en el coordinador.
     .one = ONE
     .quorum = QUORUM
     .local_quorum = LOCAL_QUORUM
     .all = ALL
     .any = ANY
-cassandra-param-read = Las lecturas esperan
-    .help = A cuántas réplicas se pregunta, y cuántas tienen que responder a una lectura.
+cassandra-param-read = Nivel de consistencia de lectura
+    .help = Cuántas réplicas deben responder a una lectura. La más cercana envía los datos, y las demás envían digests.
     .one = ONE
     .quorum = QUORUM
     .local_quorum = LOCAL_QUORUM
@@ -22,73 +22,73 @@ cassandra-param-timestamps = Marcas de tiempo de escritura
     .client = Cliente
     .coordinator = Coordinador
 cassandra-param-read-repair = Read repair
-    .help = Si las réplicas difieren, una lectura pone al día a las preguntadas antes de responder; o devuelve sin más lo más nuevo (read_repair de la tabla).
+    .help = En modo bloqueante, la lectura actualiza las réplicas obsoletas consultadas antes de responder. Si no, solo devuelve la versión más reciente (opción de tabla read_repair).
     .blocking = Bloqueante
     .none = Ninguno
 cassandra-param-speculative-retry = Reintento especulativo
-    .help = Una lectura que tarda más que 99 de cada 100 pregunta a una réplica más (speculative_retry de la tabla).
+    .help = Si una lectura tarda más que el percentil 99, el coordinador consulta otra réplica (speculative_retry = 99p).
 cassandra-param-lwt = Transacciones ligeras
-    .help = Cada lectura y escritura es una transacción entre las réplicas de su fila (IF …, y lecturas con SERIAL). Una comparación a mano lo es siempre.
-cassandra-param-replication = Copias
-    .help = Cuántos nodos de un centro de datos tienen cada fila (el factor de replicación). Los niveles cuentan estas, aunque haya menos nodos.
-cassandra-param-strategy = Las copias van a
-    .help = Nodos de racks distintos, y estos en cada centro de datos; o simplemente los siguientes nodos del anillo (la estrategia de replicación).
+    .help = Cada escritura es una transacción ligera (IF …), que ejecuta Paxos en cuatro viajes de ida y vuelta, y cada lectura usa SERIAL. Un compare-and-set manual siempre es una transacción.
+cassandra-param-replication = Factor de replicación
+    .help = El número de réplicas de cada fila (replication_factor), por centro de datos con NetworkTopologyStrategy. Los niveles de consistencia usan este número aunque haya menos nodos.
+cassandra-param-strategy = Estrategia de replicación
+    .help = NetworkTopologyStrategy coloca las réplicas en racks distintos de cada centro de datos. SimpleStrategy usa los siguientes nodos del anillo.
     .network_topology = NetworkTopologyStrategy
     .simple = SimpleStrategy
-cassandra-param-zones = Las zonas son
+cassandra-param-zones = Significado de las zonas
     .help = Qué representan las zonas del escenario: racks de un centro de datos, o centros de datos.
     .racks = Racks
     .datacenters = Centros de datos
 cassandra-param-num-tokens = Tokens por nodo
-    .help = En cuántos lugares del anillo tiene un rango un nodo (num_tokens). Antes de 4.0 eran 256 por defecto.
-cassandra-param-allocate-tokens = Reparto de tokens
-    .help = Un nodo elige sus tokens para que todos tengan lo mismo; o al azar (allocate_tokens_for_local_replication_factor).
-cassandra-param-replace = Entra por un nodo muerto
-    .help = Un nodo que se añade se queda con los tokens de uno caído (replace_address_first_boot), en vez de tener los suyos.
-cassandra-param-gc-grace = Tombstones durante
-    .help = Un borrado es un tombstone. Cuando ya no está, una réplica que nunca lo tuvo trae la fila de vuelta, así que hay que reparar más a menudo (gc_grace_seconds).
-cassandra-param-days = Divisor de horas y días
-    .help = Cuánto se guardan los tombstones y durante cuánto reciben hints los nodos, dividido entre esto, para poder verlo: con 86 400, un día dura un segundo.
+    .help = El número de nodos virtuales (vnodes) de cada nodo en el anillo (num_tokens). Antes de Cassandra 4.0 eran 256 por defecto.
+cassandra-param-allocate-tokens = Asignación de tokens
+    .help = Elige los tokens para que los nodos tengan partes similares del anillo (allocate_tokens_for_local_replication_factor). Si no, son aleatorios.
+cassandra-param-replace = Reemplazar un nodo caído
+    .help = Un nodo nuevo asume los tokens de un nodo caído (cassandra.replace_address_first_boot).
+cassandra-param-gc-grace = Periodo de gracia de los tombstones
+    .help = Cuánto tiempo se conservan los tombstones (gc_grace_seconds). Si una réplica no recibe un borrado y no se repara en ese plazo, la fila puede reaparecer.
+cassandra-param-days = Aceleración de plazos largos
+    .help = Divide el periodo de gracia y la ventana de hints por este factor, para que quepan en una ejecución corta. Con 86 400, un día dura un segundo.
 cassandra-param-hinted-handoff = Hinted handoff
-    .help = Los coordinadores guardan lo que se pierde un nodo mientras falta, y se lo envían después (hinted_handoff_enabled).
-cassandra-param-hint-window = Hints durante
-    .help = Quien falta más tiempo no recibe más hints, y necesita una reparación (max_hint_window).
-cassandra-param-hint-throttle = Los hints se envían a
-    .help = A qué velocidad envía un nodo sus hints, repartida entre todos los demás (hinted_handoff_throttle). Un hint cuenta como 1 KiB.
+    .help = El coordinador guarda un hint por cada escritura que una réplica no recibe, y lo reenvía cuando esta vuelve (hinted_handoff_enabled).
+cassandra-param-hint-window = Ventana máxima de hints
+    .help = Si un nodo lleva este tiempo caído, ya no se guardan hints para él y necesitará una reparación (max_hint_window).
+cassandra-param-hint-throttle = Límite de envío de hints
+    .help = Limita la velocidad de reenvío de hints (hinted_handoff_throttle). Cada nodo la divide por el número de los demás nodos. Un hint cuenta como 1 KiB.
     .unit = KiB/s
-cassandra-param-scale = Divisor de tiempos largos
-    .help = Gossip cada segundo, un anillo que espera noticias 30 s, hints que se miran cada 10 s, un commit log con sync cada 10 s: todos se dividen entre esto, para poder verlos.
-cassandra-param-phi-convict-threshold = Sospecha
-    .help = Lo improbable que tiene que ser el silencio de un nodo para darlo por caído, como potencia de diez (phi_convict_threshold).
-cassandra-param-commitlog-sync = Commit log
-    .help = Se sincroniza cada 10 s, y las escrituras se confirman antes; o cada escritura espera a estar en disco (commitlog_sync).
+cassandra-param-scale = Aceleración de temporizadores
+    .help = Divide por este factor el intervalo de gossip (1 s), el ring delay (30 s) y los periodos de reenvío de hints y de sync del commit log (10 s).
+cassandra-param-phi-convict-threshold = Umbral phi
+    .help = Por encima de este valor, el detector de fallos phi accrual marca un nodo como caído (phi_convict_threshold). Con 8, hacen falta unos 18 intervalos de gossip sin heartbeat.
+cassandra-param-commitlog-sync = Sync del commit log
+    .help = En modo periódico, una réplica confirma las escrituras de inmediato y sincroniza cada 10 s. En modo batch, sincroniza antes de confirmar (commitlog_sync).
     .periodic = Periódico
     .batch = Batch
 cassandra-param-sync =
-    .help = Tiempo hasta que lo escrito es durable.
+    .help = Cuánto se tarda en sincronizar las escrituras con el disco (fsync).
 cassandra-param-broken =
-    .help = Un error para que lo encuentres: una lectura responde antes de que las réplicas que repara tengan el valor más nuevo; o los hints se guardan y no se envían nunca; o un borrado simplemente quita la fila.
+    .help = Introduce un bug para que lo encuentres: una lectura responde antes de terminar su read repair, los hints no se reenvían nunca, o un borrado no deja tombstone.
     .early_read = Responde antes de reparar
     .hints_stay = Nunca envía los hints
     .no_tombstone = No deja tombstones
 cassandra-series-no-quorum = Anillo sin quórum
     .unit = %
-cassandra-series-behind = Copias atrasadas
-cassandra-series-hints = Hints en espera
-cassandra-series-repaired = Copias reparadas por lecturas
-cassandra-series-shadowed = Escrituras con marca de tiempo vieja
+cassandra-series-behind = Réplicas obsoletas
+cassandra-series-hints = Hints guardados
+cassandra-series-repaired = Read repairs
+cassandra-series-shadowed = Escrituras ocultas por una marca más alta
 cassandra-series-tombstones = Tombstones
 cassandra-lane-members = Miembros
 cassandra-action-add-node = Añadir un nodo
-cassandra-action-decommission = Salir del anillo
+cassandra-action-decommission = Dar de baja
     .short = Salir
-cassandra-action-repair = Reparar sus rangos
+cassandra-action-repair = Ejecutar una reparación
 cassandra-action-restart-node = Reiniciar Cassandra
-cassandra-promise-transactions = Cada transacción ve todas las que terminaron antes, digan lo que digan los relojes.
+cassandra-promise-transactions = Cada transacción ligera ve todas las que terminaron antes, aunque los relojes estén desfasados.
 cassandra-promise-linearizable = Gana la última marca de tiempo. Una escritura se puede confirmar y no verse nunca si el reloj que la marcó va atrasado.
 cassandra-promise-overlap = Una lectura ve cada escritura confirmada antes, o una con una marca de tiempo posterior; los borrados, mientras se guarden los tombstones.
-cassandra-promise-no-way-back = Ninguna lectura devuelve algo más viejo que una lectura anterior.
-cassandra-promise-eventual = Todas las copias de una fila acaban iguales, por hints, lecturas y reparaciones.
+cassandra-promise-no-way-back = Las lecturas son monótonas: ninguna devuelve una versión más antigua que una lectura anterior.
+cassandra-promise-eventual = Las réplicas de una fila convergen mediante hinted handoff, read repair y reparación por antientropía.
 cassandra-promise-durable = Una escritura confirmada está en la mayoría de sus réplicas.
 cassandra-promise-live = Las peticiones reciben respuesta mientras hay suficientes réplicas activas de su fila.
 
@@ -96,12 +96,12 @@ role-cassandra = Nodo
 cassandra-rows = filas
 cassandra-hints = hints para otros
 cassandra-open = en curso
-cassandra-peers = quién está activo
-cassandra-mismatches = lecturas que vieron una diferencia
-cassandra-is-new = escucha quién está ahí
-cassandra-is-joining = entrando: aquí ya llegan escrituras, lecturas aún no
-cassandra-is-rebuilding = ha perdido su disco, y copia sus filas de otros
-cassandra-is-leaving = yéndose: otros copian sus filas
+cassandra-peers = estado de los pares
+cassandra-mismatches = digests discrepantes
+cassandra-is-new = descubriendo el anillo
+cassandra-is-joining = entrando: solo escrituras
+cassandra-is-rebuilding = reconstruyendo su disco
+cassandra-is-leaving = saliendo: envía sus filas
 cassandra-is-out = ha salido del anillo
 cassandra-is-stopped = detenido tras un error de disco; necesita un reinicio
 cassandra-is-refused = no pudo unirse; necesita un reinicio
@@ -112,58 +112,70 @@ cassandra-remedy-disk = { $node } se detuvo al llenarse su disco. Vuelve a haber
 cassandra-remedy-join = { $node } no pudo unirse mientras otro nodo entraba o salía. Eso ya terminó: reinicia { $node } para que se una.
 cassandra-warning-replication = El factor de replicación es { $factor }, pero el número de nodos que pueden guardar esas réplicas es solo { $nodes }. Los niveles de consistencia cuentan también las réplicas que faltan.
 cassandra-warning-simple-strategy = SimpleStrategy ignora los centros de datos, así que LOCAL_QUORUM falla en las filas con pocas réplicas en el centro de datos del coordinador.
-cassandra-down = da a { $node } por caído: ninguna noticia de su latido durante { $silence }
-cassandra-up = vuelve a dar a { $node } por activo
-cassandra-hears-joins = se entera de que entra { $node }, y le envía también las escrituras de sus rangos
-cassandra-hears-leaves = se entera de que se va { $node }, y envía sus escrituras también a sus herederos
+cassandra-down = marca a { $node } como caído tras { $silence } sin heartbeat
+cassandra-up = marca a { $node } como activo
+cassandra-hears-joins = se entera de que { $node } está entrando, y le envía escrituras como réplica pendiente
+cassandra-hears-leaves = se entera de que { $node } está saliendo, y envía escrituras también a los nodos que asumen sus rangos
 cassandra-hears-left = se entera de que { $node } ha salido del anillo
-cassandra-joins = entra en el anillo con { $tokens ->
-    [one] { $tokens } token
-   *[other] { $tokens } tokens
- }
-cassandra-replaces = entra en lugar de { $node }, que está caído, con sus tokens
-cassandra-nobody-dead = no encuentra a quién reemplazar: todos los miembros están activos
-cassandra-source-away = aún no puede entrar: { $node }, que tiene sus filas, está caído
+cassandra-joins = anuncia { $tokens ->
+        [one] su token
+       *[other] sus { $tokens } tokens
+    } e inicia el bootstrap
+cassandra-replaces = asume los tokens del nodo caído { $node }
+cassandra-nobody-dead = no encuentra ningún nodo caído que reemplazar
+cassandra-source-away = aún no puede entrar porque { $node }, del que debe copiar filas, no está disponible
 cassandra-joined = ha copiado { $count ->
     [one] { $count } fila
    *[other] { $count } filas
  } y es miembro del anillo
-cassandra-leaves = empieza a irse: sus filas serán de otros
-cassandra-left = ha salido del anillo
-cassandra-unavailable = rechaza { $key }: hay { $up } réplicas suyas activas, y tienen que responder { $needs }
-cassandra-write-timeout = no sabe qué será de la escritura en { $key }: { $acks } de { $needs } respuestas en 2 s
-cassandra-read-timeout = deja de leer { $key }: { $answers } de { $needs } respuestas en 5 s
-cassandra-hint = guarda un hint para { $node }, que se ha perdido una escritura en { $key }
-cassandra-no-hint = no guarda un hint para { $node }, que se ha perdido una escritura en { $key }
+cassandra-leaves = inicia su baja (decommission)
+cassandra-left = ha enviado sus filas a otros nodos y ha salido del anillo
+cassandra-unavailable = rechaza la petición de { $key } con Unavailable (réplicas necesarias: { $needs }, activas: { $up })
+cassandra-write-timeout = devuelve WriteTimeout para { $key } tras 2 s con { $acks } de { $needs } confirmaciones, así que el resultado es desconocido
+cassandra-read-timeout = devuelve ReadTimeout para { $key } tras 5 s con { $answers } de { $needs } respuestas
+cassandra-hint = guarda un hint porque { $node } no recibió la escritura en { $key }
+cassandra-no-hint = no guarda un hint, aunque { $node } no recibió la escritura en { $key }
 cassandra-replays = envía { $count ->
     [one] { $count } hint
    *[other] { $count } hints
  } para { $node }
 cassandra-older = se queda con { $key } = { $kept }, que tiene una marca de tiempo posterior a { $value }
 cassandra-future = descarta { $key } = { $value }: tiene { $kept } con una marca de tiempo { $ahead } por delante de su propio reloj
-cassandra-speculates = espera { $key } más de lo habitual, y pregunta también a { $node }
-cassandra-mismatch = ve que las réplicas de { $key } difieren, y pide a todas sus datos
-cassandra-read-repair = lleva { $key } = { $value } a las réplicas que no lo tienen: { $count }
+cassandra-speculates = envía un reintento especulativo de { $key } a { $node }
+cassandra-mismatch = detecta digests distintos para { $key } y pide los datos completos
+cassandra-read-repair = envía { $key } = { $value } a { $count ->
+        [one] { $count } réplica obsoleta
+       *[other] { $count } réplicas obsoletas
+    } (read repair)
 cassandra-tree = árbol de Merkle
 cassandra-token = token Murmur3
-cassandra-way-any = Un cliente pregunta a cualquier nodo. Ese coordina, y conoce el anillo.
-cassandra-way-copies = El dueño tiene el siguiente token del anillo; las demás copias están en los siguientes nodos adecuados.
-cassandra-lwt-timeout = abandona una transacción en { $key }: otras se lo impidieron, o coinciden muy pocas réplicas
-cassandra-finishes = termina una transacción en { $key } que había empezado { $node }
-cassandra-gives-way = cede el paso a otra transacción en { $key }
-cassandra-purges = elimina el tombstone de { $key }: ya se ha guardado bastante tiempo
-cassandra-old-hint = ignora un hint de { $key }, que es más viejo que lo que se guardan los tombstones
-cassandra-repairs = repara sus rangos: las réplicas hacen árboles de Merkle, grupos de réplicas: { $count }
-cassandra-no-repair = no puede reparar sus rangos: { $node } está caído
-cassandra-repair-fails = abandona su reparación: alguien ya no responde
-cassandra-differ = ve que difieren los árboles de { $a } y { $b }, partes: { $count }; intercambian las filas de ahí
-cassandra-repaired = ha reparado sus rangos: partes que diferían: { $count }
-invariant-hints-go = los hints se envían
-invariant-transactions-rise = transacciones en orden
+cassandra-way-any = El cliente contacta con cualquier nodo, que actúa como coordinador.
+cassandra-way-copies = La fila pertenece al nodo con el siguiente token del anillo. La estrategia de replicación elige las demás réplicas entre los nodos siguientes.
+cassandra-lwt-timeout = abandona por timeout la transacción en { $key }, por contención o por falta de respuestas
+cassandra-finishes = completa primero la propuesta pendiente de { $node } para { $key }
+cassandra-gives-way = espera porque otra transacción en { $key } tiene un ballot más alto
+cassandra-purges = purga el tombstone de { $key } porque ha vencido gc_grace_seconds
+cassandra-old-hint = descarta un hint de { $key } más antiguo que gc_grace_seconds
+cassandra-repairs = inicia la reparación de { $count ->
+        [one] { $count } grupo
+       *[other] { $count } grupos
+    } de rangos
+cassandra-no-repair = no puede iniciar la reparación porque { $node } está caído
+cassandra-repair-fails = aborta la reparación porque una réplica ha dejado de responder
+cassandra-differ = detecta que los árboles de Merkle de { $a } y { $b } difieren en { $count ->
+        [one] { $count } hoja
+       *[other] { $count } hojas
+    }, y les hace intercambiar esas filas
+cassandra-repaired = completa la reparación, que encontró { $count ->
+        [one] { $count } diferencia
+       *[other] { $count } diferencias
+    }
+invariant-hints-go = entrega de hints
+invariant-transactions-rise = orden de las transacciones
 cassandra-breach-hints = { $node } guarda hints para { $other }, que está activo, y no los envía
-cassandra-breach-transaction = { $node } ha escrito { $key } con una transacción más vieja que otra que ya había terminado
-invariant-reads-meet-writes = las lecturas encuentran las escrituras
-invariant-reads-go-on = las lecturas nunca vuelven atrás
+cassandra-breach-transaction = { $node } confirmó una transacción en { $key } ordenada antes que otra que ya había terminado
+invariant-reads-meet-writes = solapamiento de los quórums de lectura y escritura
+invariant-reads-go-on = lecturas monótonas
 cassandra-breach-missed = { $node } lee { $seen } de { $key }, aunque { $known } se confirmó antes y es más nuevo
 cassandra-breach-back = { $node } lee { $seen } de { $key }, aunque { $known } se leyó antes y es más nuevo
 
@@ -186,5 +198,4 @@ kind-validation-request = Petición de validación
 
 phrase-transaction-ballot = transacción, ballot { $ballot }
 phrase-nodes = { $number } nodos
-# Aún sin traducir.
-phrase-deleted-at-time = deleted at { $time } s
+phrase-deleted-at-time = borrado a los { $time } s

@@ -1,4 +1,5 @@
-//! What a node has on its disk: its rows, hints for others, and what it knows of itself. Commit log and tables are one here.
+//! A node's persistent state: rows, hints, Paxos state and ring membership. The model does not separate the
+//! commit log from SSTables.
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::node::Storage;
@@ -8,69 +9,71 @@ use netsplit_sim::time::Nanos;
 use super::lwt::Paxos;
 use netsplit_parts::chunked::Chunked;
 
-/// What a row has. The greatest wins: by its timestamp, then a deletion, then the greater value.
+/// The single cell of a row. Conflicts go to the higher timestamp, then to a tombstone, then to the greater
+/// value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Cell {
-    /// When it was written, by the clock of its client or its coordinator (µs).
+    /// The write timestamp, from the client's or the coordinator's clock (µs).
     pub time: u64,
-    /// It is a tombstone.
+    /// Whether the cell is a tombstone.
     pub deleted: bool,
-    /// Its value, or 0.
+    /// The value, or 0 in a tombstone.
     pub value: u64,
 }
 
 impl Cell {
-    /// What a client reads.
+    /// The value that a client reads, or `None` for a tombstone.
     #[must_use]
     pub fn seen(&self) -> Option<u64> {
         (!self.deleted).then_some(self.value)
     }
 }
 
-/// A write that a node keeps for another one.
+/// A write that is stored for later delivery to a replica that missed it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Hint {
-    /// The row.
+    /// The row's key.
     pub key: u64,
-    /// What it is to have.
+    /// The cell to write.
     pub cell: Cell,
-    /// When the hint was made, by its maker's clock (ns).
+    /// When the hint was created, by the clock of the node that created it (ns).
     pub made: Nanos,
 }
 
 /// One write to the disk.
 #[derive(Clone, Copy, Debug)]
 pub enum Change {
-    /// A row gets this, unless it has something newer.
+    /// Writes a cell to a row, unless the row has a newer one.
     Cell(u64, Cell),
-    /// A hint for a node, under its number.
+    /// Stores a hint: target node, hint number and hint.
     Hint(u32, u64, Hint),
-    /// That node has it.
+    /// Deletes a hint, by target node and hint number.
     Handed(u32, u64),
-    /// A tombstone is purged.
+    /// Purges a tombstone, if the row still has that cell.
     Purge(u64, Cell),
-    /// What this node has promised and accepted of a row's transactions.
+    /// Saves a row's Paxos state.
     Paxos(u64, Paxos),
-    /// This node owns these tokens, or has left the ring.
+    /// Records whose tokens this node owns, or `None` if it has left the ring.
     Owns(Option<u32>),
-    /// Another node owns these tokens, or has left the ring.
+    /// Records whose tokens a peer owns, or `None` if it has left the ring.
     Peer(u32, Option<u32>),
 }
 
-/// What is on the disk. The same is in memory, where writes count at once.
+/// The contents of the disk. The node also keeps a copy in memory, where writes take effect immediately.
 #[derive(Clone, Debug, Default)]
 pub struct Store {
-    /// Rows.
+    /// The rows, by key.
     pub cells: Map<u64, Cell>,
-    /// Hints, by whom they are for and their numbers.
+    /// Hints, by target node and hint number.
     pub hints: Map<u32, Map<u64, Hint>>,
-    /// Promises and proposals, by row.
+    /// Paxos state, by key.
     pub paxos: Map<u64, Paxos>,
-    /// Whose tokens it owns; nothing of that once it has left. Nothing at all where it has never been a member.
+    /// The node whose tokens this one owns. `Some(None)` means that it has left, and `None` that it was never
+    /// a member.
     pub owns: Option<Option<u32>>,
-    /// The same for the other nodes that have joined or left since the run began (`system.peers`).
+    /// Token ownership of the peers that have joined or left since the run began (`system.peers`).
     pub peers: Map<u32, Option<u32>>,
-    /// All that rows ever had, for observers.
+    /// Every cell ever stored in a row or a hint, for the checkers.
     pub told: Chunked<(u64, Cell)>,
 }
 
@@ -110,13 +113,13 @@ impl Storage for Store {
 }
 
 impl Store {
-    /// Hints for a node, the oldest first.
+    /// The hints for a node, oldest first.
     pub fn hints_for(&self, node: u32) -> impl Iterator<Item = (u64, &Hint)> {
         let own = self.hints.get(&node).into_iter().flat_map(Map::iter);
         own.map(|(number, hint)| (*number, hint))
     }
 
-    /// How many hints there are, for all others.
+    /// The total number of stored hints.
     #[must_use]
     pub fn waiting(&self) -> usize {
         self.hints.values().map(Map::len).sum()
@@ -131,7 +134,7 @@ impl Store {
         Digest::new().all(cells).all(hints).all(paxos).add(self.told.len() as u64).end()
     }
 
-    /// About how many bytes a copy takes.
+    /// The approximate size of a clone, in bytes.
     #[must_use]
     pub fn heap(&self) -> usize {
         self.cells.len() * size_of::<(u64, Cell)>()

@@ -26,7 +26,7 @@ pub(super) struct Buffers {
 }
 
 impl Buffers {
-    /// About how many bytes a copy takes.
+    /// The approximate size of a clone, in bytes.
     pub(super) fn heap(&self) -> usize {
         (self.unmarked.len() + self.hints.len()) * size_of::<Change>()
     }

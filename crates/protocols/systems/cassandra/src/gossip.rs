@@ -1,4 +1,7 @@
-//! Gossip and the failure detector: who is a member, and who is up.
+//! Gossip and the phi accrual failure detector.
+//!
+//! Every second, a node increments its heartbeat and exchanges membership state with a random peer. Each node
+//! decides for itself that a peer is down once that peer's heartbeat has stalled for improbably long.
 
 use netsplit_sim::digest;
 use netsplit_sim::draw::{self, Purpose};
@@ -14,51 +17,51 @@ use super::server::Server;
 
 const PARTNER: Purpose = Purpose::named("cassandra.gossip");
 
-/// The first nodes are seeds.
+/// The number of seed nodes, which are the first nodes of the cluster.
 const SEEDS: u32 = 2;
-/// Intervals that count.
+/// The number of heartbeat intervals in the failure detector's window.
 const SAMPLES: u64 = 1_000;
 
-/// What a node is to the ring.
+/// A node's membership status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Status {
-    /// It has just started and owns nothing.
+    /// Just started, and owns no tokens.
     New,
-    /// It copies what will be its own. Writes go there as well.
+    /// Bootstrapping: streams its future ranges, and receives writes as a pending replica.
     Joining,
-    /// It owns its tokens.
+    /// Owns its tokens.
     Normal,
-    /// It owns its tokens and has lost its disk: writes go there, and no reads.
+    /// Owns its tokens but has lost its disk, so it receives writes but no reads.
     Rebuilds,
-    /// It owns its tokens until others have copied its rows.
+    /// Decommissioning: owns its tokens until its rows have been streamed to other nodes.
     Leaving,
-    /// It owns nothing any more.
+    /// Has left the ring.
     Left,
 }
 
-/// What is told of a node. The greatest generation is the newest, then the greatest heartbeat.
+/// The gossiped state of a node. States are ordered by generation, then by heartbeat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    /// Grows with each start.
+    /// Increases at every start.
     pub generation: u32,
-    /// Grows with each round of gossip.
+    /// The heartbeat, which increases in every gossip round.
     pub beat: u32,
-    /// What it is.
+    /// The membership status.
     pub status: Status,
-    /// Whose tokens it has: its own, or those of a node that it replaces.
+    /// The node whose tokens it holds: itself, or the node that it replaces.
     pub tokens: u32,
 }
 
-/// What a node knows of another one.
+/// A node's view of one peer.
 #[derive(Clone, Debug)]
 pub struct Peer {
-    /// What was told of it.
+    /// The peer's latest gossiped state.
     pub state: State,
-    /// It is taken for up.
+    /// Whether the peer is marked as up.
     pub alive: bool,
-    /// Since when it is not (ns of elapsed time).
+    /// When the peer was marked as down (ns of elapsed time).
     pub since: Nanos,
-    /// When its heartbeat last grew, how many intervals there were, and their sum (ns).
+    /// When its heartbeat last increased (ns). `count` and `sum` accumulate the intervals between heartbeats.
     last: Nanos,
     count: u64,
     sum: Nanos,
@@ -66,14 +69,14 @@ pub struct Peer {
 
 impl Peer {
     fn new(state: State, alive: bool, now: Nanos, config: &Config) -> Self {
-        // The first interval is a guess, and a long one.
+        // Start with a generous estimate of the interval.
         Self { state, alive, since: now, last: now, count: 1, sum: 2 * config.gossip() }
     }
 
     fn beats(&mut self, now: Nanos, config: &Config) {
         let interval = now.saturating_sub(self.last);
         self.last = now;
-        // Longer ones are those of failures.
+        // Longer intervals come from failures, and would skew the mean.
         if interval > 2 * config.gossip() {
             return;
         }
@@ -85,7 +88,8 @@ impl Peer {
         self.sum += interval;
     }
 
-    /// Whether phi, the logarithm of how unlikely this silence is, exceeds the threshold: intervals are exponential.
+    /// Whether phi exceeds the threshold. Phi is -log10 of the probability of a silence this long, assuming
+    /// exponentially distributed intervals.
     fn silent(&self, now: Nanos, config: &Config) -> bool {
         /// ln 10, in millionths.
         const LN: u128 = 2_302_585;
@@ -99,13 +103,13 @@ impl Peer {
 }
 
 impl Server {
-    /// Whether a node is taken for up.
+    /// Whether a node is marked as up.
     #[must_use]
     pub fn is_up(&self, node: NodeId) -> bool {
         node == self.me || self.peers.get(&node.0).is_some_and(|peer| peer.alive)
     }
 
-    /// Whether a node is asked for rows: it is up, and has them.
+    /// Whether a node can serve reads: it is up and has its data.
     pub(super) fn is_read(&self, node: NodeId) -> bool {
         let state =
             if node == self.me { Some(&self.own) } else { self.peers.get(&node.0).map(|peer| &peer.state) };
@@ -113,14 +117,14 @@ impl Server {
             && state.is_some_and(|state| matches!(state.status, Status::Normal | Status::Leaving))
     }
 
-    /// What is known of all nodes, this one included.
+    /// The known states of all nodes, including this one.
     #[must_use]
     pub fn states(&self) -> Vec<(u32, State)> {
         let peers = self.peers.iter().map(|(node, peer)| (*node, peer.state));
         peers.chain([(self.me.0, self.own)]).collect()
     }
 
-    /// Draws the ring anew.
+    /// Recomputes the ring from the known states.
     pub(super) fn reshape(&mut self) {
         self.ring = std::sync::Arc::new(Ring::of(&self.plan, &self.states()));
     }
@@ -153,7 +157,7 @@ impl Server {
         }
     }
 
-    /// A node that is new here knows only the seeds, by their addresses.
+    /// The seeds other than this node. They are the only contacts that a new node has.
     fn seeds(&self) -> Vec<u32> {
         (0..SEEDS.min(self.plan.members)).filter(|node| *node != self.me.0).collect()
     }
@@ -167,7 +171,8 @@ impl Server {
         self.say(NodeId(to), Cassandra::Gossip(message), ctx);
     }
 
-    /// A round of gossip: with somebody who is up, perhaps with somebody who is not, and perhaps with a seed.
+    /// Runs a gossip round with a live peer, and with some probability also with an unreachable peer and a
+    /// seed.
     pub(super) fn gossips(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.own.beat += 1;
         let now = ctx.elapsed();
@@ -194,7 +199,8 @@ impl Server {
         self.refuse_concurrent_join(ctx);
     }
 
-    /// Takes those for down who have been silent for too long. Whoever has stood still itself does not judge.
+    /// Marks peers as down if they have been silent for too long. A node that was recently paused itself
+    /// convicts no peer.
     fn detect(&mut self, now: Nanos, ctx: &mut Ctx<'_, Self>) {
         if now.saturating_sub(self.looked) > self.config.pause() {
             self.paused = now;
@@ -217,7 +223,7 @@ impl Server {
         }
     }
 
-    /// Gossip arrives.
+    /// Handles a gossip message.
     pub(super) fn hear(&mut self, from: NodeId, message: Gossip, ctx: &mut Ctx<'_, Self>) {
         match message {
             Gossip::Syn(digests) => {
@@ -306,7 +312,7 @@ impl Server {
         }
     }
 
-    /// How long messages of gossip are worth something (ns).
+    /// The time after which an undelivered gossip message is dropped (ns).
     pub(super) fn gossip_timeout(&self) -> Nanos {
         (10 * SECOND / self.config.scale.max(1)).max(1)
     }

@@ -1,4 +1,5 @@
-//! Hints are replayed once their node is up again, page by page and not too fast.
+//! Hinted handoff: once a replica is up again, the writes that it missed are replayed in pages, at a
+//! throttled rate.
 
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{Nanos, SECOND};
@@ -12,27 +13,27 @@ use super::ring::place;
 use super::server::{Server, Timer};
 use super::write::TIMEOUT;
 
-/// Hints in a page.
+/// The number of hints per page.
 const PAGE: usize = 64;
-/// What a hint counts as, where they are throttled (KiB).
+/// The assumed size of a hint, for throttling (KiB).
 const SIZE: u64 = 1;
 
-/// A page of hints that is under way to a node.
+/// A page of hints in flight to a node.
 #[derive(Clone, Debug)]
 pub struct Page {
-    /// Numbers of those that are not acknowledged.
+    /// The numbers of the hints that are still unacknowledged.
     pub left: Vec<u64>,
-    /// How many it had.
+    /// The number of hints that were sent.
     count: u64,
     /// When it was sent (ns of elapsed time).
     sent: Nanos,
 }
 
 impl Server {
-    /// Looks for hints whose nodes are up.
+    /// Starts to replay hints to every target that is up.
     pub(super) fn replay(&mut self, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
-        // What was not acknowledged in time is sent again.
+        // Forget pages that timed out, so that their hints are sent again.
         self.pages.retain(|_, page| now.saturating_sub(page.sent) < TIMEOUT.max(self.config.hints()));
         let some = self.store.hints.iter().filter(|(_, hints)| !hints.is_empty());
         let nodes: Vec<u32> = some.map(|(node, _)| *node).collect();
@@ -55,7 +56,7 @@ impl Server {
             }
             return;
         }
-        // Who leaves the ring hands its hints to somebody else.
+        // A node that has left the ring passes its hints to a live peer.
         let other = || self.peers.iter().find(|(_, peer)| peer.alive).map(|(other, _)| *other);
         let to = if self.own.status == Status::Left { other() } else { Some(node) };
         let Some(to) = to.filter(|to| self.is_up(NodeId(*to))) else { return };
@@ -72,14 +73,14 @@ impl Server {
         }
     }
 
-    /// A hint arrives: for this node, or to be kept for another one.
+    /// Applies a hint that is meant for this node, or stores one that is meant for another.
     pub(super) fn take_hint(&mut self, node: u32, hint: Hint, ctx: &mut Ctx<'_, Self>) {
         if node != self.me.0 {
             self.hint(NodeId(node), hint.key, hint.cell, ctx);
             return;
         }
         if hint.made.saturating_add(self.config.grace()) <= ctx.clock() {
-            // What it deletes or overwrites may have been deleted since, and the tombstone purged.
+            // The row may have been deleted since and its tombstone purged, so this hint could resurrect it.
             return ctx.note(|| {
                 Text::new("cassandra-old-hint").with("key", netsplit_parts::names::format_key(hint.key))
             });
@@ -90,13 +91,14 @@ impl Server {
         if homes.contains(&self.me) {
             return self.keep(hint.key, hint.cell, ctx);
         }
-        // The row has moved on since.
+        // This node is no longer a replica of the row.
         for home in homes {
             self.hint(home, hint.key, hint.cell, ctx);
         }
     }
 
-    /// A hint has arrived. After the last one of its page the next page waits until it may go.
+    /// Handles a hint's acknowledgment. After the last one of a page, schedules the next page as the throttle
+    /// allows.
     pub(super) fn handed(&mut self, number: u64, ctx: &mut Ctx<'_, Self>) {
         let of = |(_, page): &(&u32, &Page)| page.left.contains(&number);
         let Some(node) = self.pages.iter().find(of).map(|(node, _)| *node) else { return };
@@ -106,7 +108,7 @@ impl Server {
         if !page.left.is_empty() {
             return;
         }
-        // All others may be replaying as well, and share what is allowed.
+        // All other nodes may be replaying to the same target, so each gets a share of the rate.
         let others = (self.peers.len() as u64).max(1);
         let takes = page.count * SIZE * others * SECOND / self.config.hint_throttle.max(1);
         let pause = takes.saturating_sub(ctx.elapsed().saturating_sub(page.sent));

@@ -67,10 +67,10 @@ use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Uses,
 };
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&CASSANDRA];
 
-/// Cassandra.
+/// The declaration of Cassandra: its parameters, messages and promises.
 pub static CASSANDRA: Algorithm = Algorithm {
     id: "cassandra",
     semantics: 2,
@@ -109,7 +109,7 @@ pub static CASSANDRA: Algorithm = Algorithm {
 
 const FIRST: Purpose = Purpose::named("cassandra.first");
 
-/// When something that is done once a period is done first, so that nodes do it apart (ns).
+/// Draws a random phase for a periodic task, so that nodes don't run it in lockstep (ns).
 fn draw_first(period: Nanos, what: u64, ctx: &Ctx<'_, Server>) -> Nanos {
     ctx.draw(FIRST, what) % period.max(1)
 }
@@ -144,7 +144,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
     warnings
 }
 
-/// The cluster itself, for tests that look into nodes.
+/// Builds the cluster with its concrete type, so that tests can inspect nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let name = |node: u32| format!("n{}", node + 1);

@@ -1,5 +1,7 @@
-//! Light-weight transactions: a row is compared and set by Paxos among its replicas, in four round trips. This is the variant v1,
-//! which is the default of 4.1 (`paxos_variant`): prepare, read, propose, commit.
+//! Lightweight transactions: compare-and-set on a row, decided by Paxos among its replicas.
+//!
+//! This is variant v1, the default in 4.1 (`paxos_variant`). It takes four round trips: prepare, read,
+//! propose and commit.
 
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::history::{Cause, Function};
@@ -18,29 +20,29 @@ use netsplit_parts::names;
 
 const PAUSE: Purpose = Purpose::named("cassandra.lwt.pause");
 
-/// `cas_contention_timeout`: who has lost to others for so long gives up.
+/// `cas_contention_timeout`: how long a coordinator keeps retrying under contention.
 const CONTENTION: Nanos = SECOND;
 
-/// The place of a proposal: later ones win. It becomes the timestamp of what is written.
+/// A Paxos ballot. Higher ballots win, and the ballot's time becomes the timestamp of the write.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
-    /// By its coordinator's clock (µs), and later than all that it knows of.
+    /// The coordinator's clock (µs), raised above every ballot that the transaction has seen.
     pub time: u64,
-    /// Its coordinator.
+    /// The coordinator, which breaks ties.
     pub node: u32,
 }
 
-/// What a proposal writes: whether it deletes, and the value. Nothing for a read, and where a condition does not hold.
+/// A proposed write: whether it deletes, and the value. `None` for a read or a failed condition.
 pub type Update = Option<(bool, u64)>;
 
-/// What a replica remembers of the transactions on a row (`system.paxos`).
+/// A replica's Paxos state for one row (`system.paxos`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Paxos {
-    /// It takes nothing earlier.
+    /// The highest ballot promised. Lower ballots are rejected.
     pub promised: Ballot,
-    /// The last proposal that it accepted and does not know to be committed.
+    /// The last accepted proposal that is not known to be committed.
     pub accepted: Option<(Ballot, Update)>,
-    /// The last one that was committed.
+    /// The most recent commit.
     pub committed: Option<(Ballot, Cell)>,
 }
 
@@ -52,34 +54,34 @@ impl Paxos {
     }
 }
 
-/// A transaction, as its coordinator sees it.
+/// The coordinator's state for one transaction.
 #[derive(Clone, Debug)]
 pub struct Round {
-    /// Replicas that take part, and how many of them have to agree.
+    /// The participating replicas. `needs` is the size of a quorum.
     nodes: Vec<NodeId>,
     needs: usize,
-    /// The ballot under way.
+    /// The current ballot.
     pub ballot: Ballot,
-    /// The next one has to be later (µs).
+    /// The time that the next ballot must exceed (µs).
     after: u64,
     promises: Vec<(NodeId, Paxos)>,
-    /// It proposes, and this.
+    /// The update being proposed, once the propose phase has begun.
     proposes: Option<Update>,
-    /// That is what another one left unfinished.
+    /// Whether the proposal completes an earlier, unfinished one.
     replays: bool,
     accepts: usize,
     refusals: usize,
-    /// What the client hears in the end.
+    /// The result for the client: for a compare-and-set, 1 if it was applied and 0 if not.
     answer: Option<u64>,
 }
 
 impl Server {
-    /// What this node remembers of a row's transactions.
+    /// This node's Paxos state for a row.
     fn paxos(&self, key: u64) -> Paxos {
         self.store.paxos.get(&key).copied().unwrap_or_default()
     }
 
-    /// A replica hears of a transaction.
+    /// Handles a Paxos message, as a replica or as the coordinator.
     pub(super) fn lwt(&mut self, from: NodeId, tag: u64, message: Lwt, ctx: &mut Ctx<'_, Self>) {
         let answer = |lwt: Lwt| Cassandra::Lwt(tag, lwt);
         match message {
@@ -116,14 +118,14 @@ impl Server {
         }
     }
 
-    /// A client wants a transaction.
+    /// Starts a transaction for a client.
     pub(super) fn transact(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let at = place(request.operation.key);
         let pending = self.ring.pending(at);
         let all: Vec<NodeId> = self.ring.now.replicas(at).chain(pending.iter().copied()).collect();
         let needs = all.len() / 2 + 1;
         let nodes: Vec<NodeId> = all.into_iter().filter(|node| self.is_up(*node)).collect();
-        // With two that join, quorums need not meet.
+        // With more than one pending replica, quorums might not overlap.
         if nodes.len() < needs || pending.len() > 1 {
             return self.unavailable(&request, nodes.len(), needs, ctx);
         }
@@ -148,7 +150,7 @@ impl Server {
         self.prepare(id, ctx);
     }
 
-    /// Sends something to all replicas that take part, to this node last.
+    /// Sends a message to all participants, and to this node last.
     fn send_all(&mut self, id: u64, message: Lwt, ctx: &mut Ctx<'_, Self>) {
         let Some(open) = self.open.get(&id) else { return };
         let (tag, me) = (open.tag(id), self.me);
@@ -159,7 +161,7 @@ impl Server {
         }
     }
 
-    /// First round trip: a promise to take nothing earlier, and what there is to finish.
+    /// The prepare phase: replicas promise to reject lower ballots, and report unfinished proposals.
     pub(super) fn prepare(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
         let time = self.stamp(ctx);
@@ -175,7 +177,7 @@ impl Server {
         round.ballot = Ballot { time: time.max(round.after + 1), node: me.0 };
         (round.promises, round.proposes, round.replays) = (Vec::new(), None, false);
         let ballot = round.ballot;
-        // Not this node's own timestamps: clocks that are fast would spread (CASSANDRA-7801).
+        // Keep this separate from the node's own timestamps, or a fast clock would spread (CASSANDRA-7801).
         round.after = round.after.max(ballot.time);
         self.send_all(id, Lwt::Prepare(key, ballot), ctx);
     }
@@ -193,7 +195,8 @@ impl Server {
         let newest = committed.map(|(ballot, _)| ballot);
         let accepted =
             round.promises.iter().filter_map(|(_, known)| known.accepted).max_by_key(|(ballot, _)| *ballot);
-        // What somebody began and may have decided is finished first. A proposal of nothing has no effect and needs no end.
+        // An unfinished proposal may have been chosen, so complete it first. An empty one has no effect, and
+        // is skipped.
         if let Some((ballot, Some(update))) = accepted.filter(|(ballot, _)| Some(*ballot) > newest) {
             ctx.note(|| {
                 Text::new("cassandra-finishes")
@@ -202,8 +205,8 @@ impl Server {
             });
             return self.propose(id, Some(update), true, ctx);
         }
-        // A quorum has to know the last transaction before the next one, whose timestamp has to be later: that of two coordinators
-        // may be the same, and then the greater value would win.
+        // A quorum must have the last commit before the next transaction starts. The new timestamp must also
+        // be strictly later, because on a tie between two coordinators the greater value would win.
         if let Some((ballot, cell)) = committed {
             if round.ballot.time <= ballot.time {
                 return self.prepare(id, ctx);
@@ -221,7 +224,7 @@ impl Server {
         if reads { self.propose(id, None, false, ctx) } else { self.look(id, ctx) }
     }
 
-    /// A round trip of its own: what the row has, by an ordinary read at QUORUM.
+    /// The read phase: fetches the row's current value with an ordinary QUORUM read.
     fn look(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(open) = self.open.get(&id) else { return };
         let request = open.request;
@@ -239,7 +242,7 @@ impl Server {
         }
     }
 
-    /// The row has been read: a read is done, and of anything else it is known whether it may be.
+    /// Continues after the read phase: answers a read, or evaluates the condition and proposes the update.
     pub(super) fn compared(&mut self, id: u64, cell: Option<Cell>, ctx: &mut Ctx<'_, Self>) {
         let Some(Open { request, round: Some(round), .. }) = self.open.get_mut(&id) else { return };
         let (request, asked) = (*request, request.operation);
@@ -258,7 +261,7 @@ impl Server {
         self.propose(id, update, false, ctx);
     }
 
-    /// The next round trip: replicas accept, unless they have promised something later meanwhile.
+    /// The propose phase: replicas accept unless they have since promised a higher ballot.
     fn propose(&mut self, id: u64, update: Update, replays: bool, ctx: &mut Ctx<'_, Self>) {
         let Some(open) = self.open.get_mut(&id) else { return };
         let key = open.request.operation.key;
@@ -285,7 +288,7 @@ impl Server {
                 let then = if replays { Then::Prepare } else { Then::Answer(answer) };
                 self.commit(id, key, ballot, cell, then, ctx);
             }
-            // Nothing that was begun before can take effect now: a read is safe.
+            // No earlier proposal can take effect now, so it is safe to read.
             None if request.operation.function == Function::Read => self.look(id, ctx),
             None => {
                 self.close(id);
@@ -294,7 +297,7 @@ impl Server {
         }
     }
 
-    /// Somebody has promised something later to another coordinator.
+    /// Handles a rejection from a replica that has seen a higher ballot.
     fn refused(&mut self, tag: u64, latest: Ballot, ctx: &mut Ctx<'_, Self>) {
         let id = Open::of(tag);
         let Some(open) = self.open.get_mut(&id).filter(|open| open.tag(id) == tag) else { return };
@@ -307,7 +310,8 @@ impl Server {
         self.divided(id, ctx);
     }
 
-    /// All have answered a proposal, and too few accept it. If nobody does it is tried again; otherwise nobody knows.
+    /// Handles a proposal that has no quorum once all replicas have responded. If none accepted, it is
+    /// retried. Otherwise its outcome is unknown.
     fn divided(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(Open { round: Some(round), .. }) = self.open.get(&id) else { return };
         if round.accepts + round.refusals < round.nodes.len() {
@@ -316,7 +320,7 @@ impl Server {
         if round.accepts == 0 { self.give_way(id, ctx) } else { self.write_timeout(id, ctx) }
     }
 
-    /// Waits for a moment, so that the other coordinator can finish.
+    /// Backs off for a random time, so that the competing coordinator can finish.
     fn give_way(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(open) = self.open.get_mut(&id) else { return };
         open.turn = open.turn.wrapping_add(1);
@@ -326,7 +330,8 @@ impl Server {
         ctx.set_timer(pause, Timer::Again(tag));
     }
 
-    /// The last round trip: all replicas write what was accepted, as many as the level says have to answer.
+    /// The commit phase: sends the chosen cell to all replicas, and waits for as many as the write level
+    /// requires.
     fn commit(&mut self, id: u64, key: u64, ballot: Ballot, cell: Cell, then: Then, ctx: &mut Ctx<'_, Self>) {
         let at = place(key);
         let pending = self.ring.pending(at);
@@ -350,7 +355,7 @@ impl Server {
     }
 }
 
-/// What has become of a transaction that is given up: a read has done nothing, of anything else nobody knows.
+/// The answer for a transaction that timed out. A read had no effect, but the outcome of a write is unknown.
 pub(super) fn given_up(function: Function) -> Answer {
     if function == Function::Read { Answer::Refused(Cause::Timeout) } else { Answer::Unsure(Cause::Timeout) }
 }

@@ -1,4 +1,4 @@
-//! What nodes say to each other.
+//! The messages between Cassandra nodes.
 
 use std::sync::Arc;
 
@@ -11,15 +11,15 @@ use super::ring::RingRange;
 use netsplit_parts::messages;
 
 messages! {
-    /// Between all nodes. Requests and their answers have a number in common.
+    /// An internode message. The number matches a response to its request.
     pub enum Cassandra {
-        /// Who is there.
+        /// Membership and failure detection.
         Gossip(Gossip): [Gossip],
-        /// Reads, writes and what mends them.
+        /// Reads, writes, read repair and hints.
         Row(u64, Row): [Row],
-        /// Rows that move.
+        /// Streaming of token ranges.
         Stream(u64, Stream): [Stream],
-        /// Light-weight transactions.
+        /// Lightweight transactions.
         Lwt(u64, Lwt): [Lwt],
         /// Anti-entropy repair.
         Repair(u64, Repair): [Repair],
@@ -27,17 +27,17 @@ messages! {
 }
 
 messages! {
-    /// Three of these are a round of gossip.
+    /// A gossip message. One exchange consists of `Syn`, `Ack` and `Ack2`.
     pub enum Gossip {
         /// The generation and heartbeat of each node that the sender knows.
         Syn(Arc<[(u32, u32, u32)]>): Gossip Hexagon "GossipDigestSyn",
-        /// Of whom the sender wants to know more, and what it knows better.
+        /// The nodes whose state the sender requests, and the states for which it has newer versions.
         Ack(Arc<[(u32, u32, u32)]>, Arc<[(u32, State)]>): Gossip Diamond "GossipDigestAck",
-        /// What was asked for.
+        /// The states that the `Ack` requested.
         Ack2(Arc<[(u32, State)]>): Gossip TickSquare "GossipDigestAck2",
-        /// Do you hear me?
+        /// Checks that a node is reachable before it is marked as up.
         Echo: Gossip Circle,
-        /// I do.
+        /// The response to `Echo`.
         Heard: Gossip HollowCircle "Echo reply",
         /// The sender is going out of service.
         Shutdown: Gossip Pill "GossipShutdown",
@@ -45,86 +45,86 @@ messages! {
 }
 
 messages! {
-    /// About one row.
+    /// A message about one row.
     pub enum Row {
-        /// Write this, tell `home`, and pass it on to others in your datacentre.
+        /// Asks a replica to apply a write, acknowledge it to `home`, and forward it within its datacenter.
         Mutation {
-            /// The row.
+            /// The row's key.
             key: u64,
-            /// What it gets.
+            /// The cell to write.
             cell: Cell,
             /// The coordinator.
             home: NodeId,
-            /// To whom else.
+            /// The replicas to forward the write to.
             forward: Arc<[NodeId]>,
         }: Append Square,
-        /// It is written.
+        /// Acknowledges a mutation.
         Written: Append TickSquare "Mutation response",
-        /// What does this row have?
+        /// Requests a row's data.
         Read(u64): VoteRequest Diamond,
-        /// This.
+        /// The row's cell, if it has one.
         Data(Option<Cell>): Vote Triangle "Read response",
-        /// What is the digest of what it has?
+        /// Requests a digest of a row.
         ReadDigest(u64): VoteRequest HollowSquare "Digest request",
-        /// This.
+        /// The row's digest.
         Digest(u64): Vote HollowTriangle "Digest response",
-        /// A read found that this row lacks something.
+        /// A read repair: the newest cell, for a stale replica.
         Repair(u64, Cell): Data Square "Read repair",
-        /// It has it now.
+        /// Acknowledges a read repair.
         Repaired: Data TickSquare "Read repair response",
-        /// What this node missed while it was away, or another one.
+        /// A hint and its target, which is the receiver unless the sender has left the ring.
         Hint(u32, Hint): Data Diamond,
-        /// It has it now.
+        /// Acknowledges a hint.
         Handed: Data HollowCircle "Hint response",
     }
 }
 
 messages! {
-    /// Rows of whole ranges, in parts.
+    /// A message that streams token ranges in chunks.
     pub enum Stream {
-        /// Send me the rows of these ranges.
+        /// Requests the rows of these ranges.
         Request(Arc<[RingRange]>): Data HollowSquare "Stream request",
-        /// Part so and so of them; true with the last one.
+        /// A chunk: its number, its rows, and whether it is the last.
         Rows(u32, Arc<[(u64, Cell)]>, bool): Data Pill "Stream",
-        /// That part is on disk.
+        /// Acknowledges that a chunk is on disk.
         Received(u32): Data Circle "Stream received",
     }
 }
 
 messages! {
-    /// A light-weight transaction on a row.
+    /// A Paxos message of a lightweight transaction.
     pub enum Lwt {
-        /// Take nothing earlier than this.
+        /// Asks a replica to reject lower ballots for this key.
         Prepare(u64, Ballot): VoteRequest Circle "Paxos prepare",
-        /// I will not, and this is what I had.
+        /// Grants a promise, with the replica's previous Paxos state.
         Promise(Paxos): Vote Circle "Paxos promise",
-        /// I know of something later.
+        /// Rejects a prepare or a proposal, with the highest ballot seen.
         Refuse(Ballot): Vote HollowCircle "Paxos refusal",
-        /// Accept this.
+        /// Proposes an update under a ballot.
         Propose(u64, Ballot, Update): VoteRequest Square "Paxos propose",
-        /// I do.
+        /// Accepts a proposal.
         Accepted: Vote TickSquare "Paxos accept",
-        /// It is decided: write it.
+        /// Tells a replica to apply the chosen cell.
         Commit(u64, Ballot, Cell): Append Pill "Paxos commit",
-        /// It is written.
+        /// Acknowledges a commit.
         Committed: Append HollowSquare "Paxos commit response",
     }
 }
 
 messages! {
-    /// A repair of ranges.
+    /// A message of an anti-entropy repair.
     pub enum Repair {
-        /// A repair begins.
+        /// Announces a repair.
         Prepare: Gossip Triangle "Prepare repair",
-        /// I am ready.
+        /// Acknowledges `Prepare`.
         Prepared: Gossip HollowTriangle "Repair prepared",
-        /// Make Merkle trees of these ranges.
+        /// Requests Merkle trees for these ranges.
         Validate(Arc<[RingRange]>): Gossip HollowSquare "Validation request",
-        /// Here are their leaves.
+        /// The leaf hashes of the requested trees.
         Trees(Arc<[u64]>): Gossip Square "Merkle tree",
-        /// Exchange the rows of these with that node.
+        /// Asks the receiver to exchange the rows of these ranges with another node.
         Sync(NodeId, Arc<[RingRange]>): Data HollowTriangle "Sync request",
-        /// That is done.
+        /// Reports that the exchange is complete.
         Synced: Data Triangle "Sync response",
     }
 }

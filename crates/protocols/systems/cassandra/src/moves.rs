@@ -1,4 +1,7 @@
-//! How nodes join, are replaced, and leave: rows go where they will be read, while clients go on.
+//! Bootstrap, node replacement and decommission.
+//!
+//! A node announces its move by gossip, waits for the ring delay so that coordinators send writes to the
+//! pending replicas, and then streams the affected ranges. Clients are served throughout.
 
 use std::sync::Arc;
 
@@ -15,75 +18,75 @@ use super::message::{Cassandra, Stream};
 use super::ring::{RingRange, Tokens, changes, contains, place};
 use super::server::{Server, Timer};
 
-/// Rows in a part of a stream.
+/// The number of rows per stream chunk.
 const PART: usize = 64;
 
-/// How far a node is with a join or a leave.
+/// The stage of a bootstrap or decommission.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stage {
-    /// It owns its tokens, or has never joined.
+    /// No move is in progress.
     #[default]
     Settled,
-    /// It listens who is there.
+    /// Learning the ring through gossip.
     Listens,
-    /// It has said which tokens it takes, and waits until everybody knows.
+    /// Has announced its tokens, and waits for the ring delay.
     Announced,
-    /// It copies rows.
+    /// Streaming rows from other nodes.
     Copies,
-    /// It has said that it leaves, and waits until everybody knows.
+    /// Has announced that it is leaving, and waits for the ring delay.
     Leaves,
-    /// It sends its rows to others.
+    /// Streaming its rows to other nodes.
     Unloads,
 }
 
-/// Ranges that are copied from a node.
+/// An incoming stream.
 #[derive(Clone, Debug)]
 struct Fetch {
     session: u64,
-    /// When something last came (ns of elapsed time).
+    /// When the last chunk arrived (ns of elapsed time).
     heard: Nanos,
 }
 
-/// Why ranges are sent.
+/// The reason for an outgoing stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Why {
-    /// Their receiver has asked for them.
+    /// The receiver requested it.
     Asked,
-    /// This node leaves the ring.
+    /// This node is leaving the ring.
     Leaves,
-    /// They are part of this exchange.
+    /// It belongs to the repair exchange with this number.
     Repair(u64),
 }
 
-/// Ranges that are sent to a node.
+/// An outgoing stream.
 #[derive(Clone, Debug)]
 struct Sending {
     spans: Arc<[RingRange]>,
-    /// The key at which the part under way begins, and the next one.
+    /// The first key of the chunk in flight, and that of the next chunk.
     keys: (u64, u64),
     part: u32,
     last: bool,
     why: Why,
 }
 
-/// Rows that come and go.
+/// A node's streaming state.
 #[derive(Clone, Debug, Default)]
 pub struct Moves {
-    /// How far it is.
+    /// The stage of its own bootstrap or decommission.
     pub stage: Stage,
     fetches: Map<u32, Fetch>,
-    /// From how many nodes it copies in all.
+    /// The total number of nodes that it streams from.
     sources: usize,
     sends: Map<(u32, u64), Sending>,
-    /// Streams that come for an exchange, by session.
+    /// The repair exchange that each incoming stream belongs to, by session.
     pulls: Map<u64, u64>,
     sessions: u64,
-    /// Rows that came.
+    /// The number of rows received.
     pub received: u64,
 }
 
 impl Moves {
-    /// The share of nodes from which it has copied all, in thousandths.
+    /// The share of source nodes whose streams are complete, in thousandths.
     #[must_use]
     pub fn progress(&self) -> u16 {
         ((self.sources - self.fetches.len()) * 1_000 / self.sources.max(1)) as u16
@@ -95,14 +98,14 @@ impl Moves {
 }
 
 impl Server {
-    /// A life begins: as a member, as one that has lost its disk, or as one that is to join.
+    /// Starts up as a member, as a member that has lost its disk, or as a new node.
     pub(super) fn enter(&mut self, ctx: &mut Ctx<'_, Self>) {
         let member = self.me.0 < self.plan.members;
         match (self.store.owns, ctx.incarnation()) {
             (None, 0) if member => {
                 self.own.status = Status::Normal;
                 self.meet(true, ctx);
-                // All begin with the same ring, and with what they are on their disks.
+                // The initial members share one ring, and save their tokens immediately.
                 return self.settle(Some(self.me.0), ctx);
             }
             (Some(Some(tokens)), _) => (self.own.status, self.own.tokens) = (Status::Normal, tokens),
@@ -123,14 +126,14 @@ impl Server {
         ctx.set_timer(self.config.ring_delay(), Timer::Stage);
     }
 
-    /// Keeps on disk what it owns.
+    /// Ends a move, and saves token ownership to disk.
     fn settle(&mut self, owns: Option<u32>, ctx: &mut Ctx<'_, Self>) {
         self.moves.stage = Stage::Settled;
         self.change(Change::Owns(owns), ctx);
         self.confirm_synced(self.me, Cassandra::Stream(0, Stream::Received(0)), ctx);
     }
 
-    /// The ring has had time to hear what this node said, or a stream may be stuck.
+    /// Runs after each ring delay: advances to the next stage, or restarts stuck streams.
     pub(super) fn step(&mut self, ctx: &mut Ctx<'_, Self>) {
         match self.moves.stage {
             Stage::Settled => {}
@@ -174,7 +177,7 @@ impl Server {
         }
     }
 
-    /// Takes tokens, of its own or those of a dead node, and says so.
+    /// Announces its own tokens, or those of the dead node that it replaces.
     fn join(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.refuse_concurrent_join(ctx);
         if self.halted.is_some() {
@@ -200,8 +203,8 @@ impl Server {
         self.stage_in(Stage::Announced, ctx);
     }
 
-    /// Asks for the rows that it will have, each range from one node: from the one that will lose it, so that a quorum that has a
-    /// write still has it afterwards. A dead node's ranges come from any other replica.
+    /// Requests each of its future ranges from the replica that will lose it, so that a write that was on a
+    /// quorum stays on a quorum. When it replaces a dead node, any other replica will do.
     fn fetch(&mut self, ctx: &mut Ctx<'_, Self>) {
         let ring = Arc::clone(&self.ring);
         let me = self.me;
@@ -245,7 +248,7 @@ impl Server {
         self.joined(ctx);
     }
 
-    /// Once all is copied, it owns its tokens.
+    /// Becomes a normal member once all streams are complete.
     fn joined(&mut self, ctx: &mut Ctx<'_, Self>) {
         if self.moves.stage != Stage::Copies || !self.moves.fetches.is_empty() {
             return;
@@ -256,7 +259,7 @@ impl Server {
         ctx.notable(|| Text::new("cassandra-joined").with("count", self.moves.received));
     }
 
-    /// Begins to leave, where enough others stay to have all copies.
+    /// Starts to decommission, if enough nodes remain for the replication factor.
     pub(super) fn leave(&mut self, ctx: &mut Ctx<'_, Self>) -> bool {
         let home = self.plan.location(self.me).0;
         let stays = |(node, peer): &(&u32, &Peer)| {
@@ -274,7 +277,7 @@ impl Server {
         true
     }
 
-    /// Sends its rows to those who will have them.
+    /// Streams its rows to their new replicas.
     fn unload(&mut self, ctx: &mut Ctx<'_, Self>) {
         let ring = Arc::clone(&self.ring);
         let empty = Tokens::default();
@@ -298,21 +301,21 @@ impl Server {
         u64::from(ctx.incarnation()) << 48 | u64::from(self.me.0) << 32 | self.moves.sessions
     }
 
-    /// Sends the rows of ranges.
+    /// Starts an outgoing stream of these ranges.
     pub(super) fn push(&mut self, to: NodeId, spans: Arc<[RingRange]>, why: Why, ctx: &mut Ctx<'_, Self>) {
         let name = (to.0, self.session(ctx));
         self.moves.sends.insert(name, Sending { spans, keys: (0, 0), part: 0, last: false, why });
         self.part(name, false, ctx);
     }
 
-    /// Asks for the rows of ranges, for an exchange.
+    /// Requests a stream of these ranges for a repair exchange.
     pub(super) fn pull(&mut self, from: NodeId, spans: Arc<[RingRange]>, sync: u64, ctx: &mut Ctx<'_, Self>) {
         let session = self.session(ctx);
         self.moves.pulls.insert(session, sync);
         self.say(from, Cassandra::Stream(session, Stream::Request(spans)), ctx);
     }
 
-    /// Once all have what was this node's, it has left.
+    /// Leaves the ring once all of its rows have been streamed.
     fn left(&mut self, ctx: &mut Ctx<'_, Self>) {
         if self.moves.stage != Stage::Unloads
             || self.moves.sends.values().any(|sending| sending.why == Why::Leaves)
@@ -325,7 +328,7 @@ impl Server {
         ctx.notable(|| Text::new("cassandra-left"));
     }
 
-    /// Sends the next part of a stream, or the same one again.
+    /// Sends the next chunk of a stream, or resends the current one.
     fn part(&mut self, name: (u32, u64), again: bool, ctx: &mut Ctx<'_, Self>) {
         let Some(sending) = self.moves.sends.get_mut(&name) else { return };
         if !again {
@@ -345,7 +348,7 @@ impl Server {
         self.say(NodeId(name.0), Cassandra::Stream(name.1, message), ctx);
     }
 
-    /// Something about rows that move.
+    /// Handles a streaming message.
     pub(super) fn stream(&mut self, from: NodeId, session: u64, message: Stream, ctx: &mut Ctx<'_, Self>) {
         match message {
             Stream::Request(spans) => {
@@ -363,7 +366,7 @@ impl Server {
                 let wanted = fetch.is_some() || self.moves.pulls.contains_key(&session);
                 fetch.into_iter().for_each(|fetch| fetch.heard = now);
                 if wanted && last {
-                    // Once it is on disk it is copied.
+                    // The stream is complete only once its rows are on disk.
                     self.confirm_synced(self.me, Cassandra::Stream(session, Stream::Received(part)), ctx);
                 }
                 self.confirm_synced(from, Cassandra::Stream(session, Stream::Received(part)), ctx);

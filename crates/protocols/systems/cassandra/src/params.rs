@@ -1,4 +1,4 @@
-//! Cassandra's settings, and what is promised under them.
+//! Cassandra's settings, and the guarantees that follow from them.
 
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
@@ -21,7 +21,7 @@ parameters! {
         read_repair: ReadRepair = ReadRepair::OPTION.in_group("levels"),
         /// `speculative_retry` of the table: 99p, or never.
         speculative_retry: bool = switch(true).in_group("levels"),
-        /// Copies in each datacentre.
+        /// The replication factor, per datacenter with `NetworkTopologyStrategy`.
         replication: u32 = count(3, 1, 7).in_group("ring"),
         strategy: Strategy = Strategy::OPTION.in_group("ring"),
         zones: Zones = Zones::OPTION.in_group("ring"),
@@ -30,7 +30,7 @@ parameters! {
         allocate_tokens: bool = switch(true).in_group("ring"),
         /// `cassandra.replace_address_first_boot` of a node that joins.
         replace: bool = switch(false).in_group("ring"),
-        /// Each write has a condition that holds, and reads are SERIAL.
+        /// Whether every write is a lightweight transaction whose condition holds, and reads are SERIAL.
         lwt: bool = switch(false).in_group("levels"),
         /// `gc_grace_seconds` of the table (ns).
         gc_grace: Nanos = duration(240 * HOUR, 0, 100_000 * HOUR).in_group("hints"),
@@ -50,17 +50,17 @@ parameters! {
 }
 
 choices! {
-    /// How many replicas have to answer.
+    /// A consistency level: how many replicas must respond.
     pub enum Level {
-        /// One.
+        /// One replica.
         One = "one",
-        /// More than half.
+        /// A majority of all replicas.
         Quorum = "quorum",
-        /// More than half of those in the coordinator's datacentre.
+        /// A majority of the replicas in the coordinator's datacenter.
         LocalQuorum = "local_quorum",
-        /// All.
+        /// All replicas.
         All = "all",
-        /// One, or nobody where the coordinator keeps a hint.
+        /// One replica, or a hint on the coordinator.
         Any = "any",
     }
 }
@@ -75,23 +75,23 @@ choices! {
     }
 }
 
-/// The levels of a read.
+/// The consistency levels for reads, which exclude ANY.
 const READS: Parameter<Level> = choice(&[("one", ""), ("quorum", ""), ("local_quorum", ""), ("all", "")]);
 
 choices! {
-    /// What a read does where replicas differ.
+    /// The read repair mode, which applies when replicas disagree.
     pub enum ReadRepair {
-        /// It brings those that it asked up to date before it answers.
+        /// Updates the stale replicas that it contacted before it responds.
         Blocking = "blocking",
-        /// It answers with the newest.
+        /// Returns the newest version without repairing.
         Nothing = "none",
     }
 }
 
 choices! {
-    /// Where the copies of a range are.
+    /// The replication strategy, which places the replicas of a range.
     pub enum Strategy {
-        /// `NetworkTopologyStrategy`: in different racks, and so many in each datacentre.
+        /// `NetworkTopologyStrategy`: a full set of replicas in each datacenter, spread over racks.
         Network = "network_topology",
         /// `SimpleStrategy`: on the next nodes of the ring.
         Simple = "simple",
@@ -99,11 +99,11 @@ choices! {
 }
 
 choices! {
-    /// What a zone of the scenario is.
+    /// The meaning of the scenario's zones.
     pub enum Zones {
-        /// A rack, all in one datacentre.
+        /// Racks in a single datacenter.
         Racks = "racks",
-        /// A datacentre with one rack.
+        /// Datacenters with one rack each.
         Datacenters = "datacenters",
     }
 }
@@ -111,7 +111,7 @@ choices! {
 choices! {
     /// When the commit log is synced.
     pub enum CommitLog {
-        /// Every 10 s; writes are acknowledged before.
+        /// Every 10 s. Writes are acknowledged without waiting for the sync.
         Periodic = "periodic",
         /// Before a write is acknowledged.
         Batch = "batch",
@@ -119,11 +119,11 @@ choices! {
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// A read answers before the replicas that it repairs have.
+        /// A read responds before its read repair is acknowledged.
         EarlyRead = "early_read",
         /// A deletion leaves no tombstone.
         NoTombstone = "no_tombstone",
@@ -154,7 +154,7 @@ impl Config {
         }
     }
 
-    /// Whether each read meets each write before it, and whether each read meets each other one.
+    /// Whether read quorums overlap with write quorums, and whether they overlap with each other.
     #[must_use]
     pub fn quorums(&self) -> (bool, bool) {
         let (r, w) = (self.promised_responses(self.read), self.promised_responses(self.write));
@@ -162,7 +162,7 @@ impl Config {
     }
 }
 
-/// Times that the product has fixed, or that are as long as they are for real machines, divided by `scale`.
+/// Cassandra's intervals, shortened by `scale` or `days` so that they fit into a run.
 impl Config {
     fn scaled(&self, span: Nanos) -> Nanos {
         (span / self.scale.max(1)).max(1)
@@ -179,7 +179,7 @@ impl Config {
     pub(super) fn ring_delay(&self) -> Nanos {
         self.scaled(30 * SECOND)
     }
-    /// Gossiper.waitToSettle: 5 s, and three looks a second apart.
+    /// `Gossiper.waitToSettle`: 5 s, plus three polls one second apart.
     pub(super) fn settle(&self) -> Nanos {
         self.scaled(8 * SECOND)
     }
@@ -187,15 +187,16 @@ impl Config {
     pub(super) fn hints(&self) -> Nanos {
         self.scaled(10 * SECOND)
     }
-    /// How long tombstones are kept, and hints are worth something.
+    /// The effective `gc_grace_seconds`: the lifetime of tombstones and hints.
     pub(super) fn grace(&self) -> Nanos {
         self.gc_grace / self.days.max(1)
     }
-    /// How often a node compacts its table, so that tombstones go: `tombstone_compaction_interval`, a day of ten.
+    /// How often compaction purges tombstones: a tenth of the grace period, like the default
+    /// `tombstone_compaction_interval` of one day.
     pub(super) fn compaction(&self) -> Nanos {
         (self.grace() / 10).max(SECOND / 100)
     }
-    /// How long a node that is away gets hints.
+    /// The effective `max_hint_window`.
     pub(super) fn window(&self) -> Nanos {
         self.hint_window / self.days.max(1)
     }
@@ -217,7 +218,7 @@ const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition
     Promise { id, aspect, promised: true, assuming, sentence: "" }
 }
 
-/// A broken variant claims what the correct one does.
+/// The guarantees under these settings. A planted bug does not change them.
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let (overlap, steady) = config.quorums();
@@ -235,7 +236,7 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
         (Level::One, Level::One | Level::Any) => &[Condition::OneReachable],
         _ => &[Condition::MajorityConnected],
     };
-    // Transactions read at QUORUM, whatever the level is.
+    // Transactions always read at QUORUM.
     let (overlap, steady) = (overlap || config.lwt, steady || config.lwt);
     vec![
         Promise {

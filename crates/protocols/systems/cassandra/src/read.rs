@@ -1,4 +1,7 @@
-//! Reads, as their coordinator sees them: the data from one replica, digests from others, and a repair where they differ.
+//! The coordinator's read path.
+//!
+//! It requests data from one replica and digests from the others. On a mismatch it fetches full data from all
+//! of them, and repairs the stale ones before it responds.
 
 use netsplit_sim::digest;
 use netsplit_sim::history::Cause;
@@ -17,52 +20,52 @@ use netsplit_parts::names;
 
 /// `read_request_timeout`.
 pub(super) const TIMEOUT: Nanos = 5 * SECOND;
-/// Reads from which the 99th percentile is taken.
+/// The number of recent reads used to estimate the 99th percentile latency.
 const SAMPLES: usize = 128;
 
-/// How far a read is.
+/// The phase of a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
     /// One replica sends data, the others digests.
     Digests,
-    /// They differ: all send data.
+    /// After a digest mismatch, all contacted replicas send data.
     Data,
-    /// Those that lack something get it.
+    /// Stale replicas are being repaired.
     Repair,
 }
 
-/// A read under way.
+/// A read in progress.
 #[derive(Clone, Debug)]
 pub struct Reading {
-    /// Replicas that may be asked, the nearest first.
+    /// The candidate replicas, nearest first.
     pub from: Vec<NodeId>,
-    /// How many of them have been.
+    /// How many of them have been contacted.
     pub asked: usize,
-    /// How many have to answer.
+    /// The number of responses required.
     pub needs: usize,
-    /// How far it is.
+    /// The current phase.
     pub phase: Phase,
-    /// What replicas have.
+    /// The data responses so far.
     pub rows: Vec<(NodeId, Option<Cell>)>,
-    /// Digests of what others have.
+    /// The digest responses so far.
     digests: Vec<u64>,
-    /// The newest, once replicas are repaired.
+    /// The newest cell, set when read repair starts.
     pub best: Option<Cell>,
-    /// Repairs that have to be acknowledged.
+    /// The number of repair acknowledgments still required.
     waits: usize,
-    /// When another replica is asked.
+    /// The speculative retry timer.
     timer: Option<TimerId>,
 }
 
-/// What slow reads take, as a coordinator knows it.
+/// A coordinator's read latency statistics, which time speculative retries.
 #[derive(Clone, Debug)]
 pub struct Pace {
     /// Latencies of the last reads (ns).
     took: Vec<Nanos>,
     next: usize,
-    /// The 99th percentile of them (ns).
+    /// Their 99th percentile (ns).
     pub slow: Nanos,
-    /// When that is worked out again (ns of elapsed time).
+    /// When the percentile is next recomputed (ns of elapsed time).
     renewed: Nanos,
 }
 
@@ -90,7 +93,7 @@ impl Pace {
 }
 
 impl Server {
-    /// A client reads a row.
+    /// Starts a read for a client.
     pub(super) fn read(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let level = self.config.read;
         match self.reading(request.operation.key, level) {
@@ -104,14 +107,14 @@ impl Server {
         }
     }
 
-    /// A read of a row at a level; or how many replicas could answer, and how many are needed.
+    /// Plans a read at a consistency level. The error holds the numbers of available and required replicas.
     pub(super) fn reading(&self, key: u64, level: Level) -> Result<Reading, (usize, usize)> {
         let home = self.plan.location(self.me);
         let all = self.ring.now.replicas(place(key)).filter(|node| self.is_read(*node));
         let local = level == Level::LocalQuorum;
         let mut from: Vec<NodeId> =
             all.filter(|node| !local || self.plan.location(*node).0 == home.0).collect();
-        // This node, then its rack, then its datacentre, and among equals as the ring has them.
+        // Prefer this node, then its rack, then its datacenter. Ties keep ring order.
         let far = |node: &NodeId| {
             let other = self.plan.location(*node);
             u64::from(*node != self.me) + u64::from(other != home) + u64::from(other.0 != home.0)
@@ -149,7 +152,7 @@ impl Server {
         }
     }
 
-    /// Sets the timer after which another replica is asked as well.
+    /// Sets the speculative retry timer.
     fn speculate(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let (slow, wanted) = (self.pace.slow, self.config.speculative_retry);
         let Some(open) = self.open.get_mut(&id) else { return };
@@ -159,12 +162,13 @@ impl Server {
             ctx.cancel(timer);
         }
         if wanted && reading.asked < reading.from.len() {
-            // Whoever is as slow as that is not slower.
+            // Add 1 ns, so that a read that takes exactly the 99th percentile is not retried.
             reading.timer = Some(ctx.set_timer(slow + 1, Timer::Speculate(tag)));
         }
     }
 
-    /// A read takes longer than nearly all others: one more replica is asked, or gets the repair in place of a silent one.
+    /// Speculative retry: contacts one more replica, or sends the read repair to the replicas not yet
+    /// contacted.
     pub(super) fn retry(&mut self, tag: u64, ctx: &mut Ctx<'_, Self>) {
         let id = Open::of(tag);
         let Some(open) = self.open.get_mut(&id).filter(|open| open.tag(id) == tag) else { return };
@@ -186,7 +190,7 @@ impl Server {
         }
     }
 
-    /// A replica has sent data, or a digest.
+    /// Handles a replica's data (`Ok`) or digest (`Err`).
     pub(super) fn answered(
         &mut self,
         from: NodeId,
@@ -214,7 +218,7 @@ impl Server {
         if reading.phase == Phase::Data {
             return self.resolve(id, ctx);
         }
-        // All that were asked send what they have, the first one too.
+        // Digest mismatch: request full data from every contacted replica, including the first.
         (reading.phase, reading.rows, reading.digests) = (Phase::Data, Vec::new(), Vec::new());
         open.turn = open.turn.wrapping_add(1);
         let tag = open.tag(id);
@@ -230,7 +234,8 @@ impl Server {
         }
     }
 
-    /// Takes the newest of what replicas have, and sees to it that those that it asked have it, before it answers.
+    /// Picks the newest cell, and with blocking read repair writes it to the stale replicas before
+    /// responding.
     fn resolve(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let (blocking, early) = (self.config.read_repair, self.config.broken == Mistake::EarlyRead);
         let Some(open) = self.open.get_mut(&id) else { return };
@@ -242,7 +247,7 @@ impl Server {
         let Some(cell) = best.filter(|_| blocking == ReadRepair::Blocking) else {
             return self.finish_read(id, best, ctx);
         };
-        // Those that have it count as well.
+        // Replicas that are already up to date count toward the level.
         reading.waits = reading.needs.saturating_sub(reading.rows.len() - stale.len());
         (reading.phase, reading.best) = (Phase::Repair, best);
         let waits = reading.waits > 0 && !early;
@@ -262,7 +267,7 @@ impl Server {
         }
     }
 
-    /// A replica has a repair.
+    /// Handles the acknowledgment of a read repair.
     pub(super) fn mended(&mut self, tag: u64, ctx: &mut Ctx<'_, Self>) {
         let id = Open::of(tag);
         let Some(open) = self.open.get_mut(&id).filter(|open| open.tag(id) == tag) else { return };
@@ -274,7 +279,7 @@ impl Server {
         }
     }
 
-    /// A read knows what the row has.
+    /// Completes a read, and passes the result to the client or to its transaction.
     fn finish_read(&mut self, id: u64, cell: Option<Cell>, ctx: &mut Ctx<'_, Self>) {
         let Some(Open { request, began, round, work: Work::Read(reading), .. }) = self.open.get(&id) else {
             return;
@@ -293,7 +298,7 @@ impl Server {
         self.reply(&request, Answer::Ok(cell.and_then(|cell| cell.seen())), ctx);
     }
 
-    /// A read has waited for too long.
+    /// Fails a read that has timed out.
     pub(super) fn read_timeout(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(Open { request, work: Work::Read(reading), .. }) = self.open.get(&id) else { return };
         let (request, needs) = (*request, reading.needs);

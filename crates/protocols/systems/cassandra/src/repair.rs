@@ -1,5 +1,7 @@
-//! Anti-entropy repair: replicas make Merkle trees of the ranges that they share, and exchange the rows of those parts that differ.
-//! This is `nodetool repair --full` of a node's ranges, in parallel.
+//! Anti-entropy repair: replicas build Merkle trees of the ranges that they share, and exchange the rows
+//! under the leaves that differ.
+//!
+//! This models a parallel `nodetool repair --full` of one node's ranges.
 
 use std::sync::Arc;
 
@@ -21,27 +23,28 @@ struct Common {
     spans: Arc<[RingRange]>,
 }
 
-/// A repair, as its coordinator sees it.
+/// The coordinator's state for a repair.
 #[derive(Clone, Debug, Default)]
 pub struct Job {
-    /// Its number; 0 where there is none.
+    /// The repair's id, or 0 if none is running.
     number: u64,
-    /// What is left to do: the last one is under way.
+    /// The groups of ranges left to repair. The last one is in progress.
     ranges: Vec<Common>,
-    /// Answers to the first message that are missing.
+    /// The number of outstanding responses to `Prepare`.
     prepares: usize,
     trees: Vec<(NodeId, Arc<[u64]>)>,
-    /// Pairs of replicas that exchange rows.
+    /// The number of exchanges in progress.
     syncs: usize,
-    /// Steps so far, and as they were when the timer was set.
+    /// A progress counter, which a timer checks to detect a stuck repair.
     steps: u64,
-    /// The branch of two trees that differed last.
+    /// The most recent tree branch that differed, for display.
     pub branch: Vec<TreeRow>,
-    /// Parts of ranges that differed.
+    /// The number of differing leaves found so far.
     pub differed: u64,
 }
 
-/// Rows that two replicas exchange: streams that are under way, and who waits for it where that is another node.
+/// An exchange of rows between two replicas: its open streams, and the coordinator to notify if that is
+/// another node.
 #[derive(Clone, Debug)]
 pub struct Sync {
     streams: u32,
@@ -49,7 +52,7 @@ pub struct Sync {
 }
 
 impl Server {
-    /// An operator has this node repair its ranges. Not where a replica is down, nor while another repair goes on.
+    /// Starts a repair of this node's ranges, unless a replica is down or a repair is already running.
     pub(super) fn repair(&mut self, ctx: &mut Ctx<'_, Self>) -> bool {
         if self.job.number > 0 {
             return false;
@@ -90,7 +93,7 @@ impl Server {
         true
     }
 
-    /// Nothing has happened for long: somebody is gone, and the repair fails.
+    /// Fails the repair if it has made no progress since the timer was set.
     pub(super) fn stuck(&mut self, steps: u64, ctx: &mut Ctx<'_, Self>) {
         if self.job.number == 0 {
             return;
@@ -102,7 +105,7 @@ impl Server {
         ctx.set_timer(self.config.ring_delay(), Timer::Repair(self.job.steps));
     }
 
-    /// The trees of some ranges, one after the other. What may be purged is left out.
+    /// The concatenated Merkle leaves of these ranges. Purgeable tombstones are excluded.
     fn trees(&self, spans: &[RingRange]) -> Arc<[u64]> {
         let mut leaves = vec![0_u64; spans.len() * LEAVES];
         for row in self.store.cells.iter().filter(|(_, cell)| !self.is_purged(cell)) {
@@ -114,7 +117,7 @@ impl Server {
         leaves.into()
     }
 
-    /// Something about a repair.
+    /// Handles a repair message.
     pub(super) fn mend(&mut self, from: NodeId, number: u64, message: Repair, ctx: &mut Ctx<'_, Self>) {
         let answer = |repair: Repair| Cassandra::Repair(number, repair);
         let own = self.job.number == number;
@@ -159,7 +162,7 @@ impl Server {
         }
     }
 
-    /// Compares each tree with each other one, and has those exchange rows that differ.
+    /// Compares the trees pairwise, and starts an exchange for each pair that differs.
     fn compare(&mut self, ctx: &mut Ctx<'_, Self>) {
         let Some(common) = self.job.ranges.last() else { return };
         let (spans, trees) = (Arc::clone(&common.spans), self.job.trees.clone());
@@ -177,7 +180,7 @@ impl Server {
                 self.job.differed += differ.len() as u64;
             }
         }
-        // One more for this function itself, so that none of them is the last before all have begun.
+        // Count one extra, so that the job cannot advance before all exchanges have started.
         self.job.syncs = pairs.len() + 1;
         for (a, b, parts) in pairs {
             ctx.note(|| {
@@ -192,7 +195,7 @@ impl Server {
         self.exchanged(ctx);
     }
 
-    /// Streams rows of these ranges to another replica, and asks for its own.
+    /// Streams these ranges to another replica, and requests the same ranges from it.
     fn exchange(
         &mut self,
         other: NodeId,
@@ -207,7 +210,7 @@ impl Server {
         self.push(other, Arc::clone(spans), Why::Repair(sync), ctx);
     }
 
-    /// A stream of an exchange is done.
+    /// Records that one of an exchange's two streams is complete.
     pub(super) fn streamed(&mut self, sync: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(of) = self.syncs.get_mut(&sync) else { return };
         of.streams -= 1;

@@ -1,4 +1,4 @@
-//! A replica: what it does with its rows when a coordinator asks, and how tombstones go.
+//! The replica side of reads and writes, and the purging of tombstones.
 
 use netsplit_sim::digest;
 use netsplit_sim::node::{Ctx, NodeId};
@@ -13,7 +13,7 @@ use super::write::value;
 use netsplit_parts::names;
 
 impl Server {
-    /// Something about a row: to a replica, or back to a coordinator.
+    /// Handles a row message, as a replica or as the coordinator.
     pub(super) fn row(&mut self, from: NodeId, tag: u64, row: Row, ctx: &mut Ctx<'_, Self>) {
         let answer = |row: Row| Cassandra::Row(tag, row);
         match row {
@@ -52,7 +52,7 @@ impl Server {
         }
     }
 
-    /// A replica writes what a coordinator sends.
+    /// Applies a mutation, and logs it if a newer cell shadows it.
     fn mutate(&mut self, key: u64, cell: Cell, ctx: &mut Ctx<'_, Self>) {
         let kept = self.store.cells.get(&key).copied();
         if let Some(kept) = kept.filter(|kept| *kept > cell) {
@@ -70,7 +70,7 @@ impl Server {
         self.keep(key, cell, ctx);
     }
 
-    /// Gives a row a cell, unless it has that one or a newer one.
+    /// Stores a cell. The store keeps whichever version is newer.
     pub(super) fn keep(&mut self, key: u64, cell: Cell, ctx: &mut Ctx<'_, Self>) {
         let kept = self.store.cells.get(&key).copied();
         if kept == Some(cell) {
@@ -85,17 +85,17 @@ impl Server {
         self.change(change, ctx);
     }
 
-    /// Whether a cell is a tombstone that has been kept for long enough.
+    /// Whether a cell is a tombstone older than `gc_grace_seconds`.
     pub(super) fn is_purged(&self, cell: &Cell) -> bool {
         cell.deleted && cell.time < self.grace
     }
 
-    /// What a row has for readers.
+    /// A row's cell as reads see it, ignoring expired tombstones.
     fn row_now(&self, key: u64) -> Option<Cell> {
         self.store.cells.get(&key).copied().filter(|cell| !self.is_purged(cell))
     }
 
-    /// Purges tombstones that have been kept for long enough.
+    /// Purges expired tombstones.
     pub(super) fn compact(&mut self, ctx: &mut Ctx<'_, Self>) {
         let old = self.store.cells.iter().filter(|(_, cell)| self.is_purged(cell));
         let old: Vec<(u64, Cell)> = old.map(|(key, cell)| (*key, *cell)).collect();

@@ -1,4 +1,4 @@
-//! Who owns which tokens, and where the copies of a row are.
+//! The token ring: token allocation, replica placement and pending ranges.
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::NodeId;
@@ -12,29 +12,29 @@ use netsplit_parts::names;
 
 const TOKEN: Purpose = Purpose::named("cassandra.token");
 
-/// Place of a row on the ring: the token of its key, with the least one at 0.
+/// A row's position on the ring: its key's token, shifted so that the lowest token is 0.
 #[must_use]
 pub fn place(key: u64) -> u64 {
     hashing::ring_position(&names::format_key(key))
 }
 
-/// What is the same for all nodes.
+/// The static cluster layout, which all nodes share.
 #[derive(Clone, Debug)]
 pub struct Plan {
-    /// Settings of the tables.
+    /// The cluster-wide settings.
     pub config: Config,
-    /// Nodes that are there from the start.
+    /// The number of initial members.
     pub members: u32,
     /// The zone of each node.
     pub zones: Vec<u16>,
-    /// The tokens of each node, as places; also of those that may join.
+    /// Each node's tokens as ring positions, including those of nodes that may join later.
     pub tokens: Vec<Vec<u64>>,
-    /// Datacentres.
+    /// The number of datacenters.
     pub datacenters: u32,
 }
 
 impl Plan {
-    /// For nodes with these zones, of which so many are there from the start.
+    /// Assigns tokens to nodes in the given zones. The first `members` nodes form the initial ring.
     #[must_use]
     pub fn new(config: Config, members: u32, zones: Vec<u16>, seed: u64) -> Self {
         let count = config.num_tokens as usize;
@@ -45,7 +45,7 @@ impl Plan {
                 (draw::keyed(key, u64::from(node) << 16 | at as u64), node)
             };
             if count == 1 && node < members {
-                // With one token each, operators work them out beforehand.
+                // With one token per node, operators space the tokens evenly by hand.
                 points.push(((u128::from(node + 1) << 64).div_ceil(u128::from(members)) as u64, node));
             } else if config.allocate_tokens && points.len() >= count {
                 allocate(&mut points, node, count);
@@ -62,14 +62,14 @@ impl Plan {
         Self { config, members, zones, tokens, datacenters }
     }
 
-    /// A node's datacentre and rack.
+    /// A node's datacenter and rack.
     #[must_use]
     pub fn location(&self, node: NodeId) -> (u16, u16) {
         let zone = self.zones.get(node.index()).copied().unwrap_or_default();
         if self.config.zones == Zones::Racks { (0, zone) } else { (zone, 0) }
     }
 
-    /// How many copies a row has.
+    /// The total number of replicas of a row.
     #[must_use]
     pub fn copies(&self) -> u32 {
         match self.config.strategy {
@@ -78,7 +78,7 @@ impl Plan {
         }
     }
 
-    /// How many replicas have to answer.
+    /// The number of responses that a consistency level requires.
     #[must_use]
     pub fn needs(&self, level: Level) -> usize {
         let needs = match level {
@@ -91,8 +91,8 @@ impl Plan {
     }
 }
 
-/// Takes tokens for a node out of the largest ranges of those that own most, so that all own the same. This is Cassandra's
-/// allocation without regard to copies.
+/// Allocates a node's tokens by splitting the largest ranges of the nodes that own the most, to even out
+/// ownership. This is Cassandra's allocation algorithm, except that it ignores replication.
 fn allocate(points: &mut Vec<(u64, u32)>, node: u32, count: usize) {
     let mut owned: Vec<u128> = vec![0; node as usize + 1];
     sort_by_key(points, |(place, _)| *place);
@@ -124,11 +124,11 @@ fn allocate(points: &mut Vec<(u64, u32)>, node: u32, count: usize) {
     }
 }
 
-/// Tokens with their owners, and who has copies.
+/// A token ring, with the owner and the replicas of each range.
 #[derive(Clone, Debug, Default)]
 pub struct Tokens {
     points: Vec<(u64, u32)>,
-    /// The replicas of the range that ends at each token: always so many, the rest [`NOBODY`].
+    /// The replicas of the range that ends at each token: `each` entries per range, padded with [`NOBODY`].
     copies: Vec<u32>,
     each: usize,
 }
@@ -136,7 +136,7 @@ pub struct Tokens {
 const NOBODY: u32 = u32::MAX;
 
 impl Tokens {
-    /// Nodes, each with the node whose tokens it has.
+    /// Builds the ring from pairs of a node and the node whose tokens it holds.
     #[must_use]
     pub fn of(plan: &Plan, owners: &[(u32, u32)]) -> Self {
         let points = owners.iter().flat_map(|(node, whose)| {
@@ -156,13 +156,13 @@ impl Tokens {
         Self { points, copies, each }
     }
 
-    /// The nodes that have copies of what is at a place, its owner first.
+    /// The replicas of a ring position, owner first.
     pub fn replicas(&self, place: u64) -> impl Iterator<Item = NodeId> + Clone + '_ {
         let at = self.points.partition_point(|(point, _)| *point < place);
         self.replicas_at(if at < self.points.len() { at } else { 0 })
     }
 
-    /// The same of the range that ends at a token.
+    /// The replicas of the range that ends at the token with this index.
     pub fn replicas_at(&self, at: usize) -> impl Iterator<Item = NodeId> + Clone + '_ {
         let first = at * self.each;
         let all = self.copies.get(first..first + self.each).unwrap_or_default();
@@ -176,23 +176,23 @@ impl Tokens {
             .map(move |at| ((self.points[(at + count - 1) % count].0, self.points[at].0), self.points[at].1))
     }
 
-    /// How many tokens there are.
+    /// The number of tokens.
     #[must_use]
     pub fn len(&self) -> usize {
         self.points.len()
     }
 
-    /// There is none.
+    /// Whether the ring has no tokens.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.points.is_empty()
     }
 }
 
-/// What is still missing of the copies of a range, as the walk along the ring goes on.
+/// The replicas that a range still needs during a clockwise walk of the ring.
 #[derive(Clone, Debug)]
 struct Wanted {
-    /// For each datacentre: how many copies, and how many of them may be in a rack that has one.
+    /// For each datacenter: its id, the replicas still needed, and how many of them may reuse a rack.
     centers: Vec<(u16, u32, u32)>,
 }
 
@@ -216,7 +216,8 @@ impl Wanted {
         Self { centers }
     }
 
-    /// The first nodes of the walk that fit: a new rack always does, another node of a known one as long as racks are too few.
+    /// Picks replicas in ring order. A node in an unused rack always qualifies, and a rack is reused only if
+    /// there are too few racks.
     fn choose(mut self, plan: &Plan, walk: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
         let simple = plan.config.strategy == Strategy::Simple;
         let (mut chosen, mut racks): (Vec<NodeId>, Vec<(u16, u16)>) = (Vec::new(), Vec::new());
@@ -241,19 +242,19 @@ impl Wanted {
     }
 }
 
-/// The ring as a node knows it: as it is, and as it will be.
+/// A node's view of the current ring, and of the rings that pending moves will produce.
 #[derive(Clone, Debug, Default)]
 pub struct Ring {
-    /// Of those who are members.
+    /// The ring of the current members.
     pub now: Tokens,
-    /// Without those who leave, where some do.
+    /// The ring without the leaving nodes, if there are any.
     pub after: Option<Tokens>,
-    /// With each one that joins.
+    /// For each joining node, the ring after its join.
     pub joins: Vec<(u32, Tokens)>,
 }
 
 impl Ring {
-    /// From what is known of all nodes.
+    /// Builds the rings from the gossiped states.
     #[must_use]
     pub fn of(plan: &Plan, states: &[(u32, State)]) -> Self {
         let owners = |leaving: bool| -> Vec<(u32, u32)> {
@@ -263,7 +264,7 @@ impl Ring {
                 Status::New | Status::Joining | Status::Left => false,
             };
             let all = states.iter().filter(|(_, state)| is(state));
-            // Who replaced a node has its tokens, whatever that one says.
+            // A replacement takes over the tokens, whatever the replaced node's state says.
             let newest = |(node, state): &&(u32, State)| {
                 let same = states.iter().filter(|(_, other)| is(other) && other.tokens == state.tokens);
                 same.map(|(other, _)| *other).max() == Some(*node)
@@ -283,7 +284,7 @@ impl Ring {
         Self { now, after: leaves.then(|| Tokens::of(plan, &stay)), joins: joins.map(with).collect() }
     }
 
-    /// Who will have copies of what is at a place, and has none yet: writes go there as well.
+    /// The pending replicas of a position: nodes that will become replicas, and already receive writes.
     #[must_use]
     pub fn pending(&self, place: u64) -> Vec<NodeId> {
         let mut pending: Vec<NodeId> = Vec::new();
@@ -301,7 +302,7 @@ impl Ring {
     }
 }
 
-/// The ranges in which the replicas of two rings differ, with those of both.
+/// The ranges whose replicas differ between two rings, with the old and the new replicas.
 pub fn changes<'a>(
     before: &'a Tokens,
     after: &'a Tokens,

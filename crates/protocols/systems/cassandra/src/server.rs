@@ -1,4 +1,4 @@
-//! A node: a replica of its ranges, and the coordinator of what clients ask of it.
+//! A Cassandra node, which is both a replica of its ranges and a coordinator of client requests.
 
 use std::sync::Arc;
 
@@ -29,142 +29,144 @@ use netsplit_parts::deadlines::Deadlines;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
-/// What a node waits for.
+/// A node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// The next round of gossip.
     Gossip,
-    /// The commit log is synced.
+    /// The periodic commit log sync.
     CommitLog,
-    /// A write may have lasted for too long.
+    /// The next write deadline.
     Writes,
-    /// A read may have.
+    /// The next read deadline.
     Reads,
-    /// A read takes longer than nearly all others.
+    /// The speculative retry of the read with this tag.
     Speculate(u64),
-    /// Time to look for hints whose nodes are up.
+    /// The periodic flush and replay of hints.
     Hints,
-    /// The next page of a node's hints may go.
+    /// The throttle allows the next page of hints for this node.
     Page(u32),
     /// The next step of a join or a leave.
     Stage,
-    /// A transaction has given way to another one, and begins anew.
+    /// The backoff of the transaction with this tag has ended.
     Again(u64),
-    /// Tombstones that are old enough are purged.
+    /// The periodic purge of expired tombstones.
     Compaction,
-    /// Whether a repair has gone on since this step.
+    /// Checks that the repair has progressed beyond this step.
     Repair(u64),
     /// The commit log's sync marker advances.
     Marker,
 }
 
-/// What a coordinator is doing for a client.
+/// A client request that this node is coordinating.
 #[derive(Clone, Debug)]
 pub struct Open {
-    /// What the client wants.
+    /// The client's request.
     pub request: Request,
     /// When it began (ns of elapsed time).
     pub began: Nanos,
-    /// Steps so far: answers to an earlier one are late.
+    /// The phase counter, which identifies late responses to earlier phases.
     pub turn: u8,
-    /// How far it is.
+    /// The state of the current phase.
     pub work: Work,
-    /// The transaction of which that is a step.
+    /// The Paxos state, if the request is a lightweight transaction.
     pub round: Option<Box<Round>>,
 }
 
-/// A write or a read.
+/// The current phase of a request.
 #[derive(Clone, Debug)]
 pub enum Work {
-    /// A write.
+    /// A write, or a transaction's commit phase.
     Write(Writing),
-    /// A read.
+    /// A read, or a transaction's read phase.
     Read(Reading),
-    /// Replicas promise or accept.
+    /// A transaction's prepare or propose phase.
     Paxos,
 }
 
 impl Open {
-    /// The number of its messages, where its own is `id`.
+    /// The tag for this phase's messages: the operation's `id`, with the phase counter in the low byte.
     pub(super) fn tag(&self, id: u64) -> u64 {
         id | u64::from(self.turn)
     }
 
-    /// The operation of which a message with this number speaks.
+    /// The operation id in a message tag.
     pub(super) fn of(tag: u64) -> u64 {
         tag & !0xff
     }
 }
 
-/// An operation that has succeeded, for observers.
+/// A successful operation, for the invariant checker.
 #[derive(Clone, Copy, Debug)]
 pub struct Done {
-    /// Its number.
+    /// The operation's id.
     pub id: u64,
-    /// Its row.
+    /// The row's key.
     pub key: u64,
-    /// What it wrote or read.
+    /// The cell that it wrote or read.
     pub cell: Option<Cell>,
-    /// It was a write.
+    /// Whether it was a write.
     pub wrote: bool,
 }
 
-/// A node.
+/// A Cassandra node.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) plan: Arc<Plan>,
     pub(super) config: Arc<Config>,
-    /// This node.
+    /// This node's id.
     pub me: NodeId,
-    /// What is on its disk, and will be.
+    /// The in-memory state, including writes that have not reached the disk.
     pub store: Store,
     pub(super) disk: Durable<(NodeId, Cassandra), Change>,
     pub(super) buffers: Buffers,
     /// Why it is out of service, if it is.
     pub(super) halted: Option<Halt>,
-    /// What it tells of itself.
+    /// The state that it gossips about itself.
     pub own: State,
-    /// What it knows of others.
+    /// Its view of the other nodes.
     pub peers: Map<u32, Peer>,
-    /// The ring, from all that, and as it was when the run began.
+    /// The ring according to gossip. `start` is the ring at the start of the run.
     pub ring: Arc<Ring>,
     pub(super) start: Arc<Ring>,
-    /// When it last judged who is up, and when it stood still (ns of elapsed time).
+    /// When the failure detector last ran (ns of elapsed time). `paused` is when it last noticed a local
+    /// pause.
     pub(super) looked: Nanos,
     pub(super) paused: Nanos,
-    /// What it coordinates.
+    /// The requests that it is coordinating, by id.
     pub open: Map<u64, Open>,
     steps: u64,
     pub(super) writes: Deadlines,
     pub(super) reads: Deadlines,
-    /// The last timestamp that it gave (µs).
+    /// The last timestamp that it assigned (µs).
     pub(super) stamped: u64,
     pub(super) pace: Pace,
     pub(super) hinted: u64,
     pub(super) pages: Map<u32, Page>,
-    /// Rows that come and go, as ranges move.
+    /// The state of streaming, bootstrap and decommission.
     pub moves: Moves,
-    /// The repair that it coordinates, and exchanges of rows in which it takes part.
+    /// The repair that it coordinates.
     pub job: Job,
     pub(super) jobs: u64,
     pub(super) syncs: Map<u64, Sync>,
-    /// Tombstones from before this are worth nothing any more, as of the latest event (µs).
+    /// Tombstones older than this timestamp have expired, as of the latest event (µs).
     pub(super) grace: u64,
-    /// Rows that it has written or read for coordinators in this life.
+    /// The number of replica reads and writes served since the last start.
     pub(super) served: u64,
-    /// The latest event was a look for hints to replay.
+    /// Whether the latest event was the periodic hint replay.
     pub(super) replays: bool,
-    /// Reads that found a difference, rows that were repaired by reads, and writes that lost where they arrived.
+    /// The number of digest mismatches. `repaired` counts read repairs, and `shadowed` writes that lost to a
+    /// newer cell.
     pub mismatches: u64,
     pub(super) repaired: u64,
     pub(super) shadowed: u64,
-    /// What the latest event began, and what it ended.
+    /// The id and key of the operation that the latest event began. `done` is the one that it completed.
     pub(super) begun: Option<(u64, u64)>,
     pub(super) done: Option<Done>,
 }
 
 impl Server {
-    /// As it is set up.
+    /// Creates a node with an empty store.
     #[must_use]
     pub fn new(plan: Arc<Plan>, config: Arc<Config>, ring: Arc<Ring>, me: NodeId) -> Self {
         Self {
@@ -204,7 +206,7 @@ impl Server {
         }
     }
 
-    /// Begins to coordinate; gives its number.
+    /// Registers a request, and returns its operation id.
     pub(super) fn begin(&mut self, request: Request, work: Work, ctx: &Ctx<'_, Self>) -> u64 {
         self.steps += 1;
         let id = (u64::from(ctx.incarnation()) << 32 | self.steps) << 8;
@@ -213,7 +215,7 @@ impl Server {
         id
     }
 
-    /// Ends it.
+    /// Forgets an operation.
     pub(super) fn close(&mut self, id: u64) {
         self.open.remove(&id);
         let open = &self.open;
@@ -227,7 +229,8 @@ impl Server {
         ctx.send(request.client, ClientMessage::Reply(reply).into());
     }
 
-    /// Sends a message, which is worth nothing once its time is over. What goes to this node itself needs no network.
+    /// Sends a message that is dropped if it times out in transit. A message to this node is handled
+    /// directly.
     pub(super) fn say(&mut self, to: NodeId, message: Cassandra, ctx: &mut Ctx<'_, Self>) {
         if self.halted.is_some() {
             return;
@@ -241,13 +244,13 @@ impl Server {
                 read::TIMEOUT
             }
             Cassandra::Row(..) | Cassandra::Lwt(..) => write::TIMEOUT,
-            // Streams have connections of their own, which live on.
+            // Streams use their own long-lived connections.
             Cassandra::Stream(..) | Cassandra::Repair(..) => return ctx.send(to, Envelope::Server(message)),
         };
         ctx.send_within(to, Envelope::Server(message), span);
     }
 
-    /// Whether it takes clients: not while it starts or joins, nor once it has left.
+    /// Whether it accepts clients. It does not while it starts or joins, or after it has left or halted.
     fn serves(&self, ctx: &Ctx<'_, Self>) -> bool {
         let member = matches!(self.own.status, Status::Normal | Status::Leaving);
         member && self.halted.is_none() && (ctx.incarnation() == 0 || ctx.elapsed() >= self.config.settle())
@@ -266,7 +269,7 @@ impl Server {
             Function::Read => self.read(request, ctx),
             Function::Write | Function::Delete => {
                 let deleted = asked.function == Function::Delete;
-                // The client's timestamp travels in the place of a session.
+                // The request's session field carries the client's timestamp.
                 let time = if request.session > 0 { request.session } else { self.stamp(ctx) };
                 let cell = Cell { time, deleted, value: if deleted { 0 } else { asked.value } };
                 self.write(request, cell, ctx);
@@ -303,7 +306,7 @@ impl Node for Server {
         self.recall(disk);
         self.own.generation = ctx.incarnation() + 1;
         self.enter(ctx);
-        // Machines start apart.
+        // Random phases keep the nodes' timers out of step.
         ctx.set_timer(draw_first(self.config.gossip(), 0, ctx), Timer::Gossip);
         ctx.set_timer(draw_first(self.config.commitlog(), 1, ctx), Timer::CommitLog);
         ctx.set_timer(draw_first(self.config.hints(), 2, ctx), Timer::Hints);
@@ -420,7 +423,7 @@ impl Node for Server {
 }
 
 impl Server {
-    /// Operations whose time is over.
+    /// Times out the operations whose deadlines have passed.
     fn late(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
         let writes = timer == Timer::Writes;
@@ -438,7 +441,7 @@ impl Server {
         self.arm(ctx);
     }
 
-    /// How far it is with a join or a leave.
+    /// The stage of its bootstrap or decommission.
     #[must_use]
     pub fn stage(&self) -> Stage {
         self.moves.stage

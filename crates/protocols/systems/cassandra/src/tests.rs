@@ -37,12 +37,12 @@ fn calm(read_share: f64) -> Workload {
     Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, keys: 1, ..Workload::default() }
 }
 
-/// Nobody asks but by hand.
+/// A workload with scripted operations only.
 fn silent() -> Workload {
     Workload { start: 3600 * SECOND, timeout: 10 * SECOND, ..calm(0.0) }
 }
 
-/// What the first client asks by hand, and of whom.
+/// A scripted operation on k0, from the first client to the node `whom`.
 fn asks(function: Function, value: u64, whom: u32, nodes: u32) -> Action {
     let args = vec![function as u64, 0, value, 0, u64::from(whom) + 1];
     Action { id: "operation".to_owned(), node: Some(NodeId(nodes + 2)), args }
@@ -61,7 +61,7 @@ fn held(sim: &Cluster<Hosted<Server>>, node: u32) -> Option<u64> {
     server(sim, node).store.cells.get(&0).and_then(Cell::seen)
 }
 
-/// How long a message takes from one node to another: all different.
+/// A one-way delay that is different for each link.
 fn trip(from: u32, to: u32) -> Nanos {
     Nanos::from(3 + (from * 7 + to * 13) % 17) * MILLISECOND + Nanos::from(from * 11 + to)
 }
@@ -87,8 +87,8 @@ fn operations_take_as_long_as_the_answers_that_their_level_needs() {
                 sim.run(19 * SECOND + SECOND / 2, u64::MAX);
                 let homes = homes(&sim);
                 let both = |node: u32| if node == 0 { 0 } else { trip(0, node) + trip(node, 0) };
-                // All replicas are told of a write, and the fastest answers count. A read asks only as many as have to answer:
-                // the coordinator itself where it is one, then the others as they come on the ring.
+                // A write goes to all replicas, and the fastest responses count. A read contacts only as many
+                // as it needs: the coordinator itself if it is a replica, then the others in ring order.
                 let mut writes: Vec<Nanos> = homes.iter().map(|node| both(*node) + disk).collect();
                 writes.sort_unstable();
                 let mut asked = homes.clone();
@@ -117,7 +117,8 @@ fn operations_take_as_long_as_the_answers_that_their_level_needs() {
     }
 }
 
-/// The share of the ring that two dead nodes leave without a quorum: its mean over all pairs, and the share of pairs that hurt nobody.
+/// Fails every pair of nodes. Returns the mean share of the ring without a quorum, and the share of pairs
+/// that cost no range its quorum.
 fn two_die(tokens: i64, allocated: bool) -> (f64, f64) {
     let params = [("num_tokens", Value::Int(tokens)), ("allocate_tokens", Value::Bool(allocated))];
     let sim = engine::monitored(cluster(&baseline().nodes(12).params(&params).workload(silent()).build()));
@@ -143,7 +144,7 @@ fn two_deaths_hurt_as_many_rows_with_one_token_as_with_256_but_not_as_often() {
             "{tokens} tokens: {:.4} of the ring without a quorum, {harmless:.4} of the pairs harmless",
             mean
         );
-        // Three pairs of a row's replicas out of 66.
+        // Of the 66 pairs, 3 consist of two replicas of a given row.
         assert!((mean - 3.0 / 66.0).abs() < 1e-9, "{mean}");
         assert!((least..=most).contains(&harmless), "{harmless}");
     }
@@ -196,7 +197,8 @@ fn a_quorum_of_each_datacentre_answers_alone() {
     assert!(done.iter().all(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))), "{done:?}");
 }
 
-/// A write to k0 that one of its replicas misses, as it is cut off from 2 s to 4 s; the nodes and that replica.
+/// Writes k0 while its last replica is partitioned away, from 2 s to 6 s. Returns the cluster and the three
+/// replicas.
 fn missed(params: &[(&str, Value)]) -> (Cluster<Hosted<Server>>, [u32; 3]) {
     let mut sim = engine::monitored(cluster(&baseline().nodes(5).params(params).workload(silent()).build()));
     let homes: [u32; 3] = homes(&sim).try_into().expect("three");
@@ -233,12 +235,12 @@ fn a_read_alone_mends_what_was_missed_before_it_answers() {
         let mut params = levels("quorum", "quorum");
         params.extend([("hinted_handoff", Value::Bool(false)), ("read_repair", Value::Choice(repair))]);
         let (mut sim, homes) = missed(&params);
-        // The replica that missed the write is the nearest to itself.
+        // Use the stale replica as the coordinator, so that it reads its own copy.
         sim.schedule_action(8 * SECOND, asks(Function::Read, 0, homes[2], 5));
         sim.run(9 * SECOND, u64::MAX);
         assert_eq!(held(&sim, homes[2]), Some(ends));
         let (_, outcome, took) = *Summary::drain(&mut sim).completed.last().expect("read");
-        // The client's way there and back, a digest, then data; the repair is its own.
+        // Three round trips: client, digest and data. The repair is local.
         assert_eq!((outcome, took), (Outcome::Ok(Some(8)), 30 * MILLISECOND), "{repair}");
     }
 }
@@ -262,7 +264,7 @@ fn what_cannot_succeed_is_refused_and_what_may_have_is_unknown() {
     assert_eq!(held(&sim, homes[0]), Some(8));
 }
 
-/// Every row is on all of its replicas, with the newest cell that there is; how many rows there are.
+/// Asserts that every replica has the newest cell of each row, and returns the number of rows.
 fn complete(sim: &Cluster<Hosted<Server>>, nodes: u32) -> usize {
     let all = || (0..nodes).map(|node| server(sim, node));
     let ring = &all().find(|node| node.own.status == Status::Normal).expect("a member").ring.now;
@@ -316,7 +318,7 @@ fn nodes_join_are_replaced_and_leave_while_clients_go_on() {
         assert_eq!(new.own.status == Status::Normal, what != "leave");
         assert_eq!(gone.own.status == Status::Left, what == "leave");
         assert_eq!(new.own.tokens, if what == "replace" { 3 } else { 6 });
-        // Who asked the dead node waits for an answer until the client gives up.
+        // Requests to the dead node wait until the client times out.
         assert!(
             seen.completed.len() > 3_500 && failed <= if what == "replace" { 200 } else { 0 },
             "{what}: {failed}"
@@ -329,9 +331,10 @@ fn nodes_join_are_replaced_and_leave_while_clients_go_on() {
     }
 }
 
-/// What became of a run under chaos: which invariants broke, acknowledged writes that are nowhere, answers, and copies that differ.
+/// Runs under random faults. Returns the violated invariants, and the numbers of lost writes, successful
+/// operations and diverged replicas.
 fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (Vec<&'static str>, usize, usize, usize) {
-    // Transactions that meet hold each other up.
+    // Concurrent transactions on one row contend, so use a lighter load.
     let lwt = params.iter().any(|(id, _)| *id == "lwt");
     let (rate, keys) = if lwt { (40.0, 16) } else { (120.0, 2) };
     let workload =
@@ -533,7 +536,7 @@ fn a_repair_alone_mends_what_was_missed() {
     assert_eq!(held(&sim, homes[2]), Some(8));
     let job = &server(&sim, homes[1]).job;
     println!("{} parts differed; {:?}", job.differed, job.branch);
-    // The one that missed the write differs from both others.
+    // The stale replica differs from both of the others.
     assert_eq!(job.differed, 2);
     let leaf = job.branch.iter().max_by_key(|branch| branch.depth).expect("a branch");
     assert!(leaf.depth == 3 && job.branch[0].value == "differs", "{:?}", job.branch);

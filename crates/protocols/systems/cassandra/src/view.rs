@@ -1,4 +1,4 @@
-//! What a node shows of itself, and the ring and its copies as nobody alone knows them.
+//! Views of a single node, and of the ring and its replicas as a whole.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::small::{self, Map};
@@ -20,35 +20,35 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// What is measured of all nodes.
+    /// Cluster-wide metrics.
     pub struct Measured {
-        /// Share of the ring of which fewer than a quorum of the copies are up (%).
+        /// The share of the ring with fewer than a quorum of live replicas (%).
         no_quorum: gauge(),
-        /// Copies that lack the newest of their row.
+        /// Replicas that lack the newest cell of their row.
         behind: gauge(),
-        /// Hints that wait.
+        /// Stored hints.
         hints: gauge(),
-        /// Copies that reads have repaired.
+        /// Replicas updated by read repair.
         repaired: total(),
         /// Writes that arrived after one with a higher timestamp.
         shadowed: gauge(),
-        /// Tombstones that are kept.
+        /// Stored tombstones.
         tombstones: gauge(),
     }
 }
 
-/// Rows that the card has room for.
+/// The number of rows that fit on a node's card.
 const ROWS: usize = 12;
 
-/// What a deleted row is to the judges: `Call::NOTHING`.
+/// The value that the checkers use for a deleted row: `Call::NOTHING`.
 const NOTHING: u64 = u64::MAX;
 
-/// Equal values have the same colour wherever they are.
+/// A cell's color, which is the same for equal values on all nodes.
 fn hue(cell: &Cell) -> u32 {
     cell.seen().map_or(0, |value| (value % 89) as u32 + 1)
 }
 
-/// A row with a timestamp, as people write it.
+/// Formats a cell with its timestamp.
 fn dated(cell: &Cell) -> String {
     let time = format!("{}.{:06}", cell.time / 1_000_000, cell.time % 1_000_000);
     if cell.seen().is_some() {
@@ -78,7 +78,7 @@ fn under_way(open: &Open) -> (String, String, u32) {
     }
 }
 
-/// What a node shows.
+/// Builds a node's view.
 pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-cassandra");
     view.hue = me.me.0 + 1;
@@ -147,7 +147,7 @@ pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     view
 }
 
-/// The ring as a node sees it that is up and a member.
+/// The ring as the first live member sees it.
 fn ring<'a>(nodes: &'a [(usize, &'a Server)], up: &[bool]) -> Option<&'a Ring> {
     let member = |node: &Server| matches!(node.own.status, Status::Normal | Status::Leaving);
     let of = nodes.iter().find(|(at, node)| up[*at] && member(node)).or(nodes.first());
@@ -169,7 +169,7 @@ fn arcs(ring: &Ring) -> Vec<RingArc> {
     shown.spans().map(arc).collect()
 }
 
-/// The share of the ring of which fewer than a quorum of the copies are up.
+/// The share of the ring with fewer than `needs` live replicas.
 pub(super) fn no_quorum(ring: &Ring, needs: usize, up: &[bool]) -> f64 {
     let is_up = |node: &NodeId| up.get(node.index()).copied().unwrap_or(false);
     let spans = ring.now.spans().enumerate();
@@ -177,7 +177,7 @@ pub(super) fn no_quorum(ring: &Ring, needs: usize, up: &[bool]) -> f64 {
     lacks.fold(0.0, |sum, (_, (span, _))| sum + share_of(&span))
 }
 
-/// Who has how much, and what of the ring has another owner than at the start.
+/// Each node's load, and the share of the ring that has changed owner since the start.
 fn split(nodes: &[(usize, &Server)], ring: &Ring) -> Partitioning {
     let there = nodes.iter().filter(|(_, node)| !matches!(node.own.status, Status::New | Status::Left));
     let share = |(at, node): &(usize, &Server)| ServerShare {
@@ -217,7 +217,7 @@ fn split(nodes: &[(usize, &Server)], ring: &Ring) -> Partitioning {
     Partitioning { shares: there.map(share).collect(), moved, ..Partitioning::default() }
 }
 
-/// What a range is of the whole ring.
+/// A range's size as a fraction of the ring.
 fn share_of((from, to): &RingRange) -> f64 {
     match to.wrapping_sub(*from) {
         0 => 1.0,
@@ -274,8 +274,8 @@ impl Overview for Server {
         }
     }
 
-    /// Timestamps are the order of versions. Each row has its own replicas: what the first ones have is one replica of
-    /// everything, what the second ones have another.
+    /// Orders versions by timestamp. Each row has its own replicas, so the checker's replica i consists of
+    /// the i-th replica of every row.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let Some(ring) = ring(nodes, up) else { return StoredData::default() };
         let mut told: Vec<(u64, Cell)> =

@@ -1,4 +1,4 @@
-//! What quorums promise, checked by an observer who sees every node.
+//! Checks Cassandra's invariants with a global view of all nodes.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
@@ -12,28 +12,32 @@ use super::write::value;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
 
-/// The newest that was acknowledged, and the newest that was read.
+/// A row's newest acknowledged write, and the newest cell that a read has returned.
 type Known = [Option<Cell>; 2];
 
-/// Watches what coordinators begin and end.
+/// Tracks the operations that coordinators begin and complete.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// Of each row.
+    /// The newest cells, by key.
     known: Map<u64, Known>,
-    /// The same as it was when an operation began, by its coordinator and its number.
+    /// A snapshot of `known` at the start of each operation, by coordinator and operation id.
     before: Map<(u32, u64), Known>,
     told: [bool; 4],
 }
 
-/// What each part of [`Known`] stands for: an invariant, and the sentence for its breach.
+/// The invariant and the violation message for each element of [`Known`].
 const NAMES: [(&str, &str); 2] =
     [("reads_meet_writes", "cassandra-breach-missed"), ("reads_go_on", "cassandra-breach-back")];
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
-    /// `hints_go`: whoever looks for hints of nodes that are up sends them. `transactions_rise`: where all is done by transactions,
-    /// each is newer than all that had ended when it began. `reads_meet_writes`: a read returns nothing older than a write that
-    /// was acknowledged before it began. `reads_go_on`: nor anything older than a read before it has returned. Older is what has
-    /// the lower timestamp, whatever clocks say.
+    /// Checks four invariants. "Older" means a lower timestamp, regardless of real time.
+    ///
+    /// - `hints_go`: hint replay sends hints to every target that is up.
+    /// - `transactions_rise`: if all operations are transactions, each is newer than all that completed
+    ///   before it began.
+    /// - `reads_meet_writes`: a read returns nothing older than a write that was acknowledged before it
+    ///   began.
+    /// - `reads_go_on`: a read returns nothing older than an earlier read did.
     fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let server = nodes.get(who.index())?.server()?;
         if server.replays && !self.told[2] {
@@ -50,7 +54,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
             let known = self.known.get(&key).copied().unwrap_or_default();
             self.before.insert((who.0, id), known);
             if self.before.len() > 1_024 {
-                // Of those that never ended.
+                // Drop the snapshots of operations that never completed.
                 self.before.retain(|(node, id), _| *node != who.0 || server.open.contains_key(id));
             }
         }
@@ -68,7 +72,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
                 Violation::new("transactions_rise", &[who.index()], text)
             });
         }
-        // Nothing is as good as a tombstone, which is worth nothing itself once it has been kept for long enough.
+        // A missing row is equivalent to a tombstone, and an expired tombstone no longer constrains reads.
         let over = |known: Cell| known.deleted && (done.cell.is_none() || known.time < server.grace);
         let older = |known: Cell| done.cell < Some(known) && !over(known);
         for (at, (invariant, id)) in NAMES.into_iter().enumerate() {

@@ -1,4 +1,5 @@
-//! Writes, as their coordinator sees them: they go to all replicas, and the level only counts answers.
+//! The coordinator's write path. A write goes to all replicas, and the consistency level only sets how many
+//! must acknowledge it.
 
 use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, NodeId};
@@ -18,30 +19,30 @@ use netsplit_parts::names;
 /// `write_request_timeout`.
 pub(super) const TIMEOUT: Nanos = 2 * SECOND;
 
-/// What follows once a write has enough answers.
+/// The next step once a write has enough acknowledgments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Then {
-    /// The client hears this.
+    /// Return this result to the client.
     Answer(Option<u64>),
-    /// It finished what another transaction had begun, and its own begins anew.
+    /// Restart the transaction, because this commit completed an earlier, unfinished proposal.
     Prepare,
 }
 
-/// A write, until all replicas have answered or it has lasted for too long.
+/// A write in progress, which is tracked until all replicas respond or it times out.
 #[derive(Clone, Debug)]
 pub struct Writing {
-    /// What is written.
+    /// The cell being written.
     pub cell: Cell,
-    /// How many answers make it done.
+    /// The number of acknowledgments required.
     pub needs: usize,
-    /// How many there are.
+    /// The number of acknowledgments so far.
     pub acks: usize,
     /// Replicas that have not answered.
     pub silent: Vec<NodeId>,
-    /// Only answers from the coordinator's own datacentre count.
+    /// Whether only acknowledgments from the coordinator's datacenter count.
     local: bool,
     then: Then,
-    /// The client has its answer.
+    /// Whether the client has been answered.
     pub answered: bool,
 }
 
@@ -52,13 +53,14 @@ impl Writing {
 }
 
 impl Server {
-    /// A timestamp: the clock's, in whole milliseconds as in `ClientState`, and never one that this node gave before (µs).
+    /// Returns a strictly increasing timestamp (µs), based on the clock's whole milliseconds as in
+    /// `ClientState`.
     pub(super) fn stamp(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
         self.stamped = (ctx.clock() / MILLISECOND * 1_000).max(self.stamped + 1);
         self.stamped
     }
 
-    /// A client writes or deletes a row.
+    /// Starts a write or a delete for a client.
     pub(super) fn write(&mut self, request: Request, cell: Cell, ctx: &mut Ctx<'_, Self>) {
         let (key, level) = (request.operation.key, self.config.write);
         let at = place(key);
@@ -66,7 +68,8 @@ impl Server {
         let all: Vec<NodeId> = self.ring.now.replicas(at).chain(pending.iter().copied()).collect();
         let (home, local) = (self.plan.location(self.me).0, level == Level::LocalQuorum);
         let counts = |node: &&NodeId| !local || self.plan.location(**node).0 == home;
-        // Who is still to become a replica has to answer on top, so that quorums meet whatever becomes of it.
+        // Each pending replica adds a required acknowledgment, so that quorums overlap whether or not the
+        // move completes.
         let more = if level == Level::Any { 0 } else { pending.iter().filter(counts).count() };
         let needs = self.plan.needs(level) + more;
         let (live, away): (Vec<NodeId>, Vec<NodeId>) = all.into_iter().partition(|node| self.is_up(*node));
@@ -87,7 +90,8 @@ impl Server {
         self.arm(ctx);
     }
 
-    /// Sends a write to replicas: to each in this datacentre, and to one in each other, which passes it on. The own copy is last.
+    /// Sends a write to each local replica, and to one replica per remote datacenter, which forwards it. This
+    /// node's own copy is written last.
     fn spread(&mut self, id: u64, key: u64, cell: Cell, live: &[NodeId], ctx: &mut Ctx<'_, Self>) {
         let (me, home) = (self.me, self.plan.location(self.me).0);
         let mutation = |forward: Vec<NodeId>| {
@@ -111,7 +115,7 @@ impl Server {
         }
     }
 
-    /// A replica has a write; or, without one, a hint counts in its place.
+    /// Counts a replica's acknowledgment, or a stored hint if `from` is `None`.
     pub(super) fn count(&mut self, tag: u64, from: Option<NodeId>, ctx: &mut Ctx<'_, Self>) {
         let id = Open::of(tag);
         let home = self.plan.location(self.me).0;
@@ -136,7 +140,8 @@ impl Server {
         }
     }
 
-    /// A write has waited for too long: who is silent gets a hint, and the client hears that nobody knows.
+    /// Handles a write timeout: stores hints for the silent replicas, and reports an unknown outcome if the
+    /// level was not met.
     pub(super) fn write_timeout(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(open) = self.open.get(&id) else { return };
         let request = open.request;
@@ -165,7 +170,7 @@ impl Server {
         self.reply(&request, Answer::Unsure(Cause::Timeout), ctx);
     }
 
-    /// Refuses beforehand what cannot succeed.
+    /// Rejects a request up front because too few replicas are up.
     pub(super) fn unavailable(
         &mut self,
         request: &Request,
@@ -181,7 +186,8 @@ impl Server {
         self.reply(request, Answer::Refused(Cause::Unavailable), ctx);
     }
 
-    /// Keeps a hint for a node that has missed a write, unless that is pointless or it has been away for too long.
+    /// Stores a hint for a replica that missed a write, unless hints are disabled, the node has left, or the
+    /// hint window has passed.
     pub(super) fn hint(&mut self, node: NodeId, key: u64, cell: Cell, ctx: &mut Ctx<'_, Self>) -> bool {
         let now = ctx.clock();
         let Some(peer) = self.peers.get(&node.0) else { return false };
@@ -202,7 +208,7 @@ impl Server {
         true
     }
 
-    /// Sees to it that a timer is set for the next operation that may last too long.
+    /// Ensures that timers are set for the next write and read deadlines.
     pub(super) fn arm(&mut self, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
         if let Some(delay) = self.writes.arm(now) {
@@ -214,7 +220,7 @@ impl Server {
     }
 }
 
-/// What a row has, in a word.
+/// Formats a cell's value, or "deleted" for a tombstone.
 pub(super) fn value(cell: &Cell) -> String {
     cell.seen().map_or_else(|| "deleted".to_owned(), names::format_value)
 }

@@ -6,7 +6,7 @@ use netsplit_sim::time::SECOND;
 use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
 
-/// The sentence about the last operation that was given by hand.
+/// The log entry for the result of the last scripted operation.
 fn last_answer(x: &Experiment) -> String {
     x.event_log().page(Some("answer"), 100, 0).rows.pop().expect("an answer").sentence
 }
