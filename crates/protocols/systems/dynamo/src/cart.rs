@@ -1,6 +1,7 @@
-//! A client's part: the shopping cart of the paper. To add an item or to delete one it gets the cart, merges what versions there are,
-//! and puts the result with the context of the get. An item that any version has stays: so none that was added is forgotten, and
-//! one that was deleted may come back.
+//! The client library: the paper's shopping cart service.
+//!
+//! To add or delete an item, it gets the cart, merges the siblings, and puts the result with the get's
+//! context. The merge is a union, so an added item is never lost, but a deleted one may come back.
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Cause, Function};
@@ -17,25 +18,25 @@ use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 
 const BALANCER: Purpose = Purpose::named("dynamo.balancer");
 
-/// What a client's part does for its client.
+/// A cart operation in progress: a get, usually followed by a put.
 #[derive(Clone, Debug)]
 pub struct Errand {
     request: Request,
-    /// Which node the client named, if it did.
+    /// The node that the client chose, if any.
     named: Option<NodeId>,
-    /// What it waits for, and from whom.
+    /// The outstanding request. `to` is the node that it went to.
     ask: Ask,
     to: Option<NodeId>,
-    /// The item that is to be removed was there.
+    /// Whether the item to remove was in the cart.
     there: bool,
-    /// Counts its steps, for timers.
+    /// A step counter, which identifies stale timers.
     step: u32,
     /// When the client gives up (ns of elapsed time).
     until: Nanos,
 }
 
 impl Server {
-    /// The client wants something.
+    /// Starts a cart operation.
     pub(super) fn errand(&mut self, request: Request, named: Option<NodeId>, ctx: &mut Ctx<'_, Self>) {
         let (now, asked) = (ctx.elapsed(), request.operation);
         self.errands.retain(|_, errand| errand.until > now);
@@ -49,7 +50,7 @@ impl Server {
         self.go(id, ctx);
     }
 
-    /// Takes the next step of an errand, or the same once more with another node.
+    /// Sends the operation's next request, or retries the current one with another node.
     fn go(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(errand) = self.errands.get_mut(&id) else { return };
         errand.step += 1;
@@ -67,7 +68,8 @@ impl Server {
         ctx.set_timer(self.config.patience.saturating_mul(3), Timer::Silent(id, step));
     }
 
-    /// The node that a load balancer chooses among those that answer: always the same for a client, or any.
+    /// The load balancer's choice among the healthy nodes: fixed per client with affinity, and random
+    /// otherwise.
     fn balanced(&self, id: u64, step: u32, ctx: &Ctx<'_, Self>) -> Option<NodeId> {
         let members = &self.ring.members;
         let count = members.len().max(1) as u32;
@@ -80,7 +82,7 @@ impl Server {
         well.or_else(|| from(step)).map(NodeId)
     }
 
-    /// The node that an errand went to has been silent for too long.
+    /// Handles a request timeout by marking the node as failed and retrying.
     pub(super) fn unanswered(&mut self, id: u64, step: u32, ctx: &mut Ctx<'_, Self>) {
         let same = self.errands.get(&id).filter(|errand| errand.step == step && errand.until > ctx.elapsed());
         let Some(to) = same.and_then(|errand| errand.to) else { return };
@@ -88,7 +90,7 @@ impl Server {
         self.go(id, ctx);
     }
 
-    /// The connection to a node broke.
+    /// Retries the operations that were waiting on a broken connection.
     pub(super) fn deserted(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
         let waits = self.errands.iter().filter(|(_, errand)| errand.to == Some(peer));
         let waits: Vec<u64> = waits.map(|(id, _)| *id).collect();
@@ -97,7 +99,7 @@ impl Server {
         }
     }
 
-    /// Whoever asked this node for what another one coordinates.
+    /// Closes a forwarded request, and returns its original sender and tag.
     fn relayed(&mut self, tag: u64) -> Option<(NodeId, u64)> {
         let open = self.open.get(&tag).filter(|open| matches!(open.work, Work::Elsewhere { .. }))?;
         let asker = open.asker;
@@ -105,14 +107,14 @@ impl Server {
         Some(asker)
     }
 
-    /// A get is answered.
+    /// Handles the response to a get.
     pub(super) fn got(&mut self, tag: u64, found: Option<Found>, ctx: &mut Ctx<'_, Self>) {
         if let Some((node, tag)) = self.relayed(tag) {
             return self.say(node, Dynamo::Got(tag, found), ctx);
         }
         let Some(errand) = self.errands.get(&tag).filter(|errand| errand.ask == Ask::Get) else { return };
         let (request, asked) = (errand.request, errand.request.operation);
-        // An item is added to a cart that cannot be read, all the same. What is there will be merged later.
+        // An add succeeds even if the cart cannot be read. The versions are merged later.
         if found.is_none() && asked.function != Function::Add {
             return self.end(tag, Answer::Refused(Cause::Unavailable), ctx);
         }
@@ -145,7 +147,7 @@ impl Server {
                 return;
             }
         }
-        // What was merged is written back, also by somebody who only wanted to look.
+        // Write the merged cart back, even for a read-only operation.
         if let Some(errand) = self.errands.get_mut(&tag) {
             errand.there = there;
             errand.ask = Ask::Put { context, fastest, items: cart.into() };
@@ -153,7 +155,7 @@ impl Server {
         self.go(tag, ctx);
     }
 
-    /// A put is answered.
+    /// Handles the response to a put.
     pub(super) fn stored(&mut self, tag: u64, fate: Fate, ctx: &mut Ctx<'_, Self>) {
         if let Some((node, tag)) = self.relayed(tag) {
             return self.say(node, Dynamo::Stored(tag, fate), ctx);

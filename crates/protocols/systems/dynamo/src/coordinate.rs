@@ -1,4 +1,5 @@
-//! Gets and puts at their coordinator (the paper's sections 4.5, 4.6 and 5), and requests that a node sends on to one.
+//! Coordination of gets and puts (sections 4.5, 4.6 and 5 of the paper), request forwarding, and hinted
+//! handoff.
 
 use std::sync::Arc;
 
@@ -15,65 +16,65 @@ use super::view::about;
 /// One of the first N healthy nodes of a preference list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Holder {
-    /// It.
+    /// The node's id.
     pub node: NodeId,
-    /// In whose place it stands, if that is not its own.
+    /// The failed replica that it stands in for, if any.
     pub home: Option<u32>,
 }
 
-/// Something under way.
+/// A request in progress.
 #[derive(Clone, Debug)]
 pub struct Open {
-    /// Who is to hear of it, and under which number.
+    /// The node to respond to, and its tag for the request.
     pub asker: (NodeId, u64),
-    /// The object.
+    /// The object's key.
     pub key: u64,
-    /// How often somebody was silent for too long.
+    /// The number of timeouts so far.
     rounds: u32,
-    /// What.
+    /// The state of the request.
     pub work: Work,
 }
 
-/// What is under way.
+/// The state of a request, by kind.
 #[derive(Clone, Debug)]
 pub enum Work {
     /// A get.
     Get {
-        /// Who has not answered.
+        /// The replicas that have not responded.
         waiting: Vec<NodeId>,
-        /// Who has, in that order.
+        /// The responses, in order of arrival.
         heard: Vec<(NodeId, Versions)>,
-        /// R.
+        /// The read quorum R.
         needs: usize,
-        /// The client has its answer.
+        /// Whether the client has been answered.
         answered: bool,
     },
     /// A put.
     Put {
         /// The new version.
         version: Version,
-        /// What is sent: the new version, and others that it does not know.
+        /// The versions to send: the new one and its siblings.
         versions: Versions,
-        /// Who is to have it, and has not said so.
+        /// The replicas that have not acknowledged.
         waiting: Vec<Holder>,
-        /// Who has it.
+        /// The replicas that have acknowledged.
         had: Vec<Holder>,
-        /// W.
+        /// The write quorum W.
         needs: usize,
-        /// The client has its answer.
+        /// Whether the client has been answered.
         answered: bool,
     },
-    /// Another node coordinates it.
+    /// A request that was forwarded to another coordinator.
     Elsewhere {
-        /// What is asked.
+        /// The request.
         ask: Ask,
-        /// Whom.
+        /// The coordinator.
         to: NodeId,
     },
 }
 
 impl Server {
-    /// Who has an object now: the first N healthy nodes of its preference list.
+    /// An object's current replicas: the first N healthy nodes of its preference list.
     #[must_use]
     pub fn holders(&self, key: u64) -> Vec<Holder> {
         let partition = self.partition(key);
@@ -95,7 +96,7 @@ impl Server {
         id
     }
 
-    /// Gives an operation time until its next round.
+    /// Sets an operation's next deadline.
     fn wait(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(open) = self.open.get(&id) else { return };
         let now = ctx.elapsed();
@@ -109,7 +110,7 @@ impl Server {
         }
     }
 
-    /// A request arrives: this node coordinates it, or sends it on to one that does.
+    /// Coordinates a request, or forwards it to a suitable coordinator.
     pub(super) fn ask(
         &mut self,
         asker: (NodeId, u64),
@@ -125,7 +126,7 @@ impl Server {
         let coordinator = match &ask {
             _ if sent_on => Some(self.me),
             Ask::Get if self.guest.is_some() => Some(self.me),
-            // A physical timestamp can be given by anybody.
+            // Any node can assign a physical timestamp.
             Ask::Put { .. } if !clocks => Some(self.me),
             Ask::Put { fastest, .. } if self.config.writer == Writer::Fastest => {
                 fastest.filter(|node| is_there(*node)).or(here)
@@ -171,7 +172,7 @@ impl Server {
         self.say(to, message, ctx);
     }
 
-    /// Too few nodes are there.
+    /// Rejects a request because too few nodes are available.
     fn refuse(&mut self, (node, tag): (NodeId, u64), ask: &Ask, ctx: &mut Ctx<'_, Self>) {
         let answer = match ask {
             Ask::Get => Dynamo::Got(tag, None),
@@ -201,7 +202,7 @@ impl Server {
         }
     }
 
-    /// A replica has said what it has.
+    /// Handles a replica's response to a read.
     pub(super) fn heard(&mut self, from: NodeId, id: u64, versions: Versions, ctx: &mut Ctx<'_, Self>) {
         let Some(Open { asker, key, work, .. }) = self.open.get_mut(&id) else { return };
         let Work::Get { waiting, heard, needs, answered } = work else { return };
@@ -234,13 +235,13 @@ impl Server {
         }
     }
 
-    /// What is left of all answers.
+    /// Merges the responses, dropping superseded versions.
     fn reconciled(&self, heard: &[(NodeId, Versions)]) -> Versions {
         let how = self.plan.config.versioning;
         heard.iter().fold(Versions::default(), |all, (_, versions)| merged(&all, versions, how))
     }
 
-    /// Nobody else is going to answer: those that answered with something stale get the rest. This is read repair.
+    /// Ends a get once no more responses are expected, and sends read repairs to the stale replicas.
     fn end_get(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(Open { key, work: Work::Get { heard, .. }, .. }) = self.open.remove(&id) else { return };
         if !self.config.read_repair {
@@ -258,8 +259,10 @@ impl Server {
         }
     }
 
-    /// The pair that this node gives its next version of an object. Its counters have no gap that somebody could not see: where
-    /// neither the context nor what is here knows of the last one, it goes on under another name.
+    /// Assigns the (node, counter) pair for this node's next version of an object.
+    ///
+    /// A counter implies all lower ones. So with dotted version vectors, if neither the context nor the local
+    /// versions include the previous pair, the node starts over under a new name.
     fn pair(&mut self, key: u64, known: &Versions, context: &[Pair], ctx: &mut Ctx<'_, Self>) -> Pair {
         let durable = self.config.storage == Storage::Durable;
         let least = if durable { self.store.born.unwrap_or(0) } else { ctx.incarnation() } << 12;
@@ -292,7 +295,7 @@ impl Server {
         let Ask::Put { context, items, .. } = &put else { return };
         let how = self.plan.config.versioning;
         if how != Versioning::Timestamps && !holders.iter().any(|holder| holder.node == self.me) {
-            // Whoever sent it on takes another node for failed than this one does.
+            // The forwarding node disagrees with this one about which nodes have failed.
             let last = holders.pop();
             let home = last.map(|last| last.home.unwrap_or(last.node.0));
             holders.insert(0, Holder { node: self.me, home });
@@ -333,7 +336,7 @@ impl Server {
         }
     }
 
-    /// The coordinator has the new version: it sends it to the others.
+    /// Sends a new version to the other replicas, after the coordinator has stored it.
     pub(super) fn spread(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let me = self.me;
         let Some(Open { work: Work::Put { waiting, had, .. }, .. }) = self.open.get_mut(&id) else { return };
@@ -355,7 +358,7 @@ impl Server {
         }
     }
 
-    /// A replica has a put.
+    /// Handles a replica's acknowledgment of a write.
     pub(super) fn written(&mut self, from: NodeId, id: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(Open { work: Work::Put { waiting, had, .. }, .. }) = self.open.get_mut(&id) else { return };
         let Some(at) = waiting.iter().position(|holder| holder.node == from) else { return };
@@ -363,7 +366,7 @@ impl Server {
         self.count(id, ctx);
     }
 
-    /// The client hears of it once W nodes have it.
+    /// Acknowledges the put once W nodes have it.
     fn count(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(Open { asker, key, work, .. }) = self.open.get_mut(&id) else { return };
         let Work::Put { version, waiting, had, needs, answered, .. } = work else { return };
@@ -386,7 +389,7 @@ impl Server {
         self.late.trim(|id, rounds| open.get(&id).is_some_and(|open| open.rounds == rounds));
     }
 
-    /// Some have been silent for too long.
+    /// Handles expired deadlines: marks the silent nodes as failed, and continues without them.
     pub(super) fn overdue(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.late.timer_fired();
         let now = ctx.elapsed();
@@ -397,7 +400,7 @@ impl Server {
             let Some(open) = self.open.get_mut(&id) else { continue };
             open.rounds += 1;
             let silent: Vec<NodeId> = match &open.work {
-                // Its coordinator may be waiting for others itself.
+                // Allow a second period, because the coordinator may itself be waiting for replicas.
                 Work::Elsewhere { .. } if open.rounds < 2 => {
                     self.wait(id, ctx);
                     continue;
@@ -414,7 +417,7 @@ impl Server {
         self.arm(now, ctx);
     }
 
-    /// The connection to a node broke: whatever waits for it goes on without it.
+    /// Handles a broken connection: operations that wait for the peer continue without it.
     pub(super) fn lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
         self.suspect(peer, ctx);
         let waits = |open: &Open| match &open.work {
@@ -429,7 +432,7 @@ impl Server {
         self.deserted(peer, ctx);
     }
 
-    /// Goes on without these: the next healthy nodes of the list take their places.
+    /// Replaces the silent nodes in an operation with the next healthy nodes of the preference list.
     fn without(&mut self, id: u64, silent: &[NodeId], ctx: &mut Ctx<'_, Self>) {
         let Some(key) = self.open.get(&id).map(|open| open.key) else { return };
         let (holders, me) = (self.holders(key), self.me);
@@ -466,7 +469,7 @@ impl Server {
                 let others: Vec<Holder> = holders.into_iter().filter(|holder| !asked(holder)).collect();
                 waiting.extend(&others);
                 if waiting.iter().any(|holder| holder.node == me) {
-                    // It is still being written here, and goes to nobody before that is done.
+                    // The local write must finish before the version is sent anywhere.
                     return;
                 }
                 let (over, answered) = (waiting.is_empty(), *answered);
@@ -482,7 +485,7 @@ impl Server {
         }
     }
 
-    /// Somebody is up again: it gets the hinted replicas that are for it.
+    /// Sends the hinted replicas that are stored for a node.
     pub(super) fn hand_over(&mut self, node: u32, ctx: &mut Ctx<'_, Self>) {
         let own = self.store.hints.iter().filter(|((home, _), _)| *home == node);
         let all: Vec<(u64, Versions)> =
@@ -496,7 +499,7 @@ impl Server {
                 .with("count", all.len() as u64)
         });
         for (key, versions) in all {
-            // Who has left the ring does not want them any more: the first node of the list does.
+            // If the target has left the ring, use the first healthy node of the preference list.
             let heir = self.ring.list(self.partition(key)).iter().find(|node| self.is_well(**node));
             let to = if self.ring.members.contains(&node) { Some(node) } else { heir.copied() };
             let Some(to) = to else { continue };
@@ -514,7 +517,7 @@ impl Server {
         }
     }
 
-    /// A hinted replica has arrived: it can be deleted, unless there is more to it by now.
+    /// Deletes a hinted replica once its handoff is acknowledged, unless it has changed since.
     pub(super) fn taken(&mut self, from: NodeId, key: u64, digest: u64, ctx: &mut Ctx<'_, Self>) {
         let same = |((_, hinted), versions): &(&(u32, u64), &Versions)| {
             *hinted == key && version::digest_of(versions) == digest

@@ -12,7 +12,7 @@
 //! - **Hinted handoff** (4.6 and 4.8.3): a node marks a silent peer as failed, for itself alone. The next healthy node of the list
 //!   stores the replica separately, with a hint that names its owner. A failed peer is probed every second. Once it is back, the hinted
 //!   replica is handed over, and deleted after it has arrived.
-//! - **Anti-entropy** (4.7): a node sends another one the Merkle roots of all partitions that they share. Where hashes differ, they
+//! - **Anti-entropy** (4.7): a node sends another one the Merkle roots of all partitions that they share. If hashes differ, they
 //!   descend level by level and exchange the objects that differ.
 //! - **Membership** (4.8, 4.9 and 6.2): an operator adds or removes a node. The change is stored with its time, and spreads by gossip.
 //!   There are Q partitions of equal size, and all nodes have equally many tokens. A node that loses a partition offers it to the new
@@ -57,10 +57,10 @@ use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Uses,
 };
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&DYNAMO];
 
-/// Dynamo.
+/// The declaration of Dynamo: its parameters, messages and promises.
 pub static DYNAMO: Algorithm = Algorithm {
     id: "dynamo",
     semantics: 2,
@@ -91,7 +91,7 @@ pub static DYNAMO: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
-/// The cluster itself, for tests that look into nodes.
+/// Builds the cluster with its concrete type, so that tests can inspect nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let name = |node: u32| format!("n{}", node + 1);
@@ -113,7 +113,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let targets = (0..setup.nodes).map(NodeId).collect();
     let mut clients =
         ClientConfig::new(setup.workload.clone(), targets, Route::Own).with_objects(DYNAMO.operations);
-    // A node that was named by hand lets the client's own part go on.
+    // A node that receives a scripted request passes it back to the client library.
     (clients.tells_patience, clients.relayed) = (true, true);
     library_cluster(setup, nodes.collect(), clients, 1, || {
         Server::new(Arc::clone(&plan), Arc::clone(&config), Arc::clone(&ring), NodeId(0), Some(0))

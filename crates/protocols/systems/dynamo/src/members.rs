@@ -1,5 +1,5 @@
-//! Who is a member (the paper's sections 4.8 and 4.9): operators have nodes join and leave, gossip tells the others, and partitions
-//! move to those that are to have them.
+//! Membership (sections 4.8 and 4.9 of the paper). An operator adds or removes a node, gossip spreads the
+//! change, and partitions move to their new replicas.
 
 use std::sync::Arc;
 
@@ -20,26 +20,26 @@ use super::version::{Versions, digest_of};
 const PARTNER: Purpose = Purpose::named("dynamo.gossip");
 const FIRST: Purpose = Purpose::named("dynamo.first");
 
-/// The first nodes are seeds: all others know them.
+/// The number of seeds: the first nodes, which every node knows.
 const SEEDS: u32 = 2;
 /// How often nodes gossip.
 const GOSSIP: Nanos = SECOND;
-/// How often a client asks a node who is a member.
+/// How often a client polls a node for the membership.
 const POLL: Nanos = 10 * SECOND;
-/// For so long nobody else is asked for a partition that is on its way.
+/// How long a node ignores other offers of a partition that it has requested.
 const EXPECTS: Nanos = 5 * SECOND;
 
-/// Partitions on their way.
+/// The state of partition transfers.
 #[derive(Clone, Debug, Default)]
 pub struct Moves {
-    /// By partition and node: the digest of what that one has of what this node is to give up.
+    /// By partition and new replica: the digest of the offer that this replica is known to have in full.
     there: Map<(u32, u32), u64>,
     /// From whom this node expects a partition, and until when.
     expects: Map<u32, (u32, Nanos)>,
 }
 
 impl Moves {
-    /// A node has all that was offered under this digest.
+    /// Records that a node has everything in the offer with this digest.
     pub(super) fn has(&mut self, partition: u32, node: u32, of: u64) {
         self.there.insert((partition, node), of);
     }
@@ -50,7 +50,7 @@ impl Moves {
 }
 
 impl Server {
-    /// A life begins.
+    /// Starts the background timers, and joins the ring on first startup.
     pub(super) fn enter(&mut self, ctx: &mut Ctx<'_, Self>) {
         let first = |period: Nanos, what: u64, ctx: &Ctx<'_, Self>| ctx.draw(FIRST, what) % period.max(1);
         if self.guest.is_some() {
@@ -59,7 +59,7 @@ impl Server {
         }
         if self.store.born.is_none() {
             self.change(Change::Born(ctx.incarnation()), ctx);
-            // An operator starts a new node, and has it join.
+            // Model the operator's command that adds a new node to the ring.
             self.issue(true, ctx);
             self.confirm(Then::Rest, false, ctx);
         }
@@ -73,20 +73,21 @@ impl Server {
         }
     }
 
-    /// An operator has this node join or leave; false where it does so already.
+    /// Records an operator's command to join or leave. Returns false if it changes nothing, or would remove
+    /// the last member.
     pub(super) fn issue(&mut self, joins: bool, ctx: &mut Ctx<'_, Self>) -> bool {
         let member = self.ring.members.contains(&self.me.0);
         if member == joins || !joins && self.ring.members.len() == 1 {
             return false;
         }
-        // A history goes on, whatever the clock says.
+        // Keep the history in order even if the clock is behind.
         let last = self.store.history.last().map_or(0, |last| last.time + 1);
         let issue = Issue { time: ctx.clock().max(last), node: self.me.0, joins };
         self.admit(&[issue], ctx);
         true
     }
 
-    /// Takes in who joined and left.
+    /// Adds membership changes to the history, and recomputes the ring.
     fn admit(&mut self, issues: &[Issue], ctx: &mut Ctx<'_, Self>) {
         let new: Vec<Issue> =
             issues.iter().filter(|issue| !self.store.history.contains(issue)).copied().collect();
@@ -111,12 +112,12 @@ impl Server {
         }
     }
 
-    /// How often this node asks another one for news.
+    /// The gossip interval of a node, or the polling interval of a client.
     pub(super) fn gossip_interval(&self) -> Nanos {
         if self.guest.is_some() { POLL } else { GOSSIP }
     }
 
-    /// Tells a node, drawn at random, what it knows of members.
+    /// Sends a digest of the membership history to a random node.
     pub(super) fn gossips(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.rounds += 1;
         let mut others = self.ring.members.clone();
@@ -145,7 +146,7 @@ impl Server {
         }
     }
 
-    /// Looks for what others are to have.
+    /// Looks for hinted replicas and partitions that belong on other nodes.
     pub(super) fn scan(&mut self, ctx: &mut Ctx<'_, Self>) {
         let mut homes: Vec<u32> = self.store.hints.keys().map(|(home, _)| *home).collect();
         homes.dedup();
@@ -153,7 +154,7 @@ impl Server {
             if !self.ring.members.contains(&home) {
                 self.hand_over(home, ctx);
             } else if self.is_well(home) {
-                // Whoever had it stand in may have been the only one that missed this node.
+                // Probe the target: the coordinator may have been the only node that saw it fail.
                 self.say(NodeId(home), Dynamo::Retry, ctx);
             }
         }
@@ -162,7 +163,8 @@ impl Server {
         }
     }
 
-    /// Offers partitions that this node is not to have any more to those that are, and forgets what all of these have.
+    /// Offers the partitions that this node no longer replicates to their new replicas, and drops each one
+    /// once they all have it.
     fn make_room(&mut self, ctx: &mut Ctx<'_, Self>) {
         let mut all: Map<u32, Vec<(u64, u64)>> = Map::new();
         for (key, held) in self.store.objects.iter() {
@@ -190,7 +192,8 @@ impl Server {
         }
     }
 
-    /// Somebody offers a partition: this node says what it lacks of it, unless that is on its way from somebody else.
+    /// Answers an offer with the keys that this node lacks, unless another node is already transferring the
+    /// partition.
     pub(super) fn offered(
         &mut self,
         from: NodeId,
@@ -214,7 +217,7 @@ impl Server {
         self.say(from, Dynamo::Confirm(partition, of, wanted.into()), ctx);
     }
 
-    /// A node wants these objects of a partition.
+    /// Transfers the objects that a node requested from an offer.
     pub(super) fn confirmed(
         &mut self,
         from: NodeId,
@@ -234,7 +237,7 @@ impl Server {
         self.confirm(Then::Say(from, Dynamo::Transfer(partition, of, objects)), false, ctx);
     }
 
-    /// They arrive.
+    /// Stores transferred objects, and acknowledges them once they are durable.
     pub(super) fn transferred(
         &mut self,
         from: NodeId,

@@ -1,4 +1,4 @@
-//! What nodes say to each other, and clients to them.
+//! The messages between nodes, and between clients and nodes.
 
 use std::sync::Arc;
 
@@ -9,106 +9,109 @@ use super::version::{Clock, Versions};
 use netsplit_parts::client::Request;
 use netsplit_parts::messages;
 
-/// What a get finds.
+/// The result of a get.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Found {
-    /// All versions that do not know each other.
+    /// All concurrent versions (siblings).
     pub versions: Versions,
     /// The clock that subsumes them. To the client it is opaque.
     pub context: Clock,
-    /// Who answered the coordinator first; the context has that as well.
+    /// The replica that responded first. Logically, this is part of the context.
     pub fastest: Option<NodeId>,
 }
 
-/// What a client asks for, of an object that it names.
+/// A client's request for an object.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Ask {
-    /// All its versions.
+    /// Reads all versions.
     Get,
-    /// A new version in place of those of the context.
+    /// Writes a version that supersedes those in the context.
     Put {
-        /// From the get before it.
+        /// The context from the preceding get.
         context: Clock,
-        /// From there as well.
+        /// The replica that responded first to that get.
         fastest: Option<NodeId>,
-        /// The object: items of a cart.
+        /// The object's value: the items in the cart.
         items: Arc<[u64]>,
     },
 }
 
-/// What became of a put.
+/// The outcome of a put.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Fate {
     /// W nodes have it.
     Done,
-    /// Nobody has it: too few nodes are there.
+    /// Rejected before any write, because too few nodes are available.
     Refused,
-    /// Fewer than W nodes have answered.
+    /// Unknown, because fewer than W nodes acknowledged it.
     Unsure,
 }
 
-/// Some nodes of Merkle trees: partition, place within the level, and hash.
+/// Merkle tree nodes: partition, index within the level, and hash.
 pub type Nodes = Arc<[(u32, u8, u64)]>;
 
 messages! {
-    /// Between nodes, and between them and clients' parts. The first number names the operation.
+    /// A message between nodes or client libraries. In requests and their responses, the first number
+    /// identifies the operation.
     pub enum Dynamo {
-        /// To a client that asked this node by hand: go on, I listen.
+        /// Returns a scripted request to the client library, which then runs it through the sender.
         Connected(Request): Client HollowSquare,
-        /// Get the object with this key; true from a node that does not coordinate it itself.
+        /// Gets the object with this key. The flag is true if the request was forwarded.
         Get(u64, u64, bool): Client Diamond "get",
-        /// Its versions and their context; nothing where too few nodes answered.
+        /// The versions and their context, or `None` if too few nodes responded.
         Got(u64, Option<Found>): Client Triangle "get response",
-        /// Put an object.
+        /// Puts an object. The flag is true if the request was forwarded.
         Put(u64, u64, Ask, bool): Client Square "put",
-        /// What became of that.
+        /// The outcome of a put.
         Stored(u64, Fate): Client TickSquare "put response",
-        /// To a replica: which versions are there?
+        /// Requests a replica's versions of a key.
         Read(u64, u64): VoteRequest Diamond "Read replica",
-        /// These.
+        /// A replica's versions.
         Versions(u64, Versions): Vote Triangle "Replica's versions",
-        /// To a replica: have this.
+        /// Asks a replica to store versions.
         Write {
-            /// The operation.
+            /// The operation's id.
             id: u64,
-            /// The object.
+            /// The object's key.
             key: u64,
-            /// What the coordinator has of it.
+            /// The coordinator's versions of the object.
             versions: Versions,
-            /// The hint: for whom it is, where that is another node.
+            /// The intended replica, if the receiver is standing in for it.
             hint: Option<u32>,
-            /// It has to be on the disk before it counts.
+            /// Whether the write must be on disk before it is acknowledged.
             durable: bool,
         }: Append Square "Write replica",
-        /// It is written.
+        /// Acknowledges a write.
         Written(u64): Append TickSquare "Replica written",
-        /// To a replica that a get found to be stale.
+        /// A read repair for a stale replica.
         Repair(u64, Versions): Data Square "Read repair",
-        /// A hinted replica, to the node for which it is.
+        /// Delivers a hinted replica to its intended node.
         Handoff(u64, Versions): Data Pill "Hinted handoff",
-        /// That node has it now, by its digest.
+        /// Acknowledges a handoff, with the key and the digest of its versions.
         Taken(u64, u64): Data HollowCircle "Handoff received",
-        /// To a node that did not answer: are you back?
+        /// Probes whether a node is reachable again.
         Retry: Gossip Circle,
-        /// I am.
+        /// The response to a probe.
         Alive: Gossip HollowCircle,
-        /// The digest of my history of joins and leaves.
+        /// A digest of the sender's membership history.
         Gossip(u64): Gossip HollowSquare,
-        /// Mine is another one, and this is it; true if I want yours.
+        /// The sender's membership history. The flag asks for the receiver's in return.
         History(Arc<[Issue]>, bool): Gossip TickSquare "Membership",
-        /// Hashes of this level of Merkle trees, the roots first.
+        /// Hashes from one level of the Merkle trees. Level 0 holds the roots.
         Tree(u8, Nodes): Gossip Hexagon "Merkle tree",
-        /// What is under these lowest nodes: keys with the digests of their versions.
+        /// The leaves that differ, and the keys under them with the digests of their versions.
         Leaves(Arc<[(u32, u8)]>, Arc<[(u64, u64)]>): Gossip Diamond "Merkle leaves",
-        /// Objects that differ, and the keys of those that I want.
+        /// The sender's copies of the objects that differ, and the keys that it wants in return.
         Sync(Arc<[(u64, Versions)]>, Arc<[u64]>): Data Hexagon "Synchronize",
-        /// A partition that I need not have any more: keys with the digests of their versions.
+        /// Offers a partition that the sender no longer replicates: its keys, with the digests of their
+        /// versions.
         Offer(u32, Arc<[(u64, u64)]>): Data HollowSquare "Offer partition",
-        /// Of these I lack something. This and what follows have the digest of what was offered.
+        /// Requests the missing keys. Like the next two messages, it carries the partition and the offer's
+        /// digest.
         Confirm(u32, u64, Arc<[u64]>): Data TickSquare "Confirm transfer",
-        /// Here they are.
+        /// The requested objects.
         Transfer(u32, u64, Arc<[(u64, Versions)]>): Data Pill "Transfer partition",
-        /// I have them.
+        /// Acknowledges a transfer.
         Received(u32, u64): Data Circle "Partition received",
     }
 }

@@ -1,4 +1,4 @@
-//! Dynamo's settings, and what is promised under them.
+//! Dynamo's settings, and the guarantees that follow from them.
 
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
@@ -9,32 +9,32 @@ use netsplit_parts::declare::{count, duration, switch};
 use netsplit_parts::{choices, parameters};
 
 parameters! {
-    /// Settings of a node, and of a client's part.
+    /// Settings of a node or a client library.
     pub struct Config {
-        /// N: how many nodes are to have each object.
+        /// N: the number of replicas of each object.
         copies: u32 = count(3, 1, 7).in_group("quorum"),
-        /// R.
+        /// R: the read quorum.
         read: u32 = count(2, 1, 7).in_group("quorum"),
-        /// W.
+        /// W: the write quorum.
         write: u32 = count(2, 1, 7).in_group("quorum"),
-        /// How long a node waits for another one before it takes that for failed (ns).
+        /// The timeout after which a silent node is marked as failed (ns).
         patience: Nanos = duration(200 * MILLISECOND, MILLISECOND, 60 * SECOND).in_group("quorum"),
         versioning: Versioning = Versioning::OPTION.in_group("versions"),
-        /// Pairs that a clock has at most.
+        /// The maximum number of pairs in a vector clock.
         clock_limit: u32 = count(10, 2, 100).in_group("versions"),
-        /// A cart remembers which items were deleted.
+        /// Whether carts keep tombstones for deleted items.
         deletions: bool = switch(false).in_group("versions"),
         coordination: Coordination = Coordination::OPTION.in_group("requests"),
-        /// The load balancer takes a client to the same node each time.
+        /// Whether the load balancer always sends a client to the same node.
         affinity: bool = switch(false).in_group("requests"),
         writer: Writer = Writer::OPTION.in_group("requests"),
-        /// Q: parts of equal size into which the ring is cut.
+        /// Q: the number of equal partitions of the ring.
         partitions: u32 = count(64, 8, 256).in_group("ring"),
-        /// Others stand in for nodes that do not answer, and hand over to them later.
+        /// Whether other nodes stand in for failed replicas, and hand the data off later.
         hinted_handoff: bool = switch(true).in_group("repair"),
         read_repair: bool = switch(true).in_group("repair"),
         anti_entropy: bool = switch(true).in_group("repair"),
-        /// How often a node compares its trees with another one (ns).
+        /// The interval between a node's anti-entropy rounds (ns).
         interval: Nanos = duration(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("repair"),
         storage: Storage = Storage::OPTION.in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
@@ -44,19 +44,20 @@ parameters! {
 }
 
 choices! {
-    /// How versions are told apart, and which of them stay.
+    /// The rule that decides whether one version supersedes another.
     pub enum Versioning {
-        /// By vector clocks; a version that another one does not know stays beside it, whoever coordinated them.
+        /// Dotted version vectors: concurrent versions stay siblings, even if one node coordinated both.
         Dots = "dots",
-        /// By vector clocks as in the paper's example: a node's later version always covers its earlier ones.
+        /// Vector clocks as in the paper's example: a node's later version supersedes its earlier one with
+        /// the same context.
         Clocks = "clocks",
-        /// By the coordinator's physical clock: the last write wins.
+        /// Last write wins, by the coordinator's physical clock.
         Timestamps = "last_write",
     }
 }
 
 choices! {
-    /// Who coordinates requests.
+    /// The place where requests are coordinated.
     pub enum Coordination {
         /// A node, which a load balancer chooses.
         Server = "server",
@@ -66,9 +67,9 @@ choices! {
 }
 
 choices! {
-    /// Which of the nodes of an object coordinates a put.
+    /// Which replica coordinates a put.
     pub enum Writer {
-        /// The one that answered the get before it first.
+        /// The replica that responded first to the preceding get.
         Fastest = "fastest",
         /// The first of the preference list.
         First = "first",
@@ -76,31 +77,31 @@ choices! {
 }
 
 choices! {
-    /// When a node says that it has written something.
+    /// When a node acknowledges a write.
     pub enum Storage {
-        /// When it is on the disk.
+        /// After it is synced to disk.
         Durable = "durable",
-        /// At once: it is in a buffer, which goes to the disk each second.
+        /// Immediately, from a buffer that is flushed every second.
         Buffered = "buffered",
-        /// The same, but one of the other nodes says so when it is on the disk.
+        /// Like `Buffered`, except that one replica other than the coordinator syncs first.
         OneDurable = "one_durable",
     }
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// A client that gets several versions goes on with one of them.
+        /// The client picks one sibling instead of merging them.
         OneSibling = "one_sibling",
-        /// A hinted replica is deleted when it is sent, and not when it has arrived.
+        /// A hinted replica is deleted when it is sent, rather than when it is acknowledged.
         HintGone = "hint_gone",
     }
 }
 
 impl Config {
-    /// How many answers are needed, where there are so many nodes.
+    /// The effective quorum: the configured size, capped at N and at the number of members.
     #[must_use]
     pub fn needs(&self, said: u32, members: usize) -> usize {
         said.min(self.copies).min(members as u32).max(1) as usize
@@ -111,7 +112,7 @@ const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition
     Promise { id, aspect, promised: true, assuming, sentence: "" }
 }
 
-/// A broken variant claims what the correct one does.
+/// The guarantees under these settings. A planted bug does not change them.
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let (read, write) = (config.read.min(config.copies), config.write.min(config.copies));

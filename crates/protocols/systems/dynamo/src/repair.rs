@@ -1,5 +1,5 @@
-//! Anti-entropy (the paper's section 4.7): two nodes compare the Merkle trees of the partitions that both are to have, from the roots
-//! down to the objects that differ, and exchange these.
+//! Anti-entropy (section 4.7 of the paper). Two nodes compare the Merkle trees of their shared partitions
+//! from the roots down, and exchange the objects that differ.
 
 use std::sync::Arc;
 
@@ -18,23 +18,23 @@ use netsplit_parts::names;
 
 const PARTNER: Purpose = Purpose::named("dynamo.trees");
 
-/// What was compared last.
+/// A node's anti-entropy state.
 #[derive(Clone, Debug, Default)]
 pub struct Trees {
     turn: u64,
-    /// The branch of a tree that differed, down to its objects.
+    /// The most recent tree branch that differed, down to its objects, for display.
     pub branch: Vec<TreeRow>,
 }
 
 impl Server {
-    /// The places of a partition.
+    /// The ring range of a partition.
     fn span(&self, partition: u32) -> RingRange {
         let count = self.ring.owners.len() as u128;
         let start = |partition: u32| (u128::from(partition) << 64).div_ceil(count) as u64;
         (start(partition).wrapping_sub(1), start(partition + 1).wrapping_sub(1))
     }
 
-    /// The trees of these partitions.
+    /// Computes the Merkle leaves of these partitions.
     fn grow(&self, partitions: &[u32]) -> Map<u32, [u64; LEAVES]> {
         let mut trees: Map<u32, [u64; LEAVES]> =
             partitions.iter().map(|partition| (*partition, [0; LEAVES])).collect();
@@ -48,7 +48,7 @@ impl Server {
         trees
     }
 
-    /// The objects under these lowest nodes, with the digests of their versions.
+    /// The keys under these leaves, with the digests of their versions.
     fn under(&self, parts: &[(u32, u8)]) -> Vec<(u64, u64)> {
         let is_under = |place: u64| {
             let partition = self.ring.partition(place);
@@ -58,7 +58,7 @@ impl Server {
         own.map(|(key, held)| (*key, digest_of(&held.versions))).collect()
     }
 
-    /// Sends the roots of all trees that it has in common with another node, drawn at random.
+    /// Picks a random peer, and sends it the Merkle roots of the partitions that they share.
     pub(super) fn compare(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.trees.turn += 1;
         let me = self.me.0;
@@ -75,7 +75,7 @@ impl Server {
         self.say(NodeId(*node), Dynamo::Tree(0, roots.collect()), ctx);
     }
 
-    /// Nodes of another one's trees: those that differ here are answered with what is below them.
+    /// Compares a peer's tree nodes with the local ones, and answers each mismatch with the next level down.
     pub(super) fn descend(
         &mut self,
         from: NodeId,
@@ -105,7 +105,7 @@ impl Server {
         self.say(from, message, ctx);
     }
 
-    /// The leaves: the objects that differ are exchanged.
+    /// Compares the keys under mismatched leaves, and starts to exchange the objects that differ.
     pub(super) fn leaves(
         &mut self,
         from: NodeId,
@@ -125,7 +125,7 @@ impl Server {
         self.confirm(Then::Say(from, Dynamo::Sync(objects, wants.into())), false, ctx);
     }
 
-    /// The way through a tree to an object that differs, and all others that do so beside it.
+    /// The path from the root to a differing object, and the other differing objects in its leaf.
     fn branch(&self, key: u64, differ: &[u64]) -> Vec<TreeRow> {
         let at = super::ring::place(key);
         let partition = self.ring.partition(at);
@@ -143,7 +143,7 @@ impl Server {
         rows
     }
 
-    /// Objects arrive that another node has otherwise, and it wants others.
+    /// Merges a peer's objects, and sends back the ones that it requested.
     pub(super) fn synchronize(
         &mut self,
         from: NodeId,

@@ -1,8 +1,9 @@
-//! Partitions of equal size, each with a token that some node has, and preference lists.
+//! Equal partitions, their tokens, and preference lists.
 //!
-//! This is the paper's third strategy: with Q partitions and S nodes each has Q/S tokens. Who joins takes tokens from those that
-//! have most, and who leaves spreads its own over those that have fewest. Every node works that out from the same history of
-//! joins and leaves, in the order of their times of issue, and so all come to the same assignment once they know the same.
+//! This is the paper's third strategy: with Q partitions and S nodes, each node has Q/S tokens. A joining
+//! node takes tokens from the nodes that have the most, and a leaving node gives its tokens to those that
+//! have the fewest. Every node replays the membership history in order of issue time, so nodes with the same
+//! history compute the same assignment.
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::small::sort_by_key;
@@ -13,50 +14,50 @@ use netsplit_parts::{keyhash, names};
 
 const TOKEN: Purpose = Purpose::named("dynamo.token");
 
-/// Somebody joined or left: by the time of issue, as the node's clock had it where an operator said so.
+/// A membership change. Changes are ordered by the time at which the operator issued them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Issue {
-    /// When (ns).
+    /// The time of issue, by the node's clock (ns).
     pub time: Nanos,
-    /// Who.
+    /// The node that joins or leaves.
     pub node: u32,
-    /// It joined.
+    /// True for a join, and false for a leave.
     pub joins: bool,
 }
 
-/// Place of an object on the ring: the MD5 of its key.
+/// An object's position on the ring, from the MD5 hash of its key.
 #[must_use]
 pub fn place(key: u64) -> u64 {
     keyhash::md5_position(names::format_key(key).as_bytes())
 }
 
-/// What is the same for all nodes.
+/// The static cluster layout, which all nodes share.
 #[derive(Clone, Debug)]
 pub struct Plan {
     /// Settings that all nodes have to share.
     pub config: Config,
-    /// Nodes that are members from the start. The first two are seeds, which every node knows.
+    /// The number of initial members. The first two are seeds, which every node knows.
     pub members: u32,
-    /// The datacentre of each node.
+    /// The datacenter of each node.
     pub zones: Vec<u16>,
     /// The run's seed.
     pub seed: u64,
 }
 
-/// Who has which tokens, and where each partition is.
+/// The token assignment and the preference lists.
 #[derive(Clone, Debug, Default)]
 pub struct Ring {
     /// Members, in order.
     pub members: Vec<u32>,
-    /// By partition: who has its token.
+    /// The owner of each partition's token.
     pub owners: Vec<u32>,
-    /// By partition: all members in the order in which they are to have it.
+    /// The preference lists of all partitions, concatenated.
     lists: Vec<u32>,
     copies: usize,
 }
 
 impl Ring {
-    /// After this history.
+    /// Builds the ring that results from a membership history.
     #[must_use]
     pub fn of(plan: &Plan, history: &[Issue]) -> Self {
         let count = plan.config.partitions;
@@ -123,7 +124,7 @@ impl Ring {
         }
     }
 
-    /// All members as they come on the ring from the end of a partition on, each once, and spread over datacentres.
+    /// Builds a preference list: each member once, in clockwise order, alternating between datacenters.
     fn walk(&self, partition: usize, zones: &[u16]) -> Vec<u32> {
         let mut left: Vec<u32> = Vec::with_capacity(self.members.len());
         for owner in self.owners[partition..].iter().chain(&self.owners[..partition]) {
@@ -131,7 +132,7 @@ impl Ring {
                 left.push(*owner);
             }
         }
-        // Who has no token comes last.
+        // Members without tokens come last.
         left.extend(self.members.iter().copied().filter(|member| !left.contains(member)).collect::<Vec<_>>());
         let zone = |node: u32| zones.get(node as usize).copied().unwrap_or_default();
         let (mut list, mut used): (Vec<u32>, Vec<u16>) = (Vec::with_capacity(left.len()), Vec::new());
@@ -148,7 +149,7 @@ impl Ring {
         list
     }
 
-    /// The partition of a place.
+    /// The partition that contains a ring position.
     #[must_use]
     pub fn partition(&self, place: u64) -> u32 {
         ((u128::from(place) * self.owners.len() as u128) >> 64) as u32
@@ -161,14 +162,14 @@ impl Ring {
         self.lists.get(first..first + self.members.len()).unwrap_or_default()
     }
 
-    /// The first N of it: the nodes that are to have the partition.
+    /// A partition's home replicas: the first N nodes of its preference list.
     #[must_use]
     pub fn homes(&self, partition: u32) -> &[u32] {
         let list = self.list(partition);
         &list[..self.copies.min(list.len())]
     }
 
-    /// Whether a node is one of them.
+    /// Whether a node is a home replica of a partition.
     #[must_use]
     pub fn is_home(&self, node: u32, partition: u32) -> bool {
         self.homes(partition).contains(&node)

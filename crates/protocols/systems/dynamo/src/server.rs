@@ -1,5 +1,6 @@
-//! A node: it has objects, stands in for others, and coordinates what clients ask. A client's own part is the same without a
-//! store: it knows the ring, and takes nodes for failed that do not answer.
+//! A Dynamo node, which stores objects and hinted replicas, and coordinates requests.
+//!
+//! The client library is the same type without a store: it knows the ring, and marks silent nodes as failed.
 
 use std::sync::Arc;
 
@@ -25,102 +26,103 @@ use netsplit_parts::deadlines::Deadlines;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
-/// Connections for work in the background are closed after so long (ns).
+/// The delivery timeout for background messages (ns).
 const BACKGROUND: Nanos = 5 * SECOND;
 
-/// What a node waits for.
+/// A node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// Somebody may have been silent for too long.
+    /// The next deadline of a coordinated or forwarded request.
     Late,
-    /// The node that this errand's step went to may have been.
+    /// The timeout of a client library's request, by operation and step.
     Silent(u64, u32),
-    /// Nodes that were taken for failed are asked again.
+    /// Probes the nodes that are marked as failed.
     Retry,
-    /// The next exchange of news about members.
+    /// The next membership gossip.
     Gossip,
-    /// A look for hinted replicas and partitions that others are to have.
+    /// The next scan for hinted replicas and partitions to hand off.
     Scan,
-    /// The next comparison of trees.
+    /// The next anti-entropy round.
     Tree,
-    /// The buffer goes to the disk.
+    /// Flushes the write buffer.
     Flush,
 }
 
-/// What follows once something is written.
+/// An action that waits for pending writes.
 #[derive(Clone, Debug)]
 pub enum Then {
-    /// This is said.
+    /// Send a message.
     Say(NodeId, Dynamo),
-    /// This node's own answer to a get that it coordinates counts.
+    /// Count this node's own response to a get that it coordinates.
     Heard(u64, Versions),
-    /// A put goes to the other nodes.
+    /// Send a put to the other replicas.
     Spread(u64),
-    /// Nothing.
+    /// Do nothing.
     Rest,
 }
 
-/// What the latest event did, for observers.
+/// The effects of the latest event, for the invariant checker.
 #[derive(Clone, Debug, Default)]
 pub struct Done {
-    /// Objects of which this node's versions changed, with what it had before.
+    /// The keys whose versions changed, with their previous versions.
     pub changed: Vec<(u64, Versions)>,
-    /// A version that it made as a coordinator.
+    /// The key and version that it created as a coordinator.
     pub made: Option<(u64, Version)>,
-    /// One that W nodes have; true if these are the first N of the list.
+    /// A version that reached W nodes, and whether the quorum was strict (home replicas only).
     pub stored: Option<(u64, Version, bool)>,
-    /// A get that it began: its number and key.
+    /// The id and key of a get that it began.
     pub begun: Option<(u64, u64)>,
-    /// One that it answered: its number, key and versions; true if the first N of the list answered it.
+    /// A get that it answered: id, key, versions, and whether the quorum was strict.
     pub got: Option<(u64, u64, Versions, bool)>,
-    /// Hinted replicas that it deleted: who is to have them, and what.
+    /// The hinted replicas that it deleted: recipient, key and versions.
     pub handed: Vec<(u32, u64, Versions)>,
-    /// Somebody wants an item removed.
+    /// The key and item of a client's request to remove an item.
     pub removes: Option<(u64, u64)>,
-    /// A life began.
+    /// Whether the node has just started.
     pub started: bool,
 }
 
-/// A node, or a client's part.
+/// A storage node or a client library.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) plan: Arc<Plan>,
     pub(super) config: Arc<Config>,
-    /// This node.
+    /// This node's id.
     pub me: NodeId,
-    /// It is a client's part: which client's.
+    /// The client's index, if this is a client library.
     pub guest: Option<u32>,
-    /// What is on its disk, and will be.
+    /// The in-memory state, including writes that have not reached the disk.
     pub store: Store,
     pub(super) disk: Durable<Then, Change>,
     /// Writes that are only in the memory of the process so far (section 6.1).
     buffer: Vec<Change>,
-    /// The ring, as far as it knows who joined and left.
+    /// The ring according to its membership history.
     pub ring: Arc<Ring>,
-    /// Those that did not answer.
+    /// The nodes that it has marked as failed.
     pub suspects: Set<u32>,
-    /// What it coordinates, or has sent on.
+    /// The requests that it coordinates or has forwarded.
     pub open: Map<u64, Open>,
     pub(super) steps: u64,
     pub(super) late: Deadlines,
-    /// What a client's part does for its client.
+    /// The client library's cart operations in progress.
     pub errands: Map<u64, Errand>,
-    /// Partitions that move, and trees that were compared.
+    /// The state of partition transfers.
     pub(super) moves: Moves,
     pub(super) trees: Trees,
-    /// Rounds of work in the background.
+    /// The number of gossip rounds so far.
     pub(super) rounds: u64,
-    /// Gets that found several versions, replicas that gets repaired, objects that trees did.
+    /// The number of gets that found siblings. `repaired` counts read repairs, and `synced` anti-entropy
+    /// repairs.
     pub(super) diverged: u64,
     pub(super) repaired: u64,
     pub(super) synced: u64,
-    /// Requests that it coordinated in this life.
+    /// The number of requests coordinated since the last start.
     pub(super) served: u64,
     pub(super) done: Done,
 }
 
 impl Server {
-    /// As it is set up.
+    /// Creates a node with an empty store, or a client library if `guest` is set.
     #[must_use]
     pub fn new(
         plan: Arc<Plan>,
@@ -154,13 +156,13 @@ impl Server {
         }
     }
 
-    /// A number for an operation, which no other of this node has.
+    /// Returns an operation id that is unique on this node, even across restarts.
     pub(super) fn number(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
         self.steps += 1;
         u64::from(ctx.incarnation()) << 32 | self.steps
     }
 
-    /// All that this node has of an object, for itself and for others.
+    /// All local versions of an object, including hinted replicas.
     #[must_use]
     pub fn known(&self, key: u64) -> Versions {
         let hints = self.store.hints.iter().filter(|((_, hinted), _)| *hinted == key);
@@ -183,7 +185,7 @@ impl Server {
         }
     }
 
-    /// Takes versions of an object in, for itself or with a hint; whether there was something new.
+    /// Merges versions into the store, or into a hinted replica. Returns whether anything changed.
     pub(super) fn keep(
         &mut self,
         hint: Option<u32>,
@@ -211,8 +213,8 @@ impl Server {
         changed
     }
 
-    /// Goes on once all that was written counts: with a buffer at once. Nobody gets to see a version before that: a crash could take
-    /// it back, and its pair would be given again.
+    /// Runs `then` once earlier writes are durable, or immediately with buffered storage. A version must stay
+    /// hidden until then, because a crash could undo it and its pair would be reused.
     pub(super) fn confirm(&mut self, then: Then, durable: bool, ctx: &mut Ctx<'_, Self>) {
         let waits = durable || self.config.storage == Storage::Durable || self.disk.refused_writes() > 0;
         if waits {
@@ -235,7 +237,8 @@ impl Server {
         }
     }
 
-    /// Sends a message, which is worth nothing once its receiver is given up. What goes to this node itself needs no network.
+    /// Sends a message that is dropped if it times out in transit. A message to this node is handled
+    /// directly.
     pub(super) fn say(&mut self, to: NodeId, message: Dynamo, ctx: &mut Ctx<'_, Self>) {
         if to == self.me {
             return self.handle(to, message, ctx);
@@ -252,13 +255,13 @@ impl Server {
         ctx.send_within(to, Envelope::Server(message), span);
     }
 
-    /// Whether a node is not taken for failed.
+    /// Whether a node is considered healthy.
     #[must_use]
     pub fn is_well(&self, node: u32) -> bool {
         !self.suspects.contains(&node)
     }
 
-    /// A node did not answer.
+    /// Marks a node as failed.
     pub(super) fn suspect(&mut self, node: NodeId, ctx: &mut Ctx<'_, Self>) {
         if node == self.me || !self.suspects.add(node.0) {
             return;
@@ -266,7 +269,7 @@ impl Server {
         if self.guest.is_none() {
             ctx.notable(|| Text::new("dynamo-suspects").with("node", node));
         } else {
-            // Its list of members may be stale.
+            // The client's membership list may be stale.
             self.gossips(ctx);
         }
         if self.suspects.len() == 1 {
@@ -274,7 +277,7 @@ impl Server {
         }
     }
 
-    /// It has said something.
+    /// Marks a node as healthy because a message from it has arrived.
     fn hears(&mut self, node: NodeId, ctx: &mut Ctx<'_, Self>) {
         if self.suspects.remove(&node.0).is_some() && self.guest.is_none() {
             ctx.notable(|| Text::new("dynamo-back").with("node", node));
@@ -368,7 +371,8 @@ impl Node for Server {
             Envelope::Client(ClientMessage::Request(request)) if self.guest.is_some() => {
                 self.errand(request, None, ctx);
             }
-            // Somebody asks this node by hand. What is to be done with the object is for the client's own part to know.
+            // A scripted request addressed to this node. The cart logic is in the client library, so pass it
+            // back.
             Envelope::Client(ClientMessage::Request(request)) => {
                 self.say(request.client, Dynamo::Connected(request), ctx);
             }

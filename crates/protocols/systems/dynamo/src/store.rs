@@ -1,4 +1,4 @@
-//! What a node has on its disk.
+//! A node's persistent state.
 
 use std::sync::Arc;
 
@@ -9,27 +9,27 @@ use netsplit_sim::small::Map;
 use super::ring::{Issue, place};
 use super::version::{Versions, digest_of};
 
-/// An object that a node has.
+/// A stored object.
 #[derive(Clone, Debug)]
 pub struct Held {
-    /// Its place on the ring.
+    /// Its position on the ring.
     pub place: u64,
     /// Its versions.
     pub versions: Versions,
 }
 
-/// One write. What is written of an object is all that is left of it.
+/// A disk write. It replaces all versions of an object, and an empty list deletes the object.
 #[derive(Clone, Debug)]
 pub enum Change {
-    /// An object of this node's own.
+    /// Sets the versions of a key in the local store.
     Object(u64, Versions),
-    /// One that it has for another node.
+    /// Sets a hinted replica: intended node, key and versions.
     Hinted(u32, u64, Versions),
-    /// The last pair that this node gave an object: birth and counter.
+    /// Records the last pair that this node assigned: key, birth and counter.
     Gave(u64, u32, u32),
-    /// Somebody joined or left.
+    /// Records a membership change.
     Issue(Issue),
-    /// The life in which the disk was empty.
+    /// Records the incarnation that started with an empty disk.
     Born(u32),
 }
 
@@ -38,13 +38,13 @@ pub enum Change {
 pub struct Store {
     /// Objects by their keys.
     pub objects: Map<u64, Held>,
-    /// Hinted replicas, by whom they are for and their keys.
+    /// Hinted replicas, by intended node and key.
     pub hints: Map<(u32, u64), Versions>,
-    /// By key: birth and counter of the last pair that this node gave.
+    /// The birth and counter of the last pair that this node assigned, by key.
     pub gave: Map<u64, (u32, u32)>,
-    /// Who joined and left, by the time of issue.
+    /// The membership changes, in order of issue time.
     pub history: Vec<Issue>,
-    /// The life in which it was empty.
+    /// The incarnation that started with an empty disk.
     pub born: Option<u32>,
 }
 
@@ -83,7 +83,7 @@ impl Storage for Store {
 }
 
 impl Store {
-    /// The versions of an object of this node's own.
+    /// An object's versions, excluding hinted replicas.
     #[must_use]
     pub fn versions(&self, key: u64) -> Versions {
         self.objects.get(&key).map_or_else(Versions::default, |held| Arc::clone(&held.versions))
@@ -98,7 +98,7 @@ impl Store {
         Digest::new().all(objects).all(hints).all(history).add(self.gave.len() as u64).end()
     }
 
-    /// About how many bytes a copy takes: versions are shared.
+    /// The approximate size of a clone, in bytes. Versions are shared, so they don't count.
     #[must_use]
     pub fn heap(&self) -> usize {
         self.objects.len() * size_of::<(u64, Held)>()

@@ -38,7 +38,7 @@ fn calm(read_share: f64) -> Workload {
     Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, keys: 1, ..Workload::default() }
 }
 
-/// Nobody asks but by hand.
+/// A workload with scripted operations only.
 fn silent(clients: u32) -> Workload {
     Workload { clients, start: 3600 * SECOND, timeout: 5 * SECOND, ..calm(0.0) }
 }
@@ -47,7 +47,7 @@ fn server(sim: &Cluster<Hosted<Server>>, node: u32) -> &Server {
     sim.nodes()[node as usize].server().expect("a node")
 }
 
-/// The nodes that are to have k0, the first of the list first.
+/// The home replicas of k0, in preference order.
 fn homes(sim: &Cluster<Hosted<Server>>) -> Vec<u32> {
     let ring = &server(sim, 0).ring;
     ring.homes(ring.partition(place(0))).to_vec()
@@ -58,7 +58,7 @@ fn held(sim: &Cluster<Hosted<Server>>, node: u32) -> Vec<u64> {
     union(&server(sim, node).store.versions(0))
 }
 
-/// What a client asks of k0 by hand, at this node if one is named.
+/// A scripted operation on k0, optionally sent to a specific node.
 fn asks(client: u32, function: Function, value: u64, whom: Option<u32>) -> Action {
     let whom = whom.map_or(0, |node| u64::from(node) + 1);
     let node = Some(NodeId(NODES + DYNAMO.spares + client));
@@ -82,7 +82,7 @@ fn versions_evolve_as_in_the_papers_third_figure() {
         let d3 = made(y, &context(from_ref(&d2)));
         let d4 = made(z, &context(from_ref(&d2)));
         assert_eq!([&d1, &d2, &d3, &d4].map(told), ["n1:1", "n1:2", "n1:2 n2:1", "n1:2 n3:1"]);
-        // Who has D1 or D2 forgets them for D4; who has D3 keeps both.
+        // D4 supersedes D1 and D2, but is concurrent with D3.
         assert_eq!(merged(&of(&[&d1]), &of(&[&d4]), how), of(&[&d4]));
         assert_eq!(merged(&of(&[&d4]), &of(&[&d2]), how), of(&[&d4]));
         let both = merged(&of(&[&d3]), &of(&[&d4]), how);
@@ -90,7 +90,7 @@ fn versions_evolve_as_in_the_papers_third_figure() {
         let d5 = made(x, &context(&both));
         assert_eq!(told(&d5), "n1:3 n2:1 n3:1");
         assert_eq!(merged(&both, &of(&[&d5]), how), of(&[&d5]));
-        // Two clients put what they made of D1, and the same node coordinates both.
+        // Two clients both update D1, through the same coordinator.
         let mut other = made(x, &context(from_ref(&d1)));
         other.own.counter = 3;
         let left = merged(&of(&[&d2]), &of(&[&other]), how).len();
@@ -143,7 +143,7 @@ fn each_node_has_as_many_tokens_whoever_joins_and_leaves() {
     }
 }
 
-/// How long a message takes from one node to another: all different.
+/// A one-way delay that is different for each link.
 fn trip(from: u32, to: u32) -> Nanos {
     if from == to {
         return 0;
@@ -151,7 +151,7 @@ fn trip(from: u32, to: u32) -> Nanos {
     Nanos::from(3 + (from * 7 + to * 13) % 17) * MILLISECOND + Nanos::from(from * 11 + to)
 }
 
-/// The n-th least of these; nothing for n = 0.
+/// The n-th smallest value, or 0 for n = 0.
 fn nth(mut all: Vec<Nanos>, n: usize) -> Nanos {
     all.sort_unstable();
     n.checked_sub(1).map_or(0, |at| all[at])
@@ -190,7 +190,8 @@ fn requests_take_as_long_as_the_answers_that_they_need() {
                 let mut sim = engine::monitored(cluster(&setup));
                 sim.run(19 * SECOND + SECOND / 2, u64::MAX);
                 let homes = homes(&sim);
-                // The balancer takes the first client to n1, which sends on what it does not have.
+                // The load balancer sends the first client to n1, which forwards the request unless it is a
+                // replica.
                 let own = coordination == "client";
                 let reader = match homes.contains(&0) {
                     _ if own => client,
@@ -212,7 +213,8 @@ fn requests_take_as_long_as_the_answers_that_they_need() {
                     matches!(outcome, Outcome::Ok(_)) && *time == took
                 };
                 assert!(all.iter().all(exact), "{coordination} {needs} {share}: {took}, {all:?}");
-                // What is sent: to the balancer's node, from there on, and to all that are not the coordinator.
+                // Count the messages to the load balancer's node, to the coordinator, and to the other
+                // replicas.
                 let on = usize::from(!own && reader != 0);
                 let asked = if own { 6 } else { 2 + 2 * on + 4 };
                 let told = if own { 2 + 4 } else { 2 + 2 * on + 4 };
@@ -230,7 +232,7 @@ fn requests_take_as_long_as_the_answers_that_they_need() {
     assert!(sent_on > 0);
 }
 
-/// Items 7 and 8 are added, and the last home of the cart misses the second one, as it is cut off from 2 s to 6 s.
+/// Adds items 7 and 8. The cart's last replica misses item 8, because it is partitioned away from 2 s to 6 s.
 fn missed(params: &[ParamValue<'_>]) -> (Cluster<Hosted<Server>>, [u32; 3]) {
     let mut sim =
         engine::monitored(cluster(&baseline().nodes(NODES).params(params).workload(silent(1)).build()));
@@ -260,7 +262,7 @@ fn each_way_of_repair_mends_alone_what_was_missed() {
         sim.run(20 * SECOND, u64::MAX);
         let mended = way.is_some();
         assert_eq!(held(&sim, homes[2]) == [7, 8], mended, "{way:?}");
-        // Only a read needs a read.
+        // Only read repair has to wait for a read.
         assert_eq!(before == [7, 8], mended && way != Some("read_repair"), "{way:?}");
         let seen = Summary::drain(&mut sim);
         assert!(seen.violations.is_empty() && hints(&sim) == 0, "{way:?}: {seen:?}");
@@ -283,13 +285,13 @@ fn an_added_item_stays_and_a_deleted_one_returns() {
         sim.schedule_action(SECOND + SECOND / 2, asks(0, Function::Add, 8, Some(homes[0])));
         let clients = NODES + DYNAMO.spares;
         sim.schedule_fault(faults::isolate(2 * SECOND, 4 * SECOND, &[homes[0], homes[1], clients]));
-        // On one side an item is deleted, on the other one another is added.
+        // One side of the partition deletes an item, and the other side adds one.
         sim.schedule_action(3 * SECOND, asks(0, Function::Remove, 8, Some(homes[0])));
         sim.schedule_action(4 * SECOND, asks(1, Function::Add, 9, Some(others[0])));
         sim.schedule_action(9 * SECOND, asks(2, Function::Poll, 0, Some(homes[1])));
         sim.run(12 * SECOND, u64::MAX);
         let got: Vec<Vec<u64>> = homes.iter().map(|home| shown(&held(&sim, *home))).collect();
-        // The later cart had item 8, and knows nothing of its deletion.
+        // The later version still contains item 8, because its writer never saw the deletion.
         let ends = if remembers { vec![7, 9] } else { vec![7, 8, 9] };
         assert!(got.iter().all(|got| *got == ends), "{versioning} {remembers}: {got:?}");
         let seen = Summary::drain(&mut sim);
@@ -304,7 +306,8 @@ fn an_added_item_stays_and_a_deleted_one_returns() {
     }
 }
 
-/// What became of a run under chaos: which invariants broke, answers, and whether copies differ in the end.
+/// Runs under random faults. Returns the violated invariants, and the numbers of successful operations and
+/// diverged replicas.
 fn storm(
     seed: u64,
     params: &[ParamValue<'_>],
@@ -349,11 +352,11 @@ fn dynamo_keeps_what_it_promises_and_weaker_settings_do_not() {
     }
     println!("{runs} schedules, {answers} answers, and all copies agree after each");
     assert!(answers > seeds.scale(100 * 200), "{answers}");
-    // Also where there are fewer nodes than copies, and where a disk is lost: one is fewer than W.
+    // Also test fewer nodes than N, and the loss of one disk, which W = 2 tolerates.
     for seed in (1_000..quick_or_soak(1_006, 1_020)).chain(0..quick_or_soak(12, 40)) {
         let kinds = if seed < 1_000 { &["disk_lost"][..] } else { chaos::KINDS };
         let (mut breaches, _, differ) = storm(seed, &[], kinds, 100.0);
-        // Of W nodes that had a version, and of R that are asked, one may be the one that lost its disk.
+        // The only node in both the read and the write quorum may be the one that lost its disk.
         breaches.retain(|broken| *broken != "gets_meet_puts" || seed >= 1_000);
         assert!(breaches.is_empty() && differ == 0, "seed {seed}: {breaches:?}, {differ} differ");
     }
@@ -405,6 +408,6 @@ fn nodes_join_and_leave_while_clients_go_on() {
     assert!(seen.violations.is_empty() && failed == 0, "{failed} failed, {:?}", seen.violations);
     let data = sim.data();
     assert!(data.replicas.iter().all(|replica| *replica == data.replicas[0]));
-    // Who has left has given up everything, and the others have each cart three times.
+    // The node that left stores nothing, and each cart has three replicas on the others.
     assert_eq!((carts[1], carts.iter().sum::<usize>()), (0, 3 * data.replicas[0].len()));
 }

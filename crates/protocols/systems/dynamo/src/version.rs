@@ -1,4 +1,5 @@
-//! Versions of an object and their vector clocks: which of them a node may forget.
+//! Object versions and vector clocks, which decide whether one version supersedes another or the two are
+//! siblings.
 
 use std::sync::Arc;
 
@@ -8,13 +9,13 @@ use netsplit_sim::time::Nanos;
 
 use super::params::Versioning;
 
-/// A node as clocks know it. Who may have forgotten its last counter goes on under another `birth`, so that no pair is ever
-/// given twice.
+/// A node's identity in vector clocks. A node that may have forgotten its last counter continues under a new
+/// `birth`, so that no pair is assigned twice.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Name {
-    /// Its number.
+    /// The node's index.
     pub node: u32,
-    /// Since when it counts without a gap.
+    /// The epoch within which its counter has no gaps.
     pub birth: u32,
 }
 
@@ -25,7 +26,7 @@ pub struct Pair {
     pub name: Name,
     /// Its counter for this object.
     pub counter: u32,
-    /// When.
+    /// The time of the update (ns).
     pub time: Nanos,
 }
 
@@ -35,15 +36,15 @@ pub type Clock = Arc<[Pair]>;
 /// An immutable version of an object. Here the objects are carts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Version {
-    /// The pair that its coordinator gave it.
+    /// The pair that its coordinator assigned: the dot of a dotted version vector.
     pub own: Pair,
-    /// The context of its put: the versions that it was made from.
+    /// The context of its put, which summarizes its ancestors.
     pub past: Clock,
-    /// The items, in their order.
+    /// The cart's items, sorted.
     pub items: Arc<[u64]>,
 }
 
-/// Versions of one object that do not know each other, in the order of their pairs.
+/// The concurrent versions (siblings) of an object, sorted by their pairs.
 pub type Versions = Arc<[Version]>;
 
 /// A node's counter in a clock.
@@ -53,7 +54,7 @@ pub fn counted(clock: &[Pair], name: Name) -> u32 {
 }
 
 impl Version {
-    /// Whether it is this version, or was made from it.
+    /// Whether `pair` identifies this version or one of its ancestors.
     #[must_use]
     pub fn knows(&self, pair: &Pair) -> bool {
         let own = self.own.name == pair.name && self.own.counter == pair.counter;
@@ -66,7 +67,7 @@ impl Version {
         others.copied().chain([self.own])
     }
 
-    /// Whether another version can be forgotten beside this one.
+    /// Whether this version equals or supersedes `old`.
     #[must_use]
     pub fn covers(&self, old: &Self, how: Versioning) -> bool {
         match how {
@@ -83,13 +84,13 @@ impl Version {
     }
 }
 
-/// Whether something among these versions covers this one.
+/// Whether any version in `by` equals or supersedes this one.
 #[must_use]
 pub fn covered(version: &Version, by: &[Version], how: Versioning) -> bool {
     by.iter().any(|other| other.covers(version, how))
 }
 
-/// What is left of two sets of versions: syntactic reconciliation.
+/// Merges two sets of versions and drops the superseded ones (syntactic reconciliation).
 #[must_use]
 pub fn merged(a: &Versions, b: &Versions, how: Versioning) -> Versions {
     if b.is_empty() || a == b {
@@ -127,7 +128,8 @@ pub fn context(versions: &[Version]) -> Clock {
     all.into()
 }
 
-/// A context without its oldest pairs, where a clock with this node's pair would have more than so many.
+/// Truncates a context by dropping its oldest pairs, so that it has at most `limit` pairs including this
+/// node's.
 #[must_use]
 pub fn cut(context: &Clock, name: Name, limit: u32) -> Clock {
     let others = |all: &[Pair]| all.iter().filter(|pair| pair.name != name).count();
@@ -143,7 +145,7 @@ pub fn cut(context: &Clock, name: Name, limit: u32) -> Clock {
     left.into()
 }
 
-/// Equal sets of versions have equal digests: a version never changes.
+/// A digest of a set of versions. Versions are immutable, so hashing their pairs is enough.
 #[must_use]
 pub fn digest_of(versions: &[Version]) -> u64 {
     if versions.is_empty() {
@@ -153,7 +155,7 @@ pub fn digest_of(versions: &[Version]) -> u64 {
     digest::Digest::new().all(pairs).end()
 }
 
-/// All items that some version has, in their order.
+/// The sorted union of the items of all versions.
 #[must_use]
 pub fn union(versions: &[Version]) -> Vec<u64> {
     let mut all: Vec<u64> = versions.iter().flat_map(|version| version.items.iter().copied()).collect();
@@ -162,7 +164,7 @@ pub fn union(versions: &[Version]) -> Vec<u64> {
     all
 }
 
-/// Marks an item as deleted, in a cart that remembers that.
+/// The bit that turns an item into a tombstone.
 const DELETED: u64 = 1 << 63;
 
 /// Puts an item into a cart.
@@ -172,7 +174,7 @@ pub fn add(cart: &mut Vec<u64>, item: u64) {
     sort_by_key(cart, |item| *item);
 }
 
-/// Deletes an item of a cart, which may remember it.
+/// Deletes an item from a cart, and leaves a tombstone if `remembers` is set.
 pub fn delete(cart: &mut Vec<u64>, item: u64, remembers: bool) {
     cart.retain(|other| *other != item);
     if remembers && !cart.contains(&(item | DELETED)) {
@@ -188,7 +190,7 @@ pub fn shown(cart: &[u64]) -> Vec<u64> {
     cart.iter().filter(there).copied().collect()
 }
 
-/// A version's clock as people write it: "n1:2 n3:1".
+/// Formats a version's clock, such as "n1:2 n3:1".
 #[must_use]
 pub fn told(version: &Version) -> String {
     let mut pairs: Vec<Pair> = version.clock().collect();

@@ -1,4 +1,4 @@
-//! What a node shows of itself, and the ring and its carts as nobody alone knows them.
+//! Views of a single node, and of the ring and its carts as a whole.
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::Map;
@@ -16,32 +16,32 @@ use netsplit_parts::measures;
 use netsplit_parts::{names, shard_map};
 
 measures! {
-    /// What is measured of all nodes.
+    /// Cluster-wide metrics.
     pub struct Measured {
-        /// Carts of which not all homes have the same versions.
+        /// Carts whose home replicas have different versions.
         differ: gauge(),
         /// Carts with several versions.
         siblings: gauge(),
-        /// Hinted replicas that wait.
+        /// Hinted replicas that await handoff.
         hints: gauge(),
         /// Gets that found several versions.
         diverged: total(),
-        /// Replicas that were stale, and were repaired after a get.
+        /// Replicas updated by read repair.
         repaired: total(),
-        /// Carts that nodes got by comparing trees.
+        /// Carts updated by anti-entropy.
         synced: total(),
     }
 }
 
-/// Carts that the card has room for.
+/// The number of carts that fit on a node's card.
 const CARTS: usize = 12;
 
-/// A sentence about a cart.
+/// A message with a cart's key as its argument.
 pub(super) fn about(id: &'static str, key: u64) -> Text {
     Text { id, args: vec![("key", names::format_key(key).into())] }
 }
 
-/// Items as people write them.
+/// Formats a cart's items.
 pub(super) fn items(cart: &[u64]) -> String {
     let items = shown(cart);
     if items.is_empty() {
@@ -50,12 +50,12 @@ pub(super) fn items(cart: &[u64]) -> String {
     items.iter().map(|item| names::format_value(*item)).collect::<Vec<_>>().join(" ")
 }
 
-/// Equal versions have the same colour wherever they are.
+/// A color that is the same for equal versions on all nodes.
 fn hue(versions: &Versions) -> u32 {
     if versions.is_empty() { 0 } else { (digest_of(versions) % 89) as u32 + 1 }
 }
 
-/// What a node shows.
+/// Builds a node's view.
 pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     if me.guest.is_some() {
         return NodeView::new(Body::Client, "role-client");
@@ -133,7 +133,7 @@ pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     view
 }
 
-/// The ring as a member sees it that is up.
+/// The ring of the live node with the longest membership history.
 fn ring<'a>(nodes: &'a [(usize, &'a Server)], up: &[bool]) -> Option<&'a Ring> {
     let own = || nodes.iter().filter(|(_, node)| node.guest.is_none());
     let newest = own().filter(|(at, _)| up[*at]).max_by_key(|(_, node)| node.store.history.len());
@@ -144,7 +144,8 @@ impl Overview for Server {
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let Some(ring) = ring(nodes, up) else { return ClusterView::default() };
         let own = || nodes.iter().filter(|(_, node)| node.guest.is_none());
-        // Of each cart: what its homes have, whether they have the same, how many do, and whether somebody has several versions.
+        // Per cart: a digest, whether its replicas agree, how many have it, its partition, and whether any
+        // has siblings.
         let mut carts: Map<u64, (u64, bool, u32, u32, bool)> = Map::new();
         for (_, node) in own().filter(|(at, _)| up[*at]) {
             for (key, held) in node.store.objects.iter() {
@@ -190,8 +191,8 @@ impl Overview for Server {
         }
     }
 
-    /// What the first home of each cart has is one replica of everything, what the second one has another. A set of versions
-    /// counts as one value.
+    /// The checker's replica i consists of the i-th home replica of every cart. A set of siblings counts as
+    /// one value.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let Some(ring) = ring(nodes, up) else { return StoredData::default() };
         let own = || nodes.iter().filter(|(_, node)| node.guest.is_none());

@@ -1,4 +1,4 @@
-//! What Dynamo promises, checked by an observer who sees every node and every client's part.
+//! Checks Dynamo's invariants with a global view of all nodes and client libraries.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
@@ -12,11 +12,11 @@ use super::version::{Version, covered};
 use super::view::{about, items};
 use netsplit_parts::host::AsServer;
 
-/// Versions that were acknowledged and not replaced since; true where the first N nodes of the list did so.
+/// A cart's acknowledged versions that are not yet superseded, each with whether its quorum was strict.
 #[derive(Clone, Debug, Default)]
 struct Cart {
     acknowledged: Vec<(Version, bool)>,
-    /// Items that somebody wanted to delete.
+    /// The items that a client has asked to delete.
     deleted: Vec<u64>,
 }
 
@@ -24,14 +24,14 @@ struct Cart {
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     carts: Map<u64, Cart>,
-    /// What was acknowledged when a get began, by its coordinator and its number.
+    /// The versions that were acknowledged when a get began, by coordinator and operation id.
     before: Map<(u32, u64), Vec<Version>>,
     /// Nodes that have ever been up.
     seen: Vec<bool>,
     told: [bool; 5],
 }
 
-/// The items of a version that another one lacks which replaces it, but for those that somebody deleted.
+/// The items that are lost if `new` supersedes `old`, excluding those that a client deleted.
 fn lost(old: &Version, new: &Version, deleted: &[u64], how: Versioning) -> Vec<u64> {
     if old.own == new.own || !new.covers(old, how) {
         return Vec::new();
@@ -45,7 +45,8 @@ impl Watch {
         !std::mem::replace(&mut self.told[at], true)
     }
 
-    /// `items_stay`: what replaces an acknowledged version has its items, but for those that somebody deleted.
+    /// `items_stay`: a version that supersedes an acknowledged one keeps its items, except those that a
+    /// client deleted.
     fn items(&mut self, server: &Server, how: Versioning) -> Option<Violation> {
         if let Some((key, item)) = server.done.removes {
             self.carts.get_or_insert_with(key, Cart::default).deleted.push(item);
@@ -75,8 +76,8 @@ impl Watch {
         })
     }
 
-    /// `gets_meet_puts`: a get that the first N nodes answered returns each version that they had acknowledged before, or
-    /// one that replaces it.
+    /// `gets_meet_puts`: a get with a strict quorum returns every version that a strict quorum acknowledged
+    /// earlier, or a successor of it.
     fn reads(&mut self, server: &Server, how: Versioning) -> Option<Violation> {
         if let Some((id, key)) = server.done.begun {
             let known = self.carts.get(&key).map_or(&[][..], |cart| &cart.acknowledged);
@@ -97,9 +98,12 @@ impl Watch {
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
-    /// Beside the two above, `siblings_stay`: a node forgets a version only for one that replaces it. `hints_arrive`: a hinted
-    /// replica is deleted once its node has it. `acknowledged_there`: when a node comes back, and none is away, each acknowledged
-    /// version is on some disk, or one that replaces it.
+    /// Checks `items_stay`, `gets_meet_puts` and three more invariants:
+    ///
+    /// - `siblings_stay`: a node drops a version only for one that supersedes it.
+    /// - `hints_arrive`: a hinted replica is deleted only after its recipient has it.
+    /// - `acknowledged_there`: when a node restarts and no other is down, every acknowledged version or a
+    ///   successor is on some node.
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let server = nodes.get(who.index())?.server()?;
         let how = server.plan.config.versioning;

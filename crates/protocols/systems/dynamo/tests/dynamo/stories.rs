@@ -3,7 +3,7 @@
 use netsplit_lab::scenario::Scenario;
 use netsplit_testkit::stories::{alternative, run_until, story};
 
-/// What clients were answered last, and how many copies differ in the end.
+/// The last answer that a client received, and the number of carts whose replicas differ at the end.
 fn ends(scenario: &Scenario) -> (String, f64) {
     let x = run_until(scenario, 60);
     let last =
