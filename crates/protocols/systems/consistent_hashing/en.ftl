@@ -1,47 +1,50 @@
 # A hash ring whose servers join and leave.
 
 consistent-hashing = Consistent hashing
-    .summary = Keys and nodes hash onto one ring. A key belongs to the next node clockwise.
+    .summary = Keys and nodes are hashed onto a ring, and each key belongs to the next node clockwise. Adding or removing a node moves only about 1/N of the keys.
 consistent-hashing-param-virtual-nodes = Virtual nodes
-    .help = Points of each node on the ring. More points make more even shares.
-    .unit = each
-consistent-hashing-param-stock = Keys stored
-    .help = Keys that are there from the start, besides those that clients write.
-consistent-hashing-param-batch = Keys per copy
-    .help = How many keys one copy message carries.
-consistent-hashing-param-pace = Copy every
-    .help = Pause between two copies from the same owner; also how long an answer is waited for.
+    .help = The number of points that each node has on the ring. More points spread the keys more evenly.
+    .unit = per node
+consistent-hashing-param-stock = Preloaded keys
+    .help = Keys that are stored at the start. Clients never use them, but they have to move when a node joins or leaves.
+consistent-hashing-param-batch = Keys per batch
+    .help = How many keys a new owner copies from an old owner in one message.
+consistent-hashing-param-pace = Batch interval
+    .help = How often a new owner requests the next batch, or repeats an unanswered request.
 consistent-hashing-param-sync =
-    .help = Time until a write is durable; the client's answer waits for it.
+    .help = How long it takes to sync a write to disk (fsync). The node replies only after that.
 consistent-hashing-param-broken =
-    .help = A mistake to find: a joiner answers for its keys before their old owner has stopped; or who hands keys over does not send what was written since they were copied; or a joiner never answers for keys that were handed over to it.
-    .early = Answers too early
-    .no_latest = Forgets the latest writes
-    .unclaimed = Keys that nobody answers for
-consistent-hashing-series-keys-moved = Keys moved
+    .help = Plants a bug for you to find: the new owner serves keys before the old owner stops, the handover omits writes made during the copy, or the new node never serves some of its keys.
+    .early = The new owner serves keys before the handover
+    .no_latest = The handover omits the latest writes
+    .unclaimed = The new node never claims some ranges
+consistent-hashing-series-keys-moved = Keys copied
 consistent-hashing-series-moved-share = Share of keys moved
 consistent-hashing-series-modulo-share = Share that hash mod N would move
 consistent-hashing-lane-members = Members
 consistent-hashing-action-add-node = Add a node
 consistent-hashing-action-decommission = Leave the ring
     .short = Leave
-consistent-hashing-promise-durable = A move of keys loses no acknowledged write.
-consistent-hashing-promise-linearizable = At any time at most one node answers for a key.
-consistent-hashing-promise-live = Each key has one copy: while its owner is away, its requests fail.
+consistent-hashing-promise-durable = Rebalancing never loses an acknowledged write.
+consistent-hashing-promise-linearizable = At most one node serves a key at any time.
+consistent-hashing-promise-live = Each key has a single copy, so its requests fail while its owner is unreachable.
 
 role-shard = Shard
-ring-joins = joins the ring and begins to copy its keys
-ring-hands-over = stops answering for the keys of { $joiner } and sends the { $count } that changed since they were copied
-ring-takes-over = answers for the keys that were { $owner }'s
-ring-breach-owners = { $old } and { $new } both answer for the keys that move from one to the other
-ring-leaves = begins to leave: its neighbours on the ring copy its keys
-ring-left = has left the ring
-ring-is-leaving = leaving: its neighbours copy its keys
+ring-joins = joins the ring and starts to copy its keys
+ring-hands-over = hands over ranges to { $joiner }, with { $count ->
+        [one] { $count } key
+       *[other] { $count } keys
+    } changed during the copy
+ring-takes-over = takes over ranges from { $owner }
+ring-breach-owners = { $old } and { $new } both serve the keys that are moving between them
+ring-leaves = starts to leave the ring, and serves its keys until they are copied
+ring-left = has handed over all of its keys and left the ring
+ring-is-leaving = leaving: moving its keys
 ring-is-out = has left the ring
 ring-keys = keys
 ring-token = Murmur3 token
-ring-way-any = A client asks any node. All of them know the ring.
-ring-way-owner = Whoever is asked sends the request on to { $owner }, whose point is the next one clockwise.
+ring-way-any = The client contacts any node, because every node knows the ring.
+ring-way-owner = That node forwards the request to { $owner }, which has the next point clockwise.
 ring-requests = requests
 ring-orphans = orphans
 

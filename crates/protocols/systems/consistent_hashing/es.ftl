@@ -1,47 +1,50 @@
 # A hash ring whose servers join and leave.
 
 consistent-hashing = Hashing consistente
-    .summary = Las claves y los nodos caen por su hash en un mismo anillo. Una clave es del siguiente nodo en sentido horario.
+    .summary = Claves y nodos se sitúan en un anillo según su hash, y cada clave pertenece al siguiente nodo en sentido horario. Añadir o quitar un nodo solo mueve cerca de 1/N de las claves.
 consistent-hashing-param-virtual-nodes = Nodos virtuales
-    .help = Puntos de cada nodo en el anillo. Con más puntos, las partes son más iguales.
+    .help = El número de puntos de cada nodo en el anillo. Con más puntos, las claves se reparten de forma más uniforme.
     .unit = por nodo
-consistent-hashing-param-stock = Claves guardadas
-    .help = Claves que están ahí desde el principio, además de las que escriben los clientes.
-consistent-hashing-param-batch = Claves por copia
-    .help = Cuántas claves lleva un mensaje de copia.
-consistent-hashing-param-pace = Copiar cada
-    .help = Pausa entre dos copias del mismo dueño; también cuánto se espera una respuesta.
+consistent-hashing-param-stock = Claves precargadas
+    .help = Claves guardadas desde el inicio. Los clientes no las usan, pero hay que moverlas cuando un nodo entra o sale.
+consistent-hashing-param-batch = Claves por lote
+    .help = Cuántas claves copia el nuevo propietario del anterior en un mensaje.
+consistent-hashing-param-pace = Intervalo entre lotes
+    .help = Cada cuánto pide el nuevo propietario el siguiente lote, o repite una petición sin respuesta.
 consistent-hashing-param-sync =
-    .help = Tiempo hasta que una escritura es durable; la respuesta al cliente lo espera.
+    .help = Cuánto se tarda en sincronizar una escritura con el disco (fsync). El nodo solo responde después.
 consistent-hashing-param-broken =
-    .help = Un error para que lo encuentres: un nodo que entra responde por sus claves antes de que pare su antiguo dueño; o quien entrega claves no envía lo que se escribió después de copiarlas; o un nodo que entra nunca responde por claves que le entregaron.
-    .early = Responde demasiado pronto
-    .no_latest = Olvida lo último escrito
-    .unclaimed = Claves por las que nadie responde
-consistent-hashing-series-keys-moved = Claves trasladadas
+    .help = Introduce un bug para que lo encuentres: el nuevo propietario sirve claves antes de que pare el anterior, el traspaso omite las escrituras hechas durante la copia, o el nodo nuevo nunca sirve algunas de sus claves.
+    .early = Sirve claves antes del traspaso
+    .no_latest = El traspaso omite las últimas escrituras
+    .unclaimed = Nunca asume algunos rangos
+consistent-hashing-series-keys-moved = Claves copiadas
 consistent-hashing-series-moved-share = Parte de claves trasladadas
 consistent-hashing-series-modulo-share = Parte que movería hash módulo N
 consistent-hashing-lane-members = Miembros
 consistent-hashing-action-add-node = Añadir un nodo
 consistent-hashing-action-decommission = Salir del anillo
     .short = Salir
-consistent-hashing-promise-durable = Un traslado de claves no pierde ninguna escritura confirmada.
-consistent-hashing-promise-linearizable = En cada momento responde por una clave un nodo como mucho.
-consistent-hashing-promise-live = Cada clave tiene una sola copia: mientras falta su dueño, sus peticiones fallan.
+consistent-hashing-promise-durable = El rebalanceo nunca pierde una escritura confirmada.
+consistent-hashing-promise-linearizable = En cada momento, como máximo un nodo sirve cada clave.
+consistent-hashing-promise-live = Cada clave tiene una sola copia, así que sus peticiones fallan mientras su propietario está inaccesible.
 
 role-shard = Shard
 ring-joins = entra en el anillo y empieza a copiar sus claves
-ring-hands-over = deja de responder por las claves de { $joiner } y envía las { $count } que cambiaron desde que se copiaron
-ring-takes-over = responde por las claves que eran de { $owner }
-ring-breach-owners = { $old } y { $new } responden los dos por las claves que pasan de uno a otro
-ring-leaves = empieza a irse: sus vecinos en el anillo copian sus claves
-ring-left = ha salido del anillo
-ring-is-leaving = yéndose: sus vecinos copian sus claves
+ring-hands-over = traspasa rangos a { $joiner }, con { $count ->
+        [one] { $count } clave modificada
+       *[other] { $count } claves modificadas
+    } durante la copia
+ring-takes-over = asume rangos de { $owner }
+ring-breach-owners = { $old } y { $new } sirven a la vez las claves que pasan de uno a otro
+ring-leaves = empieza a salir del anillo, y sirve sus claves hasta que estén copiadas
+ring-left = ha traspasado todas sus claves y ha salido del anillo
+ring-is-leaving = saliendo: mueve sus claves
 ring-is-out = ha salido del anillo
 ring-keys = claves
 ring-token = token Murmur3
-ring-way-any = Un cliente pregunta a cualquier nodo. Todos conocen el anillo.
-ring-way-owner = El nodo preguntado reenvía la petición a { $owner }, cuyo punto es el siguiente en sentido horario.
+ring-way-any = El cliente contacta con cualquier nodo, porque todos conocen el anillo.
+ring-way-owner = Ese nodo reenvía la petición a { $owner }, que tiene el siguiente punto en sentido horario.
 ring-requests = peticiones
 ring-orphans = huérfanas
 

@@ -1,7 +1,10 @@
-//! Who owns what: the ring, known to all as a function of the first members, and what a server knows of the moves on it.
+//! Key ownership: the ring, which all servers derive from the initial members, and one server's knowledge of
+//! later moves.
 //!
-//! An arc is what lies between two neighbouring points of the ring with the joiner. The join moves arcs by a rule: those
-//! before the joiner's points are its own once their old owner has handed over. Any other move gives an arc a title.
+//! An arc is the range between two adjacent points on the ring that includes the joining node (the joiner).
+//! The join needs no per-arc records: each arc that ends at one of the joiner's points belongs to it once the
+//! old owner has handed over. Any other move creates a title, which is a versioned ownership record for the
+//! arc.
 
 use std::sync::Arc;
 
@@ -9,7 +12,7 @@ use netsplit_sim::small::{Map, Set};
 
 use netsplit_parts::hashing::{Ring, ring_position};
 
-/// Keys from here on are stock: data that is there to be moved and that no client touches.
+/// The first preloaded key. Preloaded keys give rebalancing data to move, and clients never use them.
 pub(super) const STOCK: u64 = 1 << 40;
 
 /// The rings before and after the join.
@@ -18,10 +21,11 @@ pub(super) struct Rings {
     pub(super) before: Ring,
     pub(super) after: Ring,
     pub(super) members: u32,
-    /// Shares of the stock that move with the join: on the ring, and if keys were placed by hash modulo N.
+    /// The share of preloaded keys that the join moves. `modulo_share` is the share that hash mod N would
+    /// move.
     pub(super) moved_share: f64,
     pub(super) modulo_share: f64,
-    /// Shares of the stock that each of the first members has at first.
+    /// Each initial member's share of the preloaded keys.
     pub(super) shares: Vec<f64>,
 }
 
@@ -49,12 +53,12 @@ impl Rings {
         ring_position(&format!("key:{key}"))
     }
 
-    /// The arc that a key lies on.
+    /// The arc that contains a key.
     pub(super) fn arc(&self, key: u64) -> u32 {
         self.after.successor_index(Self::place(key)) as u32
     }
 
-    /// Who had an arc at first.
+    /// An arc's initial owner.
     pub(super) fn first(&self, arc: u32) -> u32 {
         self.after.points().get(arc as usize).map_or(0, |(point, _)| self.before.owner(*point))
     }
@@ -65,38 +69,38 @@ impl Rings {
     }
 }
 
-/// That an arc has changed hands otherwise than by the rule of the join.
+/// An ownership record for an arc that has moved other than by the join.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Title {
     pub(super) arc: u32,
-    /// Which of the arc's titles this is, from 1 on; 0 for what one has by the ring or the join.
+    /// The arc's ownership version, starting at 1. Version 0 is ownership by the initial ring or the join.
     pub(super) number: u32,
-    /// Who has it, or will have it once it has the last writes.
+    /// The new owner, which takes over once it has the last writes.
     pub(super) owner: u32,
-    /// Who gave it.
+    /// The previous owner.
     pub(super) giver: u32,
 }
 
 impl Title {
-    /// It in two words, for digests.
+    /// Packs the title into two `u64` values for digests.
     pub(super) fn words(&self) -> [u64; 2] {
         let pair = |a: u32, b: u32| u64::from(a) << 32 | u64::from(b);
         [pair(self.arc, self.number), pair(self.owner, self.giver)]
     }
 }
 
-/// What one server knows.
+/// One server's view of ownership.
 #[derive(Clone, Debug)]
 pub(super) struct Chart {
     pub(super) rings: Arc<Rings>,
     pub(super) me: u32,
-    /// As an old owner: what the joiner gets by the rule has been handed over.
+    /// Whether this server has handed over to the joiner.
     pub(super) given: bool,
     /// Old owners known to have handed over to the joiner.
     pub(super) moved: Set<u32>,
-    /// Whether the joiner is known to be there.
+    /// Whether the joiner is known to have started.
     pub(super) joined: bool,
-    /// Servers known to leave, or to have left.
+    /// The servers that are known to be leaving or to have left.
     pub(super) out: Set<u32>,
     /// The latest title of each arc that has one.
     pub(super) titles: Map<u32, Title>,
@@ -122,18 +126,18 @@ impl Chart {
         0..self.rings.after.points().len() as u32
     }
 
-    /// Who owns an arc, as far as this server knows.
+    /// An arc's owner, as far as this server knows.
     pub(super) fn owner(&self, arc: u32) -> u32 {
         if let Some(title) = self.titles.get(&arc) {
             return title.owner;
         }
         let first = self.rings.first(arc);
-        // Who has stopped answering takes it that the others have as well.
+        // A server that has handed over assumes that the others have too.
         let gone = self.given || self.moved.contains(&first);
         if gone && self.rings.moves(arc) { self.joiner() } else { first }
     }
 
-    /// Whether this server may answer for an arc.
+    /// Whether this server may serve an arc.
     pub(super) fn owns(&self, arc: u32) -> bool {
         if let Some(title) = self.titles.get(&arc) {
             return title.owner == self.me;
@@ -146,7 +150,7 @@ impl Chart {
         }
     }
 
-    /// Who is to have an arc: the next server clockwise that is there and stays. Nobody where all leave.
+    /// An arc's rightful owner: the next server clockwise that is present and not leaving, if there is one.
     pub(super) fn heir(&self, arc: u32) -> Option<u32> {
         let points = self.rings.after.points();
         let there = |node: &u32| !self.out.contains(node) && (self.joined || *node != self.joiner());
@@ -154,21 +158,22 @@ impl Chart {
         from.iter().chain(before).map(|(_, node)| *node).find(there)
     }
 
-    /// Whether a server that asks for copies gets those of an arc.
+    /// Whether an arc's keys should be copied to the server `to`.
     pub(super) fn due(&self, arc: u32, to: u32) -> bool {
         if self.owns(arc) {
             return self.heir(arc) == Some(to);
         }
-        // Late questions of the joiner.
+        // Answer late requests from the joiner.
         !self.leaves() && to == self.joiner() && self.rings.first(arc) == self.me && self.owner(arc) == to
     }
 
-    /// Whether a server is to have an arc that another one owns.
+    /// Whether `heir` should take over any arc from `from`.
     pub(super) fn inherits(&self, heir: u32, from: u32) -> bool {
         heir != from && self.arcs().any(|arc| self.owner(arc) == from && self.heir(arc) == Some(heir))
     }
 
-    /// Titles for all that an heir gets from this server now, but for what the rule of the join gives.
+    /// Creates titles for the arcs that this server now hands to `heir`, except those that the join already
+    /// covers.
     pub(super) fn grant(&self, heir: u32) -> Vec<Title> {
         let ruled = |arc: u32| {
             heir == self.joiner()
@@ -185,18 +190,21 @@ impl Chart {
         given.map(title).collect()
     }
 
-    /// What is new to this server of the titles that another one tells. Its own arcs it takes only from who gives them, with
-    /// the last writes (`handed`): hearsay makes no owner. What it gave itself it knows from its disk.
+    /// Selects the titles from `from` that are new to this server.
+    ///
+    /// A server becomes an owner only through a handover from the previous owner (`handed`), because that
+    /// carries the last writes. It ignores titles that it granted itself, which it has on disk.
     pub(super) fn news(&self, from: u32, titles: &[Title], handed: bool) -> Vec<Title> {
         let new = |title: &Title| {
             let gives = handed && title.giver == from;
             let mut title = *title;
             if title.owner == self.me && !gives {
-                // Not taken yet: until then it is the giver's.
+                // The handover has not arrived, so the previous owner still counts.
                 (title.number, title.owner) = (title.number.saturating_sub(1), title.giver);
             }
             let newer = self.titles.get(&title.arc).is_none_or(|known| {
-                // A giver that crashed may give anew under the same number: who gives or has the arc knows.
+                // After a crash, a server may grant the same version again. Trust the arc's previous or new
+                // owner.
                 let told = title.number == known.number && (gives || title.owner == from);
                 title.number > known.number || told && title != *known
             });

@@ -1,16 +1,21 @@
-//! Consistent hashing: keys and nodes hash onto one ring, and a joining node takes over only what is next to its
-//! points, while the ring serves traffic.
+//! Consistent hashing: keys and nodes are hashed onto one ring, and each key belongs to the next node
+//! clockwise. A joining node takes over only the ranges that end at its points, while the ring keeps serving
+//! requests.
 //!
-//! Each node has several points on the ring (virtual nodes), and any node forwards a request to the key's owner.
+//! Each node has several points on the ring (virtual nodes), and any node forwards a request to the key's
+//! owner.
 //!
-//! Authority moves once for each old owner: the joiner pulls copies while the owner goes on serving and marks what
-//! is written meanwhile; then the joiner asks for the hand-over, the owner stops answering for those keys for good
-//! and sends what it marked, and only then the joiner answers. Every step is asked for again until it is answered,
-//! so lost messages delay a move and lose nothing.
+//! Ownership moves in one handover per old owner:
 //!
-//! A node leaves by the reverse process: the next servers on the ring
-//! copy its arcs while it serves them, each takes over by the same hand-over, and then it is out. A joiner, several that
-//! leave at once and crashes may come between: an arc has one owner, who alone can give it away.
+//! 1. The new owner copies the keys, while the old owner keeps serving them and tracks new writes.
+//! 2. The new owner requests the handover.
+//! 3. The old owner permanently stops serving those keys, and sends the writes that it tracked.
+//! 4. The new owner starts to serve them.
+//!
+//! Each request is repeated until it is answered, so message loss delays a move but loses no data.
+//!
+//! A node leaves by handing its ranges to its successors in the same way. A join, several leaves and crashes
+//! may overlap, because each range has one owner and only that owner can give it away.
 //!
 //! `fidelity.json` lists the sources, assumptions and omissions.
 
@@ -40,10 +45,10 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup};
 use netsplit_parts::{choices, parameters};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&CONSISTENT_HASHING];
 
-/// Consistent hashing.
+/// The declaration of consistent hashing: its parameters, messages and promises.
 pub static CONSISTENT_HASHING: Algorithm = Algorithm {
     id: "consistent_hashing",
     semantics: 2,
@@ -105,15 +110,15 @@ parameters! {
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// A joiner answers once it has the copies, before the old owner has stopped.
+        /// The joiner serves keys as soon as it has copied them, before the old owner has stopped.
         Early = "early",
-        /// Who hands over does not send what was written since it was copied.
+        /// The handover omits the writes made since the copy.
         NoLatest = "no_latest",
-        /// A joiner never answers for what it got from the first old owner.
+        /// The joiner never serves the keys that it got from the first server.
         Unclaimed = "unclaimed",
     }
 }
@@ -122,7 +127,7 @@ fn build(setup: &Setup) -> Box<dyn Simulation> {
     Box::new(cluster(setup))
 }
 
-/// A run with its type: for tests that look into it.
+/// Builds the cluster with its concrete type, so that tests can inspect nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Shard>> {
     let all = Config::of(&setup.settings);
@@ -134,7 +139,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Shard>> {
         meta.workers = 1;
         meta.absent = me >= setup.nodes;
         meta.sync = own.sync.clone();
-        // The ring and what is on it are the same for all.
+        // All servers must agree on the ring and the preloaded keys.
         let config = Config { virtual_nodes: all.virtual_nodes, stock: all.stock, ..own };
         (meta, Shard::new(Arc::clone(&rings), me, config))
     });

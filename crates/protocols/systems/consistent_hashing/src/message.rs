@@ -1,4 +1,4 @@
-//! What servers say to each other, and what is on their disks.
+//! The messages between servers, and their persistent state.
 
 use std::sync::Arc;
 
@@ -12,25 +12,25 @@ use netsplit_parts::messages;
 
 /// Keys and their values.
 pub(super) type Items = Arc<[(u64, u64)]>;
-/// Arcs that have changed hands.
+/// Ownership records of arcs that have moved.
 pub(super) type Titles = Arc<[Title]>;
 
 messages! {
-    /// What servers say to each other.
+    /// A message between servers.
     pub enum Move {
-        /// A request for the key's owner, from a node that is not.
+        /// A client request forwarded to the key's owner, with its hop count.
         Forward(Request, u8): Client Circle "Forwarded request",
-        /// New owner to old one: send keys after this one that will be mine.
+        /// Requests the next batch of the sender's future keys, starting at this key.
         Pull(u64): Gossip Hexagon,
-        /// Old owner: keys after the one asked for; true with the last ones.
+        /// A batch: the requested start key, the items, and whether it is the last.
         Copy(u64, Items, bool): Data Pill "Range copy",
-        /// New owner to old one: stop answering for them.
+        /// Asks the old owner to stop serving the copied keys.
         HandOver: Gossip Diamond "Hand over",
-        /// Old owner: I have stopped; this is what was written since it was copied, and all titles that I know.
+        /// Confirms the handover, with the writes made since the copy and all titles that the sender knows.
         Handed(Items, Titles): Data Pill "Handed over",
-        /// Joiner to all: these nodes have handed over.
+        /// The joiner's broadcast of the servers that have handed over to it.
         Map(Arc<[u32]>): Gossip Hexagon "New map",
-        /// Whoever has to do with a leave, to all: who leaves or has left, and all titles that I know.
+        /// A broadcast of the servers that are leaving or have left, and of all titles that the sender knows.
         News(Arc<[u32]>, Titles): Gossip Hexagon "Who leaves",
     } by hand
 }
@@ -39,7 +39,7 @@ impl Message for Move {
     fn kind(&self) -> u8 {
         self.place()
     }
-    /// As runs had it before messages had digests by themselves.
+    /// Written by hand to keep the trace hashes from before message digests were derived.
     fn digest(&self) -> u64 {
         let items = |items: &Items| Digest::new().all(items.iter().flat_map(|(k, v)| [*k, *v])).end();
         match self {
@@ -70,7 +70,7 @@ impl Message for Move {
     }
 }
 
-/// What is on disk.
+/// A server's persistent state.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     pub(super) items: Map<u64, u64>,
@@ -81,18 +81,18 @@ pub struct Disk {
     pub(super) seen: bool,
 }
 
-/// One write.
+/// A disk write.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// Keys and values.
+    /// Stores keys and values.
     Items(Items),
-    /// What is now the joiner's is no longer ours.
+    /// Records that this server has handed over to the joiner.
     Given,
-    /// What was this node's is now ours, the joiner's.
+    /// Records that the joiner has taken over from this server.
     Taken(u32),
-    /// These arcs have changed hands.
+    /// Records new owners of arcs.
     Titles(Titles),
-    /// This server leaves.
+    /// Records that this server is leaving.
     Leaves,
 }
 

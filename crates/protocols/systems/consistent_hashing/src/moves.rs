@@ -1,4 +1,4 @@
-//! How keys move to who is to have them: to a joiner, and from who leaves to its neighbours.
+//! The handover protocol, which moves keys to a joining server, or from a leaving server to its successors.
 
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Set;
@@ -11,7 +11,7 @@ use super::server::{Phase, Shard, Then, Tick};
 use netsplit_parts::host::Envelope;
 
 impl Shard {
-    /// Stops answering for what the new owner gets; once that is on disk it hears what it has not copied.
+    /// Stops serving the new owner's keys. Once that is on disk, sends it the writes that it may have missed.
     pub(super) fn hand_over(&mut self, to: NodeId, ctx: &mut Ctx<'_, Self>) {
         let joiner = to.0 == self.chart.joiner();
         self.chart.joined |= joiner;
@@ -39,12 +39,12 @@ impl Shard {
         self.then(Then::Hand(to), ctx);
     }
 
-    /// Whether it waits for its disk to hand something over.
+    /// Whether a handover is waiting for a disk sync.
     pub(super) fn hands_over(&self) -> bool {
         self.waiting.iter().any(|(_, then)| matches!(then, Then::Hand(_)))
     }
 
-    /// What a new owner may not have copied as it is.
+    /// The items that may have changed since the new owner copied them.
     pub(super) fn unsent(&self, to: u32) -> Vec<(u64, u64)> {
         if self.config.broken == Mistake::NoLatest {
             return Vec::new();
@@ -64,7 +64,8 @@ impl Shard {
         self.then(Then::Own(from.0, news), ctx);
     }
 
-    /// Keeps copies, but of keys that it already answers for: those are late. False where the disk is full.
+    /// Stores copied items, ignoring late copies of keys that it already serves. Returns false if the disk is
+    /// full.
     fn keep(&mut self, items: &Items, ctx: &mut Ctx<'_, Self>) -> bool {
         let new: Items = items.iter().filter(|(key, _)| !self.authority(*key)).copied().collect();
         let kept = ctx.write(Write::Items(new.clone())).is_ok();
@@ -74,7 +75,8 @@ impl Shard {
         kept
     }
 
-    /// Somebody leaves, or has to do with it. Who is to have what another one gives up begins to copy it.
+    /// Handles news of leaving servers, and starts to copy any arcs that this server inherits from the
+    /// sender.
     pub(super) fn hear(&mut self, from: NodeId, out: &[u32], titles: &[Title], ctx: &mut Ctx<'_, Self>) {
         let news = self.chart.news(from.0, titles, false);
         self.chart.note(&news);
@@ -82,10 +84,10 @@ impl Shard {
         self.chart.out.extend(out.iter().map(|node| (*node, ())));
         self.chart.joined |= from.0 == self.chart.joiner();
         if self.chart.out.len() > known && self.chart.leaves() && self.copying {
-            // Others are to have its arcs now, and may be past some of the keys in their copying.
+            // Its arcs may now go to other servers, whose copy may already have passed some of the keys.
             self.doubt();
         }
-        // Who has left, and handed all to others, has nothing to be waited for.
+        // Stop waiting for a server that has left and handed all of its arcs to others.
         let chart = &self.chart;
         let has = |owner: u32| chart.arcs().any(|arc| chart.owner(arc) == owner);
         self.phases.retain(|owner, _| !chart.out.contains(owner) || has(*owner));
@@ -96,14 +98,14 @@ impl Shard {
         }
     }
 
-    /// What an old owner handed over is on disk: this server answers for it from now on.
+    /// Starts to serve an old owner's arcs, now that the handover is on disk.
     pub(super) fn take(&mut self, owner: u32, titles: &[Title], ctx: &mut Ctx<'_, Self>) {
         self.phases.remove(&owner);
         self.chart.note(titles);
         let me = self.chart.me;
         let taken: Set<u32> = titles.iter().filter(|title| title.owner == me).map(|t| (t.arc, ())).collect();
         if self.copying && !taken.is_empty() {
-            // Who copies from this server may be past these keys.
+            // A server that is copying from this one may already have passed these keys.
             let new = self.items.keys().filter(|key| taken.contains(&self.chart.rings.arc(**key)));
             let new: Vec<u64> = new.copied().collect();
             self.dirty.extend(new.into_iter().map(|key| (key, ())));
@@ -119,8 +121,9 @@ impl Shard {
         }
     }
 
-    /// Begins to leave: it goes on serving until its neighbours on the ring have copied what is to be theirs. Not while it
-    /// takes something over itself, as in Cassandra ("data is currently moving to this node"), nor as the last one.
+    /// Starts to leave, and keeps serving until its successors have copied their keys. Refuses if it is the
+    /// last server, or if it is receiving keys itself, as Cassandra does ("data is currently moving to this
+    /// node").
     pub(super) fn leave(&mut self, ctx: &mut Ctx<'_, Self>) -> bool {
         let me = self.chart.me;
         if self.chart.leaves() || !self.phases.is_empty() {
@@ -139,7 +142,7 @@ impl Shard {
         true
     }
 
-    /// Takes it that nobody has copied anything.
+    /// Marks every key as dirty, so that the handover resends it.
     pub(super) fn doubt(&mut self) {
         self.copying = true;
         self.dirty = self.items.keys().map(|key| (*key, ())).collect();
@@ -179,7 +182,7 @@ impl Shard {
         }
     }
 
-    /// What the joiner gets by the rule is no longer this old owner's.
+    /// Gives up the arcs that the join assigns to the joiner.
     pub(super) fn give(&mut self) {
         self.chart.given = true;
         self.chart.moved.add(self.chart.me);

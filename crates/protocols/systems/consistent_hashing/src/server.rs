@@ -1,4 +1,4 @@
-//! A server: it answers for its keys, and sees to it that moves go on.
+//! A server, which serves its keys, forwards other requests, and drives handovers.
 
 use std::sync::Arc;
 
@@ -15,18 +15,18 @@ use super::{Config, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
 
-/// How far a new owner is with an old one.
+/// The phase of a new owner's transfer from one old owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Phase {
     Copying(u64),
     Asking,
 }
 
-/// Time to ask the old owners again, or to tell again who owns what.
+/// The timer that repeats transfer requests and ownership broadcasts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tick;
 
-/// What waits for the disk.
+/// An action that waits for a disk sync.
 #[derive(Clone, Debug)]
 pub(super) enum Then {
     Reply(Request, Answer),
@@ -35,32 +35,32 @@ pub(super) enum Then {
     Leave,
 }
 
-/// A server.
+/// A server on the ring.
 #[derive(Clone, Debug)]
 pub struct Shard {
     pub(super) config: Arc<Config>,
     pub(super) chart: Chart,
     pub(super) items: Map<u64, u64>,
-    /// As an old owner: how many keys it still holds and no longer owns.
+    /// The number of keys that it still stores but no longer owns.
     pub(super) gone: usize,
-    /// As an old owner: keys that a new owner may have copied before their last write, or not at all.
+    /// The keys that a new owner may have copied before their last write, or not at all.
     pub(super) dirty: Set<u64>,
     pub(super) copying: bool,
-    /// As a new owner: how far it is with each old one.
+    /// The phase of each incoming transfer, by old owner.
     pub(super) phases: Map<u32, Phase>,
-    /// Whether it has a timer.
+    /// Whether the `Tick` timer is running.
     pub(super) ticks: bool,
     pub(super) held: Vec<Request>,
     pub(super) ticket: u64,
     pub(super) waiting: Vec<(u64, Then)>,
     pub(super) requests: u64,
-    /// Requests of clients that it sent on to the owner.
+    /// The number of client requests that it forwarded.
     pub(super) forwarded: u64,
     pub(super) received: u64,
 }
 
 impl Shard {
-    /// One of the first members, or the joiner, with the settings of its node.
+    /// Creates an initial member or the joiner.
     pub(super) fn new(rings: Arc<Rings>, me: u32, config: Config) -> Self {
         Self {
             config: Arc::new(config),
@@ -80,12 +80,12 @@ impl Shard {
         }
     }
 
-    /// Whether this server may answer for the key.
+    /// Whether this server may serve the key.
     pub(super) fn authority(&self, key: u64) -> bool {
         self.chart.owns(self.chart.rings.arc(key))
     }
 
-    /// Whether it has left: it leaves, and owns nothing any more.
+    /// Whether it has finished leaving, and owns no arcs.
     pub(super) fn left(&self) -> bool {
         self.chart.leaves() && !self.chart.arcs().any(|arc| self.chart.owns(arc))
     }
@@ -111,12 +111,12 @@ impl Shard {
             let (me, owner) = (self.chart.me, self.chart.owner(arc));
             let mine_soon = self.phases.contains_key(&owner) && self.chart.heir(arc) == Some(me);
             if mine_soon && hops > 0 {
-                // The old owner has stopped, its last writes are on the way: a moment's patience.
+                // The old owner has stopped and its last writes are in flight, so hold the request.
                 self.held.push(request);
             } else if owner == me || hops > 4 {
                 reply(&request, Answer::Refused(Cause::Unavailable), ctx);
             } else if hops == 0 && self.left() {
-                // It serves nobody any more, and names who does.
+                // A server that has left redirects clients to the owner.
                 reply(&request, Answer::Redirect(Some(NodeId(owner))), ctx);
             } else {
                 self.forwarded += u64::from(hops == 0);
@@ -185,7 +185,7 @@ impl Shard {
         }
     }
 
-    /// Share of old owners' moves that is done, in thousandths.
+    /// The share of old owners that have handed over, in thousandths.
     pub(super) fn progress(&self) -> u16 {
         let total = u64::from(self.chart.joiner()).max(1);
         (self.chart.moved.len() as u64 * 1000 / total) as u16
@@ -216,7 +216,7 @@ impl Node for Shard {
             self.doubt();
             self.tick(ctx);
         } else if disk.seen {
-            // After a restart everything that moves may have been written since it was copied.
+            // The dirty set was lost in the restart, so any key may have changed since it was copied.
             self.copying = true;
             self.dirty.extend(disk.items.keys().map(|key| (*key, ())));
             if !self.chart.titles.is_empty() {
@@ -275,7 +275,7 @@ impl Node for Shard {
             let peers = (0..joiner + u32::from(self.chart.joined)).filter(|peer| *peer != me).map(NodeId);
             ctx.send_all(peers, &Envelope::Server(Move::News(out, titles)));
         }
-        // Once all has moved, it is still told now and then, for nodes that were away.
+        // Keep broadcasting slowly after the move, for nodes that were unreachable.
         let pause = if busy { self.config.pace } else { self.config.pace.saturating_mul(20) };
         ctx.set_timer(pause, Tick);
     }
@@ -286,7 +286,8 @@ impl Node for Shard {
         for then in done {
             match then {
                 Then::Reply(request, answer) => reply(&request, answer, ctx),
-                // What another hand-over has given since is not on disk yet: the new owner asks again.
+                // A later handover's titles are not on disk yet, so stay silent. The new owner will ask
+                // again.
                 Then::Hand(_) if !self.chart.titles.is_empty() && self.hands_over() => {}
                 Then::Hand(to) => {
                     let titles = self.chart.titles.values().copied().collect();

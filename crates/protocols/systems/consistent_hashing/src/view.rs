@@ -1,4 +1,4 @@
-//! What a server shows of itself, and the ring as nobody alone knows it.
+//! Views of a single server, and of the ring as a whole.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::small::Map;
@@ -15,18 +15,18 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// What is measured of all servers.
+    /// Cluster-wide metrics.
     pub struct Measured {
-        /// Copies of keys that were received.
+        /// The number of keys copied to new owners.
         keys_moved: gauge(),
-        /// Share of the stock that had to move.
+        /// The share of preloaded keys that had to move.
         moved_share: gauge(),
         /// Share that would have moved if keys were placed by hash modulo the number of servers.
         modulo_share: gauge(),
     }
 }
 
-/// What a server shows.
+/// Builds a server's view.
 pub(super) fn shard(me: &Shard, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-shard");
     view.hue = me.chart.me + 1;
@@ -112,7 +112,7 @@ impl Overview for Shard {
             0,
         ));
         let received: u64 = servers.iter().map(|(_, s)| s.received).sum();
-        // Of n places hash modulo n - 1 leaves one in n where it is.
+        // Going from n to n - 1 servers, hash mod N leaves only one key in n in place.
         let (mut moved, mut modulo) =
             if joined { (rings.moved_share, rings.modulo_share) } else { (0.0, 0.0) };
         let mut theory = if joined { 1.0 / f64::from(members) } else { 0.0 };
@@ -143,7 +143,7 @@ impl Overview for Shard {
         let place = Rings::place(number);
         let (_, first) = servers.first()?;
         let arc = first.chart.rings.arc(number);
-        // Who answers for it; where nobody is up who does, whom the others hold for its owner.
+        // Use the live server that owns the key, or else the owner that a live server believes in.
         let there = servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| &server.chart);
         let owner = there.clone().find(|chart| chart.owns(arc)).map(|chart| chart.me);
         let known = owner.or_else(|| there.clone().next().map(|chart| chart.owner(arc)));

@@ -1,4 +1,4 @@
-//! Authority, not belief: at any time at most one node answers for a key.
+//! Checks that at most one node serves a key at any time.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::small::Set;
@@ -9,13 +9,13 @@ use netsplit_sim::watch::Violation;
 use super::server::Shard;
 use netsplit_parts::host::AsServer;
 
-/// The old owners whose keys were once seen to have two owners: each is told once.
+/// The invariant checker. It reports a violation once per old owner.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     told: Set<u32>,
 }
 
-/// Whether both may answer for an arc that changed hands.
+/// Whether both servers may serve the same moved arc.
 fn share(a: &Shard, b: &Shard) -> bool {
     let (a, b) = (&a.chart, &b.chart);
     let arcs = a.titles.keys().chain(b.titles.keys());
@@ -23,7 +23,7 @@ fn share(a: &Shard, b: &Shard) -> bool {
 }
 
 impl<N: AsServer<Shard>> watch::Watch<N> for Watch {
-    /// `one_owner`: no two servers answer for one arc.
+    /// `one_owner`: no two servers serve the same arc.
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let at = |node: u32| {
             let place = node as usize;

@@ -19,7 +19,7 @@ use netsplit_testkit::{ClientHistory, engine, faults, requested_seed, seeds, wit
 
 const KEYS: u64 = 60;
 
-/// A write: when it was asked for, and when it was acknowledged, if it was.
+/// A write, with the times of its invocation and of its acknowledgment, if any.
 struct Written {
     key: u64,
     value: u64,
@@ -31,9 +31,9 @@ struct Written {
 struct Run {
     clients: ClientHistory,
     writes: BTreeMap<(u32, u64), Written>,
-    /// How many servers said that they left.
+    /// The number of servers that finished leaving.
     left: usize,
-    /// How many hand-overs there were.
+    /// The number of handovers.
     handed: usize,
 }
 
@@ -80,7 +80,8 @@ fn says(sim: &Cluster<Hosted<Shard>>, node: u32, what: &str) -> bool {
     sim.observe(NodeId(node), Detail::Full).items.iter().any(line)
 }
 
-/// A join at some time in two of three runs, and some servers that leave, one after the other or at once.
+/// Runs one random schedule. A server joins in two of three runs, and several may leave, in sequence or at
+/// once.
 fn run_schedule(seed: u64, crashes: bool) -> Result<Run, String> {
     let word = |what: u64| draw::keyed(draw::mix(seed), 1000 + what);
     let nodes = 2 + (word(0) % 5) as u32;
@@ -88,13 +89,13 @@ fn run_schedule(seed: u64, crashes: bool) -> Result<Run, String> {
     let mut setup =
         mixed::baseline(algorithm).seed(seed).nodes(nodes).rate(40.0).param("stock", Value::Int(300)).build();
     setup = with_param(setup, "virtual_nodes", Value::Int(1 + (word(1) % 8) as i64));
-    // Small copies take long, so that moves meet.
+    // Small batches make moves slow enough to overlap.
     setup = with_param(setup, "batch", Value::Int(1 + (word(5) % 12) as i64));
     setup.spares = 1;
-    // Nobody asks twice: a write that comes again later would count as a new one.
+    // Disable retries, because a repeated write would count as a new one.
     (setup.workload.retries, setup.workload.keys, setup.workload.clients) = (0, KEYS, 3);
     if crashes {
-        // What is lost shows at the end, where nobody writes over it.
+        // Stop writing early, so that later writes don't hide a lost one.
         setup.workload.stop = 2 * SECOND + word(6) % (9 * SECOND);
     }
     let mut sim = consistent_hashing::cluster(&setup);
@@ -120,7 +121,7 @@ fn run_schedule(seed: u64, crashes: bool) -> Result<Run, String> {
     let mut run = Run::default();
     let schedule = Schedule { seed, servers: nodes, duration: 12 * SECOND, max_gap: 600 * MILLISECOND };
     schedule.run(&mut sim, may, |_| None, &mut run)?;
-    // All faults are over by then but for what they delayed.
+    // The faults have ended. Let the delayed moves finish.
     sim.run(35 * SECOND, u64::MAX);
     let seen = engine::observations(&mut sim);
     run.observe(&seen)?;

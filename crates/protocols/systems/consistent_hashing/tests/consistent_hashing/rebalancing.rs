@@ -87,7 +87,7 @@ fn a_join_moves_its_share_and_loses_no_acknowledged_write() {
         let seen = engine::observations(&mut *sim);
         let kept: BTreeMap<String, String> = (0..6)
             .flat_map(|node| {
-                // Only what a node answers for counts: a row's hue is its owner.
+                // Count only the keys that the node serves. A row's hue identifies its owner.
                 let view = sim.observe(NodeId(node), Detail::Full);
                 view.items.into_iter().flat_map(move |item| match item {
                     Item::Table("values", rows) => rows.into_iter().filter(|row| row.2 == node + 1).collect(),
@@ -108,6 +108,7 @@ fn a_join_moves_its_share_and_loses_no_acknowledged_write() {
         assert!(engine::metric(&*sim, "modulo_share") > 0.8);
         total = moved;
     }
-    // One seed or another: the ring hangs on names only. 1/6 with 8 points: standard deviation a third of it.
+    // The ring depends only on node names, so any seed will do. With 8 points, the standard deviation is
+    // about a third of the expected 1/6.
     assert!((total - 1.0 / 6.0).abs() < 3.0 * (1.0 / 6.0) / 8f64.sqrt());
 }
