@@ -1,4 +1,5 @@
-//! Reads and writes, step by step: whoever runs the protocol for a client.
+//! The coordinator's side of reads and writes. An operation has up to two phases, called steps: querying
+//! replicas for their versions, and writing a version to them.
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::draw::{self, Purpose};
@@ -14,28 +15,28 @@ use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::names;
 
-/// Which servers are asked, where not all are.
+/// The random stream that picks a quorum when not all replicas are contacted.
 const WHOM: Purpose = Purpose::named("quorum_registers.whom");
 
-/// Requests of others that a coordinator remembers.
+/// The number of recent requests that a coordinator remembers to detect duplicates.
 const RECENT: usize = 64;
 
-/// An operation under way, in one of its steps.
+/// An operation in progress.
 #[derive(Clone, Debug)]
 pub struct Open {
-    /// What the client wants.
+    /// The client's request.
     pub request: Request,
-    /// The first step's number, which is the operation's.
+    /// The operation's id, which is the id of its first step.
     operation: u64,
-    /// The version that servers are told; nothing while they are asked for theirs.
+    /// The version being written, or `None` during the query step.
     pub tells: Option<Held>,
-    /// Who was asked in this step.
+    /// The servers contacted in this step.
     asked: Vec<NodeId>,
-    /// Who has answered.
+    /// The servers that have responded in this step.
     pub heard: Vec<NodeId>,
-    /// The newest version of the answers.
+    /// The newest version among the responses.
     best: Option<Held>,
-    /// The client waits no longer than this (ns of elapsed time).
+    /// The client's deadline (ns of elapsed time).
     until: Nanos,
 }
 
@@ -51,7 +52,7 @@ impl Open {
     }
 }
 
-/// An operation that has ended.
+/// A completed operation, for the invariant checker.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Done {
     pub operation: u64,
@@ -61,7 +62,8 @@ pub(super) struct Done {
     pub wrote: bool,
 }
 
-/// What a client's session says: the tag of its own last write, and the key; all bits of the key once a read has followed.
+/// The key bits of a client's session. The session holds the tag and key of the client's last write, and
+/// these bits are all set once a read has followed.
 const KEY: u64 = 0xffff;
 
 fn session(tag: Tag, key: u64) -> u64 {
@@ -69,7 +71,7 @@ fn session(tag: Tag, key: u64) -> u64 {
 }
 
 impl Server {
-    /// A client wants something.
+    /// Starts an operation for a client.
     pub(super) fn begin(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let asked = request.operation;
         let name = (request.client, asked.number, request.attempt);
@@ -115,7 +117,7 @@ impl Server {
         Held { tag, value: request.operation.value }
     }
 
-    /// The servers of a step that needs so many answers.
+    /// Picks the servers to contact in a step that needs `needed` responses.
     fn whom(&self, step: u64, needed: u32, ctx: &Ctx<'_, Self>) -> Vec<NodeId> {
         let mut servers = self.homes().to_vec();
         if self.config.ask == Ask::Quorum {
@@ -129,7 +131,7 @@ impl Server {
         servers
     }
 
-    /// Asks servers for their versions.
+    /// Starts the query step.
     fn ask(&mut self, step: u64, mut open: Open, ctx: &mut Ctx<'_, Self>) {
         open.asked = self.whom(step, self.quorums.0, ctx);
         let message = Envelope::Server(Quorum::Read(step, open.request.operation.key));
@@ -137,7 +139,7 @@ impl Server {
         self.wait(step, open, ctx);
     }
 
-    /// Tells servers a version.
+    /// Starts the write step.
     fn tell(&mut self, step: u64, mut open: Open, held: Held, ctx: &mut Ctx<'_, Self>) {
         self.highest = self.highest.max(held.tag.time);
         open.asked = self.whom(step, self.quorums.1, ctx);
@@ -154,14 +156,14 @@ impl Server {
         }
     }
 
-    /// Counts an answer, once from each server; the operation, where that was the last one that its step needs.
+    /// Counts a response, once per server. Returns the operation if this completes the step's quorum.
     fn hear(&mut self, from: NodeId, step: u64, needed: u32) -> Option<Open> {
         let open = self.open.get_mut(&step).filter(|open| !open.heard.contains(&from))?;
         open.heard.push(from);
         if open.heard.len() < needed as usize { None } else { self.open.remove(&step) }
     }
 
-    /// A server says what it has.
+    /// Handles a server's response to a query.
     pub(super) fn response(&mut self, from: NodeId, step: u64, held: Option<Held>, ctx: &mut Ctx<'_, Self>) {
         let Some(open) = self.open.get_mut(&step).filter(|open| !open.heard.contains(&from)) else { return };
         let (first, before) = (open.heard.is_empty(), open.best);
@@ -189,7 +191,7 @@ impl Server {
         }
     }
 
-    /// A server has a version on its disk.
+    /// Handles a server's acknowledgment of a write.
     pub(super) fn ack(&mut self, from: NodeId, step: u64, ctx: &mut Ctx<'_, Self>) {
         if let Some(open) = self.hear(from, step, self.quorums.1) {
             self.finish(&open, open.tells, ctx);
@@ -219,7 +221,7 @@ impl Server {
         reply(&open.request, Answer::Ok(held.map(|held| held.value)), before | KEY, ctx);
     }
 
-    /// Servers that hold no copy stand in for those that have not answered in this step.
+    /// Contacts fallback servers in place of those that have not responded in this step (sloppy quorum).
     pub(super) fn replace_silent(&mut self, step: u64, ctx: &mut Ctx<'_, Self>) {
         let homes = self.homes().len();
         let (servers, patience) = (std::sync::Arc::clone(&self.servers), self.config.patience);

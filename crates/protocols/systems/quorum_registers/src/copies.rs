@@ -1,4 +1,4 @@
-//! What a server keeps on its disk. The same is in its memory, where writes count at once.
+//! A server's persistent state. It also keeps a copy in memory, where writes take effect immediately.
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{NodeId, Storage};
@@ -7,23 +7,23 @@ use netsplit_sim::small::{Map, Set};
 use super::message::{Held, Update};
 use netsplit_parts::chunked::Chunked;
 
-/// One write.
+/// A disk write.
 #[derive(Clone, Copy, Debug)]
 pub enum Change {
-    /// A version has come.
+    /// Stores a version, unless the key has a newer one.
     Kept(Update),
-    /// This server has now itself what was kept of this key in its place.
+    /// Deletes the hint for this key and server after a handoff.
     Returned(u64, NodeId),
 }
 
-/// The newest versions.
+/// A server's versions and hints.
 #[derive(Clone, Debug, Default)]
 pub struct Copies {
-    /// By key.
+    /// The newest version of each key.
     pub held: Map<u64, Held>,
-    /// Keys that are kept for other servers.
+    /// The keys that await handoff, with their intended servers.
     pub hints: Set<(u64, NodeId)>,
-    /// All versions that ever came, for observers.
+    /// Every version ever stored, for the checkers.
     pub told: Chunked<(u64, Held)>,
 }
 
@@ -61,7 +61,7 @@ impl Copies {
         Digest::new().all(held).all(hints).add(self.told.len() as u64).end()
     }
 
-    /// About how many bytes a copy takes.
+    /// The approximate size of a clone, in bytes.
     #[must_use]
     pub fn heap(&self) -> usize {
         self.held.len() * size_of::<(u64, Held)>()

@@ -42,10 +42,10 @@ use netsplit_parts::record::{Algorithm, Invariant, Setup, Uses};
 use netsplit_parts::workload::Arrivals;
 use netsplit_parts::{choices, parameters};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&QUORUM_REGISTERS];
 
-/// Quorum registers.
+/// The declaration of quorum registers: their parameters, messages and promises.
 pub static QUORUM_REGISTERS: Algorithm = Algorithm {
     id: "quorum_registers",
     nodes: (1, 15, 3),
@@ -83,49 +83,49 @@ parameters! {
 }
 
 choices! {
-    /// Where a writer has its tags from.
+    /// How a writer chooses its tag.
     pub enum Tags {
-        /// From R servers, whose highest it exceeds.
+        /// Queries R servers, and increments the highest tag.
         Query = "query",
-        /// From the coordinator's own clock.
+        /// Uses the coordinator's clock.
         Clock = "clock",
     }
 }
 
 choices! {
-    /// Who runs the protocol for a client.
+    /// Which node coordinates a client's operations.
     pub enum Place {
         /// The client itself.
         Client = "client",
-        /// The server that it asks, another one each time.
+        /// Whichever server the client contacts, which varies by request.
         Asked = "asked",
-        /// The first server, for all of them.
+        /// Always the first server.
         First = "first",
     }
 }
 
 choices! {
-    /// How many servers are asked.
+    /// Which servers the coordinator contacts.
     pub enum Ask {
-        /// All that hold a copy.
+        /// All replicas.
         All = "all",
-        /// As many as have to answer, drawn anew for each step.
+        /// A random quorum, drawn again for each step.
         Quorum = "quorum",
     }
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// A writer goes on from the highest tag that it has met itself.
+        /// A writer skips the query, and increments the highest tag that it has seen itself.
         NoQuery = "no_query",
     }
 }
 
 impl Config {
-    /// How many answers a read and a write wait for, where there are so many servers.
+    /// The effective R and W in a cluster of this size.
     #[must_use]
     pub fn quorums(&self, servers: u32) -> (u32, u32) {
         let copies = self.copies.min(servers);
@@ -189,7 +189,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
     overloaded.then(warning).into_iter().collect()
 }
 
-/// The cluster itself, for tests that look into servers.
+/// Builds the cluster with its concrete type, so that tests can inspect servers.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let servers: Arc<[NodeId]> = (0..setup.nodes).map(NodeId).collect();
@@ -210,7 +210,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     };
     let mut clients =
         ClientConfig::new(setup.workload.clone(), targets, route).with_objects(QUORUM_REGISTERS.operations);
-    // A write that is done twice has two tags, and what was written in between would be gone.
+    // A retried write would get a second tag, and could overwrite writes made in between.
     clients.careful = true;
     clients.tells_patience = true;
     clients.opaque = true;

@@ -1,33 +1,33 @@
-//! What coordinators and servers say to each other.
+//! The messages between coordinators and servers.
 
 use netsplit_sim::node::NodeId;
 
 use netsplit_parts::messages;
 
-/// The place of a version among those of its key.
+/// A tag, which totally orders the versions of a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tag {
-    /// One more than the highest that its writer knew of; or what its coordinator's clock said (ns).
+    /// One more than the highest that the writer knew, or the coordinator's clock (ns).
     pub time: u64,
-    /// The client that wrote it, where two have the same number …
+    /// The writing client, which breaks ties.
     pub writer: u32,
-    /// … and its operation, as it may have several under way.
+    /// The client's operation number, which breaks ties between its concurrent writes.
     pub operation: u64,
 }
 
 /// A version of a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Held {
-    /// Its place.
+    /// Its tag.
     pub tag: Tag,
     /// Its value.
     pub value: u64,
 }
 
-/// A version to be kept.
+/// A version for a server to store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Update {
-    /// Of this key.
+    /// The key.
     pub key: u64,
     /// The version.
     pub held: Held,
@@ -36,15 +36,15 @@ pub struct Update {
 }
 
 messages! {
-    /// Between coordinators and servers. The first number is the step's, at whoever asks.
+    /// A protocol message. The first number is the requester's step id.
     pub enum Quorum {
-        /// What do you have of this key?
+        /// Requests a server's version of a key.
         Read(u64, u64): VoteRequest Diamond,
-        /// This, or nothing.
+        /// The server's version, if it has one.
         Response(u64, Option<Held>): Vote Triangle,
-        /// Keep this, unless you have a newer one.
+        /// Asks a server to store a version, unless it has a newer one.
         Write(u64, Update): Append Square,
-        /// That is on my disk, or a newer one.
+        /// Confirms that this version or a newer one is on disk.
         Ack(u64): Append TickSquare,
     }
 }

@@ -1,5 +1,5 @@
-//! A server: it keeps copies, and runs the protocol for clients that ask it to. In a client's own process it only does the
-//! latter.
+//! A server, which stores replicas and coordinates operations for clients. Embedded in a client, it only
+//! coordinates.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -19,51 +19,51 @@ use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::names;
 
-/// What a server waits for.
+/// A server's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// Servers have been silent for long enough in this step: others stand in for them.
+    /// This step has timed out, so fallback servers replace the silent ones.
     Silent(u64),
-    /// Time to hand over what is kept for others.
+    /// The next attempt at hinted handoff.
     Return,
 }
 
-/// A server.
+/// A replica, a fallback server, or a client's embedded coordinator.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) config: Arc<Config>,
-    /// All servers; the first ones hold copies.
+    /// All servers. The first N are the replicas.
     pub(super) servers: Arc<[NodeId]>,
-    /// It is one of these.
+    /// Whether this server is one of the replicas.
     pub keeps: bool,
-    /// How many answers a read and a write wait for.
+    /// The read and write quorums, R and W.
     pub(super) quorums: (u32, u32),
-    /// What it holds.
+    /// The in-memory state, including writes that have not reached the disk.
     pub copies: Copies,
     disk: Durable<(NodeId, u64), Change>,
-    /// What it hands over to whom, by the number of the message.
+    /// The handoffs in flight and their targets, by step id.
     returns: Map<u64, (Update, NodeId)>,
     returning: bool,
-    /// Operations that it runs.
+    /// The operations that it coordinates, by current step id.
     pub open: Map<u64, Open>,
-    /// Steps begun in this life.
+    /// The number of steps begun since the last start.
     pub(super) steps: u64,
-    /// The highest tag that it has met as a coordinator.
+    /// The highest tag that it has seen as a coordinator.
     pub(super) highest: u64,
-    /// Questions answered and versions acknowledged in this life.
+    /// The number of responses and acknowledgments sent since the last start.
     pub answers: u64,
-    /// The last requests of others: over datagrams one may come twice.
+    /// Recent client requests, because the network may duplicate datagrams.
     pub(super) recent: VecDeque<(NodeId, u64, u32)>,
-    /// The operation that the latest event began.
+    /// The id and key of the operation that the latest event began.
     pub(super) begun: Option<(u64, u64)>,
     /// The operation that the latest event ended.
     pub(super) done: Option<Done>,
-    /// First reads after a client's own write, and those of them that missed it.
+    /// The number of first reads after a client's own write, and how many of them missed that write.
     pub checked: (u64, u64),
 }
 
 impl Server {
-    /// One that keeps copies if `keeps` says so.
+    /// Creates a server, which is a replica if `keeps` is set.
     pub(super) fn new(config: Arc<Config>, servers: Arc<[NodeId]>, keeps: bool) -> Self {
         Self {
             keeps,
@@ -85,13 +85,13 @@ impl Server {
         }
     }
 
-    /// Those that hold copies.
+    /// The servers that are replicas.
     #[must_use]
     pub fn homes(&self) -> &[NodeId] {
         &self.servers[..self.servers.len().min(self.config.copies as usize)]
     }
 
-    /// A number for a step, of no other step of this server.
+    /// Returns a step id that is unique on this server, even across restarts.
     pub(super) fn step(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
         self.steps += 1;
         u64::from(ctx.incarnation()) << 32 | self.steps
@@ -128,7 +128,7 @@ impl Server {
         ctx.send(to, Envelope::Server(answer));
     }
 
-    /// Sees to it that what is kept for others is handed over.
+    /// Ensures that the handoff timer is running.
     fn await_return(&mut self, ctx: &mut Ctx<'_, Self>) {
         if !self.returning {
             self.returning = true;
@@ -151,7 +151,7 @@ impl Server {
 
     fn acknowledged(&mut self, from: NodeId, step: u64, ctx: &mut Ctx<'_, Self>) {
         let Some((update, home)) = self.returns.remove(&step) else { return self.ack(from, step, ctx) };
-        // Something newer may have come meanwhile, and goes next.
+        // If a newer version has arrived since, keep the hint so that it is handed off next.
         if self.copies.held.get(&update.key) == Some(&update.held) {
             ctx.notable(|| {
                 let text = Text::new("quorum-returned").with("key", names::format_key(update.key));

@@ -22,10 +22,10 @@ fn settings(params: &[(&str, Value)]) -> Settings {
     settings
 }
 
-/// One client after the other, a second between two operations of each.
+/// A single client that pauses for a second between operations.
 fn calm(read_share: f64) -> Workload {
     let think = Distribution::Constant(SECOND);
-    // Whatever was begun has come to its end when messages are counted.
+    // Stop early, so that all operations have finished when messages are counted.
     let stop = 9 * SECOND;
     Workload {
         clients: 1,
@@ -38,10 +38,10 @@ fn calm(read_share: f64) -> Workload {
     }
 }
 
-/// Places of `Quorum`'s kinds behind the clients' own: R, S, W, A.
+/// The indexes of the `Quorum` message kinds, which follow the client kinds: R, S, W, A.
 const KINDS: [u8; 4] = [2, 3, 4, 5];
 
-/// How long a message of one of the four kinds takes to or from the copy with this number (ns): all different.
+/// A one-way delay that is different for each message kind and replica (ns).
 fn trip(kind: usize, copy: u32) -> Nanos {
     const EACH: [[u64; 7]; 4] = [
         [9, 3, 17, 5, 40, 2, 23],
@@ -52,7 +52,7 @@ fn trip(kind: usize, copy: u32) -> Nanos {
     EACH[kind][copy as usize] * MILLISECOND + Nanos::from(copy) + 1
 }
 
-/// Latencies of operations, after the first, and how many messages arrived for each.
+/// The latency of each operation, and the mean number of messages per operation.
 fn costs(setup: &mut Setup) -> (Vec<Nanos>, f64) {
     let client = setup.nodes;
     for copy in 0..setup.nodes {
@@ -85,7 +85,7 @@ fn costs(setup: &mut Setup) -> (Vec<Nanos>, f64) {
     (took, each)
 }
 
-/// The n-th fastest way there and back.
+/// The round-trip time of the n-th fastest replica.
 fn nth(copies: u32, [there, back]: [usize; 2], needed: u32, disk: Nanos) -> Nanos {
     let mut trips: Vec<Nanos> = (0..copies).map(|copy| trip(there, copy) + disk + trip(back, copy)).collect();
     trips.sort_unstable();
@@ -119,7 +119,7 @@ fn reads_and_writes_take_as_long_as_the_answers_that_they_need() {
                         .build(),
                 )
             };
-            // A request and its answer stay within the client.
+            // The two extra messages are the request and reply inside the client.
             let each = f64::from(copies) * 2.0;
             for (params, share, took, messages) in [
                 (params(false, "clock"), 0.0, write, 2.0 + each),
@@ -130,7 +130,8 @@ fn reads_and_writes_take_as_long_as_the_answers_that_they_need() {
                 assert!(all.iter().all(|one| *one == took), "N {copies}, R {r}, W {w}: {all:?}, not {took}");
                 assert!((count - messages).abs() < 1e-9, "N {copies}, R {r}, W {w}: {count} messages");
             }
-            // Who writes back takes both steps, once there is something to write back; what is on a disk needs no sync.
+            // A read with write-back takes both steps once a version exists. Rewriting a stored version needs
+            // no sync.
             let back = read + nth(copies, [2, 3], w, 0);
             let (all, _) = cost(&params(true, "query"), 0.5);
             let known = |one: &Nanos| [read, read + write, back].contains(one);
@@ -140,7 +141,7 @@ fn reads_and_writes_take_as_long_as_the_answers_that_they_need() {
     }
 }
 
-/// Bailis et al. 2012, section 3.1: where quorums are drawn, a read misses the last k versions with the probability
+/// Bailis et al. 2012, section 3.1: with random quorums, a read misses the last k versions with probability
 /// (C(N-W, R) / C(N, R))^k.
 #[test]
 fn drawn_quorums_miss_versions_as_often_as_the_formula_says() {
@@ -175,7 +176,7 @@ fn drawn_quorums_miss_versions_as_often_as_the_formula_says() {
                     written.push(operation.value)
                 }
                 ObservationKind::Complete(_, Outcome::Ok(value), _) if written.len() > 100 => {
-                    // A write answers nothing.
+                    // Writes return no value.
                     let Some(value) = value else { continue };
                     let behind = written.iter().rev().position(|known| *known == value).expect("written");
                     reads += 1;
@@ -218,7 +219,8 @@ fn a_server_acknowledges_what_is_on_its_disk_and_keeps_the_newest() {
     assert_eq!(bench.receive(client, read()).sent, says);
 }
 
-/// What became of a run: whether tags fell, how many acknowledged writes are on no disk, and how many operations were answered.
+/// Runs under random faults. Returns whether `tags_rise` was violated, and the numbers of lost writes and
+/// successful operations.
 fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (bool, usize, usize) {
     let workload = Workload { clients: 4, rate: 120.0, keys: 2, stop: 5 * SECOND, ..Workload::default() };
     let latency = Distribution::Uniform { min: MILLISECOND, max: 40 * MILLISECOND };
@@ -235,7 +237,7 @@ fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (bool, usize, u
     for fault in chaos.generate(seed, 0..setup.nodes + 4) {
         sim.schedule_fault(fault);
     }
-    // One disk is lost in the end, when nothing is under way.
+    // Lose one disk at the end, when no operation is in progress.
     let kind = FaultKind::LoseDisk;
     let from = vec![Selector::Node(NodeId((seed % 3) as u32))];
     sim.schedule_fault(faults::on(20 * SECOND, None, kind, from));
@@ -266,7 +268,8 @@ fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (bool, usize, u
     (falls, done.iter().filter(|write| !there(write)).count(), answered)
 }
 
-/// ABD keeps its order whatever fails; each weaker setting loses it within 200 seeds, or a write with one disk.
+/// ABD keeps tags in order under all faults. Within 200 seeds, each weaker setting violates that order, and W
+/// = 1 loses a write with a single disk.
 #[test]
 fn what_is_promised_holds_and_what_is_not_breaks() {
     let seeds = seeds(40, 150);

@@ -1,4 +1,4 @@
-//! What a server shows of itself, and what all of them together hold.
+//! Views of a single server, and of the data on all servers.
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::{self, Map};
@@ -13,18 +13,18 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// What is measured of all nodes.
+    /// Cluster-wide metrics.
     pub struct Measured {
-        /// Of the first reads after a client's own write, those that saw it (%).
+        /// The share of first reads after a client's own write that saw it (%).
         sees_own_write: gauge(),
         /// Copies that lack the newest version of their key.
         behind: gauge(),
-        /// Versions that are kept for silent servers.
+        /// Hints that await handoff.
         hints: gauge(),
     }
 }
 
-/// Equal versions have the same colour wherever they are.
+/// A color that is the same for equal values on all servers.
 fn hue(held: &Held) -> u32 {
     (held.value % 89) as u32 + 1
 }
@@ -41,7 +41,7 @@ fn under_way(open: &Open, (r, w): (u32, u32)) -> (String, String, u32) {
     }
 }
 
-/// What a server shows.
+/// Builds a server's view.
 pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let held = &me.copies.held;
     let mut view = NodeView::new(Body::Ring, if me.keeps { "role-copy" } else { "role-no-copy" });
@@ -87,12 +87,12 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
     view
 }
 
-/// Clients follow the servers.
+/// The number of the client that wrote a tag. Client ids come after server ids.
 fn client(me: &Server, tag: Tag) -> usize {
     (tag.writer as usize + 1).saturating_sub(me.servers.len())
 }
 
-/// The servers that keep copies and are up.
+/// The replicas that are up.
 fn homes<'a>(
     nodes: &'a [(usize, &'a Server)],
     up: &'a [bool],
@@ -130,7 +130,7 @@ impl Overview for Server {
         ClusterView { values: measured.values(), ..ClusterView::default() }
     }
 
-    /// Tags are the order of the versions.
+    /// Orders versions by tag.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let told = nodes.iter().flat_map(|(_, node)| node.copies.told.iter());
         let mut versions: Vec<(u64, Held)> = told.copied().collect();

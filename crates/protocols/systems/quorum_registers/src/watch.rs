@@ -1,4 +1,4 @@
-//! What makes the registers linearizable, checked by an observer who sees every node.
+//! Checks the tag order that makes the registers linearizable, with a global view of all nodes.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
@@ -11,18 +11,19 @@ use super::server::Server;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
 
-/// Watches the operations.
+/// Tracks the operations that coordinators begin and complete.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// Of each key the highest tag of an operation that has ended.
+    /// The highest tag of any completed operation, by key.
     ended: Map<u64, Tag>,
-    /// What that was as an operation began, by its coordinator and its number.
+    /// A snapshot of that tag at the start of each operation, by coordinator and operation id.
     before: Map<(usize, u64), Tag>,
     told: bool,
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
-    /// `tags_rise`: no operation ends with a lower tag than one that had ended before it began, and no write with the same.
+    /// `tags_rise`: an operation's tag is at least that of every operation that completed before it began,
+    /// and strictly higher for a write.
     fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let me = who.index();
         let server = nodes[me].server()?;
@@ -30,7 +31,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
             let ended = self.ended.get(&key).copied().unwrap_or_default();
             self.before.get_or_insert_with((me, operation), || ended);
             if self.before.len() > 256 {
-                // Of those that never ended.
+                // Drop the snapshots of operations that never completed.
                 let old = |operation: u64| (operation & 0xffff_ffff) + 1_024 < server.steps;
                 self.before.retain(|(node, operation), _| *node != me || !old(*operation));
             }

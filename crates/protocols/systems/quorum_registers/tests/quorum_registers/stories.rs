@@ -7,7 +7,7 @@ use netsplit_lab::{Experiment, Report};
 use netsplit_testkit::stories::{alternative, run_until, story};
 use netsplit_testkit::{quick_or_soak, results};
 
-/// A run of one of the paper's set-ups, without pictures.
+/// Runs one of the paper's configurations without recording frames.
 fn measured(mut scenario: Scenario, seconds: u64, params: &[(&str, u32)]) -> Report {
     for (id, value) in params {
         scenario.system.params.insert((*id).to_owned(), (*value).into());
@@ -18,7 +18,7 @@ fn measured(mut scenario: Scenario, seconds: u64, params: &[(&str, u32)]) -> Rep
     x.report()
 }
 
-/// Table 4 and its neighbours: 99.9th percentiles (ms) with delays of LNKD-SSD. Each waits for so many answers.
+/// Reproduces the 99.9th percentile latencies (ms) for LNKD-SSD in and around Table 4, for quorums of 1 to 3.
 #[test]
 fn latencies_are_those_of_the_paper() {
     let mut wrong = Vec::new();
@@ -62,7 +62,7 @@ fn reads_after_writes_are_as_stale_as_in_the_paper() {
             "{id}, {after} ms after the write: {share:.2} %, published {published}, {} operations",
             report.metrics.operations.ok
         );
-        // The last one is printed without decimals.
+        // The paper gives the WAN figure without decimals.
         let rounded = if id == "pbs-wan" { 0.5 } else { 0.0 };
         if (share - published).abs() > 0.7 + rounded {
             wrong.push((id, after, share, published));
