@@ -1,10 +1,13 @@
-//! Consistent hashing with bounded loads (Mirrokni, Thorup, Zadimoghaddam, SODA 2018; HAProxy
-//! `hash-balance-factor`, Envoy `hash_balance_factor`): a request goes to the first backend clockwise of its hash
-//! on a ring of virtual nodes that has less than its bound, ceil(c * m / n) of m requests open, this one included,
-//! at n backends, in proportion to the weights. Without a bound it is plain consistent hashing (Karger et al. 1997).
+//! Consistent hashing with bounded loads (Mirrokni, Thorup and Zadimoghaddam, SODA 2018; HAProxy's
+//! `hash-balance-factor`, Envoy's `hash_balance_factor`).
 //!
-//! Requests that are under way cannot be moved: where others end, a backend may for a while have more than the
-//! bound of fewer requests. It gets one beyond the bound only where all others have refused that one already.
+//! Backends are placed on a ring as virtual nodes. A request goes to the first backend clockwise from its
+//! hash that is below its load bound. With n backends and m active requests, including this one, the bound is
+//! ceil(c * m / n), scaled by weight. Without a bound, this is plain consistent hashing (Karger et al. 1997).
+//!
+//! Active requests never move, so a backend can be above the bound for a while when requests finish elsewhere
+//! and the bound drops. A new request exceeds the bound only if every eligible backend is at its bound, as on
+//! a retry.
 
 use netsplit_sim::declare::Settings;
 use netsplit_sim::small;
@@ -18,7 +21,7 @@ use netsplit_parts::hashing::ring_position;
 use netsplit_parts::parameters;
 use netsplit_parts::record::Algorithm;
 
-/// See the module.
+/// Consistent hashing with bounded loads.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "bounded_hash",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
@@ -28,23 +31,24 @@ pub static ALGORITHM: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of the rule.
+    /// Settings of consistent hashing.
     pub struct Config {
         hash_on: HashOn = HashOn::OPTION,
         points: u64 = count(160, 1, 4096),
-        /// Per cent of the mean; 0 for none.
+        /// The load bound as a percentage of the mean load, or 0 for no bound.
         load_bound: u64 = count(125, 0, 1000),
     }
 }
 
-/// Makes the rule.
+/// Creates the consistent hashing rule.
 #[must_use]
 pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     let config = Config::of(settings);
     Box::new(BoundedHash { config, ring: Vec::new(), generation: Nanos::MAX, last: None })
 }
 
-/// The most requests that a backend of this weight may have, of `open` in all; `total` is the sum of the weights.
+/// The load bound of a backend with this `weight`, given `open` active requests overall. `total` is the sum
+/// of all weights.
 #[must_use]
 pub fn bound(percent: u64, open: u64, weight: u64, total: u64) -> u64 {
     (percent * open * weight).div_ceil(100 * total.max(1))
@@ -53,7 +57,7 @@ pub fn bound(percent: u64, open: u64, weight: u64, total: u64) -> u64 {
 #[derive(Clone, Copy, Debug)]
 struct Last {
     pick: u32,
-    /// Backends passed because they were at their bound.
+    /// The number of backends skipped because they were at their bound or not eligible.
     passed: u32,
     bound: u64,
 }
@@ -61,7 +65,7 @@ struct Last {
 #[derive(Clone, Debug)]
 struct BoundedHash {
     config: Config,
-    /// (place, backend), in order of the places.
+    /// The virtual nodes as (position, backend), sorted by position.
     ring: Vec<(u64, u32)>,
     generation: u64,
     last: Option<Last>,
@@ -107,7 +111,7 @@ impl Rule for BoundedHash {
             }
             passed += 1;
         }
-        // Those that may get it are all at their bound: the least of them.
+        // Every eligible backend is at its bound, so fall back to the least loaded one.
         let pick = view.best(0, |a, b| view.lighter(a, b))?;
         self.last = Some(Last { pick, passed, bound: bound(pick) });
         Some(pick)

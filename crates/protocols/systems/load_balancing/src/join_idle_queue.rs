@@ -1,9 +1,9 @@
-//! Join the idle queue: a backend that runs out of work puts itself into the queue of one balancer, drawn at
-//! random, and a balancer gives a request to the first of its queue; only if the queue is empty it draws any
-//! backend. Nothing has to be asked while a request waits.
+//! Join-Idle-Queue (JIQ). A backend that becomes idle joins the idle queue of one randomly chosen balancer. A
+//! balancer sends each request to the first backend in its idle queue, or to a random backend if that queue
+//! is empty. No request has to wait for a load query.
 //!
-//! Lu, Xie, Kliot, Geller, Larus, Greenberg, "Join-Idle-Queue: a novel load balancing algorithm for dynamically
-//! scalable web services", Performance Evaluation 68(11), 2011 (JIQ-Random).
+//! This is JIQ-Random from Lu, Xie, Kliot, Geller, Larus and Greenberg, "Join-Idle-Queue: a novel load
+//! balancing algorithm for dynamically scalable web services", Performance Evaluation 68(11), 2011.
 
 use std::collections::VecDeque;
 
@@ -15,11 +15,11 @@ use super::rule::{Ask, Rule, View};
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
 
-/// See the module.
+/// The Join-Idle-Queue algorithm.
 pub static ALGORITHM: Algorithm =
     Algorithm { id: "join_idle_queue", build: |setup| declare::build_telling(setup, make), ..declare::BASE };
 
-/// Makes the rule.
+/// Creates the Join-Idle-Queue rule.
 #[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(JoinIdleQueue { idle: VecDeque::new(), last: None })
@@ -28,7 +28,7 @@ pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
 #[derive(Clone, Debug)]
 struct JoinIdleQueue {
     idle: VecDeque<u32>,
-    /// The pick, and whether it was idle.
+    /// The last backend picked, and whether it came from the idle queue.
     last: Option<(u32, bool)>,
 }
 

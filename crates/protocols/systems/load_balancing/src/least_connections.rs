@@ -1,14 +1,15 @@
-//! Least connections: the backend with the fewest open requests for its weight. With one balancer that sees all
-//! requests, and equal weights, it is join-the-shortest-queue.
+//! Least connections picks the backend with the fewest active requests relative to its weight. With equal
+//! weights and a single balancer, this is join-the-shortest-queue.
 //!
-//! Products rank alike where weights are equal, and each in its own way where they are not:
+//! The products differ mainly in how they handle weights:
 //!
-//! - HAProxy `leastconn` (src/lb_fwlc.c): (open + 1) / weight, but an idle backend comes first whatever its weight; in
-//!   turn where several are equal.
-//! - NGINX `least_conn` (src/http/modules/ngx_http_upstream_least_conn_module.c): open / weight; where several are equal,
-//!   smooth weighted round robin among them.
-//! - Envoy `LEAST_REQUEST` (source/extensions/load_balancing_policies/least_request/least_request_lb.cc): with equal
-//!   weights it asks two only, drawn with replacement; otherwise a scheduler gives out shares of weight / (open + 1).
+//! - HAProxy's `leastconn` (src/lb_fwlc.c) ranks by (active + 1) / weight, but an idle backend always comes
+//!   first. Ties are broken by round robin.
+//! - NGINX's `least_conn` (src/http/modules/ngx_http_upstream_least_conn_module.c) ranks by active / weight.
+//!   Ties are broken by smooth weighted round robin.
+//! - Envoy's `LEAST_REQUEST` (source/extensions/load_balancing_policies/least_request/least_request_lb.cc)
+//!   compares two backends, sampled with replacement, if the weights are equal. Otherwise a scheduler gives
+//!   each backend a share proportional to weight / (active + 1).
 
 use netsplit_sim::declare::Settings;
 use netsplit_sim::digest::Digest;
@@ -21,7 +22,7 @@ use super::system::declare;
 use netsplit_parts::record::Algorithm;
 use netsplit_parts::{choices, parameters};
 
-/// See the module.
+/// The least connections algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "least_connections",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
@@ -30,25 +31,25 @@ pub static ALGORITHM: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of the rule.
+    /// Settings of least connections.
     pub struct Config {
         ranking: Product = Product::OPTION,
     }
 }
 
 choices! {
-    /// Whose ranking it is.
+    /// The product whose ranking of backends is used.
     pub enum Product {
-        /// That of HAProxy.
+        /// HAProxy's `leastconn`.
         Haproxy = "haproxy",
-        /// That of NGINX.
+        /// NGINX's `least_conn`.
         Nginx = "nginx",
-        /// That of Envoy.
+        /// Envoy's `LEAST_REQUEST`.
         Envoy = "envoy",
     }
 }
 
-/// Makes the rule.
+/// Creates the least connections rule.
 #[must_use]
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     let ranking = match Config::of(settings).ranking {
@@ -71,11 +72,11 @@ enum Ranking {
 #[derive(Clone, Debug)]
 struct LeastConnections {
     ranking: Ranking,
-    /// The pick, how many requests it had, among how many.
+    /// The last backend picked, its active requests, and the number of candidates.
     last: Option<(u32, u32, u32)>,
 }
 
-/// HAProxy's order.
+/// Whether HAProxy ranks `a` ahead of `b`.
 fn sooner(view: &View<'_>, a: u32, b: u32) -> bool {
     let (load_a, load_b) = (u64::from(view.open(a)), u64::from(view.open(b)));
     if view.even || load_a == 0 || load_b == 0 {
@@ -126,16 +127,17 @@ impl Rule for LeastConnections {
     }
 }
 
-/// What a request at a backend of weight 1 moves its turn on by.
+/// The virtual time by which one request advances the deadline of a backend with weight 1.
 const STEP: u64 = 1 << 40;
 
-/// Earliest deadline first (source/common/upstream/edf_scheduler.h): who is picked is due again after (open + 1) / weight.
+/// Envoy's earliest-deadline-first scheduler (source/common/upstream/edf_scheduler.h). A backend that is
+/// picked is due again after (active + 1) / weight.
 #[derive(Clone, Debug)]
 struct Schedule {
-    /// Of the backends in use that it was made for.
+    /// The generation of the backend set that this schedule was built for.
     generation: u64,
     now: u64,
-    /// When each backend is due, and its place among those due at once.
+    /// Each backend's deadline, and a sequence number that breaks ties.
     due: Vec<(u64, u64)>,
     picks: u64,
 }
@@ -151,7 +153,7 @@ impl Schedule {
             let (first, second) = (drawn(0)?, drawn(1)?);
             return Some(if view.open(second) < view.open(first) { second } else { first });
         }
-        // Weights are thousandths.
+        // Weights are in thousandths.
         let after = |backend| STEP / view.weight(backend) * 1000 * (u64::from(view.open(backend)) + 1);
         if self.generation != view.generation {
             self.generation = view.generation;

@@ -1,7 +1,9 @@
-//! Least response time: the backend with the lowest product of its average response time and its open requests,
-//! this one included, for its weight. NGINX Plus calls it `least_time`, Citrix ADC `LEASTRESPONSETIME` (active
-//! transactions times time to first byte); neither publishes how it averages. Here the average forgets with the
-//! decay time, and a backend that has not answered yet comes first.
+//! Least response time picks the backend with the lowest score: average response time × (active requests + 1)
+//! / weight.
+//!
+//! NGINX Plus calls this `least_time`, and Citrix ADC calls it `LEASTRESPONSETIME` (active transactions times
+//! time to first byte). Neither documents how it averages. This model uses an exponentially weighted moving
+//! average, and prefers a backend that has not responded yet.
 
 use netsplit_sim::declare::Settings;
 use netsplit_sim::time::Nanos;
@@ -12,7 +14,7 @@ use super::rule::{Ask, Rule, View};
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
 
-/// See the module.
+/// The least response time algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "least_response_time",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
@@ -20,7 +22,7 @@ pub static ALGORITHM: Algorithm = Algorithm {
     ..declare::BASE
 };
 
-/// Makes the rule.
+/// Creates the least response time rule.
 #[must_use]
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     let times = vec![Average::default(); backends as usize];
@@ -32,7 +34,7 @@ struct LeastResponseTime {
     times: Vec<Average>,
     decay: Nanos,
     turn: u32,
-    /// The pick, its score (ns), among how many.
+    /// The last backend picked, its score in nanoseconds, and the number of candidates.
     last: Option<(u32, f64, u32)>,
 }
 

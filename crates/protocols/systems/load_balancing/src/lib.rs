@@ -1,7 +1,7 @@
-//! Load balancing: requests spread over backends that each have a queue of their own.
+//! Load balancing distributes requests across backends, each of which has its own queue.
 //!
-//! A file for each rule, and `system`, which they all share: balancers, backends, health checks, retries, the
-//! front tier and the database behind.
+//! Each balancing algorithm has its own module. They all share `system`, which models the balancers,
+//! backends, health checks, retries, front-end routers and database.
 //!
 //! The sources, assumptions and omissions are in `fidelity.json`.
 
@@ -27,7 +27,7 @@ pub use system::{Balancer, Ledger, Peer, Tier, cluster, cluster_with};
 
 use netsplit_parts::record::Algorithm;
 
-/// What the registry has of this folder, the default first.
+/// The algorithms that this crate registers. The first is the default.
 pub static RECORDS: &[&Algorithm] = &[
     &round_robin::ALGORITHM,
     &least_connections::ALGORITHM,

@@ -1,6 +1,6 @@
-//! Maglev hashing: a table that nearly evens out the backends' shares and changes little when one leaves
-//! ([`netsplit_parts::maglev`]). The request's hash says the entry. Google's network load balancer, Envoy `MAGLEV`,
-//! Cilium.
+//! Maglev hashing uses the request's hash as an index into a lookup table ([`netsplit_parts::maglev`]). The
+//! table gives the backends nearly equal shares, and few entries change when a backend leaves. It is used by
+//! Google's network load balancer, Envoy (`MAGLEV`) and Cilium.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use netsplit_parts::maglev;
 use netsplit_parts::record::Algorithm;
 use netsplit_parts::{choices, parameters};
 
-/// See the module.
+/// The Maglev hashing algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "maglev",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
@@ -24,7 +24,7 @@ pub static ALGORITHM: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of the rule.
+    /// Settings of Maglev hashing.
     pub struct Config {
         hash_on: HashOn = HashOn::OPTION,
         table_size: Size = Size::OPTION,
@@ -32,18 +32,18 @@ parameters! {
 }
 
 choices! {
-    /// Entries of the table: primes.
+    /// The size of the lookup table, which must be prime.
     pub enum Size {
-        /// 65,537.
+        /// 65,537 entries.
         Large = "65537",
-        /// 2,039.
+        /// 2,039 entries.
         Middle = "2039",
-        /// 251.
+        /// 251 entries.
         Small = "251",
     }
 }
 
-/// Makes the rule.
+/// Creates the Maglev rule.
 #[must_use]
 pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     let Config { hash_on, table_size } = Config::of(settings);
@@ -61,7 +61,7 @@ struct Maglev {
     hash_on: HashOn,
     table: Arc<Vec<u32>>,
     generation: u64,
-    /// The pick and its entry.
+    /// The last backend picked, and the table index that the request hashed to.
     last: Option<(u32, u32)>,
 }
 
@@ -76,7 +76,7 @@ impl Rule for Maglev {
         let hash = self.hash_on.of(ask);
         let entry = (hash % u64::from(self.size)) as usize;
         let (before, after) = self.table.split_at(entry.min(self.table.len()));
-        // Where that one may not get it, the next entry of one that may.
+        // If this entry's backend is not eligible, use the next entry whose backend is.
         let pick = after.iter().chain(before).copied().find(|backend| view.is_ready(*backend))?;
         self.last = Some((pick, entry as u32));
         Some(pick)

@@ -1,7 +1,8 @@
-//! Peak EWMA, as Finagle has it (`com.twitter.finagle.loadbalancer.PeakEwma`): two backends are drawn, and the one
-//! with the lower cost gets the request, where the cost is the average response time times the open requests, this
-//! one included. The average follows a longer response time at once ("peak") and forgets it with the decay time.
-//! A backend that has not answered yet and has work already is avoided.
+//! Finagle's Peak EWMA (`com.twitter.finagle.loadbalancer.PeakEwma`) samples two backends and picks the
+//! cheaper one. The cost is the average response time × (active requests + 1) / weight.
+//!
+//! The average jumps straight to any slower response (the "peak") and then decays. A backend that has active
+//! requests but has never responded is penalized.
 
 use netsplit_sim::declare::Settings;
 use netsplit_sim::digest::Digest;
@@ -14,7 +15,7 @@ use super::system::declare;
 use super::two_choices;
 use netsplit_parts::record::Algorithm;
 
-/// See the module.
+/// The Peak EWMA algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "peak_ewma",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
@@ -22,10 +23,10 @@ pub static ALGORITHM: Algorithm = Algorithm {
     ..declare::BASE
 };
 
-/// Cost of a backend with work of which nothing has come back yet (Finagle's penalty, in ns).
+/// Finagle's penalty in nanoseconds: the cost of a busy backend that has never responded.
 const PENALTY: f64 = (i64::MAX >> 16) as f64;
 
-/// Makes the rule.
+/// Creates the Peak EWMA rule.
 #[must_use]
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     let times = vec![Average::default(); backends as usize];
@@ -37,7 +38,7 @@ struct PeakEwma {
     times: Vec<Average>,
     decay: Nanos,
     drawn: Vec<u32>,
-    /// The two drawn, each with its cost (ns).
+    /// The last two backends sampled, with their costs in nanoseconds.
     last: Option<[(u32, f64); 2]>,
 }
 

@@ -1,5 +1,5 @@
-//! Random: each backend equally likely, with no memory at all. The yardstick of the theory: with exponential
-//! service every backend is an M/M/1 queue of its own.
+//! Random picks a backend uniformly at random and keeps no state. It is the baseline in queueing theory: with
+//! exponential service times, each backend is an independent M/M/1 queue.
 
 use netsplit_sim::declare::Settings;
 use netsplit_sim::view::Text;
@@ -8,11 +8,11 @@ use super::rule::{Ask, Rule, View};
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
 
-/// See the module.
+/// The uniform random algorithm.
 pub static ALGORITHM: Algorithm =
     Algorithm { id: "random", build: |setup| declare::build(setup, make), ..declare::BASE };
 
-/// Makes the rule.
+/// Creates the random rule.
 #[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(Random { last: None })

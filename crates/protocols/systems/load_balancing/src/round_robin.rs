@@ -1,5 +1,5 @@
-//! Round robin: each backend in turn, however long its queue, whatever its weight. What DNS and the simplest
-//! client-side lists do; NGINX's and HAProxy's rules of this name know weights ([`super::smooth_weighted`]).
+//! Round robin picks each backend in turn, ignoring load and weight, as DNS and simple client-side balancers
+//! do. The round robin in NGINX and HAProxy is weighted ([`super::smooth_weighted`]).
 
 use netsplit_sim::declare::Settings;
 use netsplit_sim::view::Text;
@@ -8,11 +8,11 @@ use super::rule::{Ask, Rule, View};
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
 
-/// See the module.
+/// The round robin algorithm.
 pub static ALGORITHM: Algorithm =
     Algorithm { id: "round_robin", build: |setup| declare::build(setup, make), ..declare::BASE };
 
-/// Makes the rule.
+/// Creates the round robin rule.
 #[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(RoundRobin { turn: 0, last: None })

@@ -1,4 +1,5 @@
-//! What a rule is: it picks a backend for a request, from what its own balancer knows and nothing else.
+//! The interface of a balancing rule, which picks a backend for a request using only its own balancer's
+//! state.
 
 use std::fmt::Debug;
 
@@ -12,29 +13,29 @@ use super::system::Peer;
 use netsplit_parts::choices;
 use netsplit_parts::record::Uses;
 
-/// What a rule may know of a request.
+/// The request properties that a rule can use.
 #[derive(Clone, Copy, Debug)]
 pub struct Ask {
-    /// A word drawn for this request and this try.
+    /// A random draw that is specific to this request and attempt.
     pub word: u64,
-    /// The client, hashed: the same for all its requests.
+    /// The hash of the client, which is the same for all of its requests.
     pub flow: u64,
-    /// The operation's key, hashed.
+    /// The hash of the operation's key.
     pub key: u64,
 }
 
 choices! {
-    /// What a rule hashes.
+    /// The request property that a hashing rule hashes.
     pub enum HashOn {
-        /// The key that a request asks for.
+        /// The requested key.
         Key = "key",
-        /// The client that asks.
+        /// The client's identity.
         Client = "client",
     }
 }
 
 impl HashOn {
-    /// A request's hash.
+    /// Returns the hash of the selected property.
     #[must_use]
     pub fn of(self, ask: &Ask) -> u64 {
         match self {
@@ -43,46 +44,46 @@ impl HashOn {
         }
     }
 
-    /// What a system with such a rule uses.
+    /// The workload features that the rule needs. Keys matter only if they are hashed.
     #[must_use]
     pub fn uses(self) -> Uses {
         Uses { keys: self == Self::Key, ..Uses::WORK }
     }
 }
 
-/// What a balancer knows now.
+/// A balancer's current view of its backends.
 #[derive(Clone, Copy, Debug)]
 pub struct View<'a> {
     pub(super) peers: &'a [Peer],
     pub(super) load: &'a [u32],
-    /// Backends in use (index, rising): members that no check has left out.
+    /// The indexes of the backends in rotation, in ascending order: members that no health check excludes.
     pub usable: &'a [u32],
-    /// Changes whenever `usable` or a weight does.
+    /// A counter that changes whenever `usable` or a weight changes.
     pub generation: u64,
-    /// Those of them that may get this request: below their limit of connections, not tried for it yet.
+    /// The backends eligible for this request: in rotation, below their connection limit, and not yet tried.
     pub ready: &'a [u32],
-    /// Requests open at those in use, in all.
+    /// The total number of active requests at the backends in rotation.
     pub open_in_use: u64,
-    /// Weight of those in use, in all.
+    /// The total weight of the backends in rotation.
     pub weight_in_use: u64,
-    /// All in use have the same weight, and none starts slowly.
+    /// Whether all backends in rotation have the same weight and slow start is off.
     pub(super) even: bool,
-    /// Length of a slow start (ns), 0 for none, and the share of its weight with which a backend begins (%).
+    /// The slow start window (0 for none), and the initial percentage of a backend's weight.
     pub(super) slow_start: (Nanos, u32),
-    /// The balancer's own elapsed time.
+    /// The elapsed time on the balancer's clock.
     pub now: Nanos,
-    /// Node number of the first backend.
+    /// The node id of the first backend.
     pub(super) first: u32,
 }
 
 impl View<'_> {
-    /// Requests under way at a backend, as far as this balancer knows: its own, and what the others told.
+    /// The active requests at a backend: this balancer's own, plus those that other balancers reported.
     #[must_use]
     pub fn open(&self, backend: u32) -> u32 {
         self.load[backend as usize]
     }
 
-    /// A backend's weight in thousandths, less while it starts slowly; at least 1.
+    /// A backend's weight in thousandths, reduced during slow start. It is at least 1.
     #[must_use]
     pub fn weight(&self, backend: u32) -> u64 {
         let peer = &self.peers[backend as usize];
@@ -92,25 +93,25 @@ impl View<'_> {
         if length == 0 || peer.since == Nanos::MAX || since >= length {
             return full.max(1);
         }
-        // Envoy's slow start with an aggression of 1: linear, from a least share.
+        // Envoy's slow start with an aggression of 1: a linear ramp with a minimum weight.
         let share = (u128::from(since) * 1000 / u128::from(length)) as u64;
         (full * share.max(u64::from(least) * 10) / 1000).max(1)
     }
 
-    /// Whether `a` has fewer requests for its weight than `b`.
+    /// Whether `a` has fewer active requests per unit of weight than `b`.
     #[must_use]
     pub fn lighter(&self, a: u32, b: u32) -> bool {
         let load = |backend| u64::from(self.open(backend));
         if self.even { load(a) < load(b) } else { load(a) * self.weight(b) < load(b) * self.weight(a) }
     }
 
-    /// Whether this backend may get the request.
+    /// Whether this backend is eligible for the request.
     #[must_use]
     pub fn is_ready(&self, backend: u32) -> bool {
         self.ready.binary_search(&backend).is_ok()
     }
 
-    /// The best of the ready ones; of equals the next at or after `turn`.
+    /// Returns the best eligible backend. Ties go to the first one at or after `turn`.
     #[must_use]
     pub fn best(&self, turn: u32, better: impl Fn(u32, u32) -> bool) -> Option<u32> {
         let at = self.ready.partition_point(|index| *index < turn);
@@ -119,40 +120,40 @@ impl View<'_> {
         all.reduce(|best, next| if better(next, best) { next } else { best })
     }
 
-    /// The next ready one at or after `turn`.
+    /// Returns the first eligible backend at or after `turn`, wrapping around.
     #[must_use]
     pub fn in_turn(&self, turn: u32) -> Option<u32> {
         self.best(turn, |_, _| false)
     }
 
-    /// One of the ready ones, each equally likely.
+    /// Picks an eligible backend uniformly, using the random draw `word`.
     #[must_use]
     pub fn any(&self, word: u64) -> Option<u32> {
         self.ready.get(draw::below(word, self.ready.len() as u32) as usize).copied()
     }
 
-    /// A backend's node, for sentences.
+    /// The node id of a backend, for use in texts.
     #[must_use]
     pub fn node(&self, backend: u32) -> NodeId {
         NodeId(self.first + backend)
     }
 }
 
-/// A rule by which a balancer picks.
+/// A policy for picking backends.
 pub trait Rule: Debug {
-    /// Picks one of the ready backends; `None` only if there is none.
+    /// Picks an eligible backend. Returns `None` only if there is none.
     fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32>;
-    /// A backend answered a request after this time.
+    /// Called with the response time when a backend responds successfully.
     fn answered(&mut self, _backend: u32, _took: Nanos, _now: Nanos) {}
-    /// A request failed at a backend, in a way that passive checks count.
+    /// Called when a request fails in a way that passive health checks count.
     fn failed(&mut self, _backend: u32) {}
-    /// A backend says that it is idle.
+    /// Called when a backend reports that it is idle.
     fn idle(&mut self, _backend: u32) {}
-    /// The latest choice and why.
+    /// Explains the most recent pick.
     fn why(&self, view: &View<'_>) -> Option<Text>;
-    /// A digest of its state.
+    /// Hashes the rule's state.
     fn digest(&self) -> u64;
-    /// A copy.
+    /// Clones the rule into a box.
     fn boxed(&self) -> Box<dyn Rule>;
 }
 
@@ -162,10 +163,10 @@ impl Clone for Box<dyn Rule> {
     }
 }
 
-/// Makes a rule for so many backends under these settings.
+/// A constructor that takes the settings and the number of backends.
 pub type Make = fn(&Settings, u32) -> Box<dyn Rule>;
 
-/// How two numbers compare, as a sign.
+/// Returns `<`, `>` or `=`, depending on how `a` compares with `b`.
 #[must_use]
 pub fn sign<T: PartialOrd>(a: T, b: T) -> &'static str {
     if a < b {

@@ -1,7 +1,9 @@
-//! Smooth weighted round robin, as NGINX has it since 1.3.1 (src/http/ngx_http_upstream_round_robin.c): at each
-//! request every backend's current weight rises by its effective weight, the greatest is picked, and the sum of
-//! all is taken from it. Weights 5, 1, 1 give a a b a c a a and not a a a a a b c. A failure lowers the effective
-//! weight by the weight over `max_fails`; it recovers by 1 with each request.
+//! Smooth weighted round robin, as in NGINX since 1.3.1 (src/http/ngx_http_upstream_round_robin.c).
+//!
+//! For each request, every backend's current weight grows by its effective weight. The backend with the
+//! highest current weight is picked, and the sum of the effective weights is subtracted from it. Weights 5,
+//! 1, 1 therefore give a a b a c a a instead of a a a a a b c. A failure lowers the effective weight by
+//! weight / `max_fails`, and it recovers by 1 per request.
 
 use netsplit_sim::declare::Settings;
 use netsplit_sim::digest::Digest;
@@ -12,7 +14,7 @@ use super::system::declare;
 use super::system::params::Balancing;
 use netsplit_parts::record::Algorithm;
 
-/// See the module.
+/// The smooth weighted round robin algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "smooth_weighted",
     // All three products use a weighted round robin by default.
@@ -21,7 +23,7 @@ pub static ALGORITHM: Algorithm = Algorithm {
     ..declare::BASE
 };
 
-/// Makes the rule.
+/// Creates the smooth weighted round robin rule.
 #[must_use]
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     let none = vec![Weight::default(); backends as usize];
@@ -32,11 +34,11 @@ pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     })
 }
 
-/// In thousandths.
+/// A backend's weights, in thousandths.
 #[derive(Clone, Copy, Debug, Default)]
 struct Weight {
     current: i64,
-    /// By how much failures have lowered the effective weight.
+    /// The amount by which failures have lowered the effective weight.
     lowered: i64,
     full: i64,
 }

@@ -1,7 +1,9 @@
-//! Source hash: the client's address, hashed, modulo the weights of the backends in use: the same client comes to
-//! the same backend, and its neighbours' load is none of its concern. HAProxy `balance source` with its default
-//! `hash-type map-based`, NGINX `hash $remote_addr` (NGINX `ip_hash` takes the first three octets of the address).
-//! When a backend leaves or joins, most clients move.
+//! Source hashing picks a backend by the hash of the client's address, modulo the total weight in rotation. A
+//! client always reaches the same backend, regardless of load, but most clients move when a backend joins or
+//! leaves.
+//!
+//! This is HAProxy's `balance source` with the default `hash-type map-based`, and NGINX's `hash
+//! $remote_addr`. NGINX's `ip_hash` uses only the first three octets of the address.
 
 use netsplit_sim::declare::Settings;
 use netsplit_sim::view::Text;
@@ -10,11 +12,11 @@ use super::rule::{Ask, Rule, View};
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
 
-/// See the module.
+/// The source hashing algorithm.
 pub static ALGORITHM: Algorithm =
     Algorithm { id: "source_hash", build: |setup| declare::build(setup, make), ..declare::BASE };
 
-/// Makes the rule.
+/// Creates the source hashing rule.
 #[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(SourceHash { last: None })
@@ -27,7 +29,7 @@ struct SourceHash {
 
 impl Rule for SourceHash {
     fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32> {
-        // A slow start would send clients back and forth: only full weights count.
+        // Use the full weights, because the changing weights of a slow start would keep moving clients.
         let weight = |index: &u32| u64::from(view.peers[*index as usize].weight);
         let mut left = ask.flow % view.weight_in_use.max(1);
         let at = view.usable.iter().position(|index| {
@@ -35,7 +37,7 @@ impl Rule for SourceHash {
             left = left.saturating_sub(weight(index));
             here
         })?;
-        // Where that one may not get it, the next one that may.
+        // If that backend is not eligible, use the next one that is.
         let (before, after) = view.usable.split_at(at);
         let pick = after.iter().chain(before).copied().find(|index| view.is_ready(*index))?;
         self.last = Some((pick, view.usable.len() as u32));

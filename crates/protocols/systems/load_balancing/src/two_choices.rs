@@ -1,9 +1,9 @@
-//! Power of two choices: of `choices` backends drawn at random, each likely in proportion to its weight, the one with
-//! the fewest open requests for its weight.
+//! The power of two choices samples `choices` distinct backends in proportion to their weights, and picks the
+//! one with the fewest active requests per unit of weight. With one choice, it is random placement.
 //!
-//! Mitzenmacher, "The power of two choices in randomized load balancing", IEEE TPDS 12(10), 2001; the choices
-//! are distinct. NGINX has it as `random two least_conn`; HAProxy's `random(2)` and Envoy's `LEAST_REQUEST` may draw
-//! the same one twice (Envoy's is a ranking of [`super::least_connections`]). With one choice it is random placement.
+//! See Mitzenmacher, "The power of two choices in randomized load balancing", IEEE TPDS 12(10), 2001. NGINX
+//! calls it `random two least_conn`. HAProxy's `random(2)` and Envoy's `LEAST_REQUEST` can sample the same
+//! backend twice. Envoy's variant is a ranking in [`super::least_connections`].
 
 use netsplit_sim::declare::Settings;
 use netsplit_sim::draw;
@@ -17,7 +17,7 @@ use netsplit_parts::declare::count;
 use netsplit_parts::parameters;
 use netsplit_parts::record::Algorithm;
 
-/// See the module.
+/// The power of two choices algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "two_choices",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
@@ -26,26 +26,26 @@ pub static ALGORITHM: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of the rule.
+    /// Settings of the power of two choices.
     pub struct Config {
         choices: u32 = count(2, 1, MOST as u64),
     }
 }
 
-/// Most choices.
+/// The maximum number of choices.
 pub(super) const MOST: usize = 16;
 
-/// Makes the rule.
+/// Creates the power of two choices rule.
 #[must_use]
 pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(Choices { choices: Config::of(settings).choices, drawn: Vec::new(), last: None })
 }
 
-/// `count` (at most [`MOST`]) distinct places below `len`, each ordered set equally likely, under this word.
+/// Samples `count` (at most [`MOST`]) distinct indexes below `len` uniformly, using the random draw `word`.
 pub(super) fn distinct(word: u64, len: u32, count: u32, into: &mut Vec<u32>) {
     into.clear();
     for i in 0..count.min(len) {
-        // The place among those not drawn yet, moved past the drawn ones.
+        // Draw among the remaining indexes, then skip over those already taken.
         let mut place = draw::below(draw::keyed(word, u64::from(i)), len - i);
         let mut order = [u32::MAX; MOST];
         let drawn = &mut order[..into.len()];
@@ -60,7 +60,7 @@ pub(super) fn distinct(word: u64, len: u32, count: u32, into: &mut Vec<u32>) {
     }
 }
 
-/// So many distinct ones of the ready backends (by their places), each likely in proportion to its weight.
+/// Samples `count` distinct indexes into the eligible backends, in proportion to their weights.
 fn by_weight(word: u64, view: &View<'_>, count: u32, into: &mut Vec<u32>) {
     into.clear();
     for number in 0..count.min(view.ready.len() as u32) {
@@ -78,7 +78,8 @@ fn by_weight(word: u64, view: &View<'_>, count: u32, into: &mut Vec<u32>) {
     }
 }
 
-/// Two of them, as they were drawn, and what they were compared by; `other` is none of them with one choice.
+/// The last pick and its rival, each with its active requests. `other` is set only if exactly two were
+/// sampled.
 #[derive(Clone, Copy, Debug)]
 struct Last {
     pick: (u32, u32),

@@ -1,5 +1,6 @@
-//! Weighted random: a backend of weight 3 is three times as likely as one of weight 1 (NGINX `random`, Envoy
-//! `RANDOM` with locality weights, DNS with SRV weights, RFC 2782).
+//! Weighted random picks backends in proportion to their weights, so weight 3 is three times as likely as
+//! weight 1. Examples are NGINX's `random`, Envoy's `RANDOM` with locality weights, and DNS SRV weights (RFC
+//! 2782).
 
 use netsplit_sim::declare::Settings;
 use netsplit_sim::view::Text;
@@ -8,17 +9,17 @@ use super::rule::{Ask, Rule, View};
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
 
-/// See the module.
+/// The weighted random algorithm.
 pub static ALGORITHM: Algorithm =
     Algorithm { id: "weighted_random", build: |setup| declare::build(setup, make), ..declare::BASE };
 
-/// Makes the rule.
+/// Creates the weighted random rule.
 #[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(WeightedRandom { last: None })
 }
 
-/// The place in `0..total` that a word stands for.
+/// Scales the random draw `word` to `0..total`.
 pub(super) fn place(word: u64, total: u64) -> u64 {
     ((u128::from(word) * u128::from(total)) >> 64) as u64
 }

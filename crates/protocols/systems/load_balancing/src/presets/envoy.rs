@@ -1,4 +1,4 @@
-//! The defaults of Envoy; where they were read: [`super`].
+//! Envoy's defaults. See [`super`] for the sources.
 
 use netsplit_sim::declare::Value;
 use netsplit_sim::time::{MICROSECOND, SECOND};
@@ -6,8 +6,8 @@ use netsplit_sim::time::{MICROSECOND, SECOND};
 use super::value;
 use netsplit_parts::record::PresetValue;
 
-// Without check_rise, check_fall and check_timeout, which a health check must give, as there is no default; without
-// retry_on, which a retry policy must name, and fail_timeout.
+// Omits check_rise, check_fall and check_timeout, which Envoy requires but has no defaults for. Also omits
+// retry_on, which a retry policy must specify, and fail_timeout.
 pub(super) const ENVOY: &[PresetValue] = &[
     value(
         "check_interval",
@@ -160,7 +160,7 @@ pub(super) const ENVOY: &[PresetValue] = &[
         "hedge_on_per_try_timeout: false; \
          https://www.envoyproxy.io/docs/envoy/latest/api-v3/config/route/v3/route_components.proto",
     ),
-    // Users report it; the documentation does not say it in so many words.
+    // Users report this behavior, but the documentation does not state it explicitly.
     value(
         "abandoned",
         Value::Choice("cancel"),

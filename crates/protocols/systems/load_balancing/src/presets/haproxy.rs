@@ -1,4 +1,4 @@
-//! The defaults of HAProxy; where they were read: [`super`].
+//! HAProxy's defaults. See [`super`] for the sources.
 
 use netsplit_sim::declare::Value;
 use netsplit_sim::time::SECOND;
@@ -6,7 +6,7 @@ use netsplit_sim::time::SECOND;
 use super::value;
 use netsplit_parts::record::PresetValue;
 
-// Without fail_timeout and the details of outlier detection and hedging, which HAProxy does not have.
+// Omits fail_timeout and the details of outlier detection and hedging, which HAProxy does not have.
 pub(super) const HAPROXY: &[PresetValue] = &[
     value(
         "check_interval",

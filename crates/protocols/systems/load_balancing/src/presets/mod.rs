@@ -1,28 +1,30 @@
-//! Defaults of NGINX (open source), HAProxy and Envoy for the parameters of the balancer.
+//! Presets with the default settings of open source NGINX, HAProxy and Envoy.
 //!
-//! Read from:
+//! Sources:
 //!
-//! - NGINX 1.31: ngx_http_upstream_module, ngx_http_proxy_module, ngx_http_upstream_hc_module and ngx_core_module
-//!   on nginx.org, as its machine-readable copy has them (`@nginx/reference-lib` 1.1.41 of September 2026, which
-//!   names features up to 1.31.4).
-//! - HAProxy 3.2: the configuration manual of 3.2.26 (2026-10-14), which docs.haproxy.org shows; `retries` from
-//!   include/haproxy/defaults.h, of an older release than that, for the manual does not give it.
-//! - Envoy 1.39: the pages circuit_breaker.proto, outlier_detection.proto, router_filter, panic_threshold and the
-//!   FAQ on timeouts of v1.39.0. For slow start, least request, hash policies, health checks, hedging and per-try
-//!   timeouts: the comments of its v3 API files, as in the crate `envoy-types` 0.7.7, which does not name a
-//!   release. That fewer than ten hosts are never ejected: also source/common/upstream/outlier_detection_impl.cc.
+//! - NGINX 1.31: the nginx.org pages for ngx_http_upstream_module, ngx_http_proxy_module,
+//!   ngx_http_upstream_hc_module and ngx_core_module, in their machine-readable form (`@nginx/reference-lib`
+//!   1.1.41 from September 2026, which covers features up to 1.31.4).
+//! - HAProxy 3.2: the configuration manual for 3.2.26 (2026-10-14), as on docs.haproxy.org. The manual gives
+//!   no default for `retries`, so that comes from include/haproxy/defaults.h in an older release.
+//! - Envoy 1.39: the v1.39.0 pages circuit_breaker.proto, outlier_detection.proto, router_filter and
+//!   panic_threshold, and the FAQ on timeouts. Slow start, least request, hash policies, health checks,
+//!   hedging and per-try timeouts follow the comments in the v3 API files of the crate `envoy-types` 0.7.7,
+//!   which names no release. source/common/upstream/outlier_detection_impl.cc confirms that no host is
+//!   ejected from a cluster of fewer than ten.
 //!
-//! "Not stated" in a source: the product has no such setting, or its documentation gives no default; the value is
-//! then ours, or one that the documentation's examples use, and the source says which.
+//! "Not stated" in a source means that the product has no such setting or documents no default. The value is
+//! then our own or comes from the documentation's examples, and the source says which.
 //!
-//! Of what a product does only when asked, the presets turn on what users turn on as a rule, with the values that
-//! then hold: HAProxy's `check`, Envoy's `outlier_detection`.
+//! The presets enable two optional features that most users turn on, with their default values: HAProxy's
+//! `check` and Envoy's `outlier_detection`.
 //!
-//! A value for a parameter that only some algorithms have (`ranking`) concerns only those.
+//! A value for an algorithm-specific parameter, such as `ranking`, applies only to the algorithms that have
+//! it.
 //!
-//! Load bounds of consistent hashing are in no preset, as no product bounds load by default: HAProxy's
-//! `hash-balance-factor` is 0, which is off (its manual finds 125 to 200 reasonable), Envoy's
-//! `hash_balance_factor` is unset (120 to 200 are typical, 100 is the least), NGINX has none.
+//! No preset sets a load bound for consistent hashing, because no product has one by default. HAProxy's
+//! `hash-balance-factor` is 0, meaning off (its manual suggests 125 to 200). Envoy's `hash_balance_factor` is
+//! unset (120 to 200 is typical, and 100 is the minimum). NGINX has no such setting.
 
 mod envoy;
 mod haproxy;

@@ -1,4 +1,4 @@
-//! The defaults of NGINX (open source); where they were read: [`super`].
+//! The defaults of open source NGINX. See [`super`] for the sources.
 
 use netsplit_sim::declare::Value;
 use netsplit_sim::time::SECOND;
@@ -6,8 +6,8 @@ use netsplit_sim::time::SECOND;
 use super::value;
 use netsplit_parts::record::PresetValue;
 
-// Without check_rise, check_fall and check_timeout, for open source NGINX has no active checks; without the details
-// of outlier detection and hedging, for it has neither.
+// Omits check_rise, check_fall and check_timeout, because open source NGINX has no active health checks. It
+// has no outlier detection or hedging either, so their details are omitted too.
 pub(super) const NGINX: &[PresetValue] = &[
     value(
         "check_interval",
@@ -60,7 +60,7 @@ pub(super) const NGINX: &[PresetValue] = &[
         "not stated, no such setting; proxy_next_upstream_timeout, 0, only ends the passing on; \
          https://nginx.org/en/docs/http/ngx_http_proxy_module.html#proxy_next_upstream_timeout",
     ),
-    // 0 is no limit there; our bound needs a number.
+    // In NGINX 0 means unlimited, but this parameter needs a finite value.
     value(
         "retries",
         Value::Int(10),

@@ -1,6 +1,6 @@
-//! A backend: it works on requests, one for each worker or all at once, turns away what its queue cannot hold,
-//! calls the database where there is one, and may begin to answer errors. The database is a backend that calls
-//! nobody.
+//! A backend serves requests, either one per worker or by processor sharing, and rejects them when its queue
+//! is full. It queries the database if there is one, and can be set to start returning errors. The database
+//! is itself modeled as a backend with no dependency.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -22,31 +22,31 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::slab::Slab;
 
-/// Which balancer an idle backend tells.
+/// The random draw for the balancer that an idle backend notifies.
 const TELLS: Purpose = Purpose::named("backend.tells");
-/// What the database has to do for a request is not what the backend has to do for it.
+/// A salt that makes a request's database time independent of its backend time.
 const DATABASE: u64 = 0x64_62;
-/// Cancellations of twins that have not arrived yet, kept so that they are dropped on arrival.
+/// The number of cancellations to remember for tied copies that have not arrived yet.
 const EARLY: usize = 64;
 /// How often a backend that was added or drained repeats its registration, so that a restarted balancer learns of it.
 const RENEWAL: Nanos = 5 * SECOND;
 
-/// How a backend is set up.
+/// A backend's configuration.
 #[derive(Debug)]
 pub struct BackendConfig {
     pub(super) set: Working,
     pub(super) balancers: Arc<[NodeId]>,
-    /// Not known to the balancers from the start.
+    /// Whether the backend is added later and has to register with the balancers.
     pub(super) registers: bool,
-    /// Says when it has run out of work.
+    /// Whether the backend notifies a balancer when it becomes idle.
     pub(super) tells_idle: bool,
-    /// Called after the own work.
+    /// The database to query after the local work, if any.
     pub(super) database: Option<NodeId>,
     pub(super) is_database: bool,
 }
 
 impl BackendConfig {
-    /// Whether all work shares the workers.
+    /// Whether the backend uses processor sharing.
     pub(super) fn sharing(&self) -> bool {
         self.set.discipline == Discipline::Sharing
     }
@@ -55,11 +55,11 @@ impl BackendConfig {
 /// A backend's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BackendTimer {
-    /// From now on it answers errors.
+    /// The backend starts returning errors.
     Fails,
-    /// The own work on this job is done.
+    /// The local work for this job has finished.
     Done(u64),
-    /// Nobody waits for this job any more.
+    /// This job's deadline has passed.
     Expired(u64),
     /// Time to repeat the registration.
     Renew,
@@ -70,16 +70,16 @@ struct Job {
     from: NodeId,
     work: Work,
     arrived: Nanos,
-    /// Elapsed time after which nobody waits; `Nanos::MAX` where that is not known.
+    /// The deadline in elapsed time, or `Nanos::MAX` if there is none.
     expires: Nanos,
     probe: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Stage {
-    /// Own work.
+    /// The job is running locally.
     Own(WorkId),
-    /// The database works on it.
+    /// The job is waiting for the database.
     Called,
 }
 
@@ -89,7 +89,7 @@ pub(super) struct Running {
     pub(super) stage: Stage,
 }
 
-/// A backend.
+/// A server that handles requests for the balancers.
 #[derive(Clone, Debug)]
 pub struct Backend {
     pub(super) config: Arc<BackendConfig>,
@@ -128,19 +128,19 @@ impl Backend {
         self.config.is_database
     }
 
-    /// Requests that it has finished, well or with an error, in this life.
+    /// The number of requests completed since the last restart, including errors.
     #[must_use]
     pub fn done(&self) -> u64 {
         self.served + self.errors
     }
 
-    /// Requests queued and being worked on.
+    /// The numbers of queued and running requests.
     #[must_use]
     pub fn load(&self) -> (usize, u32) {
         (self.queue.len(), self.running.len())
     }
 
-    /// The requests here, queued or being worked on: who sent them, under which ticket.
+    /// The sender and ticket of each queued or running request.
     pub fn tickets(&self) -> impl Iterator<Item = (NodeId, u64)> {
         let running = self.running.iter().map(|(_, running)| &running.job);
         self.queue.iter().chain(running).filter(|job| !job.probe).map(|job| (job.from, job.work.ticket))
@@ -234,10 +234,10 @@ impl Backend {
         ctx.send(job.from, Envelope::Server(hop));
     }
 
-    /// How many times as long a request takes now, because the caches are cold.
+    /// The factor by which cold caches currently slow down a request.
     fn coldness(&self, now: Nanos, life: u32) -> f64 {
         let warm_up = self.config.set.warm_up;
-        // Those that are there from the beginning have been there before.
+        // The initial backends start with warm caches.
         if warm_up == 0 || now >= warm_up || (life == 0 && !self.config.registers) {
             return 1.0;
         }
@@ -259,18 +259,19 @@ impl Backend {
             if cold > 1.0 { nanos_from_f64(takes as f64 * cold) } else { takes }
         };
         if let Some((node, ticket)) = job.work.twin {
-            // Tied requests (Dean and Barroso 2013): whoever begins tells the other one.
+            // Tied requests (Dean and Barroso 2013): the backend that starts first cancels the other copy.
             ctx.send(node, Envelope::Server(Hop::Cancel(ticket, Some(job.from))));
         }
         self.serial += 1;
         let serial = (u64::from(ctx.incarnation()) << 28) | self.serial;
-        // The place is needed for the timer, and the timer's work for the place: first the place.
+        // The timer needs the slot number and the slot needs the work id, so reserve the slot with a
+        // placeholder.
         let nothing = Running { job, stage: Stage::Called };
         let Some(number) = self.running.add(serial, nothing) else {
             self.refuse(&job, ctx);
             return;
         };
-        // A request always takes some time of a worker.
+        // Every request occupies a worker for at least 1 ns.
         let work = ctx.start_work(takes.max(1), TierTimer::Backend(BackendTimer::Done(number)));
         if let Some(running) = self.running.get_mut(number) {
             running.stage = Stage::Own(work);
@@ -299,10 +300,10 @@ impl Backend {
         }
     }
 
-    /// The database has answered.
+    /// Handles the database's response.
     fn called_back(&mut self, number: u64, answer: Answer, ctx: &mut Ctx<'_, Tier>) {
         if matches!(self.running.get(number), Some(Running { stage: Stage::Called, .. })) {
-            // Whatever is wrong behind a backend is an error of its own to the balancer.
+            // The balancer sees any database failure as an error from the backend.
             let answer = if let Answer::Ok(_) = answer { answer } else { Answer::Refused(Cause::Error) };
             self.finish(number, answer, ctx);
         }
@@ -321,7 +322,7 @@ impl Backend {
         self.next(ctx);
     }
 
-    /// A worker is free.
+    /// Starts queued jobs while workers are free, and drops those that have waited too long.
     fn next(&mut self, ctx: &mut Ctx<'_, Tier>) {
         while self.running.len() < self.config.set.workers {
             let Some(job) = self.queue.pop_front() else { break };
@@ -341,7 +342,7 @@ impl Backend {
         }
     }
 
-    /// Work ends before it is done, and nobody is told.
+    /// Aborts a running job without responding.
     fn stop(&mut self, number: u64, ctx: &mut Ctx<'_, Tier>) {
         let Some(running) = self.running.remove(number) else { return };
         self.stopped += 1;
@@ -370,7 +371,8 @@ impl Backend {
         }
     }
 
-    /// Another backend works on the twin: what is still queued here is dropped; what is not here yet, on arrival.
+    /// Drops a tied copy because another backend started its twin. A copy that has not arrived yet is dropped
+    /// on arrival.
     fn twin_begun(&mut self, owner: NodeId, ticket: u64, ctx: &mut Ctx<'_, Tier>) {
         let named = |job: &Job| job.work.ticket == ticket && job.from == owner && !job.probe;
         if let Some(at) = self.queue.iter().position(named) {

@@ -1,4 +1,4 @@
-//! What the algorithms of this pattern declare alike.
+//! The declarations that all load balancing algorithms share.
 
 use netsplit_sim::Simulation;
 use netsplit_sim::declare::{ActionKind, Aspect, Condition, Layout, NodeRole, Promise, Settings, Value};
@@ -33,7 +33,7 @@ pub fn build(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
     Box::new(cluster(setup, rule))
 }
 
-/// Builds a run with this rule, in which backends say when they are idle.
+/// Builds a run with this rule, in which backends report when they are idle.
 #[must_use]
 pub fn build_telling(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
     Box::new(cluster_with(setup, rule, true))
@@ -66,7 +66,7 @@ pub const BASE: Algorithm = Algorithm {
         ActionKind { id: "decommission", label: "", on_node: true },
     ],
     uses: |_| Uses { keys: false, ..Uses::WORK },
-    // Four fifths of what the default backends can do, and queues that come and go while one looks.
+    // The load is 80% of the default backends' capacity, so queues visibly grow and shrink.
     start: Start {
         rate: 160.0,
         params: &[("service", Value::Law(Distribution::Exponential { mean: 20 * MILLISECOND }))],

@@ -1,4 +1,4 @@
-//! What the servers of this pattern say to each other.
+//! The messages between routers, balancers, backends and the database.
 
 use std::sync::Arc;
 
@@ -18,18 +18,18 @@ use netsplit_parts::messages;
 /// A request on its way to a backend or to the database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Work {
-    /// Names it at its sender.
+    /// The sender's id for this request.
     pub ticket: u64,
-    /// The request.
+    /// The client's request.
     pub request: Request,
-    /// How long its sender will wait (ns); 0 where it does not say.
+    /// The remaining timeout in nanoseconds, or 0 if no deadline is propagated.
     pub patience: Nanos,
-    /// Where its copy is, and that one's ticket: the two are tied.
+    /// The backend and ticket of the other copy of a tied request.
     pub twin: Option<(NodeId, u64)>,
 }
 
 impl Work {
-    /// A probe that does what a request does.
+    /// Creates the work for a deep health check, which is processed like a request.
     #[must_use]
     pub fn probe(number: u64, word: u64) -> Self {
         let operation = Operation { number, function: Function::Call, key: 0, value: 0, expected: 0 };
@@ -42,12 +42,12 @@ impl Work {
 messages! {
     /// Between balancers, backends, routers and the database.
     pub enum Hop {
-        /// Nobody waits for a request any more: the sender's with this ticket; or that of the balancer which is named, because
-        /// another backend has begun to work on its twin.
+        /// Cancels the sender's request with this ticket. If a balancer is given, it cancels that balancer's
+        /// tied copy instead, because the sender has started the other copy.
         Cancel(u64, Option<NodeId>): Vote HollowTriangle,
         /// A request for a backend or the database.
         Forward(Work): Client Circle,
-        /// The answer to the request with this ticket; none where it was dropped, because another server works on its twin.
+        /// The response for this ticket, or `None` if the request was a tied copy that was dropped.
         Response(u64, Option<Answer>): Client HollowCircle,
         /// The SYN of a connection for the request with this ticket.
         Connect(u64): Client Diamond,
@@ -57,16 +57,16 @@ messages! {
         Register(bool, u32): Gossip Hexagon,
         /// A health check: its number, its kind, and the draw for the work that a deep check costs.
         Probe(u64, Check, u64): Append HollowSquare,
-        /// The answer to the probe of this number.
+        /// The result of the health check with this number.
         Well(u64, bool): Append TickSquare "Probe answer",
-        /// A backend has run out of work.
+        /// Reports that a backend is idle.
         Idle: Gossip Hexagon,
         /// How many requests a balancer has open at each backend.
         View(Arc<[u32]>): Gossip Hexagon,
     } by hand
 }
 
-/// How the messages between clients and balancers look. Clients cancel as servers do: `client::CANCEL_KIND`.
+/// The kinds of message between clients and balancers. Clients and servers share `client::CANCEL_KIND`.
 const REQUESTS: &[MessageKind] = &[
     message_kind("Request", Role::Client, Shape::Circle),
     message_kind("Reply", Role::Client, Shape::HollowCircle),
@@ -80,7 +80,7 @@ impl Message for Hop {
     fn kind(&self) -> u8 {
         self.place()
     }
-    /// As runs had it before messages had digests by themselves.
+    /// Written by hand to keep the trace hashes from before digests were derived.
     fn digest(&self) -> u64 {
         let tag = u64::from(self.kind()) + 16;
         match self {

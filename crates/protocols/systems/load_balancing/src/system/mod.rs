@@ -1,8 +1,8 @@
-//! The system that every rule of this pattern works in: clients, perhaps routers, balancers, backends with queues,
-//! perhaps a database that all backends share. The rule by which a balancer picks a backend makes the algorithm.
+//! The system that all balancing algorithms run in: clients, optional routers, balancers, backends with
+//! queues, and an optional shared database. The algorithms differ only in the rule that picks a backend.
 //!
-//! A balancer knows only what passes through it and what it is told. A request's demand comes from the operation
-//! itself, so that two rules under the same traffic see the same demands.
+//! A balancer sees only its own traffic and the messages that it receives. A request's service demand is
+//! derived from the operation, so different rules face the same demands under the same traffic.
 
 mod backend;
 mod balancer;
@@ -37,14 +37,14 @@ pub use tier::Tier;
 /// its worker forever.
 const DATABASE_KEEPALIVE: Nanos = 30 * SECOND;
 
-/// Builds the world with this rule: balancers, backends (those that start absent last), routers, the database,
-/// clients.
+/// Builds a cluster that uses this rule. The node order is balancers, backends (spares last), routers, the
+/// database and clients.
 #[must_use]
 pub fn cluster(setup: &Setup, rule: Make) -> Cluster<Hosted<Tier>> {
     cluster_with(setup, rule, false)
 }
 
-/// The same; with `tells_idle`, backends tell when they are idle.
+/// Like [`cluster`], but if `tells_idle` is set, backends report when they are idle.
 #[must_use]
 pub fn cluster_with(setup: &Setup, rule: Make, tells_idle: bool) -> Cluster<Hosted<Tier>> {
     let settings = &setup.settings;

@@ -7,15 +7,15 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_parts::declare::{Parameter, choice, concat, count, distribution, duration, real, switch};
 use netsplit_parts::{choices, parameters};
 
-/// The longest span that most of them allow.
+/// The upper limit of most duration parameters.
 pub const HOUR: Nanos = 3600 * SECOND;
 
-/// A span that is off at 0.
+/// A duration parameter whose default, 0, disables the feature.
 const fn off() -> Parameter<Nanos> {
     duration(0, 0, HOUR)
 }
 
-/// A number that is off at 0.
+/// A count parameter whose default, 0, disables the feature.
 const fn none(most: u64) -> Parameter<u32> {
     count(0, 0, most)
 }
@@ -25,28 +25,28 @@ const fn percent(usual: u64) -> Parameter<u32> {
 }
 
 parameters! {
-    /// What a backend is set to.
+    /// The settings of a backend.
     pub struct Working {
         service: Distribution = distribution(DefaultDistribution::Exponential(100 * MILLISECOND), HOUR),
         workers: u32 = count(1, 1, 10_000),
-        /// 0: no limit.
+        /// The queue capacity, or 0 for no limit.
         queue_limit: u32 = count(100, 0, 1_000_000),
         weight: u32 = count(1, 1, 1000).in_group("backends"),
         discipline: Discipline = Discipline::OPTION.in_group("backends"),
-        /// 0: not at all.
+        /// The time that caches take to warm up, or 0 for no warm-up.
         warm_up: Nanos = off().in_group("backends"),
         cold_factor: f64 = real(4.0, 1.0, 100.0).in_group("backends"),
-        /// 0: never.
+        /// The queueing delay at which a request is shed, or 0 for never.
         shed_wait: Nanos = off().in_group("backends"),
         abandoned: Abandoned = Abandoned::OPTION.in_group("backends"),
-        /// 0: never.
+        /// The time from which the backend returns errors, or 0 for never.
         error_from: Nanos = duration(0, 0, 86_400 * SECOND).in_group("backends"),
         error_latency: Nanos = duration(MILLISECOND, 0, HOUR).in_group("backends"),
     }
 }
 
 parameters! {
-    /// What a balancer is set to. With 0 there is none of what is named, where the parameter's help says so.
+    /// The settings of a balancer. A value of 0 disables a feature if the parameter's help says so.
     pub struct Balancing {
         check_interval: Nanos = off().in_group("checks"),
         check_kind: Check = Check::OPTION.in_group("checks"),
@@ -56,13 +56,13 @@ parameters! {
         max_fails: u32 = none(1000).in_group("checks"),
         fail_timeout: Nanos = duration(10 * SECOND, MILLISECOND, HOUR).in_group("checks"),
         outlier_errors: u32 = none(1000).in_group("checks"),
-        /// Thousandths of a deviation.
+        /// The success rate threshold, in thousandths of a standard deviation below the mean.
         outlier_success: u32 = none(10_000).in_group("checks"),
         outlier_interval: Nanos = duration(10 * SECOND, MILLISECOND, HOUR).in_group("checks"),
         outlier_ejection: Nanos = duration(30 * SECOND, MILLISECOND, HOUR).in_group("checks"),
-        /// Per cent.
+        /// The maximum percentage of backends that can be ejected.
         outlier_max_percent: u32 = percent(10).in_group("checks"),
-        /// Per cent.
+        /// The percentage of healthy backends below which health is ignored.
         panic_threshold: u32 = percent(0).in_group("checks"),
         connect_timeout: Nanos = off().in_group("retries"),
         response_timeout: Nanos = duration(60 * SECOND, MILLISECOND, HOUR).in_group("retries"),
@@ -74,9 +74,9 @@ parameters! {
         retry_backoff: Nanos = off().in_group("retries"),
         retry_pause: Nanos = off().in_group("retries"),
         retry_open: u32 = none(100_000).in_group("retries"),
-        /// Per cent.
+        /// The limit on active retries, as a percentage of active requests.
         retry_budget: u32 = percent(0).in_group("retries"),
-        /// Per cent.
+        /// The percentage of requests that are not idempotent.
         non_idempotent: u32 = percent(0).in_group("retries"),
         hedge: Hedge = Hedge::OPTION.in_group("retries"),
         hedge_after: Nanos = duration(50 * MILLISECOND, 0, HOUR).in_group("retries"),
@@ -85,17 +85,17 @@ parameters! {
         queue_timeout: Nanos = off().in_group("limits"),
         max_open: u32 = none(1_000_000).in_group("limits"),
         slow_start: Nanos = off().in_group("limits"),
-        /// Per cent.
+        /// The percentage of its weight that a backend starts with.
         slow_start_least: u32 = percent(10).in_group("limits"),
         sticky: Sticky = Sticky::OPTION.in_group("limits"),
     }
 }
 
 parameters! {
-    /// What is around balancers and backends.
+    /// The settings of the topology: balancers, routers, fan-out and the database.
     pub struct Tiers {
         balancers: u32 = count(1, 1, 64).in_group("tiers"),
-        /// 0: never.
+        /// The interval at which balancers exchange load counts, or 0 for never.
         view_sync: Nanos = off().in_group("tiers"),
         routers: u32 = count(0, 0, 8).in_group("tiers"),
         spread: Spread = Spread::OPTION.in_group("tiers"),
@@ -104,29 +104,29 @@ parameters! {
         databases: u32 = count(0, 0, 1).in_group("tiers"),
         database_service: Distribution = distribution(DefaultDistribution::Exponential(10 * MILLISECOND), HOUR).in_group("tiers"),
         database_workers: u32 = count(4, 1, 10_000).in_group("tiers"),
-        /// The last two show on a bench only, where tests set them.
+        /// The planted bug. The last two variants of `Mistake` can be set only by tests.
         broken: Mistake = choice(&[("none", ""), ("left_out_chosen", ""), ("leak", "")]).in_group("broken"),
     }
 }
 
 choices! {
-    /// How a backend works on several requests.
+    /// A backend's queueing discipline.
     pub enum Discipline {
-        /// One for each worker; the others wait.
+        /// Each worker serves one request, and the other requests queue.
         Queue = "queue",
-        /// All at once, sharing the workers.
+        /// Processor sharing: all requests run at once and share the workers.
         Sharing = "sharing",
     }
 }
 
 choices! {
-    /// What becomes of work that nobody waits for any more.
+    /// What a backend does with a request that its sender has abandoned.
     pub enum Abandoned {
-        /// It is finished all the same.
+        /// It finishes the request anyway.
         Finish = "finish",
-        /// A message stops it.
+        /// It stops when it receives a cancellation.
         Cancel = "cancel",
-        /// It is dropped at the deadline that came with it.
+        /// It drops the request at the propagated deadline.
         Deadline = "deadline",
     }
 }
@@ -144,62 +144,62 @@ choices! {
 }
 
 choices! {
-    /// How bad a failure must be to be tried again.
+    /// The failures that are retried. Each variant includes the earlier ones.
     #[derive(PartialOrd, Ord)]
     pub enum RetryOn {
-        /// The connection never stood.
+        /// Failures to connect.
         Connect = "connect",
-        /// It broke, or nothing came in time.
+        /// Connection resets and response timeouts.
         Timeout = "timeout",
-        /// An error was answered.
+        /// Error responses.
         Error = "error",
     }
 }
 
 choices! {
-    /// What a second copy is sent for.
+    /// Whether and how a second copy of a request is sent.
     pub enum Hedge {
-        /// Nothing.
+        /// No copy is sent.
         Off = "off",
-        /// The first answer counts.
+        /// The first successful response wins.
         Hedged = "hedged",
-        /// The first to begin counts.
+        /// The first copy to start cancels the other.
         Tied = "tied",
     }
 }
 
 choices! {
-    /// Who stays with the backend that it got first.
+    /// Session affinity.
     pub enum Sticky {
-        /// Nobody.
+        /// Each request is balanced independently.
         Off = "off",
-        /// Each client.
+        /// Each client stays with its first backend.
         Client = "client",
     }
 }
 
 choices! {
-    /// How routers spread clients.
+    /// How routers distribute clients across balancers.
     pub enum Spread {
-        /// By the client's hash, modulo the live balancers.
+        /// By the client's hash, modulo the number of live balancers.
         Ecmp = "ecmp",
-        /// By Maglev's table.
+        /// By a Maglev lookup table.
         Maglev = "maglev",
     }
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// A backend that a check has left out is chosen all the same.
+        /// The balancer still picks backends that a health check excludes.
         LeftOutChosen = "left_out_chosen",
-        /// A try that times out goes on counting as open.
+        /// An attempt that times out is still counted as active.
         Leak = "leak",
-        /// A retry counts as two open requests of its backend.
+        /// A retry counts as two active requests at its backend.
         CountedTwice = "counted_twice",
-        /// The slower copy of a hedged request is forgotten, but not cancelled.
+        /// The losing copy of a hedged request is never canceled.
         LoserRuns = "loser_runs",
     }
 }
@@ -207,7 +207,7 @@ choices! {
 /// How many parameters all rules share.
 pub const SHARED: usize = Working::TABLE.len() + Balancing::TABLE.len() + Tiers::TABLE.len();
 
-/// A rule's own parameters, and after them all that are shared.
+/// Concatenates a rule's own parameters and the shared ones.
 #[must_use]
 pub const fn with<const ALL: usize>(own: &[Param]) -> [Param; ALL] {
     concat(&[own, Working::TABLE, Balancing::TABLE, Tiers::TABLE])

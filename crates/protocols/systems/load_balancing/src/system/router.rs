@@ -1,10 +1,10 @@
-//! The tier in front of the balancers: a router that knows nothing of requests. It sends each client's packets to
-//! the balancer that the client's hash says, and balancers answer clients directly.
+//! A router sits in front of the balancers and forwards each client's packets by the client's hash, without
+//! looking at requests. Balancers respond directly to clients.
 //!
-//! ECMP: routers hash a flow over the next hops that are up (RFC 2992: with modulo hashing a change of the set
-//! moves most flows). Maglev: the table of [`netsplit_parts::maglev`] over the live balancers. A client stands for
-//! one long-lived flow; what a flow loses by moving (a broken connection) is not modelled, its new balancer's
-//! ignorance is.
+//! With ECMP, a flow is hashed over the live next hops, so most flows move when that set changes (RFC 2992,
+//! modulo hashing). With Maglev, the router uses the table in [`netsplit_parts::maglev`]. Each client is one
+//! long-lived flow. A flow that moves reaches a balancer with no state for it, but the connection reset that
+//! this would cause is not modeled.
 
 use std::sync::Arc;
 
@@ -23,18 +23,19 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::maglev;
 
-/// Entries of a router's Maglev table.
+/// The size of a router's Maglev table.
 const TABLE: u32 = 65_537;
-/// Probes unanswered, the latest included, with which a balancer gets no traffic: it missed two in a row.
+/// The number of unanswered probes at which a balancer is removed. It includes the probe just sent, so 3
+/// means two consecutive misses.
 pub(super) const MISSES: u32 = 3;
 
-/// How routers are set up.
+/// The configuration that all routers share.
 #[derive(Debug)]
 pub struct RouterConfig {
     pub(super) balancers: Arc<[NodeId]>,
     pub(super) maglev: bool,
     pub(super) check: Nanos,
-    /// Hash of each client, and the node number of the first one.
+    /// The hash of each client, in node order from `first_client`.
     pub(super) flows: Arc<Vec<u64>>,
     pub(super) first_client: u32,
 }
@@ -42,7 +43,7 @@ pub struct RouterConfig {
 /// A router's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RouterTimer {
-    /// Time to probe.
+    /// It is time to probe the balancers.
     Check,
 }
 
@@ -50,13 +51,13 @@ pub enum RouterTimer {
 #[derive(Clone, Debug)]
 pub struct Router {
     pub(super) config: Arc<RouterConfig>,
-    /// Probes that each balancer has left unanswered since it last answered one.
+    /// The number of consecutive unanswered probes for each balancer.
     pub(super) missed: Vec<u32>,
     live: Vec<u32>,
     table: Arc<Vec<u32>>,
     probes: u64,
     pub(super) forwarded: u64,
-    /// Flows that went elsewhere with a change of the set of balancers, all changes together.
+    /// The total number of flows that have moved to another balancer.
     pub(super) moved: u64,
 }
 

@@ -13,23 +13,23 @@ use netsplit_parts::roles;
 roles! {
     /// A server. The variants are not boxed, because there are few nodes and a box would slow down every message.
     pub enum Tier(message: Wire, timer: TierTimer, disk: (), watch: Watch) {
-        /// In front of the backends.
+        /// A load balancer, in front of the backends.
         balancer: Balancer(Balancer),
-        /// Works on requests; the database is one, too.
+        /// A backend or the database.
         backend: Backend(Backend),
-        /// In front of the balancers.
+        /// A router, in front of the balancers.
         router: Router(Router),
     }
 }
 
-/// Timers of all of them.
+/// A timer of any server.
 #[derive(Clone, Copy, Debug)]
 pub enum TierTimer {
-    /// A balancer's.
+    /// A balancer's timer.
     Balancer(BalancerTimer),
-    /// A backend's.
+    /// A backend's timer.
     Backend(BackendTimer),
-    /// A router's.
+    /// A router's timer.
     Router(RouterTimer),
 }
 

@@ -1,4 +1,4 @@
-//! What backends and routers show of themselves; balancers: [`super::balancer::view`].
+//! The node views of backends and routers. For balancers, see [`super::balancer::view`].
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::view::{Body, Detail, Item, NodeView, Text};
@@ -6,7 +6,7 @@ use netsplit_sim::view::{Body, Detail, Item, NodeView, Text};
 use super::backend::{Backend, Stage};
 use super::router::{MISSES, Router};
 
-/// What a backend shows.
+/// Builds a backend's node view.
 pub(super) fn backend(me: &Backend, look: &NodeStatus, detail: Detail) -> NodeView {
     let role = if me.config.is_database { "role-database" } else { "role-backend" };
     let mut view = NodeView::new(Body::Backend, role);
@@ -33,7 +33,7 @@ pub(super) fn backend(me: &Backend, look: &NodeStatus, detail: Detail) -> NodeVi
     view
 }
 
-/// What a router shows.
+/// Builds a router's node view.
 pub(super) fn router(me: &Router, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Balancer, "role-front-router");
     if detail >= Detail::Card {

@@ -1,4 +1,4 @@
-//! What must hold in every balancer, checked by an observer who sees its books.
+//! Invariants on each balancer's internal state.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
@@ -9,13 +9,13 @@ use super::balancer::Balancer;
 use super::tier::Tier;
 use netsplit_parts::host::AsServer;
 
-/// The books are compared after so many events of balancers.
+/// The number of balancer events between checks of the active request counts.
 const NOW_AND_THEN: u64 = 64;
 
-/// Watches the balancers.
+/// Checks the balancers' invariants.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// How many lists of backends in use were looked at, by balancer.
+    /// For each balancer, the version of its rotation that was checked last.
     lists: Vec<u64>,
     events: u64,
     told_left_out: bool,
@@ -23,7 +23,7 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// `left_out_unused`: no backend is in use that a check has left out.
+    /// `left_out_unused`: no backend that a health check excludes is in rotation.
     fn left_out(&mut self, who: NodeId, balancer: &Balancer) -> Option<Violation> {
         if self.lists.len() <= who.index() {
             self.lists.resize(who.index() + 1, 0);
@@ -38,7 +38,7 @@ impl Watch {
         Some(Violation::new("left_out_unused", &[who.index(), backend.index()], text))
     }
 
-    /// `open_counted`: a balancer counts as many open requests at a backend as it has tries under way there.
+    /// `open_counted`: a balancer's active request count for a backend equals its attempts in flight there.
     fn open(&mut self, who: NodeId, balancer: &Balancer) -> Option<Violation> {
         self.events += 1;
         if self.told_open || !self.events.is_multiple_of(NOW_AND_THEN) {

@@ -36,7 +36,7 @@ fn begun(seen: &[Observation]) -> Vec<(NodeId, Operation, Nanos)> {
     invoked.collect()
 }
 
-/// Answers of each kind among the operations that end within these times.
+/// The outcomes of the operations that end within a time range.
 #[derive(Debug, Default)]
 struct Ends {
     ok: u32,
@@ -100,7 +100,7 @@ fn arrivals_do_not_depend_on_the_system() {
     assert_eq!(plain(least_connections::make), expected);
     assert_eq!(plain(two_choices::make), expected);
     for kind in [FaultKind::Crash { host: true }, FaultKind::Slow(8.0), FaultKind::Pause] {
-        // Of the balancer as well as of a backend.
+        // Test both the balancer and a backend.
         for node in [NodeId(0), NodeId(2)] {
             let mut sim = cluster(
                 &SetupBuilder::new(algorithm("two_choices")).seed(7).nodes(4).workload(load(60.0)).build(),
@@ -168,7 +168,7 @@ fn every_operation_ends_once_or_is_open() {
         }
         assert!(names.values().all(|times| *times == 1));
         assert!(names.len() > 500);
-        // What is open began within the time that all attempts take.
+        // Any operation that is still open started too recently to have used up its attempts.
         assert!(open.values().all(|at| at + 1300 * MILLISECOND > 20 * SECOND), "{id}: {open:?}");
         let ends = Ends::of(&seen, 0, 20 * SECOND);
         println!("{id} over {transport:?}: {ends:?}");
@@ -357,7 +357,7 @@ fn ejections_cascade_without_a_panic_threshold() {
             ("outlier_max_percent", Value::Int(100)),
             ("panic_threshold", Value::Int(panic)),
         ];
-        // A tenth above the capacity.
+        // The load is 10% above capacity.
         let seen = run(
             &mut cluster(
                 &SetupBuilder::new(algorithm("round_robin"))

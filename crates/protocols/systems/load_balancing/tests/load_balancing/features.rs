@@ -55,7 +55,7 @@ fn sequence(setup: &Setup, make: Make, count: usize) -> String {
 
 #[test]
 fn smooth_weighted_round_robin_as_nginx_documents_it() {
-    // The example of NGINX's change: weights 5, 1, 1.
+    // The example from the NGINX commit: weights 5, 1, 1.
     let setup = weighted(baseline("smooth_weighted").nodes(3).workload(load(10.0)).build(), &[5, 1, 1]);
     assert_eq!(sequence(&setup, smooth_weighted::make, 21), "aabacaa".repeat(3));
 }
@@ -91,7 +91,7 @@ fn no_backend_gets_more_than_its_bound() {
             let open: u32 = peers.iter().map(|peer| peer.open).sum();
             for (peer, before) in peers.iter().zip(before) {
                 if peer.tries > before {
-                    // ceil(c m w / W), with this one among the m.
+                    // The bound is ceil(c m w / W), where m includes this request.
                     let share = f64::from(open) * f64::from(peer.weight) / f64::from(total);
                     let bound = (share * percent as f64 / 100.0 - 1e-9).ceil() as u32;
                     assert!(peer.open <= bound, "{} open, bound {bound}", peer.open);
@@ -158,7 +158,7 @@ fn slow_tail(values: &[(&'static str, Value)]) -> Vec<(&'static str, Value)> {
 
 #[test]
 fn the_tail_at_scale() {
-    // Dean and Barroso 2013: 1 - 0.99^n of the requests with n parts meet a slow one.
+    // Dean and Barroso 2013: with n subrequests, a fraction 1 - 0.99^n of the requests has a slow one.
     for parts in [1, 10, 100] {
         let values = slow_tail(&[("fan_out", Value::Int(parts))]);
         let setup = baseline("round_robin").nodes(100).workload(load(50.0)).params(&values).build();
@@ -169,7 +169,7 @@ fn the_tail_at_scale() {
         println!("{parts} parts: {:.1} % slow, published {:.1} %", slow * 100.0, published * 100.0);
         assert!((slow - published).abs() < 3.0 * error, "{parts}: {slow} {published}");
     }
-    // A second copy after 10 ms cures it for one more request in a hundred.
+    // Hedging after 10 ms removes the tail at the cost of 1% more requests.
     let values = slow_tail(&[
         ("fan_out", Value::Int(100)),
         ("hedge", Value::Choice("hedged")),
@@ -202,7 +202,8 @@ fn tied_requests_shorten_the_wait_in_queues() {
     };
     let (plain, tied) = (mean("off"), mean("tied"));
     println!("mean: {plain:.1} ms, tied {tied:.1} ms");
-    // Half load under random placement: 20 ms; whichever of two queues is shorter is served first.
+    // Random placement at 50% load takes 20 ms. A tied request starts in whichever of two queues reaches it
+    // first.
     assert!(tied < plain * 0.75, "{plain} {tied}");
 }
 
@@ -239,7 +240,7 @@ fn a_budget_holds_retries_down() {
     let ledger = ledger_after(&mut cluster(&setup, round_robin::make), 50);
     let share = ledger.retries as f64 / ledger.requests as f64;
     println!("retries per request under a budget of 20 %: {share:.3}, without 3");
-    // A fifth of the open requests may be retries: a fourth of those that are not.
+    // Retries can be 20% of the active requests, which is 25% of the first attempts.
     assert!((0.2..0.27).contains(&share), "{share}");
 }
 
@@ -314,6 +315,7 @@ fn moved(spread: &'static str) -> u32 {
 fn a_dead_balancer_moves_few_clients_by_maglev_and_most_by_ecmp() {
     let (ecmp, maglev) = (moved("ecmp"), moved("maglev"));
     println!("of 400 clients: ECMP moves {ecmp}, Maglev {maglev}");
-    // Modulo 10 to 9 moves nine tenths; Maglev the dead one's tenth and a few more.
+    // Going from modulo 10 to modulo 9 moves 90% of the clients. Maglev moves the dead balancer's 10% and a
+    // few more.
     assert!((330..=385).contains(&ecmp) && (25..=65).contains(&maglev), "{ecmp} {maglev}");
 }

@@ -40,7 +40,7 @@ const RULES: [(&str, Make); 12] = [
     ("maglev", maglev::make),
 ];
 
-/// Draws for one random setting.
+/// A random number generator for one test case.
 struct Dice(u64);
 
 impl Dice {
@@ -60,7 +60,7 @@ impl Dice {
     }
 }
 
-/// A value of a parameter within reach of a run of some seconds.
+/// Picks a parameter value that is suitable for a run of a few seconds.
 fn value(param: &Param, dice: &mut Dice) -> Value {
     let ms = MILLISECOND;
     match (param.id, param.kind) {
@@ -168,7 +168,7 @@ fn balancers(world: &World) -> impl Iterator<Item = (NodeId, &Balancer)> {
     })
 }
 
-/// Each request is in exactly one place, and so is each try.
+/// Checks that every request and every attempt is counted exactly once.
 fn conserved(world: &World) -> Result<(), String> {
     for (_, balancer) in balancers(world) {
         let ledger = balancer.ledger();
@@ -202,7 +202,7 @@ fn conserved(world: &World) -> Result<(), String> {
     Ok(())
 }
 
-/// Runs a random setting; how its operations ended.
+/// Runs one random configuration and counts the outcomes.
 fn check(seed: u64) -> Result<[u64; 4], String> {
     let (setup, make, id, faults) = random_setup(seed);
     let mut world = cluster_with(&setup, make, id == "join_idle_queue");
@@ -253,11 +253,11 @@ fn every_request_ends_once_under_random_settings() {
         }
     }
     println!("answered, timed out, shed, failed otherwise: {sums:?}");
-    // The settings must not be such that nothing happens.
+    // Guard against configurations in which nothing happens.
     assert!(sums.iter().all(|sum| *sum > seeds.scale(10_000)), "{sums:?}");
 }
 
-/// The same settings with a mistake.
+/// Adds a planted bug to the settings.
 fn with<'a>(values: &[(&'a str, Value)], mistake: &'static str) -> Vec<(&'a str, Value)> {
     values.iter().cloned().chain([("broken", Value::Choice(mistake))]).collect()
 }
@@ -273,7 +273,7 @@ fn steady(values: &[(&str, Value)], nodes: u32, rate: f64, timeout: Nanos) -> Se
         .build()
 }
 
-/// The first breach of conservation within 200 seeds.
+/// Finds the first violation of conservation within 200 seeds.
 fn caught(values: &[(&str, Value)], mistake: &'static str) -> Option<(u64, String)> {
     (0..200).find_map(|seed| {
         let setup = Setup { seed, ..steady(&with(values, mistake), 4, 150.0, SECOND) };
@@ -304,7 +304,7 @@ fn planted_a_connection_count_that_leaks_on_timeout() {
     println!("seed {seed}: {why}");
 }
 
-/// The first choice of a backend that is left out, event by event.
+/// Steps through the events to find the first pick of an excluded backend.
 fn chosen_though_left_out(mistake: &'static str, values: &[(&str, Value)]) -> Option<String> {
     let mut setup = steady(&with(values, mistake), 4, 150.0, SECOND);
     let mut broken = setup.settings.clone();
@@ -316,7 +316,7 @@ fn chosen_though_left_out(mistake: &'static str, values: &[(&str, Value)]) -> Op
     while world.now() < 20 * SECOND {
         let before = state(&world);
         world.run(20 * SECOND, 1);
-        // One balancer, whose clock is the run's.
+        // There is one balancer, and its clock matches the simulation time.
         let now = world.now();
         for (was, is) in before.iter().zip(state(&world)) {
             for backend in 0..4 {
@@ -380,7 +380,7 @@ fn longest_orphan(mistake: &'static str, hedge: &'static str) -> (Nanos, u64) {
 fn planted_a_hedge_whose_loser_is_not_cancelled() {
     let (longest, hedges) = longest_orphan("none", "hedged");
     println!("{hedges} second copies; an orphan lives for {longest} ns at most");
-    // The cancellation takes one way of 1 ms.
+    // The cancellation takes one network hop of 1 ms.
     assert!(hedges > 200 && longest <= MILLISECOND, "{longest}");
     let (longest, _) = longest_orphan("loser_runs", "hedged");
     assert!(longest > 20 * MILLISECOND, "{longest}");

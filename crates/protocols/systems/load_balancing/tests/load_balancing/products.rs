@@ -38,7 +38,7 @@ fn preset(product: &str) -> SetupBuilder {
 const DEAD: FaultKind = FaultKind::Crash { host: false };
 const SILENT: FaultKind = FaultKind::Crash { host: true };
 
-/// When which backend was tried, from 0, until this instant.
+/// The time and zero-based backend index of each attempt before `until`.
 fn tries(world: &mut World, until: Nanos) -> Vec<(Nanos, usize)> {
     let counts = |world: &World| balancer(world).peers().iter().map(|peer| peer.tries).collect::<Vec<_>>();
     let mut all = Vec::new();
@@ -52,7 +52,7 @@ fn tries(world: &mut World, until: Nanos) -> Vec<(Nanos, usize)> {
     all
 }
 
-/// Times between the tries of the only request that is under way.
+/// The intervals between the attempts of a single request.
 fn gaps(tries: &[(Nanos, usize)]) -> Vec<Nanos> {
     tries.windows(2).map(|pair| pair[1].0 - pair[0].0).collect()
 }
@@ -63,7 +63,7 @@ fn seconds(span: u64) -> Value {
 
 #[test]
 fn a_silent_backend_costs_the_products_own_timeouts() {
-    // NGINX waits 60 s for a connection, HAProxy 50 s for an answer: no stream breaks before.
+    // NGINX waits 60 s to connect and HAProxy waits 50 s for a response. No stream may be reset earlier.
     let mut world = cluster(&preset("nginx").nodes(2).build(), round_robin::make);
     world.schedule_fault(faults::on_nodes(0, None, SILENT, &[1]));
     world.run(60 * SECOND, u64::MAX);
@@ -78,7 +78,7 @@ fn a_silent_backend_costs_the_products_own_timeouts() {
         world.run(Nanos::MAX, 1);
     }
     let began = world.now();
-    // The connection stands and the request is there.
+    // By now the connection is established and the request has arrived.
     world.schedule_fault(faults::on_nodes(began + 100 * MILLISECOND, None, SILENT, &[1]));
     world.run(began + 50 * SECOND, u64::MAX);
     assert_eq!(balancer(&world).ledger().failed[..], [0; 6]);
@@ -88,7 +88,7 @@ fn a_silent_backend_costs_the_products_own_timeouts() {
 
 #[test]
 fn nobody_works_on_what_was_given_up_during_a_cut() {
-    // 50 requests a second, each given up after a second; the client is cut off for a minute.
+    // The client sends 50 requests per second with a 1 s timeout, and is partitioned for a minute.
     let mut setup = preset("nginx").nodes(2).build();
     setup.workload =
         Workload { rate: 50.0, arrivals: Arrivals::Open, timeout: SECOND, ..setup.workload.clone() };
@@ -131,10 +131,10 @@ fn haproxy_pauses_for_a_second_after_a_refusal_only() {
         let all = tries(&mut world, 400 * SECOND);
         gaps(&all[..4])
     };
-    // 1 ms there and 1 ms back; never longer than `timeout connect`.
+    // The round trip adds 2 ms, and the pause never exceeds `timeout connect`.
     assert_eq!(gaps(DEAD, 5 * SECOND), [SECOND + 2 * MILLISECOND; 3]);
     assert_eq!(gaps(DEAD, 300 * MILLISECOND), [302 * MILLISECOND; 3]);
-    // Whoever waited for nothing does not wait again.
+    // There is no extra pause after a connect timeout.
     assert_eq!(gaps(SILENT, 5 * SECOND), [5 * SECOND; 3]);
 }
 
@@ -145,14 +145,14 @@ fn one_probe_takes_out_a_server_that_was_dead_from_the_start() {
     world.schedule_fault(faults::on_nodes(0, None, DEAD, &[1]));
     world.run(2 * SECOND + 10 * MILLISECOND, u64::MAX);
     assert!(left_out(&world, world.now()));
-    // Three, once it was well.
+    // A backend that has passed a check takes three failures to go down.
     let mut world = cluster(&preset("haproxy").nodes(2).build(), round_robin::make);
     world.schedule_fault(faults::on_nodes(3 * SECOND, None, DEAD, &[1]));
     world.run(7 * SECOND, u64::MAX);
     assert!(!left_out(&world, world.now()));
     world.run(8 * SECOND + 10 * MILLISECOND, u64::MAX);
     assert!(left_out(&world, world.now()));
-    // A balancer that has just started knows nobody.
+    // A restarted balancer has no check history.
     world.schedule_fault(faults::on_nodes(9 * SECOND, SECOND, DEAD, &[0]));
     world.run(12 * SECOND + 10 * MILLISECOND, u64::MAX);
     assert!(left_out(&world, 2 * SECOND + 10 * MILLISECOND));
@@ -175,12 +175,12 @@ fn nginx_counts_error_answers_only_where_it_passes_them_on() {
     // `error timeout`: an HTTP 500 is an answer like any other.
     let (left_out, failed) = ejections(2, &[]);
     assert!(left_out == 0 && failed >= 4, "{left_out} {failed}");
-    // With `http_500` it goes on to the next, and counts; not where no next try is allowed.
+    // With `http_500`, the error is retried and counts as a failure, unless retries are disabled.
     assert_eq!(ejections(2, &[("retry_on", Value::Choice("error"))]), (1, 0));
     let (left_out, failed) =
         ejections(2, &[("retry_on", Value::Choice("error")), ("retries", Value::Int(0))]);
     assert!(left_out == 0 && failed >= 4, "{left_out} {failed}");
-    // A refused connection counts whatever is passed on.
+    // A refused connection counts even without a retry.
     let off = [("retries", Value::Int(0))];
     let mut world = cluster(&preset("nginx").nodes(2).params(&off).build(), round_robin::make);
     world.schedule_fault(faults::on_nodes(0, None, DEAD, &[1]));
@@ -212,7 +212,7 @@ fn nginx_tries_each_server_once_and_a_lone_one_never_again() {
 
 #[test]
 fn nginx_forgets_a_failure_after_the_fail_timeout() {
-    // b1 is asked every 2 s, and refuses one request in each of two crashes.
+    // b1 gets a request every 2 s, and refuses one during each of two crashes.
     let ejections = |second: u64| {
         let mut world = cluster(
             &preset("nginx").nodes(2).params(&[("max_fails", Value::Int(2))]).build(),
@@ -229,7 +229,7 @@ fn nginx_forgets_a_failure_after_the_fail_timeout() {
     assert_eq!(ejections(30), 0);
 }
 
-/// Backends of the first requests, in order, at so little load that all are idle.
+/// The backends of the first requests, under a load so light that all backends are idle.
 fn idle(product: &str, make: Make, weights: &[i64], count: usize) -> String {
     let mut all = preset(product).nodes(weights.len() as u32).build();
     for (at, weight) in weights.iter().enumerate() {
@@ -242,19 +242,20 @@ fn idle(product: &str, make: Make, weights: &[i64], count: usize) -> String {
 #[test]
 fn products_rank_idle_backends_each_in_its_own_way() {
     let least = least_connections::make;
-    // HAProxy: whatever the weight. NGINX: all are equal at 0, so weighted round robin. Envoy: shares.
+    // HAProxy ignores the weights of idle backends. NGINX sees a tie and uses weighted round robin. Envoy
+    // schedules by weight.
     assert_eq!(idle("haproxy", least, &[5, 1, 1], 9), "abcabcabc");
     assert_eq!(idle("nginx", least, &[5, 1, 1], 14), "aabacaaaabacaa");
     let envoy = idle("envoy", least, &[5, 1, 1], 140);
     assert!(envoy.matches('a').count().abs_diff(100) <= 2, "{envoy}");
-    // Drawn by weight, two choices do not forget it either.
+    // Two choices also respects the weights, because it samples by weight.
     let two = idle("nginx", two_choices::make, &[9, 1], 200);
     assert!(two.matches('a').count().abs_diff(180) <= 15, "{two}");
 }
 
 #[test]
 fn busy_backends_count_for_their_weight() {
-    // What b1 gets it never finishes, and b2 is idle again at once.
+    // b1 never finishes a request, while b2 finishes immediately.
     let share = |product: &str, weight: i64| {
         let mut all = preset(product)
             .nodes(2)
@@ -267,7 +268,7 @@ fn busy_backends_count_for_their_weight() {
         let all = tries(&mut cluster(&all, least_connections::make), 400 * SECOND);
         all.iter().filter(|(_, at)| *at == 0).count()
     };
-    // Now and then another request is at b2 at that moment, and weight counts.
+    // Occasionally b2 is busy when a request arrives, and then the weights matter.
     assert!((1..12).contains(&share("haproxy", 4)) && (1..12).contains(&share("nginx", 4)));
     // Envoy with equal weights draws b1 twice in a quarter of all cases.
     assert!(share("envoy", 1).abs_diff(100) < 30, "{}", share("envoy", 1));
@@ -284,7 +285,7 @@ fn envoy_waits_up_to_25_ms_before_the_first_retry() {
     ];
     let mut world = cluster(&preset("envoy").nodes(1).params(&values).build(), round_robin::make);
     let all = tries(&mut world, 400 * SECOND);
-    // A connection and an error: 4 ms.
+    // Connecting and receiving the error take 4 ms.
     let pauses = |nth: usize| {
         let pauses = all.chunks_exact(3).map(|tries| gaps(tries)[nth] as f64 / 1e6 - 4.0).collect::<Vec<_>>();
         (pauses.iter().sum::<f64>() / pauses.len() as f64, pauses.into_iter().fold(0.0, f64::max))
@@ -296,7 +297,7 @@ fn envoy_waits_up_to_25_ms_before_the_first_retry() {
 
 #[test]
 fn a_passed_check_ends_an_ejection() {
-    // b1 answers errors, and its shallow probes well.
+    // b1 returns errors but passes its shallow health checks.
     let ejections = |check: u64| {
         let values = [
             ("outlier_max_percent", Value::Int(50)),

@@ -23,14 +23,14 @@ use netsplit_testkit::{SetupBuilder, quick_or_soak};
 
 use crate::algorithm;
 
-/// Mean service time: one unit of the theory.
+/// The mean service time, which is the time unit in the formulas.
 const UNIT: Nanos = 10 * MILLISECOND;
 
 struct Case {
     rule: Make,
     servers: u32,
     workers: u32,
-    /// Per worker.
+    /// The utilization of each worker.
     load: f64,
     service: Distribution,
     choices: i64,
@@ -70,7 +70,7 @@ impl Case {
             .build()
     }
 
-    /// Times in the system (in units of the service time) of so many jobs, after a tenth of them to warm up.
+    /// The times in the system of `jobs` jobs, in service times, after a warm-up of 10% more jobs.
     fn times(&self, jobs: usize) -> Vec<f64> {
         times_of(&mut cluster(&self.to_setup(), self.rule), jobs)
     }

@@ -5,7 +5,7 @@ use netsplit_lab::scenario::{Mode, Scenario, Seed};
 use netsplit_testkit::quick_or_soak;
 use netsplit_testkit::stories::{alternative, run_to_end, run_until, story};
 
-/// The seed of the gallery, and others.
+/// Copies of a scenario with its own seed and several others.
 fn with_several_seeds(scenario: &Scenario) -> Vec<Scenario> {
     let with = |seed: u64| Scenario { seed: Seed::Number(seed), ..scenario.clone() };
     std::iter::once(scenario.clone()).chain((101..quick_or_soak(102, 104)).map(with)).collect()
@@ -27,7 +27,7 @@ fn mean(report: &Report) -> f64 {
     report.metrics.latency_ms.expect("some were ok").mean
 }
 
-/// Both runs of a story under several seeds, put to a check.
+/// Checks a story against its alternative under several seeds.
 fn compare(id: &str, check: impl Fn(&Report, &Report)) {
     for (one, two) in with_several_seeds(&story(id)).iter().zip(with_several_seeds(&alternative(id))) {
         let (a, b) = (run_to_end(one).report(), run_to_end(&two).report());
@@ -62,7 +62,7 @@ fn an_outage_outlives_its_cause_unless_retries_have_a_budget() {
     for scenario in with_several_seeds(&story("outage-with-budget")) {
         let (during, after) = (goodput(&scenario, 30, 35), goodput(&scenario, 45, 70));
         println!("with a budget: {during:.0} a second until 35 s, {after:.0} from 45 s");
-        // The cause is gone at 30 s; about 15 s later all is well.
+        // The slowdown ends at 30 s, and the system recovers about 15 s later.
         assert!(during < 150.0 && after > 265.0, "{during} {after}");
     }
 }
@@ -86,7 +86,7 @@ fn a_silent_host_under_the_defaults_of_nginx_and_of_haproxy() {
         println!("timed out: NGINX {}, HAProxy {}", not_ok(&nginx), not_ok(&haproxy));
         assert!(not_ok(&nginx) > 50.0 && not_ok(&haproxy) < not_ok(&nginx) / 3.0);
     }
-    // A process that died refuses: NGINX's passive check learns of it with the first request.
+    // A crashed process refuses connections, so NGINX's passive check detects it on the first request.
     let mut refusing = story("nginx-silent-host");
     refusing.faults[0].params.remove("host");
     assert!(not_ok(&run_to_end(&refusing).report()) < 3.0);
@@ -141,7 +141,7 @@ fn a_second_copy_cuts_the_tail_for_a_twentieth() {
 #[test]
 fn the_tail_at_scale() {
     compare("tail-at-scale", |plain, hedged| {
-        // More than half of all take a second; with second copies hardly any does.
+        // More than half of the requests take a second, but with hedging almost none do.
         assert!(plain.metrics.latency_ms.unwrap().p50 > 1000.0);
         assert!((600.0..700.0).contains(&mean(plain)), "{}", mean(plain));
         assert!(hedged.metrics.latency_ms.unwrap().p50 < 50.0 && mean(hedged) < 60.0);

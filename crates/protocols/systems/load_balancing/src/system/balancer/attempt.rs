@@ -1,4 +1,4 @@
-//! The life of a try: it begins, perhaps with a connection, ends once, and may lead to another.
+//! The lifecycle of one attempt: connecting, forwarding the request, handling the outcome, and retrying.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::draw::{self, Purpose};
@@ -20,7 +20,7 @@ const BACKOFF: Purpose = Purpose::named("balancer.backoff");
 const REPEATABLE: Purpose = Purpose::named("balancer.repeatable");
 
 impl Balancer {
-    /// A try begins.
+    /// Starts an attempt at `backend`. `copy` marks a hedged or tied copy.
     pub(super) fn begin(&mut self, number: u64, backend: u32, copy: bool, ctx: &mut Ctx<'_, Tier>) {
         let now = ctx.elapsed();
         let Some(call) = self.calls.get_mut(number) else { return };
@@ -64,7 +64,7 @@ impl Balancer {
         ctx: &mut Ctx<'_, Tier>,
     ) {
         let now = ctx.elapsed();
-        // The first copy has the even place among the first two tries of its call.
+        // Tied copies are attempts 0 and 1 of their call, so their tickets differ only in the lowest bit.
         let other = live.ticket ^ 1;
         let twin = twin.filter(|_| live.ticket & 0xff < 2).map(|second| {
             let place = if live.ticket & 1 == 0 { second } else { self.first_of(live.ticket) };
@@ -73,7 +73,7 @@ impl Balancer {
         let limit = now.saturating_add(self.config.set.response_timeout);
         let deadline = self.config.abandoned == Abandoned::Deadline;
         let patience = if deadline { expires.min(limit).saturating_sub(now).max(1) } else { 0 };
-        // What a try costs belongs to the operation and to the number of the try, whichever backend it meets.
+        // The service demand depends on the operation and the attempt number, not on the backend.
         let place = live.ticket & 0xff;
         let demand = if place == 0 { request.work } else { draw::join(request.work, place) };
         let request = Request { work: demand, ..*request };
@@ -84,7 +84,7 @@ impl Balancer {
         arm(&mut self.responses, BalancerTimer::Response, ctx);
     }
 
-    /// Where the first try of this ticket's call went.
+    /// The backend of the first attempt of this ticket's call.
     pub(super) fn first_of(&self, ticket: u64) -> u32 {
         self.calls.get(ticket >> TICKETS).map_or(0, |call| call.tried[0])
     }
@@ -94,7 +94,7 @@ impl Balancer {
         self.trim();
     }
 
-    /// The backend dropped this copy, because the other one is being worked on.
+    /// Handles a tied copy that its backend dropped because the other copy had started.
     pub(super) fn dropped(&mut self, ticket: u64, ctx: &mut Ctx<'_, Tier>) {
         let Some(call) = self.calls.get_mut(ticket >> TICKETS) else { return };
         let Some(live) = call.live.iter_mut().find(|live| live.is_some_and(|live| live.ticket == ticket))
@@ -106,7 +106,7 @@ impl Balancer {
             self.peers.ends(live.backend, &self.config);
             let number = ticket >> TICKETS;
             let alone = self.calls.get(number).is_some_and(|call| call.live().next().is_none());
-            // The other copy began, and has failed since.
+            // If no attempt is left, the other copy started and has since failed.
             let end = End::Broken;
             if alone && !(self.may_retry(number, end, ctx) && self.retry(number, end, ctx)) {
                 self.end(number, Some(Answer::Refused(Cause::Error)), ctx);
@@ -115,7 +115,7 @@ impl Balancer {
         }
     }
 
-    /// A try ends: the call ends with it, or waits for the other copy, or is tried again.
+    /// Finishes an attempt. The call then ends, waits for its other copy, or is retried.
     pub(super) fn settle(&mut self, ticket: u64, end: End, ctx: &mut Ctx<'_, Tier>) {
         let number = ticket >> TICKETS;
         let call = self.calls.get_mut(number);
@@ -158,8 +158,8 @@ impl Balancer {
         self.end(number, Some(Answer::Refused(cause)), ctx);
     }
 
-    /// What a try's end says of its backend. Passive checks look at error answers only where the request is passed on
-    /// to another one.
+    /// Updates the rule and the health checks with an attempt's outcome. Passive checks count an error
+    /// response only if the request is `passed_on` to another backend.
     pub(super) fn remember(
         &mut self,
         live: &Live,
@@ -202,7 +202,8 @@ impl Balancer {
         }
     }
 
-    /// A request ended at a backend without a failure that passive checks count.
+    /// Records an outcome that passive checks do not count as a failure, which may put the backend back in
+    /// rotation.
     pub(super) fn forgive(&mut self, backend: u32, ctx: &mut Ctx<'_, Tier>) {
         let most = self.config.set.max_fails;
         if most > 0 && self.peers.all[backend as usize].passive.succeeded(most) {
@@ -212,7 +213,7 @@ impl Balancer {
         }
     }
 
-    /// Whether a call may be tried again after this end, but for a budget.
+    /// Whether the call can be retried after this outcome, ignoring the retry budget.
     fn may_retry(&mut self, number: u64, end: End, ctx: &Ctx<'_, Tier>) -> bool {
         if self.config.set.retry_once {
             self.peers.refresh(ctx.elapsed(), &self.config);
@@ -232,7 +233,7 @@ impl Balancer {
         tries_left && class <= config.set.retry_on && repeatable && ctx.elapsed() < call.expires && somebody()
     }
 
-    /// Tries a call again that may be, if the budget allows it.
+    /// Retries a call if the retry budget allows it, and returns whether it did.
     fn retry(&mut self, number: u64, end: End, ctx: &mut Ctx<'_, Tier>) -> bool {
         let open = self.calls.len();
         let Some(call) = self.calls.get_mut(number) else { return false };
@@ -250,11 +251,13 @@ impl Balancer {
         call.retrying = true;
         self.retries_open += 1;
         let mean = config.set.retry_backoff;
-        // Envoy: anything up to twice the mean, which doubles each time, up to ten times the first.
+        // Envoy's jittered backoff: uniform up to twice the mean. The limit doubles with each retry, up to
+        // ten times its initial value.
         let most = mean.saturating_mul(2 << (call.retries - 1).min(10)).min(mean.saturating_mul(20));
         let word = ctx.draw(BACKOFF, draw::join(call.request.work, u64::from(call.retries)));
         let mut pause = nanos_from_f64(draw::unit(word) * most as f64);
-        // HAProxy: only before the same backend, and only where that had refused (src/stream.c, back_handle_st_cer).
+        // HAProxy pauses only before retrying a backend that refused the connection (back_handle_st_cer in
+        // src/stream.c).
         if end == End::Refused && (!config.set.retry_elsewhere || self.peers.usable.len() < 2) {
             let limit = if config.set.connect_timeout > 0 { config.set.connect_timeout } else { Nanos::MAX };
             pause = pause.saturating_add(config.set.retry_pause.min(limit));
@@ -268,14 +271,14 @@ impl Balancer {
         true
     }
 
-    /// The pause before the next try is over.
+    /// Retries a call after its backoff.
     pub(super) fn again(&mut self, number: u64, ctx: &mut Ctx<'_, Tier>) {
         if self.calls.get(number).is_some_and(|call| call.phase == Phase::Pausing) {
             self.dispatch(number, ctx);
         }
     }
 
-    /// A backend's connection broke: what was under way there fails.
+    /// Fails all attempts at a backend whose connection was reset.
     pub(super) fn lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Tier>) {
         let Some(backend) = self.backend(peer) else { return };
         let there = |live: &&Live| live.backend == backend;

@@ -1,4 +1,5 @@
-//! The life of a request in a balancer: it is let in or not, finds a backend or waits for one, and ends once.
+//! The lifecycle of a request in a balancer: admission, picking or waiting for a backend, and completing
+//! exactly once.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::draw::{self, Purpose};
@@ -18,34 +19,34 @@ use netsplit_parts::host::Envelope;
 
 const CHOICE: Purpose = Purpose::named("balancer.choice");
 
-/// Bits of a ticket that count the tries of its call; the rest is the call's number.
+/// The number of low bits in a ticket that hold the attempt number. The rest hold the call number.
 pub(super) const TICKETS: u32 = 8;
-/// Backends that a call remembers to have tried: all, with the most retries and a second copy.
+/// The number of tried backends that a call remembers, enough for the maximum retries plus a hedged copy.
 pub(super) const TRIED: usize = 12;
 const NOBODY: u32 = u32::MAX;
 
-/// How a try ended.
+/// The outcome of an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum End {
     /// The connection was refused.
     Refused,
-    /// Nothing was heard in time of the connection that was asked for.
+    /// The connection attempt timed out.
     NoConnection,
-    /// The connection broke while the backend had the request.
+    /// The connection was reset after the request was sent.
     Broken,
-    /// No answer in time.
+    /// The response timed out.
     TimedOut,
-    /// An answer, good or bad.
+    /// The backend responded, with a success or an error.
     Answered(Answer),
 }
 
-/// A try under way.
+/// An attempt in flight.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Live {
     pub(super) ticket: u64,
     pub(super) backend: u32,
     pub(super) began: Nanos,
-    /// The request itself has been sent.
+    /// Whether the request has been sent, so the attempt is no longer connecting.
     pub(super) sent: bool,
     /// The retransmission timer of its SYN, while it is connecting.
     pub(super) syn_timer: Option<TimerId>,
@@ -53,48 +54,48 @@ pub(super) struct Live {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Phase {
-    /// Tried, or between two tries in the same instant.
+    /// An attempt is in flight or about to start.
     Trying,
-    /// Waits for a backend below its limit.
+    /// The call is queued until a backend is below its connection limit.
     Waiting,
-    /// Pauses before the next try.
+    /// The call is backing off before a retry.
     Pausing,
 }
 
-/// A request that was split into parts, each a call.
+/// A fanned-out request, with one call for each subrequest.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Gather {
     request: Request,
-    /// Parts that have not ended.
+    /// The number of outstanding subrequests.
     left: u32,
     failed: Option<Cause>,
-    /// Its client has gone.
+    /// Whether the client canceled the request.
     cancelled: bool,
 }
 
-/// A request that has not ended, or a part of one.
+/// An active request or subrequest.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Call {
     pub(super) request: Request,
-    /// Whose part it is.
+    /// The fanned-out request that this call belongs to, if any.
     pub(super) gather: Option<u64>,
     pub(super) began: Nanos,
-    /// Own elapsed time after which nobody waits.
+    /// The deadline, in the balancer's elapsed time.
     pub(super) expires: Nanos,
     pub(super) phase: Phase,
-    /// Tries so far.
+    /// The number of attempts so far.
     pub(super) tries: u32,
     pub(super) retries: u32,
-    /// It counts among the retries under way.
+    /// Whether the call counts toward the active retries.
     pub(super) retrying: bool,
     pub(super) live: [Option<Live>; 2],
     pub(super) tried: [u32; TRIED],
-    /// Where the second of two tied copies will go.
+    /// The backend chosen for the second tied copy.
     pub(super) twin: Option<u32>,
 }
 
 impl Call {
-    /// The try with this ticket, if it still waits for its connection.
+    /// The attempt with this ticket, if it is still connecting.
     pub(super) fn connecting(&mut self, ticket: u64) -> Option<&mut Live> {
         self.live.iter_mut().flatten().find(|live| live.ticket == ticket && !live.sent)
     }
@@ -110,59 +111,59 @@ impl Call {
     }
 }
 
-/// What a balancer has counted in this life.
+/// A balancer's counters since its last restart.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Ledger {
-    /// Requests that came; with a fan-out, their parts.
+    /// Requests received. With fan-out, each subrequest counts.
     pub requests: u64,
-    /// Those that were answered well.
+    /// Requests that succeeded.
     pub answered: u64,
-    /// Those that failed, by cause: in the order of [`Cause`].
+    /// Requests that failed, indexed by [`Cause`].
     pub failed: [u64; 6],
-    /// Those whose client gave up and said so.
+    /// Requests that the client canceled.
     pub cancelled: u64,
-    /// Those that have not ended.
+    /// Requests that are still active.
     pub open: u64,
-    /// Those of them that wait for a backend.
+    /// Active requests that are queued for a backend.
     pub waiting: u64,
-    /// Tries, of which so many were retries and second copies.
+    /// Attempts, including retries and hedged copies.
     pub tries: u64,
-    /// Tries after a failure.
+    /// Attempts that followed a failure.
     pub retries: u64,
-    /// Second copies.
+    /// Hedged or tied copies.
     pub hedges: u64,
-    /// Tries that were answered well.
+    /// Attempts that succeeded.
     pub tries_answered: u64,
-    /// Tries that failed.
+    /// Attempts that failed.
     pub tries_failed: u64,
-    /// Tries that were given up because their request had ended, or because a twin began.
+    /// Attempts abandoned because their request had ended or their tied copy had started.
     pub tries_given_up: u64,
-    /// Answers that nobody waited for any more.
+    /// Successful responses that arrived after their attempt had ended.
     pub late: u64,
-    /// Retries that a budget or a limit forbade.
+    /// Retries denied by the retry budget or limit.
     pub retries_forbidden: u64,
-    /// Backends left out by a check, counted each time.
+    /// Ejections by passive checks or for consecutive errors.
     pub ejections: u64,
 }
 
 impl Ledger {
-    /// Requests that failed, whatever the cause.
+    /// The number of failed requests, for all causes.
     #[must_use]
     pub fn all_failed(&self) -> u64 {
         self.failed.iter().sum()
     }
 
-    /// Requests that were refused because something was full.
+    /// The number of requests rejected because of overload.
     #[must_use]
     pub fn shed(&self) -> u64 {
         self.failed[Cause::Overload as usize]
     }
 }
 
-/// Where a request can go.
+/// The result of picking a backend.
 pub(super) enum Place {
     Backend(u32),
-    /// All that are in use are at their limit.
+    /// The backends that could take the request are at their connection limit.
     Full,
     Nobody,
 }
@@ -192,7 +193,7 @@ impl Balancer {
         (u64::from(ctx.incarnation()) << 28) | self.serial
     }
 
-    /// Lets a request, or a part of one, in.
+    /// Admits a request or subrequest, unless the circuit breaker rejects it.
     pub(super) fn admit(&mut self, request: Request, gather: Option<u64>, ctx: &mut Ctx<'_, Tier>) {
         let now = ctx.elapsed();
         self.ledger.requests += 1;
@@ -228,7 +229,7 @@ impl Balancer {
         self.dispatch(number, ctx);
     }
 
-    /// Finds a backend for a call and tries it there, or lets it wait, or gives up.
+    /// Sends a call to a backend, queues it if all are full, or fails it if none is in rotation.
     pub(super) fn dispatch(&mut self, number: u64, ctx: &mut Ctx<'_, Tier>) {
         let Some(call) = self.calls.get(number).copied() else { return };
         match self.place(&call, ctx) {
@@ -249,7 +250,7 @@ impl Balancer {
     pub(super) fn place(&mut self, call: &Call, ctx: &Ctx<'_, Tier>) -> Place {
         let now = ctx.elapsed();
         self.peers.refresh(now, &self.config);
-        // The draw hangs on the operation's own word: the same operation draws the same backends in every run.
+        // The draw is keyed by the operation, so the same operation gets the same draw in every run.
         let work = call.request.work;
         let occasion = if call.tries == 0 { work } else { draw::join(work, u64::from(call.tries)) };
         let client = call.request.client.0.wrapping_sub(self.config.first_client) as usize;
@@ -259,7 +260,8 @@ impl Balancer {
             key: draw::mix(call.request.operation.key),
         };
         if call.retrying && !self.config.set.retry_elsewhere {
-            // Up or down: HAProxy without `option redispatch` (src/stream.c, stream_choose_redispatch).
+            // Without `option redispatch`, HAProxy retries the same backend even if it is down
+            // (stream_choose_redispatch in src/stream.c).
             let last = call.tried[(call.tries as usize + TRIED - 1) % TRIED];
             let below =
                 self.config.set.maxconn == 0 || self.peers.all[last as usize].open < self.config.set.maxconn;
@@ -300,7 +302,7 @@ impl Balancer {
         place
     }
 
-    /// The second of two tied copies is chosen with the first, so that each can name the other.
+    /// Picks the backend for the second tied copy up front, so that each copy can identify the other.
     pub(super) fn choose_twin(&mut self, number: u64, first: u32, ctx: &mut Ctx<'_, Tier>) {
         let Some(call) = self.calls.get_mut(number) else { return };
         (call.tries, call.tried[0]) = (1, first);
@@ -314,7 +316,7 @@ impl Balancer {
         }
     }
 
-    /// A call ends, with an answer for the client unless that has gone.
+    /// Ends a call and responds to the client. `with` is `None` if the client canceled.
     pub(super) fn end(&mut self, number: u64, with: Option<Answer>, ctx: &mut Ctx<'_, Tier>) {
         let Some(call) = self.calls.remove(number) else { return };
         if call.phase == Phase::Waiting {
@@ -327,10 +329,12 @@ impl Balancer {
             self.ledger.tries_given_up += 1;
             self.peers.ends(live.backend, &self.config);
             if with.is_none() {
-                // NGINX frees the backend of an abandoned request without a failure: that forgives earlier ones.
+                // NGINX releases the backend of an aborted request without a failure, which can clear earlier
+                // failures.
                 self.forgive(live.backend, ctx);
             }
-            // A loser is cancelled; what a client gave up on, as the balancers are set.
+            // The losing copy of a hedge is always canceled. Other abandoned work is canceled only if so
+            // configured.
             let loser = matches!(with, Some(Answer::Ok(_))) && self.config.tiers.broken != Mistake::LoserRuns;
             if live.sent && (loser || self.config.abandoned == Abandoned::Cancel) {
                 ctx.send(self.node(live.backend), Envelope::Server(Hop::Cancel(live.ticket, None)));
@@ -345,7 +349,7 @@ impl Balancer {
         self.serve_waiting(ctx);
     }
 
-    /// Answers the client, once all parts have ended.
+    /// Responds to the client once all subrequests have ended.
     pub(super) fn conclude(
         &mut self,
         request: &Request,
@@ -374,7 +378,7 @@ impl Balancer {
         }
     }
 
-    /// A client gave up and said so.
+    /// Handles a client's cancellation.
     pub(super) fn cancelled(&mut self, client: NodeId, number: u64, attempt: u32, ctx: &mut Ctx<'_, Tier>) {
         let named = |call: &Call| {
             let request = &call.request;

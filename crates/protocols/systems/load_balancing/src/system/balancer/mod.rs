@@ -1,7 +1,8 @@
-//! A balancer: it picks a backend for each request, waits for the answer, tries again or elsewhere, and remembers
-//! who failed. It knows only what passes through it and what it is told.
+//! A load balancer picks a backend for each request, waits for the response, retries failures and tracks
+//! backend health. It sees only its own traffic and the messages that it receives.
 //!
-//! A request is a call; a call has one try under way, or two where it is hedged, or waits.
+//! Each request becomes a *call*. A call is either waiting or has one attempt in flight, or two if it is
+//! hedged.
 
 mod attempt;
 mod call;
@@ -36,10 +37,10 @@ use netsplit_parts::slab::Slab;
 pub use peers::Peer;
 use peers::Peers;
 
-/// About how many bytes a rule keeps for each backend.
+/// The approximate size of a rule's state per backend, in bytes.
 const RULE: usize = 16;
 
-/// What the balancers of a run share.
+/// The configuration that all balancers share.
 #[derive(Debug)]
 pub struct BalancerConfig {
     pub set: Balancing,
@@ -47,13 +48,13 @@ pub struct BalancerConfig {
     pub abandoned: Abandoned,
     /// All balancers.
     pub balancers: Arc<[NodeId]>,
-    /// Node number of the first backend.
+    /// The node id of the first backend.
     pub first: u32,
-    /// Backends that are there from the start.
+    /// The number of initial backends.
     pub present: u32,
-    /// By backend.
+    /// The weight of each backend.
     pub weights: Vec<u32>,
-    /// Hash of each client, and the node number of the first one.
+    /// The hash of each client, in node order from `first_client`.
     pub flows: Arc<Vec<u64>>,
     pub first_client: u32,
 }
@@ -61,29 +62,30 @@ pub struct BalancerConfig {
 /// A balancer's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BalancerTimer {
-    /// The oldest connection has taken long enough.
+    /// The earliest connect timeout is due.
     Connect,
-    /// The oldest try has waited long enough for its answer.
+    /// The earliest response timeout is due.
     Response,
-    /// The oldest first try has taken so long that a second copy is due.
+    /// The earliest hedge delay has passed.
     Hedge,
-    /// The oldest of those that wait for a backend has waited long enough.
+    /// The earliest queue timeout is due.
     Queue,
-    /// The oldest request has taken long enough.
+    /// The earliest overall request timeout is due.
     Request,
-    /// The pause before this call's next try is over.
+    /// This call's retry backoff has ended.
     Retry(u64),
     /// The connection with this ticket is due to retransmit its SYN. The number counts the SYNs sent before.
     Syn(u64, u8),
-    /// This backend's next health check is due, or the one under way has waited long enough.
+    /// This backend's next health check is due, or its current one needs a SYN retransmission or has timed
+    /// out.
     Check(u32),
-    /// Time to compare success rates.
+    /// The next outlier detection sweep is due.
     Sweep,
-    /// Time to tell the others.
+    /// It is time to send load counts to the other balancers.
     Share,
 }
 
-/// A balancer.
+/// A load balancer.
 #[derive(Clone, Debug)]
 pub struct Balancer {
     config: Arc<BalancerConfig>,
@@ -92,9 +94,9 @@ pub struct Balancer {
     calls: Slab<Call>,
     gathers: Slab<Gather>,
     serial: u64,
-    /// Calls that wait for a backend below its limit, oldest first; some may have ended.
+    /// Calls queued for a backend, oldest first. Some may have ended already.
     waiting: VecDeque<u64>,
-    /// How many of them have not.
+    /// The number of calls in `waiting` that have not ended.
     waits: u32,
     retries_open: u32,
     connects: Deadlines,
@@ -103,16 +105,16 @@ pub struct Balancer {
     queued: Deadlines,
     requests: Deadlines,
     probes: u64,
-    /// What each balancer said that it has open, by backend.
+    /// The active requests that each balancer last reported, per backend.
     heard: Vec<Arc<[u32]>>,
-    /// Backend of each client that sticks to one.
+    /// Each client's backend under sticky sessions.
     stuck: Vec<u32>,
-    /// Ready backends without those that a call has tried.
+    /// A scratch list of the eligible backends that a call has not tried.
     untried: Vec<u32>,
     ledger: Ledger,
-    /// The latest choice: own clock, and the client where it was made by stickiness.
+    /// The clock time of the last pick, with the client and backend if a sticky session decided it.
     latest: Option<(Nanos, Option<(NodeId, u32)>)>,
-    /// Own time when last asked, for views.
+    /// The elapsed time of the last event, for rendering views.
     seen: Nanos,
 }
 
@@ -148,24 +150,24 @@ impl Balancer {
         }
     }
 
-    /// What it has counted.
+    /// Returns the balancer's counters.
     #[must_use]
     pub fn ledger(&self) -> Ledger {
         Ledger { open: u64::from(self.calls.len()), waiting: u64::from(self.waits), ..self.ledger }
     }
 
-    /// What it knows of each backend.
+    /// Returns the balancer's state for each backend.
     #[must_use]
     pub fn peers(&self) -> &[Peer] {
         &self.peers.all
     }
 
-    /// The tries under way: backend and ticket.
+    /// The backend and ticket of each attempt in flight.
     pub fn tries(&self) -> impl Iterator<Item = (u32, u64)> {
         self.calls.iter().flat_map(|(_, call)| call.live()).map(|live| (live.backend, live.ticket))
     }
 
-    /// Whether a check leaves this backend out at this moment of the balancer's elapsed time, and there is no panic.
+    /// Whether a health check excludes this backend at elapsed time `now`. Panic mode excludes none.
     #[must_use]
     pub fn leaves_out(&self, backend: u32, now: Nanos) -> bool {
         let all = self.peers.members().count();
@@ -175,12 +177,12 @@ impl Balancer {
         !panic && out(&self.peers.all[backend as usize])
     }
 
-    /// How often it has listed the backends in use; nothing while the list is due anew.
+    /// How often the rotation has been recomputed, or `None` while it is stale.
     pub(super) fn lists(&self) -> Option<u64> {
         self.peers.lists()
     }
 
-    /// A backend in use that a check has left out.
+    /// Finds a backend that is in rotation although a health check excludes it.
     pub(super) fn used_though_out(&self) -> Option<u32> {
         self.peers.used_though_out(&self.config)
     }
@@ -236,7 +238,8 @@ impl Balancer {
         self.serve_waiting(ctx);
     }
 
-    /// Compares success rates, and lets back in whoever's ejection is over.
+    /// Runs outlier detection: restores backends whose ejection has expired, and ejects those with low
+    /// success rates.
     fn sweep(&mut self, ctx: &mut Ctx<'_, Tier>) {
         let now = ctx.elapsed();
         let config = Arc::clone(&self.config);
@@ -272,7 +275,7 @@ impl Balancer {
         self.serve_waiting(ctx);
     }
 
-    /// Ejects a backend, if one more may be.
+    /// Ejects a backend if the maximum ejection percentage allows it.
     fn eject(&mut self, backend: u32, now: Nanos) -> bool {
         let members = self.peers.members();
         let (out, all) =
@@ -285,7 +288,7 @@ impl Balancer {
         may
     }
 
-    /// Tells the other balancers what is open.
+    /// Sends this balancer's active request counts to the other balancers.
     fn share(&mut self, ctx: &mut Ctx<'_, Tier>) {
         let open: Arc<[u32]> = self.peers.all.iter().map(|peer| peer.open).collect();
         let me = ctx.me();
@@ -363,7 +366,7 @@ impl Role<Tier> for Balancer {
     fn heap(&self) -> usize {
         let deadlines = [&self.connects, &self.responses, &self.hedges, &self.queued, &self.requests];
         let words = self.waiting.len() * 2 + self.heard.len() * 4 + self.stuck.len() + self.untried.len();
-        // What a rule keeps is about a table of words for each backend.
+        // The rule's state is estimated as a fixed size per backend.
         let each = size_of::<Peer>() + 16 + 1 + RULE;
         self.peers.all.len() * each
             + self.calls.heap()

@@ -1,31 +1,37 @@
-//! Outlier detection, as in Envoy (source/common/upstream/outlier_detection_impl.cc): a backend is ejected at once
-//! after so many failures in a row, and at a sweep if its success rate lies too far below the mean; the n-th
-//! ejection lasts n times the base time, 300 s at most. A sweep lets back in whoever's time is over, and forgives
-//! one ejection of whoever is in; an active check that passes lets back in at once
-//! (`successful_active_health_check_uneject_host`). Either way failures count from none again. No more than a share of
-//! the backends is out at once: with Envoy's 10 % and fewer than ten backends, none (`always_eject_one_host` is off).
+//! Envoy's outlier detection (source/common/upstream/outlier_detection_impl.cc).
+//!
+//! A backend is ejected immediately after a number of consecutive failures, or during a periodic sweep if its
+//! success rate is too far below the mean. Its nth ejection lasts n times the base time, up to 300 s.
+//!
+//! A sweep restores backends whose ejection has expired, and decrements the ejection count of those in
+//! rotation. A successful active health check restores a backend immediately
+//! (`successful_active_health_check_uneject_host`). Both reset its consecutive failures.
+//!
+//! Only a percentage of the backends can be ejected at once. With Envoy's default of 10% and fewer than ten
+//! backends, none can be, because `always_eject_one_host` is off.
 
 use netsplit_sim::math;
 use netsplit_sim::time::{Nanos, SECOND};
 
 /// The longest ejection (Envoy `max_ejection_time`).
 const LONGEST: Nanos = 300 * SECOND;
-/// Requests in an interval without which a backend's success rate says nothing (`success_rate_request_volume`).
+/// The requests that a backend needs in an interval for its success rate to count
+/// (`success_rate_request_volume`).
 const VOLUME: u32 = 100;
-/// Backends with that many requests without which rates are not compared (`success_rate_minimum_hosts`).
+/// The backends with enough requests that are needed to compare rates (`success_rate_minimum_hosts`).
 const HOSTS: usize = 5;
 
-/// What a balancer remembers of a backend.
+/// The outlier detection state of one backend.
 #[derive(Clone, Copy, Debug, Default)]
 pub(in super::super) struct Outlier {
-    /// Failures in a row.
+    /// The number of consecutive failures.
     row: u32,
-    /// Requests of this interval that succeeded, and all.
+    /// The successful requests in this interval, out of `all`.
     good: u32,
     all: u32,
-    /// How many ejections count.
+    /// The multiplier for the ejection time.
     times: u32,
-    /// When it was ejected, if it is out.
+    /// The start of the current ejection, if any.
     since: Option<Nanos>,
 }
 
@@ -34,8 +40,8 @@ impl Outlier {
         self.since.is_some()
     }
 
-    /// A request ended; true where the backend ought to be ejected for its failures in a row. Whether it is or not,
-    /// the next row begins.
+    /// Records an outcome, and returns whether the backend has reached `errors` consecutive failures. The
+    /// count then resets, even if the backend cannot be ejected.
     pub(super) fn ended(&mut self, well: bool, errors: u32) -> bool {
         self.all += 1;
         if well {
@@ -56,7 +62,7 @@ impl Outlier {
         self.times += 1;
     }
 
-    /// It is let back in; true where it was out.
+    /// Ends the ejection, and returns whether there was one.
     pub(super) fn returns(&mut self) -> bool {
         let was_out = self.since.take().is_some();
         if was_out {
@@ -65,7 +71,7 @@ impl Outlier {
         was_out
     }
 
-    /// A sweep; true where its time is over and it is let back in.
+    /// Runs one sweep, and returns whether the ejection expired.
     pub(super) fn sweep(&mut self, now: Nanos, base: Nanos) -> bool {
         match self.since {
             Some(since) if now >= since.saturating_add(time(base, self.times)) => self.returns(),
@@ -77,7 +83,7 @@ impl Outlier {
         }
     }
 
-    /// The success rate of the interval that ends now, if it had enough requests.
+    /// Ends the interval and returns its success rate, if it had enough requests.
     pub(super) fn rate(&mut self) -> Option<f64> {
         let (good, all) = (std::mem::take(&mut self.good), std::mem::take(&mut self.all));
         (all >= VOLUME).then(|| f64::from(good) / f64::from(all))
@@ -89,12 +95,12 @@ impl Outlier {
     }
 }
 
-/// How long the ejection of this number lasts.
+/// The duration of an ejection with the multiplier `times`.
 fn time(base: Nanos, times: u32) -> Nanos {
     base.saturating_mul(u64::from(times)).min(LONGEST.max(base))
 }
 
-/// The rate below which backends are outliers: the mean less so many thousandths of the standard deviation.
+/// The success rate below which a backend is an outlier: mean − standard deviation × `factor` / 1000.
 pub(super) fn threshold(rates: &[f64], factor: u32) -> Option<f64> {
     if factor == 0 || rates.len() < HOSTS {
         return None;
@@ -105,7 +111,7 @@ pub(super) fn threshold(rates: &[f64], factor: u32) -> Option<f64> {
     Some(mean - math::sqrt(variance) * f64::from(factor) / 1000.0)
 }
 
-/// Whether one more of `all` may be out, of whom `out` are.
+/// Whether another backend can be ejected when `out` of `all` already are.
 pub(super) fn may_eject(out: usize, all: usize, max_percent: u32) -> bool {
     (out + 1) * 100 <= all * max_percent as usize
 }
@@ -127,7 +133,7 @@ mod tests {
         outlier.eject(200);
         assert!(!outlier.sweep(259, 30));
         assert!(outlier.sweep(260, 30));
-        // Two quiet sweeps forgive both.
+        // Two sweeps without an ejection reset the multiplier.
         outlier.sweep(270, 30);
         outlier.sweep(280, 30);
         outlier.eject(300);
@@ -142,12 +148,12 @@ mod tests {
             |outlier: &mut Outlier, failures| (0..failures).filter(|_| outlier.ended(false, 3)).count();
         assert_eq!(rows(&mut outlier, 3), 1);
         outlier.eject(100);
-        // What was under way fails as well.
+        // Requests that were in flight fail too.
         assert_eq!(rows(&mut outlier, 9), 0);
         assert!(outlier.sweep(130, 30));
         assert_eq!(rows(&mut outlier, 2), 0);
         assert_eq!(rows(&mut outlier, 1), 1);
-        // Nobody more may be ejected: it takes as many again to ask once more.
+        // If the ejection is denied, it takes another three failures to trigger the next one.
         assert_eq!(rows(&mut outlier, 2), 0);
         assert_eq!(rows(&mut outlier, 1), 1);
     }

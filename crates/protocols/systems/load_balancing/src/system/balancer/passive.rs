@@ -1,39 +1,41 @@
-//! Passive checks, as in NGINX (src/http/ngx_http_upstream_round_robin.c): `max_fails` failures leave a backend
-//! out until `fail_timeout` has passed since the last one. Then one request is let through, and if it succeeds,
-//! the count starts anew; so does it where a request succeeds once the backend has been picked more than
-//! `fail_timeout` after the last failure, however few failures there were. A lone backend is never left out.
+//! NGINX's passive health checks (src/http/ngx_http_upstream_round_robin.c).
 //!
-//! Connections that fail and answers that do not come count always; an error answer counts where it is passed on to
-//! another backend, as `proxy_next_upstream` says (src/http/ngx_http_upstream.c, ngx_http_upstream_test_next), and is
-//! an answer like any other where it goes to the client. What a client abandons is no failure either.
+//! After `max_fails` failures, a backend is unavailable until `fail_timeout` has passed since the last one.
+//! One trial request is then let through, and a success resets the count. A count below `max_fails` also
+//! resets on a success, once the backend has been picked more than `fail_timeout` after its last failure. A
+//! single backend is never marked unavailable.
+//!
+//! Connection failures and timeouts always count. An error response counts only if `proxy_next_upstream`
+//! passes the request to another backend (ngx_http_upstream_test_next in src/http/ngx_http_upstream.c), not
+//! if it goes to the client. A request that the client aborts does not count.
 
 use netsplit_sim::time::Nanos;
 
-/// What a balancer remembers of a backend's failures.
+/// The passive health check state of one backend.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in super::super) struct Passive {
     pub fails: u32,
-    /// Last failure.
+    /// The time of the last failure.
     accessed: Nanos,
-    /// Last failure, or the first pick after a fail timeout.
+    /// The time of the last failure, or of the first pick after `fail_timeout` expired.
     checked: Nanos,
 }
 
 impl Passive {
-    /// Until when (included) it is left out, if it is now.
+    /// If the backend is unavailable, returns the last instant of that period.
     pub(super) fn left_out(&self, now: Nanos, max_fails: u32, fail_timeout: Nanos) -> Option<Nanos> {
         let until = self.checked.saturating_add(fail_timeout);
         (max_fails > 0 && self.fails >= max_fails && now <= until).then_some(until)
     }
 
-    /// It was picked.
+    /// Records that the backend was picked.
     pub(super) fn picked(&mut self, now: Nanos, fail_timeout: Nanos) {
         if now.saturating_sub(self.checked) > fail_timeout {
             self.checked = now;
         }
     }
 
-    /// A request failed there; true where this failure gets it left out.
+    /// Records a failure, and returns whether it made the backend unavailable.
     pub(super) fn failed(&mut self, now: Nanos, max_fails: u32, fail_timeout: Nanos) -> bool {
         let before = self.left_out(now, max_fails, fail_timeout).is_some();
         self.fails = self.fails.saturating_add(1);
@@ -41,9 +43,9 @@ impl Passive {
         !before && self.left_out(now, max_fails, fail_timeout).is_some()
     }
 
-    /// A request ended there without a failure; true where that lets it back in.
+    /// Records a success, and returns whether it made the backend available again.
     pub(super) fn succeeded(&mut self, max_fails: u32) -> bool {
-        // That forgives only failures of an earlier period.
+        // A success clears only the failures of an earlier period.
         if self.accessed >= self.checked {
             return false;
         }
@@ -77,7 +79,7 @@ mod tests {
 
     #[test]
     fn a_failure_is_forgotten_after_its_time() {
-        // One of two, and a success in the next period: the count is back at none.
+        // After one of two allowed failures, a success in the next period resets the count.
         let mut passive = Passive::default();
         passive.failed(100, 2, 10);
         passive.picked(110, 10);

@@ -1,4 +1,4 @@
-//! What a balancer knows of its backends, and which of them may get a request.
+//! A balancer's state for each backend, and the set of backends in rotation.
 
 use netsplit_sim::time::Nanos;
 
@@ -9,20 +9,21 @@ use super::outlier::Outlier;
 use super::passive::Passive;
 use super::probe::Probed;
 
-/// What a balancer knows of a backend.
+/// A balancer's state for one backend.
 #[derive(Clone, Copy, Debug)]
 pub struct Peer {
-    /// Its own tries under way there.
+    /// This balancer's attempts in flight at the backend.
     pub open: u32,
-    /// What other balancers said that they have open there.
+    /// The active requests that other balancers reported for the backend.
     pub others: u32,
-    /// Weight.
+    /// The configured weight.
     pub weight: u32,
-    /// It wants requests.
+    /// Whether the backend is registered and not draining.
     pub member: bool,
-    /// Tries that went there.
+    /// The total number of attempts sent to the backend.
     pub tries: u64,
-    /// When it came (back) into use (own elapsed time); `Nanos::MAX` where it has been in use all along.
+    /// The elapsed time at which it last entered rotation, or `Nanos::MAX` if it has been there from the
+    /// start.
     pub(in super::super::super) since: Nanos,
     /// The incarnation that registered last.
     pub(super) incarnation: u32,
@@ -32,7 +33,7 @@ pub struct Peer {
 }
 
 impl Peer {
-    /// Left out by any check; NGINX's passive ones spare a `lone` backend.
+    /// Whether any health check excludes the backend. NGINX's passive checks never exclude a `lone` backend.
     pub(super) fn is_out(&self, now: Nanos, lone: bool, config: &BalancerConfig) -> bool {
         let passive = || self.passive.left_out(now, config.set.max_fails, config.set.fail_timeout).is_some();
         self.probed.down || self.outlier.is_out() || (!lone && passive())
@@ -44,33 +45,33 @@ impl Peer {
     }
 }
 
-/// All of them.
+/// A balancer's state for all backends.
 #[derive(Clone, Debug)]
 pub(super) struct Peers {
     pub all: Vec<Peer>,
-    /// Requests open at each, its own and the others': what rules compare, close together in memory.
+    /// The active requests per backend across all balancers, stored contiguously because rules scan it.
     pub load: Vec<u32>,
-    /// Backends in use, rising.
+    /// The backends in rotation, in ascending order.
     pub usable: Vec<u32>,
     in_use: Vec<bool>,
-    /// Their load in all.
+    /// The total load of the backends in rotation.
     pub open: u64,
-    /// Their weight in all.
+    /// The total weight of the backends in rotation.
     pub weight: u64,
-    /// They all have the same weight.
+    /// Whether all backends in rotation have the same weight.
     pub even: bool,
-    /// Those of them below their limit of connections.
+    /// The backends in rotation that are below their connection limit.
     pub ready: Vec<u32>,
     pub generation: u64,
-    /// In panic: everybody gets requests.
+    /// Whether the balancer is in panic mode, in which it ignores health.
     pub panic: bool,
-    /// `usable` may be wrong.
+    /// Whether `usable` needs recomputing.
     stale: bool,
-    /// `ready` may be wrong.
+    /// Whether `ready` needs recomputing.
     moved: bool,
-    /// `usable` may change by itself after this.
+    /// The time after which `usable` is stale because a fail timeout expires.
     until: Nanos,
-    /// How often `usable` was listed, and when last.
+    /// How often `usable` has been recomputed, and the time of the last recomputation.
     listed: (u64, Nanos),
 }
 
@@ -106,12 +107,12 @@ impl Peers {
         }
     }
 
-    /// Somebody's health or membership changed.
+    /// Marks the rotation as stale after a change in health or membership.
     pub(super) fn changed(&mut self) {
         self.stale = true;
     }
 
-    /// Brings both lists up to date.
+    /// Recomputes `usable` and `ready` if needed.
     pub(super) fn refresh(&mut self, now: Nanos, config: &BalancerConfig) {
         if self.stale || now > self.until {
             self.stale = false;
@@ -162,7 +163,7 @@ impl Peers {
         self.open = self.usable.iter().map(|at| u64::from(self.load[*at as usize])).sum();
     }
 
-    /// The other balancers said that so much is open.
+    /// Updates the loads with the counts that other balancers reported.
     pub(super) fn others(&mut self, open: impl Fn(usize) -> u32) {
         for (at, peer) in self.all.iter_mut().enumerate() {
             peer.others = open(at);
@@ -171,7 +172,7 @@ impl Peers {
         self.sum();
     }
 
-    /// A try begins at a backend.
+    /// Records the start of an attempt.
     pub(super) fn begins(&mut self, backend: u32, now: Nanos, config: &BalancerConfig) {
         let at = backend as usize;
         let peer = &mut self.all[at];
@@ -186,7 +187,7 @@ impl Peers {
         }
     }
 
-    /// A try ends at a backend.
+    /// Records the end of an attempt.
     pub(super) fn ends(&mut self, backend: u32, config: &BalancerConfig) {
         let at = backend as usize;
         let peer = &mut self.all[at];
@@ -198,30 +199,30 @@ impl Peers {
         self.moved |= config.set.maxconn > 0 && peer.open + 1 >= config.set.maxconn;
     }
 
-    /// How often those in use were listed; nothing while somebody's health has changed since.
+    /// How often the rotation has been recomputed, or `None` while it is stale.
     pub(super) fn lists(&self) -> Option<u64> {
         (!self.stale).then_some(self.listed.0)
     }
 
-    /// One that is in use though a check has left it out, as of the latest list.
+    /// Finds a backend that a health check excluded at the last recomputation, but that is in rotation.
     pub(super) fn used_though_out(&self, config: &BalancerConfig) -> Option<u32> {
         let lone = self.members().count() == 1;
         let out = |at: &u32| self.all[*at as usize].is_out(self.listed.1, lone, config);
         self.usable.iter().copied().find(|at| !self.panic && out(at))
     }
 
-    /// A backend comes (back) into use: its slow start begins.
+    /// Starts a backend's slow start as it enters rotation.
     pub(super) fn returns(&mut self, backend: u32, now: Nanos) {
         self.all[backend as usize].since = now;
         self.stale = true;
     }
 
-    /// Members, with their numbers.
+    /// The member backends with their indexes.
     pub(super) fn members(&self) -> impl Iterator<Item = (u32, &Peer)> {
         self.all.iter().enumerate().filter(|(_, peer)| peer.member).map(|(at, peer)| (at as u32, peer))
     }
 
-    /// What a rule may look at, for a request that may go to these.
+    /// Builds the rule's view for a request whose eligible backends are `ready`.
     pub(super) fn view<'a>(&'a self, ready: &'a [u32], now: Nanos, config: &BalancerConfig) -> View<'a> {
         View {
             peers: &self.all,

@@ -15,18 +15,18 @@ use super::handshake::syn_timeout;
 use super::{Balancer, BalancerTimer};
 use netsplit_parts::host::Envelope;
 
-/// Demand of a deep probe.
+/// The random draw for the service demand of a deep health check.
 const DEMAND: Purpose = Purpose::named("balancer.probe");
 
-/// What probes say of a backend.
+/// The active health check state of one backend.
 #[derive(Clone, Copy, Debug, Default)]
 pub(in super::super) struct Probed {
     pub down: bool,
-    /// Some probe has ended.
+    /// Whether any check has completed.
     known: bool,
-    /// Results in a row that speak against the present state.
+    /// The number of consecutive results that contradict the current state.
     against: u32,
-    /// Number of the probe that is not answered yet, and when it was sent.
+    /// The number and send time of the outstanding check.
     asked: Option<(u64, Nanos)>,
     /// SYNs that a TCP check has sent so far.
     syns: u8,
@@ -43,7 +43,7 @@ impl Probed {
         }
     }
 
-    /// Takes in a result; true where the state changes.
+    /// Records a result, and returns whether the backend changed between up and down.
     fn result(&mut self, well: bool, fall: u32, rise: u32) -> bool {
         self.asked = None;
         let first = !std::mem::replace(&mut self.known, true);
@@ -108,14 +108,14 @@ impl Balancer {
         probed.wake_after(wait, backend, ctx);
     }
 
-    /// The connection to a backend broke: a probe that is under way there has failed.
+    /// Fails the outstanding check of a backend whose connection was reset.
     pub(super) fn probe_refused(&mut self, backend: u32, ctx: &mut Ctx<'_, Tier>) {
         if let Some((number, _)) = self.peers.all[backend as usize].probed.asked {
             self.probed(backend, number, false, ctx);
         }
     }
 
-    /// A probe has been answered, or will not be.
+    /// Handles the result of a health check.
     pub(super) fn probed(&mut self, backend: u32, number: u64, well: bool, ctx: &mut Ctx<'_, Tier>) {
         let (fall, rise) = (self.config.set.check_fall, self.config.set.check_rise);
         let now = ctx.elapsed();
@@ -129,7 +129,7 @@ impl Balancer {
         let turned = peer.probed.result(well, fall, rise);
         peer.probed.wake_after(self.config.set.check_interval, backend, ctx);
         let down = peer.probed.down;
-        // Who passes a check while it is up is ejected no longer.
+        // A successful check ends the outlier ejection of a backend that is up.
         let ends_ejection = well && !down && peer.outlier.returns();
         let node = self.node(backend);
         if ends_ejection {
@@ -165,7 +165,7 @@ mod tests {
             results.chars().map(down).collect()
         };
         assert_eq!(of("+--+---+-++"), "uuuuuuddddu");
-        // The first probe takes out alone; back in it is as ever.
+        // A failed first check is enough to mark it down, but coming back up still takes `rise` checks.
         assert_eq!(of("-+-++--"), "dddduuu");
     }
 }

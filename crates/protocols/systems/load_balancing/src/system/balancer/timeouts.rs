@@ -1,4 +1,4 @@
-//! Waiting and its ends: the queue in the balancer, and everything that has taken long enough.
+//! The balancer's request queue, timeouts and hedge delays.
 
 use netsplit_sim::history::Cause;
 use netsplit_sim::node::Ctx;
@@ -10,7 +10,7 @@ use super::{Balancer, BalancerTimer};
 use netsplit_parts::client::Answer;
 use netsplit_parts::deadlines::Deadlines;
 
-/// Sets the timer of these deadlines, unless it is set.
+/// Sets a timer for the earliest deadline, unless one is already set.
 pub(super) fn arm(deadlines: &mut Deadlines, timer: BalancerTimer, ctx: &mut Ctx<'_, Tier>) {
     if let Some(delay) = deadlines.arm(ctx.elapsed()) {
         ctx.set_timer(delay, TierTimer::Balancer(timer));
@@ -18,7 +18,7 @@ pub(super) fn arm(deadlines: &mut Deadlines, timer: BalancerTimer, ctx: &mut Ctx
 }
 
 impl Balancer {
-    /// No backend is below its limit: the call waits.
+    /// Queues a call until a backend is below its connection limit, or rejects it if the queue is full.
     pub(super) fn wait(&mut self, number: u64, ctx: &mut Ctx<'_, Tier>) {
         let (most, timeout) = (self.config.set.queue_max, self.config.set.queue_timeout);
         if most > 0 && self.waits >= most {
@@ -36,9 +36,9 @@ impl Balancer {
         }
     }
 
-    /// Some backend may be below its limit again.
+    /// Dispatches queued calls while backends have capacity.
     pub(super) fn serve_waiting(&mut self, ctx: &mut Ctx<'_, Tier>) {
-        // Each once: who waits for one backend in particular may have to wait on.
+        // Visit each call only once, because one that needs a particular backend may be queued again.
         for _ in 0..self.waiting.len() {
             if self.waits == 0 {
                 break;
@@ -61,7 +61,7 @@ impl Balancer {
         }
     }
 
-    /// Connections or answers that took too long.
+    /// Fails the attempts whose connect or response timeout has expired.
     pub(super) fn overdue(&mut self, end: End, ctx: &mut Ctx<'_, Tier>) {
         let connects = end == End::NoConnection;
         let now = ctx.elapsed();
@@ -89,7 +89,7 @@ impl Balancer {
         }
     }
 
-    /// First tries that have taken so long that a second copy is due.
+    /// Sends a second copy of each request whose hedge delay has passed.
     pub(super) fn second_copies(&mut self, ctx: &mut Ctx<'_, Tier>) {
         self.hedges.timer_fired();
         let now = ctx.elapsed();
@@ -114,7 +114,7 @@ impl Balancer {
         arm(&mut self.hedges, BalancerTimer::Hedge, ctx);
     }
 
-    /// Calls that have waited too long for a backend.
+    /// Fails the calls whose queue timeout has expired.
     pub(super) fn waited_too_long(&mut self, ctx: &mut Ctx<'_, Tier>) {
         self.queued.timer_fired();
         let now = ctx.elapsed();
@@ -131,7 +131,7 @@ impl Balancer {
         arm(&mut self.queued, BalancerTimer::Queue, ctx);
     }
 
-    /// Calls that have taken too long in all.
+    /// Fails the calls whose overall timeout has expired.
     pub(super) fn took_too_long(&mut self, ctx: &mut Ctx<'_, Tier>) {
         self.requests.timer_fired();
         let now = ctx.elapsed();
@@ -142,7 +142,7 @@ impl Balancer {
             if let Some(call) = self.calls.get(number).copied() {
                 let took = now.saturating_sub(call.began);
                 ctx.note(|| Text::new("lb-request-timeout").with("span", Arg::Time(took)));
-                // Whoever has the request has not answered it: that counts against it.
+                // The timeout counts as a failure for each backend that still has the request.
                 for live in call.live() {
                     self.remember(live, End::TimedOut, false, now, ctx);
                 }
@@ -152,7 +152,7 @@ impl Balancer {
         arm(&mut self.requests, BalancerTimer::Request, ctx);
     }
 
-    /// What is no longer awaited must not pile up.
+    /// Discards the deadlines of finished calls so that they do not accumulate.
     pub(super) fn trim(&mut self) {
         let calls = &self.calls;
         let awaited = |ticket: u64, _| calls.get(ticket >> TICKETS).is_some();

@@ -1,4 +1,4 @@
-//! How balancers want to be seen, and what all of them together know.
+//! The node view of a balancer, and the cluster-wide metrics.
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, Text};
@@ -9,29 +9,29 @@ use netsplit_parts::host::ClientTotals;
 use netsplit_parts::measures;
 
 measures! {
-    /// What is measured of all servers, beside numbers that only reports have.
+    /// The cluster-wide time series. Reports have some additional values.
     pub struct Measured {
         /// Requests that backends have finished.
         finished: total().in_chart("work"),
-        /// Those of them that clients had an answer from; with a fan-out, their parts.
+        /// Requests that succeeded for clients. With fan-out, each subrequest counts.
         answered: total().in_chart("work"),
-        /// Tries at backends.
+        /// Attempts sent to backends.
         tries: total().in_chart("attempts"),
-        /// Requests that came to balancers.
+        /// Requests that balancers received.
         requests: total().in_chart("attempts"),
-        /// The most open requests of a backend for its weight, over the mean.
+        /// The highest load per unit of weight, divided by the mean.
         imbalance: gauge(),
-        /// Requests open at backends.
+        /// Active requests at backends.
         open_requests: gauge().in_chart("open"),
-        /// Requests that wait in balancers.
+        /// Requests queued in balancers.
         waiting: gauge().in_chart("open"),
-        /// Backends that a balancer has left out.
+        /// Backends that at least one balancer excludes.
         ejected: gauge(),
     }
 }
 
 impl Balancer {
-    /// What it shows.
+    /// Builds the balancer's node view.
     pub(super) fn show(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Balancer, "role-balancer");
         if detail >= Detail::Card {
@@ -80,7 +80,7 @@ impl Balancer {
         view
     }
 
-    /// The choice just made, and why.
+    /// Explains the most recent pick.
     fn why(&self) -> Option<Text> {
         let (_, stuck) = self.latest?;
         if let Some((client, backend)) = stuck {
@@ -90,7 +90,7 @@ impl Balancer {
     }
 }
 
-/// What all balancers together know; `done` is what the backends have finished.
+/// Combines all balancers into a cluster view. `done` is the number of requests that backends have finished.
 pub(in super::super) fn overview(all: &[&Balancer], done: u64, clients: ClientTotals) -> ClusterView {
     let mut view = ClusterView::default();
     let Some(one) = all.first() else { return view };
@@ -139,7 +139,7 @@ pub(in super::super) fn overview(all: &[&Balancer], done: u64, clients: ClientTo
         ("retries", sum(|l| l.retries) as f64),
         ("shed", sum(Ledger::shed) as f64),
     ]);
-    // The latest choice of any of them.
+    // Show the most recent pick by any balancer.
     let latest = all.iter().filter_map(|balancer| Some((balancer.latest?.0, balancer)));
     view.line = latest.max_by_key(|(at, _)| *at).and_then(|(_, balancer)| balancer.why());
     view
