@@ -1,4 +1,4 @@
-//! A cache server: it has values in its memory, and gives leases to who has to fetch one.
+//! A cache server stores values in memory, and hands out a lease on each miss.
 
 use std::sync::Arc;
 
@@ -19,18 +19,18 @@ use netsplit_parts::host::Envelope;
 pub struct Cache {
     plan: Arc<Plan>,
     pub(super) me: NodeId,
-    /// By key: the value, and the number of the write that made it.
+    /// The cached value of each key, with the number of the write that produced it.
     pub(super) items: Map<u64, Row>,
-    /// Keys that somebody is fetching, with their lease.
+    /// The outstanding lease of each key that a client is fetching.
     leases: Map<u64, u64>,
     next: u64,
-    /// Of each key the latest write of which it was told.
+    /// The number of the latest write that invalidated each key.
     pub(super) deleted: Map<u64, u64>,
-    /// The key that the latest event set.
+    /// The key that the latest event stored, for the invariant check.
     pub(super) set: Option<u64>,
     pub(super) hits: u64,
     pub(super) misses: u64,
-    /// It serves no longer.
+    /// Whether the server has been removed from the server list.
     pub(super) left: bool,
 }
 
@@ -71,7 +71,8 @@ impl Cache {
 
     fn keep(&mut self, key: u64, row: Row, lease: u64, ctx: &mut Ctx<'_, Member>) {
         if self.plan.config.leases && self.leases.get(&key) != Some(&lease) {
-            // Others that had the same lease may have been faster: only a newer write is worth a word.
+            // Another client with the same lease may have filled the key first, so log only a set that is
+            // stale.
             if self.deleted.get(&key).is_some_and(|write| *write > row.1) {
                 ctx.note(|| Text::new("cache-refuses").with("key", netsplit_parts::names::format_key(key)));
             }
@@ -85,7 +86,7 @@ impl Cache {
 
 impl Role<Member> for Cache {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
-        // A lease of an earlier life is none.
+        // Leases from before a restart must not match new ones.
         self.next = u64::from(ctx.incarnation()) << 32;
         if self.plan.there().all(|cache| cache != self.me.0) {
             ctx.notable(|| Text::new("cache-joins"));

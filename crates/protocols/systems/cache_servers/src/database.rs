@@ -1,4 +1,4 @@
-//! The database: it has all values, and can do only so many queries at a time.
+//! The database holds the authoritative copy of every value, and runs a limited number of queries at once.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use netsplit_parts::host::Envelope;
 #[derive(Clone, Copy, Debug)]
 pub struct Written(pub u64, pub u64);
 
-/// All writes in their order.
+/// The log of all writes, in order.
 #[derive(Clone, Debug, Default)]
 pub struct Disk(pub Vec<(u64, u64)>);
 
@@ -28,7 +28,7 @@ impl Storage for Disk {
     }
 }
 
-/// A write that waits for the disk.
+/// A write that is waiting for its sync.
 #[derive(Clone, Copy, Debug)]
 struct Waiting {
     ticket: u64,
@@ -46,7 +46,7 @@ pub struct Database {
     pub(super) log: Vec<(u64, u64)>,
     waiting: Vec<Waiting>,
     ticket: u64,
-    /// Queries and updates so far.
+    /// The number of queries and updates received.
     pub(super) asked: u64,
 }
 
@@ -55,12 +55,12 @@ impl Database {
         Self { plan, rows: Map::new(), log: Vec::new(), waiting: Vec::new(), ticket: 0, asked: 0 }
     }
 
-    /// What it has of a key.
+    /// Returns the current row of a key.
     pub(super) fn row(&self, key: u64) -> Row {
         self.rows.get(&key).map_or((None, 0), |(value, number)| (Some(*value), *number))
     }
 
-    /// A write counts; its number.
+    /// Commits a write and returns its number.
     fn count(&mut self, Written(key, value): Written) -> u64 {
         self.log.push((key, value));
         let number = self.log.len() as u64;

@@ -1,13 +1,15 @@
-//! Cache servers before a database: each client knows the list of servers and computes which of them has a key.
+//! Look-aside cache servers in front of a database. Each client has the server list and hashes a key to find
+//! its server.
 //!
-//! The placement functions are those of [`netsplit_parts::placement`]. A client can eject a server after 2 failures in a row, for 30 s.
+//! The hashing schemes are in [`netsplit_parts::placement`]. A client can eject a server for 30 s after 2
+//! consecutive failures.
 //!
-//! - A read asks a cache server, and the database where that has nothing; then the client sets the value there. With a lease, which
-//!   came with the miss, it may do so only if nobody has deleted the key meanwhile.
-//! - A write goes to the database. When that has it on disk, the client deletes the key at its cache servers, waits for their
-//!   answers, and is done.
-//! - A server that joins or leaves tells all clients. They compute anew who has which key, each at its own moment, and look for keys
-//!   that are elsewhere now in vain. With a warm-up they ask the server that had them before, and copy.
+//! - A read asks a cache server. On a miss, the client queries the database and stores the value in the
+//!   cache. With leases, the store succeeds only if the key has not been invalidated since the miss.
+//! - A write goes to the database. Once it is durable, the client deletes the key from its cache servers and
+//!   waits for their acknowledgments.
+//! - A server that joins or leaves notifies all clients. Each client rehashes when it gets the message, and
+//!   keys that moved become misses. With warm-up, a client copies such a value from its previous server.
 //!
 //! Only the database is authoritative, so moving keys causes misses but loses no data.
 //!
@@ -45,10 +47,10 @@ use netsplit_parts::placement::{Placement, Strategy};
 use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup};
 use netsplit_parts::{parameters, roles};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&CACHE_SERVERS];
 
-/// Cache servers.
+/// Client-sharded cache servers in front of a database.
 pub static CACHE_SERVERS: Algorithm = Algorithm {
     id: "cache_servers",
     semantics: 2,
@@ -92,38 +94,38 @@ parameters! {
     }
 }
 
-/// What all nodes know from the start.
+/// The static configuration that all nodes share.
 #[derive(Debug)]
 pub struct Plan {
-    /// Settings.
+    /// The parameter values.
     pub config: Config,
     /// The database.
     pub database: NodeId,
-    /// All cache servers: first those that are there, then those that may join.
+    /// All cache servers: the initial ones, followed by the spares.
     pub caches: Vec<NodeId>,
-    /// How many are there from the start.
+    /// The number of initial cache servers.
     pub first: usize,
     /// All clients.
     pub clients: Vec<NodeId>,
-    /// Keys that the workload asks for.
+    /// The number of keys in the workload.
     pub keys: u64,
-    /// Who has what at first.
+    /// The initial placement of keys.
     pub placing: Arc<Placement>,
 }
 
 impl Plan {
-    /// Keys on these servers.
+    /// Computes the placement of keys on these servers.
     fn placing(&self, servers: &[u32]) -> Placement {
         placing(&self.config, servers)
     }
 
-    /// The cache servers that are there from the start.
+    /// The node ids of the initial cache servers.
     fn there(&self) -> impl Iterator<Item = u32> {
         self.caches.iter().take(self.first).map(|cache| cache.0)
     }
 }
 
-/// A cache server's node number is its own number: the database comes first.
+/// Computes a placement. The database is node 0, so the cache server with node id 1 is n1.
 fn placing(config: &Config, servers: &[u32]) -> Placement {
     Placement::new(config.placement, servers, config.virtual_nodes, |server| format!("n{server}"))
 }
@@ -133,23 +135,23 @@ fn hash(key: u64) -> u64 {
     ring_position(&names::format_key(key))
 }
 
-/// Timers.
+/// The timers of the client library.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// Nothing came of this step of an operation.
+    /// A cache request has timed out. The fields are the operation and its step.
     Silent(u64, u64),
-    /// A server that was left out gets another chance.
+    /// This server's ejection has expired.
     Back(u32),
 }
 
 roles! {
-    /// A node.
+    /// A cache server, the database or a client library.
     pub enum Member(message: Envelope<Cached>, timer: Timer, disk: Disk, watch: Watch) {
-        /// Has values in its memory.
+        /// A cache server.
         cache: Cache(Cache),
-        /// Has all values.
+        /// The database.
         database: Database(Database),
-        /// A client's part.
+        /// The caching library inside a client.
         library: Library(Library),
     }
 }
@@ -179,7 +181,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     ]
 }
 
-/// The cluster itself, for tests that look into nodes.
+/// Builds the cluster with its concrete type, so that tests can inspect nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);

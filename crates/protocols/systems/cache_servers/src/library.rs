@@ -1,4 +1,5 @@
-//! A client's part: it computes who has a key, asks there and at the database, and keeps the caches up to date.
+//! The client library hashes keys to cache servers, falls back to the database on a miss, and invalidates
+//! keys after a write.
 
 use std::sync::Arc;
 
@@ -22,46 +23,46 @@ const COPY: Purpose = Purpose::named("cache.copy");
 /// `server_failure_limit` and `server_retry_timeout` of twemproxy.
 const FAILURES: u32 = 2;
 const RETRY: Nanos = 30 * SECOND;
-/// So many keys say what a change moves.
+/// The number of keys sampled to estimate how many a membership change moves.
 const SAMPLE: u64 = 2_000;
 
-/// What an operation waits for.
+/// The response that an operation is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
-    /// The cache server that has the key.
+    /// The key's current cache server.
     Cache,
-    /// The one that had it before the list changed.
+    /// The key's cache server from before the list changed.
     Before,
     /// The database.
     Database,
-    /// Cache servers that delete the key.
+    /// The cache servers that must invalidate the key.
     Deletes,
 }
 
-/// An operation under way.
+/// An operation in progress.
 #[derive(Clone, Debug)]
 struct Op {
     request: Request,
     until: Nanos,
     stage: Stage,
-    /// Counts its steps, for timers.
+    /// A step counter that identifies stale timers.
     step: u64,
-    /// Whom it waits for.
+    /// The cache servers that have yet to respond.
     asked: Vec<u32>,
-    /// Where the value is to be set, and under which lease.
+    /// The server to fill with the value, and the lease that it granted.
     lease: Option<(u32, u64)>,
 }
 
-/// A client's part.
+/// The caching library inside a client.
 #[derive(Clone, Debug)]
 pub struct Library {
     plan: Arc<Plan>,
-    /// The servers that serve, as far as it knows.
+    /// This client's view of the server list.
     servers: Set<u32>,
-    /// Those of them that it leaves out, because they do not answer.
+    /// The servers that this client has ejected.
     out: Set<u32>,
     pub(super) placing: Arc<Placement>,
-    /// Where keys were before the last change.
+    /// The placement before the last change of the list.
     before: Arc<Placement>,
     failures: Map<u32, u32>,
     pub(super) moved: KeyMovement,
@@ -84,7 +85,7 @@ impl Library {
         }
     }
 
-    /// The list is another one.
+    /// Applies a change to the server list, and rehashes if the active servers differ.
     fn change(&mut self, change: impl FnOnce(&mut Self), ctx: &mut Ctx<'_, Member>) {
         let list = |own: &Self| -> Vec<u32> {
             own.servers.keys().filter(|server| !own.out.contains(server)).copied().collect()
@@ -108,7 +109,7 @@ impl Library {
         self.before = std::mem::replace(&mut self.placing, placing);
     }
 
-    /// On how many servers a key is.
+    /// The number of replicas of each key.
     pub(super) fn copies_kept(&self) -> usize {
         self.plan.config.copies as usize
     }
@@ -144,7 +145,7 @@ impl Library {
         self.wait(id, stage, vec![server], ctx);
     }
 
-    /// Waits for these, but not for ever.
+    /// Waits for these servers, with a timeout.
     fn wait(&mut self, id: u64, stage: Stage, asked: Vec<u32>, ctx: &mut Ctx<'_, Member>) {
         let Some(op) = self.open.get_mut(&id) else { return };
         (op.stage, op.asked, op.step) = (stage, asked, op.step + 1);
@@ -166,7 +167,7 @@ impl Library {
         ctx.send(op.request.client, ClientMessage::Reply(reply).into());
     }
 
-    /// The value is known: it goes to the client, and to the cache server that had none.
+    /// Returns a value to the client, and fills the cache server that missed.
     fn found(&mut self, id: u64, row: Row, ctx: &mut Ctx<'_, Member>) {
         let Some(op) = self.open.get(&id) else { return };
         if let Some((server, lease)) = op.lease {
@@ -189,7 +190,7 @@ impl Library {
         }
     }
 
-    /// The database has a write: whoever may have an older value is to forget it.
+    /// Invalidates every cached copy after the database has committed a write.
     fn updated(&mut self, id: u64, write: u64, ctx: &mut Ctx<'_, Member>) {
         let Some(key) = self.open.get(&id).map(|op| op.request.operation.key) else { return };
         let mut copies = self.copies(key);
@@ -205,7 +206,7 @@ impl Library {
         self.wait(id, Stage::Deletes, copies, ctx);
     }
 
-    /// These say nothing, or their connection broke: it goes on without them.
+    /// Continues an operation without servers that timed out or whose connection was reset.
     fn without(&mut self, id: u64, silent: &[u32], ctx: &mut Ctx<'_, Member>) {
         for server in silent {
             self.fails(*server, ctx);

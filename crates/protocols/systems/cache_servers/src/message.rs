@@ -1,38 +1,38 @@
-//! What clients say to cache servers and to the database.
+//! The messages between clients, cache servers and the database.
 
 use netsplit_parts::messages;
 
-/// A value, or that there is none, with the number of the write that made it: the database counts them.
+/// An optional value, with the database's sequence number for the write that produced it.
 pub type Row = (Option<u64>, u64);
 
 messages! {
-    /// Between clients, cache servers and the database. The first number is that of the client's operation.
+    /// A message between clients and servers. The first field is the client's operation id, except in `Set`.
     pub enum Cached {
-        /// To a cache server: the value of this key.
+        /// Reads a key from a cache server.
         Get(u64, u64): Client Circle,
-        /// It has one.
+        /// The cached value.
         Hit(u64, Row): Client HollowCircle,
-        /// It has none. Who fetches it may set it under this lease.
+        /// A cache miss, with the lease for filling the key.
         Miss(u64, u64): Vote HollowTriangle,
-        /// To a cache server: the value of a key, and the lease under which it was fetched.
+        /// Fills a cache server: key, value and lease.
         Set(u64, Row, u64): Data Pill,
-        /// To a cache server: this key has been written, and this is the number of the write.
+        /// Invalidates a key: operation, key and the number of the write.
         Delete(u64, u64, u64): Gossip Diamond,
-        /// It is deleted.
+        /// Acknowledges an invalidation.
         Deleted(u64): Gossip TickSquare,
-        /// To the database: the value of this key.
+        /// Reads a key from the database.
         Query(u64, u64): Append Circle,
-        /// It is this.
+        /// The result of a query.
         Answer(u64, Row): Append HollowCircle,
-        /// To the database: key and value.
+        /// Writes to the database: operation, key and value.
         Update(u64, u64, u64): Append Square,
-        /// It is on disk, as the write of this number.
+        /// Acknowledges a durable write, with its number.
         Updated(u64, u64): Append TickSquare,
-        /// The disk is full.
+        /// Rejects a write because the disk is full.
         Refused(u64): Append HollowTriangle,
-        /// To a cache server, from a client that has just started: are you there?
+        /// A restarted client asks whether a cache server is in the list.
         Hello: Gossip Hexagon,
-        /// From a cache server: it serves, or does so no longer.
+        /// A cache server announces whether it is in the list.
         Serves(bool): Gossip HollowSquare "Server list",
     }
 }

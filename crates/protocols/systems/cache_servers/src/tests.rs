@@ -55,7 +55,7 @@ fn a_hit_takes_one_round_trip_a_miss_two_and_a_query_and_a_write_deletes_all_cop
                             (cold, kinds[2]) = (true, kinds[2] + 1);
                             messages += 2 + 2 * copies as u64;
                         }
-                        // With several copies each of them has to be asked once.
+                        // With several replicas, each of them misses once.
                         _ if took == miss && cold => {
                             (cold, kinds[1]) = (copies > 1, kinds[1] + 1);
                             messages += 5;
@@ -78,7 +78,7 @@ fn a_hit_takes_one_round_trip_a_miss_two_and_a_query_and_a_write_deletes_all_cop
     }
 }
 
-/// The first seed with which an old value comes back, and how many were looked at.
+/// Finds the first of `seeds` seeds with which a stale value is cached.
 fn old_value(leases: bool, seeds: u64) -> Option<u64> {
     let workload = Workload { clients: 4, rate: 120.0, keys: 2, ..Workload::default() };
     (0..seeds).find(|seed| {
@@ -146,7 +146,7 @@ fn nothing_is_lost_when_servers_come_and_go_and_crash() {
                     acknowledged += u64::from(asked.function == Function::Write);
                     after += u64::from(o.time > 11 * SECOND);
                 }
-                // What is copied from the old place may be an old value.
+                // Warm-up can copy a stale value from the previous server.
                 ObservationKind::Breach(breach) if word(2) & 1 == 1 => panic!("seed {seed}: {breach:?}"),
                 _ => {}
             }

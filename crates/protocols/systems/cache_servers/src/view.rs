@@ -1,4 +1,4 @@
-//! What nodes show of themselves, and how keys are split over the cache servers.
+//! Node views, and the distribution of keys across the cache servers.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{
@@ -12,19 +12,19 @@ use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
 use netsplit_parts::names;
 
-/// A ring of more points is no picture any more.
+/// The maximum number of ring points that can be drawn legibly.
 const POINTS: usize = 512;
 
 measures! {
-    /// What is measured of all nodes.
+    /// The cluster-wide metrics.
     pub struct Measured {
-        /// Reads that a cache server answered.
+        /// Cache hits.
         hits: total().in_chart("cache"),
-        /// Reads that it could not answer.
+        /// Cache misses.
         misses: total().in_chart("cache"),
-        /// What the database was asked.
+        /// Queries and updates that the database received.
         queries: total(),
-        /// Share of the keys that changes of the list have put elsewhere.
+        /// The fraction of keys moved, summed over all changes of the server list.
         moved_share: gauge(),
     }
 }
@@ -59,7 +59,7 @@ pub(super) fn database(me: &Database, detail: Detail) -> NodeView {
     view
 }
 
-/// The first client's part: the others learn of changes within a message's time.
+/// The first client's library. The others see the same changes within one message delay.
 fn library<'a>(nodes: &[(usize, &'a Member)]) -> Option<&'a Library> {
     nodes.iter().find_map(|(_, node)| node.library())
 }

@@ -1,4 +1,4 @@
-//! A cache server keeps no value that is older than the last write of which it was told.
+//! The invariant that a cache server never stores a value older than an invalidation it has received.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::view::Text;
@@ -9,12 +9,12 @@ use super::Member;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
 
-/// Looks at each value that is set.
+/// Checks each value that a cache server stores.
 #[derive(Clone, Debug, Default)]
 pub struct Watch;
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
-    /// `no_old_value`.
+    /// Checks `no_old_value`.
     fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let cache = nodes.get(who.index())?.server()?.cache()?;
         let key = cache.set?;

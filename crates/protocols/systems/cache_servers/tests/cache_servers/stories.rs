@@ -23,7 +23,7 @@ fn one_more_cache_server_moves_as_many_keys_as_its_story_says() {
     assert_story_mentions(id, &format!("Clients look for {moved} of 100 keys on another server"));
     assert_story_mentions(id, "On a ring one key in five would move");
     assert!((15.0..25.0).contains(&less));
-    // Before that, and what the database can do.
+    // Measure the hit rate before the change, and the database's capacity.
     let (hits, misses) = (growth(&modulo, "hits", 5, 10), growth(&modulo, "misses", 5, 10));
     let (answered, most) = (100.0 * hits / (hits + misses), growth(&modulo, "queries", 30, 40) / 10.0);
     println!("{answered:.1} % hits, and {most:.1} queries a second at most, of 400 requests");
