@@ -1,4 +1,4 @@
-//! Whom the root asks, and when it asks a second one: from what it has seen of their answers.
+//! Replica selection and the hedge delay, both based on the response times that the root observes.
 
 use std::ops::Range;
 
@@ -9,24 +9,24 @@ use super::message::Found;
 use netsplit_parts::choices;
 
 choices! {
-    /// Which replica of a shard is asked.
+    /// The policy for picking a replica of a shard.
     pub enum Rule {
-        /// Each in its turn.
+        /// Round robin.
         Turn = "turn",
-        /// The one with the lowest rank.
+        /// Adaptive replica selection: the replica with the lowest C3 rank.
         Adaptive = "adaptive",
-        /// Each in its turn, but for those that are on probation.
+        /// Round robin, skipping replicas on probation.
         Probation = "probation",
     }
 }
 
-/// The weight of what is new in Elasticsearch's moving averages.
+/// The weight of a new sample in Elasticsearch's moving averages.
 const NEW: f64 = 0.3;
-/// Who is so many times as slow as the fastest replica of its shard is on probation, until it is less than so many times.
+/// The latency ratios to the shard's fastest replica at which a leaf enters and leaves probation.
 const SLOW: (f64, f64) = (3.0, 1.5);
 
-/// A quantile of spans that come one by one, none of which is kept: a span above it raises it, one below it lowers it, in such
-/// steps that they balance where it belongs.
+/// A streaming estimate of a latency quantile that stores no samples. A sample above the estimate raises it
+/// and one below lowers it, in steps that balance at the true quantile.
 #[derive(Clone, Copy, Debug)]
 pub struct Quantile {
     share: f64,
@@ -36,18 +36,18 @@ pub struct Quantile {
 }
 
 impl Quantile {
-    /// It begins with the least of so many: it rises much faster than it falls.
+    /// The estimate starts as the minimum of this many samples, because it rises much faster than it falls.
     const FIRST: u32 = 20;
-    /// Until so many have come it moves five times as far.
+    /// Steps are five times as large until this many samples have arrived.
     const EARLY: u32 = 1000;
 
-    /// Of this share of the spans; `step` says how far one of them moves it at most.
+    /// Creates an estimator for the quantile `share`. `step` limits the relative change per sample.
     #[must_use]
     pub const fn new(share: f64, step: f64) -> Self {
         Self { share, step, at: 0.0, seen: 0 }
     }
 
-    /// Another span.
+    /// Adds a sample.
     pub fn learn(&mut self, span: Nanos) {
         let span = span as f64;
         self.seen = self.seen.saturating_add(1);
@@ -60,29 +60,30 @@ impl Quantile {
         };
     }
 
-    /// Where it is (ns), once enough spans have come.
+    /// The estimate in nanoseconds, once there are enough samples.
     #[must_use]
     pub fn get(&self) -> Option<Nanos> {
         (self.seen >= Self::FIRST).then(|| nanos_from_f64(self.at))
     }
 }
 
-/// What the root knows of a leaf.
+/// The root's statistics for one leaf.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Known {
-    /// Questions to which it has not answered.
+    /// The number of outstanding queries.
     pub open: u32,
-    /// It gets only copies of questions, until it is well again.
+    /// Whether the leaf is on probation, during which it gets only shadow queries.
     pub out: bool,
     /// The median of its response times.
     typical: Quantile,
-    /// Moving averages of its work on a question (ns) and of its queue; no work before the first answer.
+    /// The moving average of its service time in nanoseconds, or 0 before the first response. `waiting`
+    /// averages its queue length.
     worked: f64,
     waiting: f64,
 }
 
 impl Known {
-    /// How long somebody may have to wait there: the formula of C3, as Elasticsearch has it.
+    /// The expected wait at this leaf, by Elasticsearch's version of the C3 formula.
     fn rank(&self) -> f64 {
         let queue = 1.0 + f64::from(self.open) + self.waiting;
         queue * queue * queue * self.worked
@@ -95,21 +96,21 @@ impl Known {
     }
 }
 
-/// Whom to ask for a shard.
+/// The leaves selected for one shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Pick {
-    /// This leaf answers.
+    /// The leaf whose response the root waits for.
     pub leaf: u32,
-    /// This one, which is on probation, gets a copy, to see how it does.
+    /// A leaf on probation that gets a shadow query to measure its latency.
     pub tried: Option<u32>,
 }
 
-/// What the root knows of all leaves.
+/// The replica selector, with statistics for all leaves.
 #[derive(Clone, Debug)]
 pub(super) struct Choice {
     rule: Rule,
     pub known: Vec<Known>,
-    /// For each shard, how often it was asked.
+    /// The round robin counter of each shard.
     turns: Vec<u32>,
 }
 
@@ -120,12 +121,12 @@ impl Choice {
         Self { rule, known: vec![nothing; leaves as usize], turns: (0..shards).collect() }
     }
 
-    /// About how many bytes a copy takes beyond its own size.
+    /// The approximate heap size in bytes.
     pub(super) fn heap(&self) -> usize {
         self.known.len() * size_of::<Known>() + self.turns.len() * size_of::<u32>()
     }
 
-    /// The leaf that is asked first for a shard that these have.
+    /// Picks the first leaf to query among a shard's replicas.
     pub(super) fn first(&mut self, shard: u32, leaves: Range<u32>) -> Pick {
         let turn = &mut self.turns[shard as usize];
         *turn = turn.wrapping_add(1);
@@ -138,7 +139,7 @@ impl Choice {
         Pick { leaf, tried }
     }
 
-    /// The next one to ask of those that may be asked.
+    /// Picks the best of the leaves that `may` allows.
     pub(super) fn another(&self, shard: u32, leaves: Range<u32>, may: impl Fn(u32) -> bool) -> Option<u32> {
         let (turn, count) = (self.turns[shard as usize], leaves.len() as u32);
         let order = (0..count).map(|at| leaves.start + (turn % count + at) % count).filter(|leaf| may(*leaf));
@@ -155,7 +156,8 @@ impl Choice {
         }
     }
 
-    /// Whoever was not chosen comes nearer to who was, or else it would never be asked again.
+    /// Moves the statistics of the other leaves toward the chosen one's, because otherwise they would never
+    /// be tried again.
     fn adjust(&mut self, chosen: u32, leaves: Range<u32>) {
         let best = self.known[chosen as usize];
         for other in leaves.filter(|other| *other != chosen) {
@@ -166,7 +168,8 @@ impl Choice {
         }
     }
 
-    /// A leaf has answered after so long (ns). Whether it goes on probation (true) or leaves it (false), if it does.
+    /// Records a response time. Returns `Some(true)` if the leaf enters probation, and `Some(false)` if it
+    /// leaves it.
     pub(super) fn learn(&mut self, leaf: u32, took: Nanos, found: &Found, peers: Range<u32>) -> Option<bool> {
         let known = &mut self.known[leaf as usize];
         known.typical.learn(took);
@@ -196,7 +199,7 @@ mod tests {
             let (mut quantile, mut above, mut all) = (Quantile::new(share, 0.01), 0.0, 0.0);
             for n in 0..100_000 {
                 let span = law.sample(draw::keyed(3, n));
-                // It has to find its place first.
+                // Let the estimate converge first.
                 if let Some(at) = quantile.get().filter(|_| n > 10_000) {
                     above += f64::from(u8::from(span > at));
                     all += 1.0;

@@ -1,4 +1,4 @@
-//! An index of documents by their words, cut into shards, and the best hits of some of these.
+//! A sharded inverted index with BM25 scoring and top-k selection.
 
 use netsplit_sim::draw;
 use netsplit_sim::math;
@@ -6,34 +6,34 @@ use netsplit_sim::small::{Map, sort_by_key};
 
 use netsplit_parts::corpus::{self, WORDS};
 
-/// How soon more of a word counts no more, and how much long documents are held against: Lucene's constants of BM25.
+/// Lucene's BM25 constants: `K1` for term frequency saturation, and `B` for length normalization.
 const K1: f64 = 1.2;
 const B: f64 = 0.75;
 
-/// A document that has a word that was looked for.
+/// A document that matches a query.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Hit {
-    /// What it is worth, in thousandths.
+    /// The BM25 score, in thousandths.
     pub worth: u32,
-    /// Its number.
+    /// The document id.
     pub document: u32,
 }
 
-/// A part of all documents: for each word those that have it, in their order, with what that is worth.
+/// One shard of the index: a scored posting list for each word, in document order.
 #[derive(Clone, Debug)]
 pub struct Shard {
     postings: Vec<Vec<Hit>>,
-    /// How many documents it has.
+    /// The number of documents in the shard.
     pub documents: u32,
 }
 
-/// The shard that has a document: any, equally likely.
+/// Assigns a document to a shard by a uniform hash.
 #[must_use]
 pub fn place(document: u32, shards: u32) -> u32 {
     draw::below(draw::mix(u64::from(document) + 1), shards)
 }
 
-/// So many documents in so many shards. What a word is worth hangs on how rare it is in all of them.
+/// Builds the shards of an index. Scores use document frequencies from the whole corpus.
 #[must_use]
 pub fn index(documents: u32, shards: u32) -> Vec<Shard> {
     let texts: Vec<Vec<u8>> = (0..documents).map(corpus::document_words).collect();
@@ -63,7 +63,7 @@ pub fn index(documents: u32, shards: u32) -> Vec<Shard> {
 }
 
 impl Shard {
-    /// Its best documents for these words: so many at most.
+    /// Returns the shard's `top` best documents for these words.
     #[must_use]
     pub fn search(&self, wanted: &[u8], top: u32) -> Vec<Hit> {
         let mut found: Map<u32, u32> = Map::new();
@@ -74,7 +74,7 @@ impl Shard {
     }
 }
 
-/// The best of some hits, in their order: so many at most. Of equals those with the lower numbers.
+/// Returns the `top` best hits in rank order. Ties go to the lower document id.
 #[must_use]
 pub fn best(mut hits: Vec<Hit>, top: u32) -> Vec<Hit> {
     sort_by_key(&mut hits, |hit| u64::from(u32::MAX - hit.worth) << 32 | u64::from(hit.document));
@@ -86,7 +86,7 @@ pub fn best(mut hits: Vec<Hit>, top: u32) -> Vec<Hit> {
 mod tests {
     use super::*;
 
-    /// However the index is cut, the best of the shards' best are the best of all.
+    /// Merging the shards' top hits gives the global top hits, for any number of shards.
     #[test]
     fn shards_together_find_what_one_finds() {
         let whole = &index(1500, 1)[0];

@@ -1,4 +1,4 @@
-//! A leaf: it has one shard of the index, and searches that, some questions at a time.
+//! A leaf holds a replica of one shard and runs a limited number of queries at once.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -17,10 +17,10 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
 const WORK: Purpose = Purpose::named("search.work");
-/// So many searches are remembered on which a twin works, and whose question is not here yet.
+/// The number of cancellations to remember for tied queries that have not arrived yet.
 const EARLY: usize = 64;
 
-/// A question on which it works.
+/// A running query.
 #[derive(Clone, Copy, Debug)]
 struct Working {
     ask: Ask,
@@ -29,7 +29,7 @@ struct Working {
     work: WorkId,
 }
 
-/// A leaf.
+/// A server that searches one shard.
 #[derive(Clone, Debug)]
 pub struct Leaf {
     plan: Arc<Plan>,
@@ -37,7 +37,7 @@ pub struct Leaf {
     queue: VecDeque<(NodeId, Ask)>,
     working: Vec<Working>,
     early: VecDeque<u64>,
-    /// Questions that it has answered, and those whose answer nobody needed any more.
+    /// The number of queries served. `stopped` counts those that were canceled.
     pub(super) served: u64,
     pub(super) stopped: u64,
 }
@@ -48,7 +48,7 @@ impl Leaf {
         Self { plan, shard, queue, working: Vec::new(), early, served: 0, stopped: 0 }
     }
 
-    /// Its part of the index.
+    /// The leaf's shard of the index.
     pub(super) fn index(&self) -> &Shard {
         &self.plan.shards[self.shard as usize]
     }
@@ -63,7 +63,7 @@ impl Leaf {
         self.next(ctx);
     }
 
-    /// Begins with what waits, as far as there are workers.
+    /// Starts queued queries while workers are free.
     fn next(&mut self, ctx: &mut Ctx<'_, Member>) {
         while self.working.len() < self.plan.config.workers as usize {
             let Some((from, ask)) = self.queue.pop_front() else { break };
@@ -91,7 +91,7 @@ impl Leaf {
         self.next(ctx);
     }
 
-    /// Takes a question out of the queue. Whether it was there.
+    /// Removes a query from the queue, and returns whether it was there.
     fn unqueue(&mut self, search: u64) -> bool {
         let before = self.queue.len();
         self.queue.retain(|(_, ask)| ask.search != search);
@@ -111,7 +111,7 @@ impl Leaf {
         }
     }
 
-    /// A twin works on a search: nobody needs to do that here as well, unless it has begun.
+    /// Drops a tied query that the other leaf has started, unless it is already running here.
     fn begun(&mut self, search: u64, ctx: &mut Ctx<'_, Member>) {
         if self.unqueue(search) {
             ctx.send(Plan::ROOT, Envelope::Server(Scatter::Dropped(search)));
@@ -144,7 +144,7 @@ impl Role<Member> for Leaf {
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         if peer == Plan::ROOT {
-            // Whoever asked is gone, and asks anew when it is back.
+            // The connection to the root is gone, so abandon all of its queries.
             self.stopped += (self.queue.len() + self.working.len()) as u64;
             self.queue.clear();
             for of in std::mem::take(&mut self.working) {

@@ -1,15 +1,19 @@
-//! Search by scatter and gather: a root asks all shards of an index, and the slowest answer decides.
+//! Scatter-gather search: a root queries every shard of an index, so the slowest shard determines the
+//! latency.
 //!
-//! - Each shard has any documents, equally many on average, and a few servers have a copy of it: its leaves. The root asks one of
-//!   them for each shard, merges their best hits, and answers with the best of these.
-//! - **Hedged**: when a leaf has not answered within the time that most answers take (the 95th percentile), another one is asked
-//!   as well. The first answer counts, and the other leaf is told to stop. **Tied**: two are asked from the start, the second after
-//!   twice the way of a message. Whoever begins to work tells the other one, which drops the question if it still waits.
-//! - **Good enough**: after a time-out the root answers with what it has, if enough shards are in it, and says how many are.
-//!   Elasticsearch has no time-out by default, and answers if one shard does (`allow_partial_search_results`).
-//! - **Whom to ask**: each leaf in its turn; or by Elasticsearch's adaptive replica selection, which is that of C3 (Suresh and others,
-//!   NSDI 2015); or with a probation for slow leaves, which then get only copies of questions, to see when they are well again.
-//! - A leaf that refuses connections has another one asked in its place. One that is silent is waited for.
+//! - Documents are assigned to shards at random, and each shard is replicated on a few servers called leaves.
+//!   The root queries one leaf per shard and merges their top hits.
+//! - **Hedged requests**: if a leaf has not responded by the 95th percentile of latency, the root also
+//!   queries another. The first response wins, and the other query is canceled.
+//! - **Tied requests**: the root always queries two leaves, the second after twice the message delay. The
+//!   leaf that starts first notifies the other, which drops the query if it is still queued.
+//! - **Partial results**: after a timeout, the root returns what it has if enough shards responded, and
+//!   reports how many did. By default Elasticsearch has no timeout and needs only one shard
+//!   (`allow_partial_search_results`).
+//! - **Replica selection** is round robin, Elasticsearch's adaptive replica selection (from C3, Suresh et
+//!   al., NSDI 2015), or round robin with probation. A slow leaf on probation gets only shadow queries, which
+//!   show when it has recovered.
+//! - If a leaf refuses the connection, the root fails over to another. If a leaf is silent, the root waits.
 //!
 //! The sources, assumptions and omissions are in `fidelity.json`.
 
@@ -46,10 +50,10 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, LOAD_BALANCING, SHARDING, Setup, Start, Uses};
 use netsplit_parts::{choices, parameters, roles};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&SEARCH];
 
-/// Search by scatter and gather.
+/// Scatter-gather search.
 pub static SEARCH: Algorithm = Algorithm {
     id: "search",
     pattern: SHARDING,
@@ -87,9 +91,9 @@ parameters! {
         choice: Rule = Rule::OPTION,
         hedge: Hedge = Hedge::OPTION.in_group("copies"),
         quantile: f64 = real(0.95, 0.5, 0.999).in_group("copies"),
-        /// 0: none.
+        /// The search timeout, or 0 for none.
         timeout: Nanos = duration(0, 0, 60 * SECOND).in_group("answers"),
-        /// Per cent.
+        /// The percentage of shards that must respond.
         enough: u32 = count(1, 1, 100).in_group("answers"),
         service: Distribution = distribution(DefaultDistribution::LogNormal(10 * MILLISECOND, 0.5), 3600 * SECOND).in_group("machine"),
         workers: u32 = count(4, 1, 1000).in_group("machine"),
@@ -98,37 +102,37 @@ parameters! {
 }
 
 choices! {
-    /// When a second leaf of a shard is asked.
+    /// When the root queries a second leaf of a shard.
     pub enum Hedge {
-        /// When the first refuses.
+        /// Only if the connection to the first fails.
         Off = "off",
-        /// When the first takes long.
+        /// If the first is slow.
         Hedged = "hedged",
-        /// Always; who begins tells the other one.
+        /// Always. The leaf that starts first cancels the other.
         Tied = "tied",
     }
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// The root counts answers, not shards: two of the same shard hide that another one is missing.
+        /// The root counts responses instead of shards, so two from one shard hide a missing shard.
         CountsAnswers = "counts_answers",
     }
 }
 
-/// What all nodes know from the start. A leaf looks at its own shard only.
+/// The static configuration that all nodes share. A leaf reads only its own shard.
 #[derive(Debug)]
 pub struct Plan {
-    /// Settings.
+    /// The parameter values.
     pub config: Config,
     /// How many leaves there are.
     pub leaves: u32,
     /// The index.
     pub shards: Vec<Shard>,
-    /// How much later than the first a second copy goes out where the two are tied (ns).
+    /// The delay before the second copy of a tied request, in nanoseconds.
     pub tied: Nanos,
 }
 
@@ -140,7 +144,7 @@ impl Plan {
         NodeId(leaf + 1)
     }
 
-    /// The leaf that a node is, if it is one.
+    /// The leaf index of a node, if it is a leaf.
     fn leaf(&self, node: NodeId) -> Option<u32> {
         node.0.checked_sub(1).filter(|leaf| *leaf < self.leaves)
     }
@@ -156,7 +160,7 @@ impl Plan {
         (leaf / self.config.replicas, 1 << (leaf % self.config.replicas))
     }
 
-    /// The best hits of the shards that are asked for.
+    /// The top hits across the shards that `of` selects.
     fn best(&self, query: u64, of: impl Fn(u32) -> bool) -> Vec<Hit> {
         let (wanted, top) = (corpus::query_words(query), self.config.top);
         let shards = (0..).zip(&self.shards).filter(|(shard, _)| of(*shard));
@@ -164,23 +168,23 @@ impl Plan {
     }
 }
 
-/// Timers.
+/// The timers of the root and the leaves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// It is time for second copies of this search's questions.
+    /// This search's hedge delay has passed.
     Again(u64),
-    /// The answer to this search has to do with what is there.
+    /// This search has timed out.
     Enough(u64),
-    /// A leaf has searched its shard.
+    /// A leaf has finished this search.
     Done(u64),
 }
 
 roles! {
     /// A server.
     pub enum Member(message: Envelope<Scatter>, timer: Timer, disk: (), watch: Watch) {
-        /// Asks all shards.
+        /// The root, which queries all shards.
         root: Root(Root) boxed,
-        /// Has one.
+        /// A leaf, which holds one shard.
         leaf: Leaf(Leaf),
     }
 }
@@ -200,7 +204,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     ]
 }
 
-/// The cluster itself, for tests that look into nodes.
+/// Builds the cluster with its concrete type, so that tests can inspect nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);

@@ -1,4 +1,4 @@
-//! What the root and the leaves say to each other.
+//! The messages between the root and the leaves.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::time::Nanos;
@@ -6,50 +6,50 @@ use netsplit_sim::time::Nanos;
 use super::index::Hit;
 use netsplit_parts::messages;
 
-/// A question to a leaf.
+/// A query to a leaf.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Ask {
-    /// The search's number at the root. No leaf is asked twice for the same one.
+    /// The root's id for the search. A leaf gets each search at most once.
     pub search: u64,
-    /// What is looked for, as a name.
+    /// The search terms, as a packed name.
     pub query: u64,
-    /// Quantile word of the work.
+    /// The random draw from which the service time is derived.
     pub work: u64,
-    /// When it was sent, by the root's clock; the answer brings it back (ns).
+    /// The send time on the root's clock, which the response echoes.
     pub sent: Nanos,
-    /// Another leaf that has the same question, where the two are tied.
+    /// The leaf that has the other copy of a tied request.
     pub twin: Option<NodeId>,
 }
 
-/// A leaf's answer.
+/// A leaf's response.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Found {
-    /// The search's number.
+    /// The root's id for the search.
     pub search: u64,
-    /// When it was asked, by the root's clock (ns).
+    /// The query's send time on the root's clock.
     pub sent: Nanos,
-    /// The best documents of its shard.
+    /// The shard's top hits.
     pub hits: Vec<Hit>,
-    /// How long it worked on that (ns).
+    /// The leaf's service time for this query.
     pub worked: Nanos,
-    /// How many questions wait there.
+    /// The leaf's queue length.
     pub waiting: u32,
 }
 
 messages! {
     /// Between the root and the leaves.
     pub enum Scatter {
-        /// Nobody waits for the answer to this search any more.
+        /// Cancels this search.
         Cancel(u64): Vote HollowTriangle,
-        /// To a leaf.
+        /// A query to the first leaf of a shard.
         Query(Ask): Append Circle,
-        /// To another leaf of the same shard, because the first is slow.
+        /// A hedged or tied copy of a query, sent to another leaf of the shard.
         Again(Ask): VoteRequest Circle "Second copy",
-        /// To the root.
+        /// A leaf's response to the root.
         Hits(Found): Append HollowCircle,
-        /// Between tied leaves: the sender works on this search.
+        /// Tells the other leaf of a tied request that the sender has started it.
         Begun(u64): Vote Triangle,
-        /// To the root: a tied leaf has dropped its copy.
+        /// Tells the root that a leaf dropped its tied copy.
         Dropped(u64): Vote HollowCircle,
     }
 }

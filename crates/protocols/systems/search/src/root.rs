@@ -1,4 +1,4 @@
-//! The root: it asks one replica of every shard, a second one where the first is slow, and merges what they find.
+//! The root queries one replica of every shard, hedges slow queries, and merges the results.
 
 use std::sync::Arc;
 
@@ -18,37 +18,37 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::names;
 
-/// How far an answer moves the time after which a second copy is sent, at most.
+/// The maximum relative change of the hedge delay per response.
 const STEP: f64 = 0.01;
 
-/// What has become of a search at one shard. Replicas are a bit each.
+/// The progress of a search at one shard.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Part {
-    /// The leaf that was asked first, and the one that gets the other copy of a tied request.
+    /// The leaf that was queried first. `twin` gets the other copy of a tied request.
     first: u32,
     twin: Option<u32>,
-    /// Replicas that were asked, and those of them whose answer is waited for.
+    /// A bit mask of the replicas that were queried. `open` has those still outstanding.
     asked: u8,
     open: u8,
     pub(super) answered: bool,
-    /// Nobody is left whom to ask.
+    /// Whether every replica has failed.
     lost: bool,
 }
 
-/// A search under way.
+/// A search in progress.
 #[derive(Clone, Debug)]
 pub(super) struct Search {
     request: Request,
     began: Nanos,
     pub(super) parts: Vec<Part>,
-    /// How many shards have answered, and how many are lost.
+    /// The number of shards that have responded. `lost` counts those that failed.
     pub(super) answered: u32,
     lost: u32,
     hits: Vec<Hit>,
 }
 
 impl Search {
-    /// What is looked for.
+    /// The search terms, as a packed name.
     pub(super) fn query(&self) -> u64 {
         self.request.operation.key
     }
@@ -59,49 +59,49 @@ impl Search {
     }
 }
 
-/// Why an answer is not waited for any more.
+/// The reason why the root stops waiting for a leaf.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Closed {
-    /// It is there.
+    /// The leaf responded.
     Answered,
-    /// Nobody needs it.
+    /// The query was canceled.
     Stopped,
-    /// It will never come.
+    /// The leaf failed or dropped the query, or it was only a shadow query.
     Lost,
 }
 
-/// An answer to a client.
+/// A result returned to a client.
 #[derive(Clone, Debug)]
 pub(super) struct Ended {
     pub query: u64,
-    /// Shards that are not in it, as it says itself.
+    /// The shards that the result reports as missing.
     pub missing: Vec<u32>,
     pub hits: Vec<Hit>,
 }
 
-/// What the root has done in this life.
+/// The root's counters since its last restart.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Counts {
-    /// Questions to leaves, and how many of them were second copies.
+    /// Queries sent to leaves. `copies` counts the hedged and tied ones among them.
     pub asked: u64,
     pub copies: u64,
-    /// Answers from all shards, answers without some, and errors.
+    /// Complete results. `partial` and `refused` count partial results and errors.
     pub whole: u64,
     pub partial: u64,
     pub refused: u64,
 }
 
-/// The root.
+/// The server that coordinates searches.
 #[derive(Clone, Debug)]
 pub struct Root {
     pub(super) plan: Arc<Plan>,
     pub(super) open: Map<u64, Search>,
     next: u64,
     pub(super) choice: Choice,
-    /// How long the first copy of a question is under way before there is a second one.
+    /// The estimated latency quantile, which is the hedge delay.
     pub(super) slow: Quantile,
     pub(super) counts: Counts,
-    /// Answers that the latest event gave.
+    /// The results that the latest event returned, for the invariant checks.
     pub(super) ended: Vec<Ended>,
 }
 
@@ -119,7 +119,7 @@ impl Root {
     }
 
     fn begin(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
-        // Answers to searches of an earlier life are for nobody.
+        // Responses from before a restart must not match a new search.
         let id = u64::from(ctx.incarnation()) << 32 | self.next;
         self.next += 1;
         let parts = vec![Part::default(); self.plan.shards.len()];
@@ -157,7 +157,7 @@ impl Root {
         self.open.get_mut(&id)?.parts.get_mut(shard as usize)
     }
 
-    /// Asks a leaf; `again` where another replica has the same question.
+    /// Sends a query to a leaf. `again` marks a hedged or tied copy.
     fn send(&mut self, id: u64, leaf: u32, again: bool, ctx: &mut Ctx<'_, Member>) {
         let (shard, bit) = self.plan.place(leaf);
         let Some(search) = self.open.get_mut(&id) else { return };
@@ -179,7 +179,7 @@ impl Root {
         ctx.send(Plan::node(leaf), Envelope::Server(message));
     }
 
-    /// The answer of this leaf is not waited for any more.
+    /// Stops waiting for a leaf's response.
     fn close(&mut self, id: u64, leaf: u32, why: Closed, now: Nanos) {
         let (shard, bit) = self.plan.place(leaf);
         let Some(search) = self.open.get_mut(&id) else { return };
@@ -193,14 +193,14 @@ impl Root {
             let took = now.saturating_sub(search.began);
             match why {
                 Closed::Answered => self.slow.learn(took),
-                // It would have taken longer.
+                // The true latency is even higher, so the sample still counts as above the estimate.
                 Closed::Stopped if self.slow.get().is_some_and(|slow| took > slow) => self.slow.learn(took),
                 Closed::Stopped | Closed::Lost => {}
             }
         }
     }
 
-    /// Nobody needs further answers of this shard.
+    /// Cancels the outstanding queries for a shard.
     fn stop(&mut self, id: u64, shard: u32, ctx: &mut Ctx<'_, Member>) {
         let open = self.part(id, shard).map_or(0, |part| part.open);
         for leaf in self.plan.replicas(shard) {
@@ -211,7 +211,7 @@ impl Root {
         }
     }
 
-    /// Second copies go out for all shards that have not answered.
+    /// Sends a second copy for each shard that has not responded.
     fn ask_again(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
         let Some(search) = self.open.get(&id) else { return };
         for shard in search.missing().collect::<Vec<u32>>() {
@@ -237,7 +237,7 @@ impl Root {
         let (top, counts_answers) = (self.plan.config.top, self.plan.config.broken == Mistake::CountsAnswers);
         let Some(search) = self.open.get_mut(&id) else { return };
         let part = &mut search.parts[shard as usize];
-        // A shard counts once, whoever of its replicas answers.
+        // A shard counts once, even if several of its replicas respond.
         if part.answered && !counts_answers {
             return;
         }
@@ -250,7 +250,7 @@ impl Root {
         self.settle(id, ctx);
     }
 
-    /// This leaf will not answer: another one is asked, if there is one.
+    /// Fails over to another replica, if there is one, because this leaf will not respond.
     fn without(&mut self, id: u64, leaf: u32, ctx: &mut Ctx<'_, Member>) {
         self.close(id, leaf, Closed::Lost, ctx.elapsed());
         let (shard, _) = self.plan.place(leaf);
@@ -267,7 +267,7 @@ impl Root {
         self.settle(id, ctx);
     }
 
-    /// Answers once there is nothing left to wait for.
+    /// Responds once every shard has either responded or failed.
     fn settle(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
         let done = |search: &Search| (search.answered + search.lost) as usize >= search.parts.len();
         if self.open.get(&id).is_some_and(done) {
@@ -275,7 +275,7 @@ impl Root {
         }
     }
 
-    /// Nobody waits for this search any more.
+    /// Removes a search and cancels its outstanding queries.
     fn forget(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) -> Option<Search> {
         for shard in 0..self.plan.shards.len() as u32 {
             self.stop(id, shard, ctx);
@@ -283,7 +283,7 @@ impl Root {
         self.open.remove(&id)
     }
 
-    /// Answers with what there is, if that is enough.
+    /// Returns the hits so far if enough shards have responded, and an error otherwise.
     fn answer(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
         let Some(search) = self.forget(id, ctx) else { return };
         let (answered, all) = (search.answered, search.parts.len() as u32);
@@ -316,7 +316,7 @@ impl Root {
         ctx.send(client, ClientMessage::Reply(reply).into());
     }
 
-    /// Searches of which something holds.
+    /// The ids of the active searches that match a predicate.
     fn those(&self, of: impl Fn(&Search) -> bool) -> Vec<u64> {
         self.open.iter().filter(|(_, search)| of(search)).map(|(id, _)| *id).collect()
     }

@@ -22,7 +22,7 @@ fn baseline() -> SetupBuilder {
     SetupBuilder::new(&SEARCH).constant_latency(TRIP).workload(workload)
 }
 
-/// One answer in so many takes a second, the others 10 ms.
+/// A service time of 1 s for one query in `one_in`, and 10 ms for the rest.
 fn slow(one_in: f64) -> Value {
     let (usual, long) = (Distribution::Constant(10 * MILLISECOND), Distribution::Constant(SECOND));
     Value::Law(Distribution::Mixture(vec![(1.0 - 1.0 / one_in, usual), (1.0 / one_in, long)]))
@@ -34,7 +34,7 @@ fn crash(leaves: &[u32], host: bool) -> Fault {
     faults::on(SECOND, None, kind, from)
 }
 
-/// What came of all searches: how long each took (ns), and how it ended.
+/// The latency and outcome of every search.
 fn ends(seen: Vec<Observation>) -> Vec<(Nanos, Outcome)> {
     let mut open = Map::new();
     let mut ends = Vec::new();
@@ -78,8 +78,8 @@ fn a_search_takes_four_ways_and_the_slowest_shard_and_two_messages_a_shard() {
     assert_eq!(arrived, ends.len() * (2 + 2 * 4));
 }
 
-/// "The tail at scale": the share of searches that take a second, by how many answers do and by the number of shards. With one
-/// in 100 and 100 shards that is 63 %; with one in 10,000 and 2,000 shards nearly one in five.
+/// Reproduces the share of searches that take a second in "The Tail at Scale". It is 63% with 100 shards and
+/// one slow response in 100, and nearly 20% with 2,000 shards and one in 10,000.
 #[test]
 fn the_table_of_the_tail_at_scale() {
     for (one_in, shards, seconds, published) in
@@ -117,7 +117,7 @@ fn a_second_copy_costs_what_the_quantile_leaves() {
     }
 }
 
-/// The time within which 99 of 100 searches are answered.
+/// The 99th percentile of search latency.
 fn p99(seen: Vec<Observation>) -> Nanos {
     let mut took: Vec<Nanos> = ends(seen).into_iter().map(|(took, _)| took).collect();
     netsplit_sim::small::sort(&mut took);
@@ -139,11 +139,11 @@ fn hedged_and_tied_requests_cut_the_tail() {
         );
         (p99(seen), served as f64 / searches as f64 / 10.0)
     };
-    // Work that is slow now and then: a second copy is not.
+    // If service is occasionally slow, the hedged copy is usually fast.
     let (off, _) = tail("off", slow(100.0), 100);
     let (hedged, work) = tail("hedged", slow(100.0), 100);
     assert!(off > SECOND && hedged < 60 * MILLISECOND && work < 1.1, "{off} {hedged} {work}");
-    // Queues: whoever is free first does the work, and the other one does not.
+    // With queueing, only the leaf that is free first does the work.
     let [short, long] = [10, 200].map(|ms| Distribution::Constant(ms * MILLISECOND));
     let busy = || Value::Law(Distribution::Mixture(vec![(0.95, short.clone()), (0.05, long.clone())]));
     let (off, _) = tail("off", busy(), 1);
@@ -205,7 +205,7 @@ fn nobody_waits_for_a_leaf_on_probation_and_few_for_one_that_ranks_low() {
     assert!((0.4..0.6).contains(&turn) && adaptive < 0.15 && probation < 0.05);
 }
 
-/// What speaks against the answers of a run in which leaves crash, pause, are slow and cannot be reached.
+/// Runs with crashed, paused, slow and unreachable leaves, and reports any invariant violation.
 fn storm(seed: u64, broken: &'static str) -> (usize, Option<Violation>) {
     let word = |what: u64| draw::keyed(draw::mix(seed), what);
     let one_of = |ids: &[&'static str], what| Value::Choice(ids[(word(what) % ids.len() as u64) as usize]);

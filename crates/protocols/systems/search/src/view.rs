@@ -1,4 +1,4 @@
-//! What nodes show of themselves, and what all of them together come to.
+//! Node views and cluster-wide metrics.
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::view::{
@@ -14,28 +14,28 @@ use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
 use netsplit_parts::names;
 
-/// A row of more shards is no picture any more.
+/// The maximum number of shards that can be drawn as a row of cells.
 const CELLS: usize = 16;
-/// Which leaves have the same shard is not seen among more shards than so many.
+/// The maximum number of shards for which leaves are drawn in groups.
 const GROUPS: usize = 200;
-/// So many shards are named in a sentence.
+/// The maximum number of shards listed in a sentence.
 const NAMED: usize = 4;
 
 measures! {
-    /// What is measured of all nodes.
+    /// The cluster-wide metrics.
     pub struct Measured {
-        /// Questions to leaves.
+        /// Queries sent to leaves.
         questions: total().in_chart("leaf-questions"),
-        /// Those of them that another leaf had already.
+        /// Hedged and tied copies among those queries.
         copies: total().in_chart("leaf-questions"),
-        /// Answers without some shard.
+        /// Partial results.
         partial: total(),
-        /// After how long a second copy is sent (ms).
+        /// The hedge delay in milliseconds.
         slow_after: gauge(),
     }
 }
 
-/// Shards by their numbers, as people count: "3, 7".
+/// Formats shards as a list of one-based numbers, such as "3, 7".
 pub(super) fn names(shards: &[u32]) -> String {
     let mut names: Vec<String> = shards.iter().take(NAMED).map(|shard| (shard + 1).to_string()).collect();
     if shards.len() > NAMED {
@@ -44,7 +44,7 @@ pub(super) fn names(shards: &[u32]) -> String {
     names.join(", ")
 }
 
-/// The search that has been under way for longest, once it waits for the last shards only.
+/// The oldest active search and its missing shards, once at least half have responded.
 fn waits(root: &Root) -> Option<(&Search, Vec<u32>)> {
     let (_, search) = root.open.iter().next()?;
     let missing: Vec<u32> = search.missing().collect();
@@ -153,7 +153,7 @@ impl Overview for Member {
         }
     }
 
-    /// Where the document of this number is.
+    /// Locates the document with this id.
     fn find(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<KeyLocation> {
         let plan = &nodes.iter().find_map(|(_, node)| node.root())?.plan;
         let document =

@@ -1,4 +1,4 @@
-//! Whether clients get the best hits, judged by somebody who has the whole index.
+//! Invariants that compare each result with a search of the whole index.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
@@ -12,10 +12,10 @@ use super::{Member, view};
 use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
 
-/// What each search should find.
+/// Checks results against the expected hits.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// By query: the best hits of all shards.
+    /// The cached top hits across all shards, by query.
     best: Map<u64, Vec<Hit>>,
 }
 
@@ -42,8 +42,8 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         self.best.values().map(|hits| size_of::<(u64, Vec<Hit>)>() + hits.len() * size_of::<Hit>()).sum()
     }
 
-    /// - `best_hits`: an answer has the best hits of the shards that it says are in it.
-    /// - `all_hits`: it lacks none of the best hits of all shards.
+    /// - `best_hits`: a result has the top hits of the shards that it reports as successful.
+    /// - `all_hits`: a result has all the top hits of the whole index.
     fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let root = nodes.get(who.index())?.server()?.root()?;
         root.ended.iter().find_map(|ended| self.look(root, ended))

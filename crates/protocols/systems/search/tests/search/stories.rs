@@ -7,12 +7,12 @@ use netsplit_testkit::stories::{alternative, assert_story_mentions, run_to_end, 
 
 const SECOND: u64 = 1_000_000_000;
 
-/// The share of searches that took longer than so much (ms), in per cent.
+/// The percentage of searches that took longer than `ms` milliseconds.
 fn late(x: &Experiment, ms: u64) -> f64 {
     100.0 * (1.0 - x.share_answered_within(ms * SECOND / 1000).expect("somebody searches"))
 }
 
-/// How many of the answers lacked one of the best documents, in per cent.
+/// The percentage of results that lacked a top hit.
 fn lacking(x: &Experiment) -> f64 {
     let lacks =
         x.checks().invariant_violations().iter().filter(|breach| breach.invariant == "all_hits").count()
@@ -26,7 +26,7 @@ fn a_search_of_a_hundred_shards_is_as_slow_as_its_story_says() {
     let (all, some) = (run_to_end(&story(id)), run_to_end(&alternative(id)));
     let (slow, lacks) = (late(&all, 1000), lacking(&some));
     println!("{slow:.1} % take a second; after 60 ms {lacks:.1} % lack a hit");
-    // 600 searches are within 4 points of what is to be expected.
+    // With 600 searches, the result is within 4 percentage points of the expected value.
     assert_story_mentions(id, "63 % of the searches take a second");
     assert!((slow - 63.4).abs() < 4.0);
     assert_story_mentions(id, "only one in ten lacks a hit");
