@@ -1,19 +1,19 @@
-//! Causal broadcast, for updates that travel as operations: each reaches every replica, is applied there once, and never before one
-//! that its site had seen.
+//! Reliable causal broadcast for operation-based replication. Each update is applied exactly once at every
+//! replica, and only after all updates that it depends on.
 //!
-//! The network gives none of that. So a site sends its updates to each other one until that says that it has them, and whoever gets
-//! one too early holds it back: the vector of the update says what is missing.
+//! The network guarantees none of this. A site therefore resends its updates until each peer acknowledges
+//! them, and a receiver buffers an update until its version vector is satisfied.
 
 use std::sync::Arc;
 
 use super::clock::{SITES, Vector};
 use super::update::Update;
 
-/// Updates in a message.
+/// The maximum number of updates per message.
 const BATCH: usize = 64;
 
-/// What a site knows of another one: up to which number that has its updates, up to which they were sent, and up to which they had
-/// been sent a while ago.
+/// The progress of local updates to one peer: acknowledged (`has`), sent, and sent as of the previous tick
+/// (`before`).
 #[derive(Clone, Copy, Debug, Default)]
 struct Link {
     has: u64,
@@ -21,31 +21,31 @@ struct Link {
     before: u64,
 }
 
-/// The state of the broadcast. All of it is in memory only.
+/// The volatile state of the broadcast.
 #[derive(Clone, Debug, Default)]
 pub struct Cast {
     links: [Link; SITES],
-    /// Updates that came too early.
+    /// Received updates whose dependencies are missing.
     early: Vec<Arc<Update>>,
-    /// Own updates up to this number are on disk, and may leave.
+    /// The last local update that is durable and can be sent.
     open: u64,
-    /// All others have own updates up to this number.
+    /// The last local update that all peers have acknowledged.
     least: u64,
 }
 
 impl Cast {
-    /// After a start.
+    /// Creates the state after a restart, with `own` local updates on disk.
     #[must_use]
     pub fn since(own: u64) -> Self {
         Self { open: own, ..Self::default() }
     }
 
-    /// Own updates are on disk up to this number.
+    /// Marks the local updates up to `number` as durable.
     pub fn open(&mut self, number: u64) {
         self.open = number.max(self.open);
     }
 
-    /// What is to be sent to a site now.
+    /// Returns the next batch for a site, and marks it as sent.
     #[must_use]
     pub fn due(&mut self, site: u32, own: &[Arc<Update>]) -> Arc<[Arc<Update>]> {
         let link = &mut self.links[site as usize];
@@ -55,7 +55,7 @@ impl Cast {
         due
     }
 
-    /// What was sent a while ago and is not acknowledged is due again.
+    /// Schedules the retransmission of updates that have been unacknowledged for a full interval.
     pub fn again(&mut self) {
         for link in &mut self.links {
             if link.has < link.before {
@@ -65,7 +65,7 @@ impl Cast {
         }
     }
 
-    /// A site has own updates up to this number; `others` are all but this one.
+    /// Records that a site has acknowledged up to `number`. `others` lists all peers.
     pub fn got(&mut self, site: u32, number: u64, others: impl Iterator<Item = u32>) {
         let link = &mut self.links[site as usize];
         link.has = number.max(link.has);
@@ -73,32 +73,32 @@ impl Cast {
         self.least = others.map(|other| self.links[other as usize].has).min().unwrap_or(0);
     }
 
-    /// Up to which number a site has own updates.
+    /// The last local update that a site has acknowledged.
     #[must_use]
     pub fn has(&self, site: u32) -> u64 {
         self.links[site as usize].has
     }
 
-    /// All others have own updates up to this number.
+    /// The last local update that all peers have acknowledged.
     #[must_use]
     pub fn least(&self) -> u64 {
         self.least
     }
 
-    /// An update came that is not applied yet.
+    /// Buffers an update that has not been applied yet.
     pub fn hold(&mut self, update: &Arc<Update>) {
         if !self.early.iter().any(|known| known.dot == update.dot) {
             self.early.push(Arc::clone(update));
         }
     }
 
-    /// Takes out an update that whoever has seen these may apply.
+    /// Removes and returns a buffered update whose dependencies are all in `seen`.
     pub fn next(&mut self, seen: &Vector) -> Option<Arc<Update>> {
         let at = self.early.iter().position(|update| update.may_follow(seen))?;
         Some(self.early.remove(at))
     }
 
-    /// Updates that are held back.
+    /// The buffered updates.
     #[must_use]
     pub fn early(&self) -> &[Arc<Update>] {
         &self.early

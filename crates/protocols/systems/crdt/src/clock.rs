@@ -1,68 +1,68 @@
-//! The names of updates, and who has seen which.
+//! Update identifiers (dots), version vectors and causal contexts.
 
 use netsplit_sim::small::Set;
 
-/// Most sites.
+/// The maximum number of sites.
 pub const SITES: usize = 6;
 
-/// Of each site, how many of its updates: all from the first one on.
+/// A version vector: the number of consecutive updates seen from each site.
 pub type Vector = [u64; SITES];
 
-/// The name of an update. Names are in the order of Roh's S4Vector: whoever has seen more comes later, so an update comes after
-/// all that its site had seen; then the site decides.
+/// The unique identifier of an update. Dots are totally ordered like Roh's S4Vector, by the sum of the
+/// version vector and then by site. This order is consistent with causality.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot {
-    /// How many updates its site had seen, itself included.
+    /// The number of updates that its site had seen, including this one.
     pub sum: u64,
-    /// The site that made it.
+    /// The originating site.
     pub site: u32,
-    /// Its number among that site's updates, from 1.
+    /// The sequence number at that site, starting from 1.
     pub number: u64,
 }
 
 impl Dot {
-    /// The next update of a site that has seen these.
+    /// The dot for the next update of a site with the version vector `seen`.
     #[must_use]
     pub fn next(site: u32, seen: &Vector) -> Self {
         Self { sum: seen.iter().sum::<u64>() + 1, site, number: seen[site as usize] + 1 }
     }
 
-    /// Whether it is one of these.
+    /// Whether the version vector includes this update.
     #[must_use]
     pub fn is_in(&self, seen: &Vector) -> bool {
         self.number <= seen[self.site as usize]
     }
 
-    /// A word that is in the order of names.
+    /// An integer sort key with the same order as the dots.
     #[must_use]
     pub fn place(&self) -> u64 {
         self.sum << 3 | u64::from(self.site)
     }
 }
 
-/// The updates that a state knows of, its causal context. A replica has all of each site up to a number; what travels by itself
-/// has single ones.
+/// A causal context: the set of updates that a state has seen. A replica's context is a plain version vector,
+/// but a delta's can have gaps.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Context {
     vector: Vector,
-    /// Those beyond, as (site, number).
+    /// The updates beyond the vector, as (site, number).
     loose: Set<(u32, u64)>,
 }
 
 impl Context {
-    /// All of each site from the first one on.
+    /// The contiguous part of the context.
     #[must_use]
     pub fn vector(&self) -> &Vector {
         &self.vector
     }
 
-    /// Whether it knows of an update.
+    /// Whether the context includes an update.
     #[must_use]
     pub fn has(&self, dot: &Dot) -> bool {
         dot.is_in(&self.vector) || self.loose.contains(&(dot.site, dot.number))
     }
 
-    /// Whether it knows of all that the other one knows of.
+    /// Whether this context is a superset of `other`.
     #[must_use]
     pub fn covers(&self, other: &Self) -> bool {
         let has = |site: u32, number: u64| {
@@ -81,7 +81,7 @@ impl Context {
         }
     }
 
-    /// Adds all that the other one knows of; whether that was more.
+    /// Merges `other` into this context, and returns whether it added any updates.
     pub fn join(&mut self, other: &Self) -> bool {
         let mut news = false;
         for (site, (mine, theirs)) in (0u32..).zip(self.vector.iter_mut().zip(other.vector)) {
@@ -97,7 +97,8 @@ impl Context {
         news
     }
 
-    /// What follows the last one of its site is no longer loose. They are in the order of their numbers.
+    /// Compacts loose dots that have become contiguous into the vector. One pass is enough because they are
+    /// sorted.
     fn settle(&mut self) {
         let vector = &mut self.vector;
         self.loose.retain(|(site, number), ()| {
@@ -109,7 +110,7 @@ impl Context {
         });
     }
 
-    /// How many single ones there are.
+    /// The number of dots beyond the vector.
     #[must_use]
     pub fn loose(&self) -> usize {
         self.loose.len()

@@ -1,9 +1,9 @@
-//! Counters: a G-counter for what was added and one for what was taken away, together a PN-counter.
+//! A PN-counter: one G-counter for increments and one for decrements.
 
 use super::clock::SITES;
 use super::settings::Mistake;
 
-/// What each site has added and taken away.
+/// The total increments and decrements of each site.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Counter([(u64, u64); SITES]);
 
@@ -12,27 +12,27 @@ fn whole(sum: u64) -> i64 {
 }
 
 impl Counter {
-    /// What one site has added and taken away.
+    /// One site's net contribution.
     #[must_use]
     pub fn of(&self, site: u32) -> i64 {
         let (up, down) = self.0[site as usize];
         whole(up).saturating_sub(whole(down))
     }
 
-    /// The sum.
+    /// The value of the counter.
     #[must_use]
     pub fn value(&self) -> i64 {
         (0..SITES as u32).fold(0, |sum, site| sum.saturating_add(self.of(site)))
     }
 
-    /// A site adds so much, or takes it away.
+    /// Adds a positive or negative amount at a site.
     pub fn add(&mut self, site: u32, amount: i64) {
         let (up, down) = &mut self.0[site as usize];
         let side = if amount < 0 { down } else { up };
         *side = side.saturating_add(amount.unsigned_abs());
     }
 
-    /// What a site sends of itself after it has added so much: its own sums.
+    /// The delta for adding `amount`: only this site's new totals.
     #[must_use]
     pub fn delta(&self, site: u32, amount: i64) -> Self {
         let mut delta = Self::default();
@@ -41,7 +41,7 @@ impl Counter {
         delta
     }
 
-    /// Takes the greater one of each two sums: whoever has counted more of a site's updates has the others as well.
+    /// Merges by taking the maximum of each total. Totals only grow, so the larger one includes the smaller.
     pub fn join(&mut self, other: &Self, broken: Mistake) {
         let joined = |mine: u64, theirs: u64| match broken {
             Mistake::Adds => mine.saturating_add(theirs),

@@ -1,7 +1,7 @@
-//! What a replica remembers of its neighbours by deltas: the volatile part of algorithm 2 of "Delta state replicated data types".
+//! The delta buffer: the volatile state of algorithm 2 in "Delta state replicated data types".
 //!
-//! It keeps the latest deltas by consecutive numbers, and of each neighbour up to which it has them. A neighbour gets all from
-//! there on, joined into one; or the whole state, where some of them are gone, as after a crash.
+//! A replica keeps its recent deltas, numbered consecutively, and each peer's acknowledged position. It sends
+//! a peer the join of all later deltas, or the full state if some are gone, as after a crash.
 
 use std::sync::Arc;
 
@@ -10,47 +10,47 @@ use super::kept::Kept;
 use super::settings::Rules;
 use super::state::State;
 
-/// Deltas, and who has them.
+/// The buffered deltas and each peer's acknowledgment.
 #[derive(Clone, Debug, Default)]
 pub struct Deltas {
-    /// The number of the first one.
+    /// The sequence number of the first buffered delta.
     first: u64,
     all: Vec<Arc<State>>,
-    /// Of each site: it has all before this number.
+    /// For each site, the first delta that it has not acknowledged.
     acks: [u64; SITES],
 }
 
 impl Deltas {
-    /// After a start: none is left, and nobody is known to have any.
+    /// Creates an empty buffer after a restart. The next delta has the number `count`.
     #[must_use]
     pub fn since(count: u64) -> Self {
         Self { first: count, ..Self::default() }
     }
 
-    /// One more.
+    /// Appends a delta.
     pub fn push(&mut self, delta: Arc<State>) {
         self.all.push(delta);
     }
 
-    /// How many are kept.
+    /// The number of buffered deltas.
     #[must_use]
     pub fn len(&self) -> usize {
         self.all.len()
     }
 
-    /// Up to which number a site has them.
+    /// The first delta that a site has not acknowledged.
     #[must_use]
     pub fn has(&self, site: u32) -> u64 {
         self.acks[site as usize]
     }
 
-    /// A site has all before this number.
+    /// Records that a site has all deltas before `number`.
     pub fn ack(&mut self, site: u32, number: u64) {
         let known = &mut self.acks[site as usize];
         *known = number.max(*known);
     }
 
-    /// What a site lacks; nothing where it has everything.
+    /// The joined deltas or full state that a site needs, or `None` if it is up to date.
     #[must_use]
     pub fn lacks(&self, site: u32, kept: &Kept, rules: Rules) -> Option<Arc<State>> {
         let from = self.acks[site as usize];
@@ -68,7 +68,7 @@ impl Deltas {
         Some(joined)
     }
 
-    /// Forgets those that all of these sites have.
+    /// Discards the deltas that all these sites have acknowledged.
     pub fn trim(&mut self, neighbours: impl Iterator<Item = u32>) {
         let least = neighbours.map(|site| self.acks[site as usize]).min().unwrap_or(0);
         let gone = least.saturating_sub(self.first).min(self.all.len() as u64);

@@ -1,4 +1,4 @@
-//! What a replica has on its disk, and in memory as well.
+//! A replica's durable state, which is mirrored in memory.
 
 use std::sync::Arc;
 
@@ -8,30 +8,30 @@ use super::settings::Rules;
 use super::state::State;
 use super::update::Update;
 
-/// What outlives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Debug, Default)]
 pub struct Kept {
-    /// What it replicates.
+    /// The replicated data.
     pub state: Arc<State>,
-    /// How many updates and deltas went into that: the number of the next delta.
+    /// The number of updates and deltas applied, which is also the number of the next delta.
     pub count: u64,
-    /// Own updates that not all others are known to have, by operations.
+    /// Local updates that some peer may lack, in operation-based mode.
     pub own: Vec<Arc<Update>>,
 }
 
-/// One write.
+/// A change to the durable state.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// An update was applied; an own one waits for the others to have it.
+    /// Applies an update. If the flag is set, the update is also kept until all peers acknowledge it.
     Apply(Rules, Arc<Update>, bool),
-    /// A state, or a part of one, was joined.
+    /// Merges a state or a delta.
     Join(Rules, Arc<State>),
-    /// All others have own updates up to this number.
+    /// Discards the local updates up to this number, which all peers have.
     Forget(u64),
 }
 
 impl Kept {
-    /// Does what a write says; `changed` gets the keys of what is different then. Whether it brought updates that were not known.
+    /// Applies a write and appends the affected keys to `changed`. Returns whether it contained new updates.
     pub fn take(&mut self, write: &Write, changed: &mut Vec<u64>) -> bool {
         match write {
             Write::Apply(rules, update, own) => {

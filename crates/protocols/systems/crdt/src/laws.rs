@@ -40,7 +40,7 @@ impl Draws {
     }
 }
 
-/// Three sites, each with what it has by the three ways.
+/// Three sites, each with one state per replication mode.
 struct World {
     rules: Rules,
     by_state: [State; SITES],
@@ -81,7 +81,7 @@ impl World {
         self.updates.push(update);
     }
 
-    /// One site tells another one all that it has.
+    /// Syncs one site to another in all three modes.
     fn tell(&mut self, from: usize, to: usize, draws: &mut Draws) {
         let rules = self.rules;
         self.by_state[to] = joined(self.by_state[to].clone(), &self.by_state[from], rules);
@@ -91,7 +91,7 @@ impl World {
             Some(joined(all.expect("there is a first"), delta, rules))
         });
         if let Some(group) = group {
-            // It may come twice.
+            // The delta may be delivered twice.
             for _ in 0..=draws.below(2) {
                 if self.by_delta[to].join(&group, rules, &mut Vec::new()) {
                     self.deltas[to].push(group.clone());
@@ -114,7 +114,7 @@ impl World {
         }
     }
 
-    /// What speaks against the laws.
+    /// Describes the first violated law, if any.
     fn wrong(&self, site: usize) -> Option<String> {
         let (rules, kind) = (self.rules, self.rules.kind);
         let own = &self.by_state[site];
@@ -145,7 +145,7 @@ impl World {
     }
 }
 
-/// A random course; what speaks against the laws, and how many updates there were.
+/// Runs a random sequence of steps. Returns any violated law, and the number of updates.
 fn course(kind: Kind, broken: Mistake, seed: u64) -> (Option<String>, usize) {
     let (mut world, mut draws) = (World::new(kind, broken), Draws(draw::mix(seed)));
     for _ in 0..STEPS {

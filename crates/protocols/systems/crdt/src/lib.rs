@@ -1,15 +1,18 @@
-//! Conflict-free replicated data types (CRDTs): data that every site changes at once, without coordination.
+//! Conflict-free replicated data types (CRDTs): data that every site can update without coordination.
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 //!
-//! An update happens at the site that a client asks, and is acknowledged once it is on that site's disk. It spreads in one of three ways:
+//! A site applies a client's update locally and acknowledges it once it is on disk. There are three
+//! replication modes:
 //!
-//! - **By state**: each replica periodically sends its whole state to a random other one, which joins it with its own. There is no
-//!   reply. Lost, duplicated and reordered messages do no harm, and a site that returns gets everything at once.
-//! - **By delta** (algorithm 2 of "Delta state replicated data types"): a replica sends the join of the deltas that the other one has
-//!   not acknowledged. A crash loses deltas and acknowledgments, so the next message to each peer is the whole state.
-//! - **By operations**: each update goes to all other replicas, which apply it once and in causal order. `cast` builds that delivery
-//!   on an unreliable network.
+//! - **State-based**: each replica periodically sends its full state to a random peer, which merges (joins)
+//!   it without replying. Lost, duplicated and reordered messages are harmless, and one message catches up a
+//!   site that was offline.
+//! - **Delta-based** (algorithm 2 of "Delta state replicated data types"): a replica sends the join of the
+//!   deltas that the peer has not acknowledged. A crash loses deltas and acknowledgments, so the next message
+//!   to each peer is the full state.
+//! - **Operation-based**: each update goes to all other replicas, which apply it once and in causal order.
+//!   `cast` implements this delivery on an unreliable network.
 
 mod cast;
 mod clock;
@@ -53,7 +56,7 @@ use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, Setup, Start, Uses,
 };
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&TEXT, &COUNTER, &SET, &REGISTER];
 
 const fn asks(data: ReplicatedType, functions: &'static [(Function, u32)]) -> Object {
@@ -62,14 +65,14 @@ const fn asks(data: ReplicatedType, functions: &'static [(Function, u32)]) -> Ob
 
 static COUNTS: &[Object] =
     &[asks(ReplicatedType::Counter, &[(Function::Add, 2), (Function::Remove, 1), (Function::Read, 1)])];
-/// What can be asked of a counter that only grows.
+/// The operations of a grow-only counter.
 static GROWS: &[Object] = &[asks(ReplicatedType::Counter, &[(Function::Add, 1), (Function::Read, 1)])];
 
 const SAME: Invariant = Invariant::equivalent_to("strong_convergence", "same_updates_same_value");
 const SPECIFIED: Invariant = Invariant::equivalent_to("as_specified", "as_updates_say");
 const LATEST: Invariant = Invariant::equivalent_to("linearizable", "latest_seen");
 
-/// What all of them have alike.
+/// The declarations that all four data types share.
 const REPLICAS: Algorithm = Algorithm {
     pattern: EVENTUAL_CONSISTENCY,
     also: &[REPLICATION],
@@ -87,7 +90,7 @@ const REPLICAS: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
-/// Texts.
+/// A replicated text.
 pub static TEXT: Algorithm = Algorithm {
     id: "crdt_text",
     params: settings::TEXT,
@@ -99,7 +102,7 @@ pub static TEXT: Algorithm = Algorithm {
     ..REPLICAS
 };
 
-/// Counters.
+/// A replicated counter.
 pub static COUNTER: Algorithm = Algorithm {
     id: "crdt_counter",
     params: settings::COUNTER,
@@ -109,7 +112,7 @@ pub static COUNTER: Algorithm = Algorithm {
     ..REPLICAS
 };
 
-/// Sets.
+/// A replicated set.
 pub static SET: Algorithm = Algorithm {
     id: "crdt_set",
     params: settings::SET,
@@ -121,7 +124,7 @@ pub static SET: Algorithm = Algorithm {
     ..REPLICAS
 };
 
-/// Registers.
+/// A replicated register.
 pub static REGISTER: Algorithm = Algorithm {
     id: "crdt_register",
     params: settings::REGISTER,
@@ -130,14 +133,14 @@ pub static REGISTER: Algorithm = Algorithm {
     ..REPLICAS
 };
 
-/// Whether all replicas agree in the end, whether those do that have seen the same, and whether each update counts as it should.
+/// Whether a type guarantees eventual convergence, strong convergence and its specification in this mode.
 const fn keeps(kind: Kind, by: By) -> (bool, bool, bool) {
     match (kind, by) {
         _ if !kind.is_plain() => (true, true, true),
-        // Applied once and everywhere, sums need no merge.
+        // Additions commute, so exactly-once delivery is enough.
         (Kind::Largest | Kind::Added, By::Operations) => (true, true, true),
         (Kind::Added, _) => (false, false, false),
-        // What is copied back and forth is the same everywhere in the end, with what was taken away, or without what was new.
+        // Exchanging full states converges, but it can undo removals or lose new updates.
         (_, By::State) => (true, false, false),
         _ => (false, false, false),
     }
@@ -168,7 +171,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     all
 }
 
-/// A run with its own type, for those who want to look inside.
+/// Builds the cluster with its concrete type, so that tests can inspect replicas.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Replica>> {
     let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();

@@ -1,4 +1,4 @@
-//! What replicas say to each other.
+//! The messages between replicas.
 
 use std::sync::Arc;
 
@@ -10,18 +10,18 @@ use super::update::Update;
 use netsplit_parts::messages;
 
 messages! {
-    /// What replicas say to each other.
+    /// A replication message.
     #[derive(PartialEq, Eq, Hash)]
     pub enum Gossip {
-        /// All that the sender has.
+        /// The sender's full state.
         State(Arc<State>): Gossip Hexagon,
-        /// What the receiver lacks of that, and up to which number it has everything then.
+        /// The joined deltas that the receiver lacks, and the number to acknowledge.
         Delta(Arc<State>, u64): Data Pill,
-        /// The sender has the receiver's deltas before this number.
+        /// Acknowledges all deltas before this number.
         Ack(u64): Data TickSquare "Delta ack",
-        /// Updates of the sender.
+        /// A batch of the sender's own updates.
         Operations(Arc<[Arc<Update>]>): Append Square "Operation",
-        /// The sender has applied the receiver's updates up to this number.
+        /// Acknowledges the receiver's updates up to this number.
         Got(u64): Append TickSquare "Operation ack",
     } by hand
 }

@@ -1,25 +1,25 @@
-//! What one writes without a thought of merges: a number, a value, a set, letters with numbers.
+//! Naive data types that are not CRDTs, for comparison: an integer, a register, a set and an indexed text.
 
 use netsplit_sim::small::Set;
 
 use super::settings::Kind;
 use super::update::{Effect, Update};
 
-/// Data without names for what is in it.
+/// Data without any metadata for merging.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Plain {
-    /// A sum.
+    /// An integer counter.
     Number(i64),
-    /// A value.
+    /// A register.
     One(Option<u64>),
-    /// Things.
+    /// A set.
     Things(Set<u64>),
-    /// Letters, each with the site that typed it.
+    /// A text, with the site that inserted each character.
     Letters(Vec<(char, u32)>),
 }
 
 impl Plain {
-    /// What is there at first.
+    /// Creates the initial value of a type.
     #[must_use]
     pub fn new(kind: Kind) -> Self {
         match kind {
@@ -30,7 +30,7 @@ impl Plain {
         }
     }
 
-    /// Does what an update says, as it says it.
+    /// Applies an update as is, without accounting for concurrent updates.
     pub fn apply(&mut self, update: &Update) {
         match (self, &update.effect) {
             (Self::Number(sum), Effect::Add(amount)) => *sum = sum.saturating_add(*amount),
@@ -47,20 +47,20 @@ impl Plain {
         }
     }
 
-    /// Makes one of two: what one thinks of first.
+    /// Merges two values naively.
     pub fn join(&mut self, other: &Self, kind: Kind) {
         match (self, other) {
             (Self::Number(mine), Self::Number(theirs)) if kind == Kind::Added => {
-                // It soon has more digits than fit.
+                // Repeated merges grow exponentially and soon overflow.
                 *mine = mine.wrapping_add(*theirs);
             }
             (Self::Number(mine), Self::Number(theirs)) => *mine = (*mine).max(*theirs),
-            // What came last.
+            // The last value to arrive wins.
             (Self::One(mine), Self::One(theirs)) => *mine = theirs.or(*mine),
             (Self::Things(mine), Self::Things(theirs)) => {
                 mine.extend(theirs.keys().map(|thing| (*thing, ())))
             }
-            // The longer text.
+            // The longer text wins.
             (Self::Letters(mine), Self::Letters(theirs)) if (theirs.len(), theirs) > (mine.len(), &*mine) => {
                 mine.clone_from(theirs);
             }

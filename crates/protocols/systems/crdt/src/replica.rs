@@ -1,4 +1,5 @@
-//! A replica: it answers its clients at once, and tells the others afterwards, in one of three ways.
+//! A replica answers its clients from local state, and replicates asynchronously by state, delta or
+//! operation.
 
 use std::sync::Arc;
 
@@ -26,54 +27,54 @@ use netsplit_parts::names;
 const PHASE: Purpose = Purpose::named("crdt.phase");
 const PARTNER: Purpose = Purpose::named("crdt.partner");
 
-/// Time to gossip, or to send again what was not acknowledged.
+/// The timer for gossip and retransmission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tick;
 
-/// What waits until the writes before it are on disk.
+/// An action that waits until all earlier writes are durable.
 #[derive(Clone, Debug)]
 enum Then {
-    /// An answer, and the last own update before it.
+    /// Responds to a client. The number is the last local update before the response.
     Answer(Request, Answer, u64),
     Send(NodeId, Gossip),
-    /// Own updates up to this number may leave.
+    /// Broadcasts the local updates up to this number.
     Cast(u64),
 }
 
-/// What the latest event did, for whoever watches.
+/// The effects of the latest event, for the invariant checks.
 #[derive(Clone, Debug, Default)]
 pub struct Happened {
-    /// Updates that clients asked for.
+    /// The updates created for clients.
     pub made: Vec<Arc<Update>>,
-    /// What is different now, by its keys.
+    /// The keys that changed.
     pub changed: Vec<u64>,
-    /// More updates are known.
+    /// Whether the replica saw new updates.
     pub news: bool,
-    /// What a client read.
+    /// The key that a client read, if any.
     pub read: Option<u64>,
 }
 
-/// A replica.
+/// A CRDT replica.
 #[derive(Clone, Debug)]
 pub struct Replica {
     pub(super) config: Arc<Config>,
-    /// By which rules it joins and applies.
+    /// The data type and planted bug.
     pub rules: Rules,
-    /// It takes away no more than it sees.
+    /// Whether the replica rejects decrements that exceed its local value.
     pub(super) checks: bool,
     pub(super) me: u32,
     pub(super) sites: u32,
-    /// What it holds.
+    /// The in-memory copy of the durable state.
     pub kept: Kept,
     disk: Durable<Then, Write>,
     rounds: u64,
     pub(super) deltas: Deltas,
     pub(super) cast: Cast,
-    /// Bytes sent to other replicas in this life.
+    /// The bytes sent to peers since the last restart.
     pub(super) sent: u64,
-    /// Own updates up to this number were acknowledged to clients.
+    /// The last local update acknowledged to a client.
     pub acknowledged: u64,
-    /// What the latest event did.
+    /// The effects of the latest event.
     pub happened: Happened,
 }
 
@@ -96,7 +97,7 @@ impl Replica {
         }
     }
 
-    /// What one sees of an object.
+    /// The value that clients see for a key.
     #[must_use]
     pub fn value(&self, key: u64) -> Value {
         self.kept.state.value(key, self.rules.kind)
@@ -108,7 +109,7 @@ impl Replica {
         (0..self.sites).filter(move |site| *site != me)
     }
 
-    /// Own updates so far.
+    /// The number of local updates so far.
     fn own(&self) -> u64 {
         self.kept.state.seen.vector()[self.me as usize]
     }
@@ -120,7 +121,7 @@ impl Replica {
         news
     }
 
-    /// What a client wants, step by step; nothing where that makes no sense here.
+    /// Translates a client operation into single edits, or returns `None` if the type does not support it.
     fn wishes(&self, op: &Operation) -> Option<Vec<Wish>> {
         let amount = op.value as i64;
         Some(match (self.rules.kind.data(), op.function) {
@@ -139,16 +140,16 @@ impl Replica {
         })
     }
 
-    /// Whether it has what a client wants to take away, as far as it sees.
+    /// Whether the operation passes the check that a decrement does not exceed the local value.
     fn has_left(&self, op: &Operation) -> bool {
         let takes = self.checks && op.function == Function::Remove;
         !matches!(self.value(op.key), Value::Number(left) if takes && left < op.value as i64)
     }
 
-    /// Does what a client wants; whether there was something to do.
+    /// Applies a client's edits, and returns whether any had an effect.
     fn update(&mut self, op: &Operation, wishes: Vec<Wish>, ctx: &mut Ctx<'_, Self>) -> bool {
         let operations = self.config.by == By::Operations;
-        // What all others have is forgotten when something is written anyway.
+        // Discard fully acknowledged updates now, because a disk write is needed anyway.
         if self.kept.own.first().is_some_and(|first| first.dot.number <= self.cast.least()) {
             self.write(Write::Forget(self.cast.least()), ctx);
         }
@@ -207,13 +208,13 @@ impl Replica {
         }
     }
 
-    /// Whether it makes a difference to join a state.
+    /// Whether merging this state would change anything.
     fn moves(&self, state: &State) -> bool {
         let mut changed = Vec::new();
         State::clone(&self.kept.state).join(state, self.rules, &mut changed) || !changed.is_empty()
     }
 
-    /// Joins a state, or a part of one, that came from another replica; whether that brought updates.
+    /// Merges a peer's state or delta, and returns whether it contained new updates.
     fn join(&mut self, from: NodeId, state: &Arc<State>, ctx: &mut Ctx<'_, Self>) -> bool {
         let before = *self.kept.state.seen.vector();
         let known = self.kept.state.seen.covers(&state.seen);
@@ -244,7 +245,7 @@ impl Replica {
             let number = early.dot.number;
             ctx.note(|| Text::new("crdt-holds-back").with("peer", from).with("number", number));
         }
-        // What was held back may have been another site's.
+        // Buffered updates from other sites may have been applied too, so acknowledge those as well.
         let seen = *self.kept.state.seen.vector();
         for site in
             self.others().filter(|site| *site == from.0 || seen[*site as usize] > before[*site as usize])
@@ -306,7 +307,7 @@ impl Replica {
         ctx.send(to, Envelope::Server(message));
     }
 
-    /// Sends own updates to all that were not sent them.
+    /// Sends each peer the local updates that are due.
     fn spread(&mut self, ctx: &mut Ctx<'_, Self>) {
         for site in self.others() {
             let due = self.cast.due(site, &self.kept.own);
@@ -328,7 +329,7 @@ impl Node for Replica {
         self.deltas = Deltas::since(self.kept.count);
         self.cast = Cast::since(self.own());
         self.spread(ctx);
-        // Rounds start apart, as machines do.
+        // Start at a random phase, so that replicas do not gossip in lockstep.
         ctx.set_timer(ctx.draw(PHASE, 0) % self.config.interval.max(1), Tick);
     }
 
@@ -382,7 +383,7 @@ impl Node for Replica {
     }
 
     fn heap(&self) -> usize {
-        // Memory, disk and the copies of a run share the state until one of them changes it.
+        // Memory, disk and snapshots share the state by copy-on-write.
         let updates = self.kept.own.len() + self.cast.early().len();
         self.kept.state.bytes() + 200 * updates + 1_024
     }

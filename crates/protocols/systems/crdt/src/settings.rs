@@ -1,4 +1,4 @@
-//! What is replicated, how updates travel, and which mistakes there are to find.
+//! The data types, replication modes and planted bugs.
 
 use netsplit_sim::declare::{Param, Settings};
 use netsplit_sim::distribution::Distribution;
@@ -9,7 +9,7 @@ use netsplit_parts::declare::{Parameter, Setting, choice, concat, duration, swit
 use netsplit_parts::{choices, parameters};
 
 parameters! {
-    /// Settings of a replica, whatever it replicates.
+    /// The replica settings that all data types share.
     pub struct Config {
         by: By = By::OPTION,
         interval: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
@@ -21,76 +21,76 @@ parameters! {
 choices! {
     /// How updates reach the other replicas.
     pub enum By {
-        /// Each replica sends all that it has to a random other one, again and again.
+        /// Each replica periodically sends its full state to a random peer.
         State = "state",
-        /// It sends what the other one lacks, until that says that it has it.
+        /// Each replica sends the deltas that a peer has not acknowledged.
         Delta = "delta",
-        /// It sends each update to all, and all apply it once, in causal order.
+        /// Each update is broadcast, and applied once in causal order.
         Operations = "operations",
     }
 }
 
 choices! {
-    /// The type of what is replicated: a CRDT, or what one writes in its place without a thought of merges.
+    /// The replicated data type: a CRDT or a naive alternative.
     pub enum Kind {
-        /// A counter that goes up and down: what each site added, and what it took away.
+        /// A PN-counter, with increments and decrements per site.
         UpDown = "pn",
-        /// A counter that only grows: what each site added.
+        /// A grow-only G-counter, with increments per site.
         Grows = "g",
-        /// One number; of two the larger one stays.
+        /// A single integer, merged by taking the maximum.
         Largest = "largest",
-        /// One number; two are added up.
+        /// A single integer, merged by adding.
         Added = "added",
-        /// A register with the latest value.
+        /// A last-writer-wins register.
         LastWriter = "last_writer",
-        /// A register with all values that have not seen each other.
+        /// A multi-value register, which keeps all concurrent values.
         MultiValue = "multi_value",
-        /// A register with the value that came last.
+        /// A register in which the last value to arrive wins.
         Arrival = "arrival",
-        /// A set: of an addition and a removal that have not seen each other, the addition wins.
+        /// An add-wins set (OR-set), in which an add beats a concurrent remove.
         AddWins = "add_wins",
-        /// A set without names for what is in it.
+        /// A set without tags.
         PlainSet = "plain",
-        /// A text of letters that know behind which other one they belong.
+        /// A replicated growable array (RGA), in which each character refers to its predecessor.
         Rga = "rga",
-        /// A text whose letters have numbers.
+        /// A text that is edited by position.
         Index = "index",
     }
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// A merge adds what each site has counted.
+        /// A merge adds the per-site counts instead of taking the maximum.
         Adds = "adds",
-        /// An operation that comes again is applied again.
+        /// A duplicated operation is applied again.
         Twice = "twice",
-        /// Of values that have not seen each other a merge keeps one.
+        /// A merge keeps only one of several concurrent values.
         OneValue = "one_value",
-        /// A merge does not look at what the other one has seen.
+        /// A merge ignores the causal contexts, so removed elements return.
         NoContext = "no_context",
-        /// A new letter is put right behind the one before it, whoever else wrote there.
+        /// A character is inserted directly after its predecessor, ignoring concurrent inserts.
         NoOrder = "no_order",
     }
 }
 
-/// What users see of it.
+/// The abstract data type that clients see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Data {
-    /// A number.
+    /// A counter.
     Counter,
-    /// A value.
+    /// A register.
     Register,
-    /// Things.
+    /// A set.
     Set,
-    /// Letters.
+    /// A text.
     Text,
 }
 
 impl Kind {
-    /// What users see of it.
+    /// The abstract data type that this type implements.
     #[must_use]
     pub const fn data(self) -> Data {
         match self {
@@ -101,24 +101,24 @@ impl Kind {
         }
     }
 
-    /// Whether it is none of the CRDTs.
+    /// Whether this is a naive type instead of a CRDT.
     #[must_use]
     pub const fn is_plain(self) -> bool {
         matches!(self, Self::Largest | Self::Added | Self::Arrival | Self::PlainSet | Self::Index)
     }
 }
 
-/// By which rules states are joined and updates applied.
+/// The settings that determine how states are merged and updates applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rules {
-    /// The type.
+    /// The data type.
     pub kind: Kind,
-    /// The mistake, if one is made.
+    /// The planted bug, if any.
     pub broken: Mistake,
 }
 
 impl Rules {
-    /// The rules that were chosen.
+    /// Reads the rules from the settings.
     #[must_use]
     pub fn of(settings: &Settings) -> Self {
         let kind = settings.get("type").and_then(Kind::read).unwrap_or(Kind::UpDown);
@@ -126,7 +126,7 @@ impl Rules {
         Self { kind, broken }
     }
 
-    /// Whether it makes no difference to join a state whose updates are all known.
+    /// Whether merging a state with no new updates is guaranteed to be a no-op.
     #[must_use]
     pub fn is_sound(self) -> bool {
         !self.kind.is_plain() && self.broken == Mistake::Nothing
@@ -138,14 +138,14 @@ const REGISTERS: Parameter<Kind> = choice(&[("last_writer", ""), ("multi_value",
 const SETS: Parameter<Kind> = choice(&[("add_wins", ""), ("plain", "")]);
 const TEXTS: Parameter<Kind> = choice(&[("rga", ""), ("index", "")]);
 
-/// How many parameters all of them have: those of every replica, the type and the mistake.
+/// The number of shared parameters: the replica settings, the type and the planted bug.
 const ROWS: usize = Config::TABLE.len() + 2;
 
 const fn table(kind: Parameter<Kind>, broken: Parameter<Mistake>) -> [Param; ROWS] {
     concat(&[&[kind.param("type")], Config::TABLE, &[broken.in_group("broken").param("broken")]])
 }
 
-/// Parameters of counters. A site that checks takes away no more than it sees.
+/// Parameters of counters. With `check`, a site rejects decrements that exceed its local value.
 pub const COUNTER: &[Param] = &concat::<Param, { ROWS + 1 }>(&[
     &table(COUNTERS, choice(&[("none", ""), ("adds", ""), ("twice", "")])),
     &[switch(false).param("check")],

@@ -1,12 +1,12 @@
-//! What a replica has to show, from the updates that it has seen and nothing else: neither states nor merges. Which update its site
-//! made after which other one is all that counts.
+//! The specification of each data type: the expected value as a function of the updates seen and their causal
+//! order. It does not use the state or merge code.
 
 use super::clock::Dot;
 use super::settings::{Data, Kind};
 use super::update::{Effect, Update};
 use super::value::Value;
 
-/// What all these updates of one object come to; nothing where their type has no such meaning.
+/// The expected value after these updates to one object, or `None` if the type has no specification.
 #[must_use]
 pub fn value(kind: Kind, updates: &[&Update]) -> Option<Value> {
     Some(match kind.data() {
@@ -27,7 +27,7 @@ fn sorted(mut values: Vec<u64>) -> Vec<u64> {
     values
 }
 
-/// The value with the latest name, or all that no other update had seen.
+/// The value with the highest dot or, for a multi-value register, all values that were not overwritten.
 fn register(kind: Kind, updates: &[&Update]) -> Vec<u64> {
     let set = |update: &Update| if let Effect::Put(value, _) = update.effect { Some(value) } else { None };
     if kind != Kind::MultiValue {
@@ -38,7 +38,7 @@ fn register(kind: Kind, updates: &[&Update]) -> Vec<u64> {
     sorted(updates.iter().filter(stays).filter_map(|update| set(update)).collect())
 }
 
-/// Whatever was put in by an update that no removal of the same thing had seen.
+/// The elements with an add that no remove of the same element had seen.
 fn set(updates: &[&Update]) -> Vec<u64> {
     let stays = |update: &&Update| {
         let Effect::Put(thing, _) = update.effect else { return None };
@@ -49,7 +49,7 @@ fn set(updates: &[&Update]) -> Vec<u64> {
     sorted(updates.iter().filter_map(stays).collect())
 }
 
-/// Each letter with all that was typed right behind it, the latest first, and so on.
+/// A depth-first traversal of the insertion tree, with the newest sibling first.
 fn text(updates: &[&Update]) -> String {
     let mut letters: Vec<(Option<Dot>, Dot, char)> = Vec::new();
     for update in updates {
@@ -63,7 +63,7 @@ fn text(updates: &[&Update]) -> String {
         .filter_map(|update| if let Effect::Erase(dot) = update.effect { Some(dot) } else { None })
         .collect();
     let mut text = String::new();
-    // What is still to be told, the next one last.
+    // `open` is the stack of characters still to visit.
     let behind = |dot: Option<Dot>| letters.iter().rev().filter(move |letter| letter.0 == dot);
     let mut open: Vec<&(Option<Dot>, Dot, char)> = behind(None).collect();
     while let Some((_, dot, letter)) = open.pop() {

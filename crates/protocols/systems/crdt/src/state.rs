@@ -1,4 +1,4 @@
-//! The state of a replica: objects by their keys, and the updates that it has seen, which all objects share.
+//! A replica's state: its objects by key, and one causal context that they share.
 
 use netsplit_sim::small::Map;
 
@@ -11,7 +11,7 @@ use super::text::{Letter, Text};
 use super::update::{Effect, Update, Wish};
 use super::value::Value;
 
-/// An object, as a replica holds it.
+/// The internal representation of one object.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Object {
     /// A counter.
@@ -20,12 +20,12 @@ pub enum Object {
     Tagged(Tagged),
     /// A text.
     Text(Text),
-    /// None of the CRDTs.
+    /// A naive type that is not a CRDT.
     Plain(Plain),
 }
 
 impl Object {
-    /// One of which nobody has heard yet.
+    /// Creates an empty object.
     #[must_use]
     pub fn new(kind: Kind) -> Self {
         match kind.data() {
@@ -36,7 +36,7 @@ impl Object {
         }
     }
 
-    /// What one sees of it.
+    /// The value that clients see.
     #[must_use]
     pub fn value(&self, kind: Kind) -> Value {
         match self {
@@ -51,12 +51,13 @@ impl Object {
         }
     }
 
-    /// What a site makes of a client's wish; nothing where there is nothing to take away.
+    /// Turns a client's edit into an effect (the prepare phase). Returns `None` if there is nothing to
+    /// remove.
     #[must_use]
     pub fn prepare(&self, wish: Wish, kind: Kind) -> Option<Effect> {
         Some(match (self, wish) {
             (_, Wish::Add(amount)) => Effect::Add(amount),
-            // A register has one value after it, and a set the thing once.
+            // A write replaces all values of a register, but only the same element of a set.
             (Self::Tagged(all), Wish::Put(value)) => {
                 Effect::Put(value, all.names((kind.data() == Data::Set).then_some(value)))
             }
@@ -99,7 +100,7 @@ impl Object {
         }
     }
 
-    /// The part that an update changes, as it is afterwards.
+    /// The delta for an update: the part that it changes, in its new state.
     fn delta(&self, update: &Update) -> Self {
         match (self, &update.effect) {
             (Self::Counter(counter), Effect::Add(amount)) => {
@@ -117,7 +118,7 @@ impl Object {
                     erased.map_or_else(Text::default, |letter| Text::part(Letter { gone: true, ..*letter })),
                 )
             }
-            // There is no smaller part of it.
+            // A naive type has no deltas, so send the whole object.
             (whole, _) => {
                 let mut whole = whole.clone();
                 if let Self::Plain(plain) = &mut whole {
@@ -138,7 +139,7 @@ impl Object {
         }
     }
 
-    /// Its size (bytes).
+    /// The size in bytes.
     #[must_use]
     pub fn bytes(&self) -> usize {
         match self {
@@ -152,23 +153,23 @@ impl Object {
     }
 }
 
-/// The state of a replica, or a part of it that travels by itself (a delta).
+/// A replica's full state, or a delta.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
-    /// The updates that it knows of.
+    /// The causal context.
     pub seen: Context,
-    /// What there is.
+    /// The objects, by key.
     pub objects: Map<u64, Object>,
 }
 
 impl State {
-    /// What one sees of an object.
+    /// The value that clients see for a key.
     #[must_use]
     pub fn value(&self, key: u64, kind: Kind) -> Value {
         self.objects.get(&key).map_or_else(|| Object::new(kind).value(kind), |object| object.value(kind))
     }
 
-    /// What a site makes of a client's wish; nothing where there is nothing to take away.
+    /// Turns a client's edit into an update. Returns `None` if there is nothing to remove.
     #[must_use]
     pub fn prepare(&self, site: u32, key: u64, wish: Wish, kind: Kind) -> Option<Update> {
         let none = Object::new(kind);
@@ -177,13 +178,13 @@ impl State {
         Some(Update { dot: Dot::next(site, &after), after, key, effect })
     }
 
-    /// Applies an update to what is there: the way of operations.
+    /// Applies an update as an operation.
     pub fn apply(&mut self, update: &Update, rules: Rules) {
         self.objects.get_or_insert_with(update.key, || Object::new(rules.kind)).apply(update, rules);
         self.seen.add(&update.dot);
     }
 
-    /// What an update changes, as a state of its own: joined to this one it does what [`State::apply`] does.
+    /// The delta for an update. Joining it into this state is equivalent to [`State::apply`].
     #[must_use]
     pub fn delta(&self, update: &Update, kind: Kind) -> Self {
         let mut seen = Context::default();
@@ -196,7 +197,7 @@ impl State {
         Self { seen, objects: std::iter::once((update.key, delta)).collect() }
     }
 
-    /// Joins another state to it; `changed` gets the keys of what is different then. Whether it knows of more updates.
+    /// Merges `other` and appends the changed keys to `changed`. Returns whether it contained new updates.
     pub fn join(&mut self, other: &Self, rules: Rules, changed: &mut Vec<u64>) -> bool {
         for (key, theirs) in other.objects.iter() {
             let mine = self.objects.get_or_insert_with(*key, || Object::new(rules.kind));
@@ -207,7 +208,7 @@ impl State {
         self.seen.join(&other.seen)
     }
 
-    /// Its size (bytes).
+    /// The size in bytes.
     #[must_use]
     pub fn bytes(&self) -> usize {
         let objects: usize = self.objects.values().map(|object| 8 + object.bytes()).sum();

@@ -1,52 +1,53 @@
-//! Values under the names of the updates that put them there: registers and sets.
+//! Registers and sets, stored as values tagged with the dot of the update that added them.
 //!
-//! A name that a state knows of and does not hold was removed or replaced, so nothing has to be kept of it: the add-wins set of
-//! "Delta state replicated data types" (figure 15), which is the optimized OR-set (Bieniusa and others, 2012), and the register
-//! with several values (figure 14). With only the latest name kept it is the register in which the last writer wins.
+//! A dot that is in the causal context but not in the map was removed or overwritten, so no tombstones are
+//! needed. This gives the add-wins set (figure 15) and the multi-value register (figure 14) of "Delta state
+//! replicated data types". The set is the optimized OR-set of Bieniusa et al. (2012). Keeping only the
+//! highest dot gives a last-writer-wins register.
 
 use netsplit_sim::small::{Map, Set};
 
 use super::clock::{Context, Dot};
 use super::settings::{Kind, Mistake, Rules};
 
-/// Values by the names of their updates.
+/// A map from dots to values.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Tagged(Map<Dot, u64>);
 
 impl Tagged {
-    /// One value.
+    /// Creates a map with a single value.
     #[must_use]
     pub fn one(dot: Dot, value: u64) -> Self {
         Self(std::iter::once((dot, value)).collect())
     }
 
-    /// All that is there, in the order of the names.
+    /// Iterates over the entries in dot order.
     pub fn iter(&self) -> impl Iterator<Item = (&Dot, &u64)> {
         self.0.iter()
     }
 
-    /// The values, each once, in order.
+    /// The distinct values, sorted.
     #[must_use]
     pub fn values(&self) -> Vec<u64> {
         let values: Set<u64> = self.0.values().map(|value| (*value, ())).collect();
         values.keys().copied().collect()
     }
 
-    /// The names under which a value is there; of all values where none is named.
+    /// The dots of the value `of`, or of all values if it is `None`.
     #[must_use]
     pub fn names(&self, of: Option<u64>) -> Vec<Dot> {
         let named = self.0.iter().filter(|(_, value)| of.is_none_or(|of| of == **value));
         named.map(|(dot, _)| *dot).collect()
     }
 
-    /// An update's effect: these go, and this one comes.
+    /// Applies an update by removing the dots in `gone` and inserting `new`.
     pub fn replace(&mut self, gone: &[Dot], new: Option<(Dot, u64)>, kind: Kind) {
         self.0.retain(|dot, _| !gone.contains(dot));
         self.0.extend(new);
         self.latest(kind == Kind::LastWriter);
     }
 
-    /// Keeps what both have, and what one has that the other one has not heard of.
+    /// Keeps the entries that both sides have, and those that one side has and the other has not seen.
     pub fn join(&mut self, mine: &Context, other: &Self, theirs: &Context, rules: Rules) {
         let blind = rules.broken == Mistake::NoContext;
         self.0.retain(|dot, _| blind || other.0.contains_key(dot) || !theirs.has(dot));

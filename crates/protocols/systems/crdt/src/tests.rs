@@ -27,7 +27,7 @@ fn baseline(algorithm: &Algorithm) -> SetupBuilder {
     SetupBuilder::new(algorithm).no_service_time().sync_time(SYNC).constant_latency(TRIP).datagrams()
 }
 
-/// One client that adds something once.
+/// A workload in which one client makes a single update.
 fn once() -> Workload {
     let think = Distribution::Constant(SECOND);
     let arrivals = Arrivals::Closed;
@@ -78,7 +78,8 @@ fn an_operation_goes_to_each_other_site_once() {
         sim.run(there, u64::MAX);
         assert_eq!(having(&sim), sites as usize);
         sim.run(20 * SECOND, u64::MAX);
-        // The client's request and its answer; an operation and an acknowledgement for each other site; and silence.
+        // Expect the client's request and response, one operation and one acknowledgment per peer, and
+        // nothing else.
         assert_eq!(arrived(&sim), 2 + 2 * (sites as usize - 1));
     }
 }
@@ -94,7 +95,7 @@ fn each_site_sends_its_state_once_a_round() {
                 .build(),
         );
         sim.listen(true);
-        // Rounds begin at any instant of the first one.
+        // Each replica starts at a random phase within the first interval.
         sim.run(40 * EVERY + TRIP - 1, u64::MAX);
         let sent = arrived(&sim) - 2;
         let on_the_way = 40 * sites as usize - sent;
@@ -120,7 +121,7 @@ fn a_delta_goes_from_each_to_each_once_and_then_nobody_speaks() {
     }
 }
 
-/// What a storm of ten seconds comes to.
+/// The outcome of a ten-second run with random faults.
 #[derive(Debug, Default)]
 struct Storm {
     updates: u64,
@@ -141,8 +142,8 @@ const STORM: [&str; 10] = [
     "reorder",
 ];
 
-/// Updates for ten seconds, faults for nine, on a network that always loses, repeats and delays some messages; and time to
-/// come together.
+/// Runs ten seconds of updates and nine of faults, then lets the replicas converge. The network loses,
+/// duplicates and delays messages throughout.
 fn storm(record: &Algorithm, seed: u64, chosen: &[Choice]) -> Storm {
     let workload = Workload { clients: 4, rate: 25.0, keys: 3, stop: 10 * SECOND, ..Workload::default() };
     let mut setup = baseline(record).nodes(2 + (seed % 4) as u32).choices(chosen).workload(workload).build();
@@ -175,7 +176,7 @@ fn storm(record: &Algorithm, seed: u64, chosen: &[Choice]) -> Storm {
 
 const WAYS: [(&str, By); 3] = [("state", By::State), ("delta", By::Delta), ("operations", By::Operations)];
 
-/// The types of a record, with their names.
+/// The data types that an algorithm offers, with their ids.
 fn types(record: &Algorithm) -> Vec<(&'static str, Kind)> {
     let netsplit_sim::declare::Kind::Choice(options) = record.params[0].kind else { panic!("a choice") };
     options.iter().map(|(id, _)| (*id, Kind::named(id).expect("a type"))).collect()
@@ -216,7 +217,7 @@ fn plain_data_keeps_what_is_promised_of_it_and_breaks_the_rest() {
                     kept.0 &= storm.equal;
                     kept.1 &= holds("same_updates_same_value");
                     kept.2 &= holds("as_updates_say");
-                    // What a position means, nobody can say.
+                    // A text that is edited by position has no specification.
                     let said = (promised.0, promised.1, promised.2 || kind == Kind::Index);
                     assert!(
                         (kept.0 || !said.0) && (kept.1 || !said.1) && (kept.2 || !promised.2),
@@ -287,7 +288,7 @@ fn an_operation_waits_for_the_one_before_it() {
     assert_eq!(bench.node().value(0), Value::Number(0));
     bench.receive(NodeId(1), updates[0].clone());
     assert_eq!(bench.node().value(0), Value::Number(2));
-    // It comes again.
+    // Deliver a duplicate.
     bench.receive(NodeId(1), updates[0].clone());
     assert_eq!(bench.node().value(0), Value::Number(2));
 }

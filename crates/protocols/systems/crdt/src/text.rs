@@ -1,56 +1,57 @@
-//! Texts: replicated growable arrays (Roh and others, "Replicated abstract data types", 2011).
+//! Text as a replicated growable array (RGA; Roh et al., "Replicated abstract data types", 2011).
 //!
-//! A letter knows behind which other one it was typed, and both keep their places for ever: an erased one stays as a tombstone. Of
-//! letters that several type at the same place, the one with the later name comes first, and with it all that was typed behind it.
+//! Each character refers to the one it was inserted after. A deleted character stays as a tombstone, so that
+//! reference remains valid. Among inserts at the same position, the higher dot comes first, followed by
+//! everything that was inserted after it.
 
 use netsplit_sim::small;
 
 use super::clock::Dot;
 use super::settings::Mistake;
 
-/// A letter.
+/// One character of a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Letter {
-    /// The update that typed it.
+    /// The update that inserted it.
     pub dot: Dot,
-    /// The letter behind which it was typed; nothing at the beginning.
+    /// The character it was inserted after, or `None` at the start of the text.
     pub behind: Option<Dot>,
-    /// What it is.
+    /// The character itself.
     pub letter: char,
-    /// It was erased.
+    /// Whether it is a tombstone.
     pub gone: bool,
 }
 
-/// Letters in their order, tombstones included. Where it is only a part of a text, the order says nothing.
+/// The characters in document order, including tombstones. In a delta, the order has no meaning.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Text(Vec<Letter>);
 
 impl Text {
-    /// A part of a text.
+    /// Creates a delta with one character.
     #[must_use]
     pub fn part(letter: Letter) -> Self {
         Self(vec![letter])
     }
 
-    /// All letters, tombstones included.
+    /// All characters, including tombstones.
     #[must_use]
     pub fn letters(&self) -> &[Letter] {
         &self.0
     }
 
-    /// What one reads.
+    /// The visible text.
     #[must_use]
     pub fn read(&self) -> String {
         self.0.iter().filter(|letter| !letter.gone).map(|letter| letter.letter).collect()
     }
 
-    /// The letter with so many others before it that one reads.
+    /// The visible character at index `place`.
     #[must_use]
     pub fn at(&self, place: usize) -> Option<&Letter> {
         self.0.iter().filter(|letter| !letter.gone).nth(place)
     }
 
-    /// The letter behind which one types with so many before the cursor.
+    /// The visible character just before the cursor position `place`.
     #[must_use]
     pub fn before(&self, place: usize) -> Option<Dot> {
         let all = self.0.iter().filter(|letter| !letter.gone);
@@ -61,10 +62,10 @@ impl Text {
         self.0.iter().position(|letter| letter.dot == dot)
     }
 
-    /// Puts a letter behind its neighbour, and behind whatever others have typed there later.
+    /// Inserts a character after its predecessor, skipping any characters with higher dots.
     pub fn put(&mut self, letter: Letter, broken: Mistake) {
         let neighbour = letter.behind.map(|dot| self.find(dot));
-        // A part of a text need not have it.
+        // A delta may not contain the predecessor.
         let mut at = neighbour.map_or(0, |found| found.map_or(self.0.len(), |at| at + 1));
         while broken != Mistake::NoOrder && self.0.get(at).is_some_and(|other| other.dot > letter.dot) {
             at += 1;
@@ -72,20 +73,21 @@ impl Text {
         self.0.insert(at, letter);
     }
 
-    /// Leaves a tombstone.
+    /// Turns a character into a tombstone.
     pub fn erase(&mut self, dot: Dot) {
         if let Some(at) = self.find(dot) {
             self.0[at].gone = true;
         }
     }
 
-    /// Takes over the letters that it does not have, those first that others may have been typed behind, and all tombstones.
+    /// Merges the other text's tombstones and missing characters. Inserting in dot order puts predecessors
+    /// first.
     pub fn join(&mut self, other: &Self, broken: Mistake) {
         if self == other {
             return;
         }
         let mut missing = Vec::new();
-        // Both are mostly in the same order.
+        // The two texts are mostly in the same order, so search from the last match.
         let mut next = 0;
         for letter in &other.0 {
             let same = |own: &Letter| own.dot == letter.dot;

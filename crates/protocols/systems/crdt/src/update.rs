@@ -1,69 +1,69 @@
-//! Updates, as they travel by operations: what a site made of a wish when it had it (its "prepare"), for all others to do (the
-//! "effect").
+//! Updates in operation-based form. The originating site turns a client's edit into an effect (the prepare
+//! phase), and every replica applies that effect.
 
 use super::clock::{Dot, Vector};
 
-/// What a client wants.
+/// An edit that a client requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wish {
-    /// Count so much more, or less.
+    /// Adds a positive or negative amount to a counter.
     Add(i64),
-    /// Set this value, or put this thing into the set.
+    /// Writes a register, or adds an element to a set.
     Put(u64),
-    /// Take this thing out of the set.
+    /// Removes an element from a set.
     Take(u64),
-    /// Type this behind so many letters.
+    /// Inserts a character at this position.
     Insert(u32, char),
-    /// Erase the letter behind so many others.
+    /// Deletes the character at this position.
     Erase(u32),
 }
 
-/// What an update does, wherever it is applied.
+/// The change that an update makes at every replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Effect {
-    /// So much more.
+    /// Adds this amount.
     Add(i64),
-    /// This value, in the place of what these updates had put there.
+    /// Adds this value, replacing the entries with these dots.
     Put(u64, Vec<Dot>),
-    /// Nothing in the place of what these updates had put there: this value.
+    /// Removes this value's entries with these dots.
     Take(u64, Vec<Dot>),
-    /// This letter behind that one, or at the beginning.
+    /// Inserts a character after this dot, or at the start.
     Insert(Option<Dot>, char),
-    /// That letter is gone.
+    /// Deletes the character with this dot.
     Erase(Dot),
-    /// This letter behind so many others.
+    /// Inserts a character at this position.
     InsertAt(u32, char),
-    /// The letter behind so many others is gone.
+    /// Deletes the character at this position.
     EraseAt(u32),
 }
 
 /// An update.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Update {
-    /// Its name.
+    /// The unique identifier.
     pub dot: Dot,
-    /// What its site had seen before it.
+    /// The site's version vector before the update, which gives its causal dependencies.
     pub after: Vector,
-    /// What is updated.
+    /// The key of the updated object.
     pub key: u64,
-    /// What it does.
+    /// The change to apply.
     pub effect: Effect,
 }
 
 impl Update {
-    /// Whether whoever has seen these may apply it: all that came before it is there.
+    /// Whether `seen` includes all of the update's causal dependencies.
     #[must_use]
     pub fn may_follow(&self, seen: &Vector) -> bool {
         self.after.iter().zip(seen).all(|(needed, seen)| needed <= seen)
     }
 
-    /// Whether its site had seen another one.
+    /// Whether `other` happened before this update.
     #[must_use]
     pub fn has_seen(&self, other: &Self) -> bool {
         other.dot.is_in(&self.after)
     }
 
-    /// Its size (bytes).
+    /// The size in bytes.
     #[must_use]
     pub fn bytes(&self) -> u32 {
         let names =

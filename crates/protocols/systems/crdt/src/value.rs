@@ -1,29 +1,29 @@
-//! What one sees of an object, in words and in colour.
+//! The client-visible value of an object, with its text and color for display.
 
 use netsplit_sim::digest::Digest;
 
 use netsplit_parts::names;
 
-/// Numbers from here on are told by their size.
+/// The magnitude from which numbers use scientific notation.
 const LONG: u64 = 10_000_000;
-/// So many hues there are.
+/// The number of available hues.
 const HUES: u64 = 6;
 
-/// What one sees of an object.
+/// The value of an object as clients see it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Value {
-    /// A sum.
+    /// A counter's value.
     Number(i64),
-    /// The value of a register, or several that have not seen each other.
+    /// A register's value, or several concurrent values.
     Versions(Vec<u64>),
-    /// What is in a set.
+    /// A set's elements.
     Things(Vec<u64>),
     /// A text.
     Text(String),
 }
 
 impl Value {
-    /// In words.
+    /// Formats the value in English.
     #[must_use]
     pub fn words(&self) -> String {
         let all =
@@ -40,7 +40,7 @@ impl Value {
         }
     }
 
-    /// As a word: equal values have the same.
+    /// Reduces the value to a `u64`. Equal values give the same result.
     #[must_use]
     pub fn word(&self) -> u64 {
         match self {
@@ -51,7 +51,7 @@ impl Value {
         }
     }
 
-    /// A hue: equal values have the same, and numbers next to each other different ones.
+    /// The display hue. Equal values share a hue, and consecutive numbers differ.
     #[must_use]
     pub fn hue(&self) -> u32 {
         let word = if let Self::Number(sum) = self {

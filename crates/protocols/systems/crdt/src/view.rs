@@ -1,4 +1,4 @@
-//! What a replica shows of itself, and what all of them together hold.
+//! Replica views and cluster-wide metrics.
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::{Map, Set};
@@ -19,28 +19,28 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// What is measured of all replicas.
+    /// The cluster-wide metrics.
     pub struct Measured {
-        /// Objects that not all replicas show alike.
+        /// Keys whose value differs between replicas.
         divergent_keys: gauge(),
-        /// Updates that a replica has not seen, of all replicas together.
+        /// Updates that a replica has not seen, summed over all replicas.
         missing: gauge(),
-        /// What replicas have sent each other so far (KB).
+        /// The total replication traffic in KB.
         sent: gauge(),
     }
 }
 
-/// Letters that fit into a node.
+/// The number of characters that fit on a node.
 const ROOM: usize = 11;
-/// Letters of which the tree is shown.
+/// The maximum text length for which the insertion tree is shown.
 const TREE: usize = 60;
 
 fn cell(label: String, site: Option<u32>, solid: bool) -> Cell {
     Cell { label, hue: site.map_or(0, |site| site + 1), solid }
 }
 
-/// What an object is made of: what each site counted, things with the site that put them there, letters with the site that typed
-/// them. Tombstones are not solid.
+/// Draws an object's internal state as cells colored by site: per-site counts, set elements or characters.
+/// Tombstones are hollow.
 fn parts(object: &Object, sites: u32) -> Vec<Cell> {
     match object {
         Object::Counter(counter) => {
@@ -63,7 +63,7 @@ fn parts(object: &Object, sites: u32) -> Vec<Cell> {
     }
 }
 
-/// Each letter under the one behind which it was typed.
+/// Builds the insertion tree, with each character below its predecessor.
 fn tree(letters: &[Letter]) -> Vec<TreeRow> {
     let mut depths: Map<Dot, u8> = Map::new();
     let row = |letter: &Letter| {
@@ -137,14 +137,14 @@ fn short(value: &Value) -> String {
     }
 }
 
-/// What a replica shows.
+/// Builds a replica's node view.
 pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeView {
     let objects = &me.kept.state.objects;
     let text = me.rules.kind.data() == Data::Text;
     let mut view = NodeView::new(Body::Ring, if text { "role-editor" } else { "role-replica" });
     let first = objects.iter().next().map(|(key, object)| (*key, object, me.value(*key)));
     view.hue = match &first {
-        // Its letters have the same colour.
+        // An editor has the same color as the characters that it inserts.
         _ if text => me.me + 1,
         Some((.., value)) => value.hue(),
         None => 0,

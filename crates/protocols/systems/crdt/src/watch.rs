@@ -1,4 +1,4 @@
-//! Strong eventual consistency, watched by somebody who sees every replica and remembers every update.
+//! Checks strong eventual consistency against a global record of all updates.
 
 use std::sync::Arc;
 
@@ -16,20 +16,20 @@ use super::value::Value;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
 
-/// With more updates of one object it is no longer computed what they come to.
+/// The maximum number of updates to one object for which the specification is evaluated.
 const MOST: usize = 500;
 
-/// The invariants, each told once.
+/// The invariants. Each is reported at most once.
 const INVARIANTS: [&str; 4] = ["as_updates_say", "same_updates_same_value", "not_below_zero", "latest_seen"];
 
-/// All updates so far.
+/// Records all updates and checks the invariants.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// By what they update.
+    /// All updates, by key.
     updates: Map<u64, Vec<Arc<Update>>>,
-    /// The last one of each site.
+    /// The last update of each site.
     last: Vector,
-    /// The last one of each site that a client was told of.
+    /// The last update that each site acknowledged to a client.
     acknowledged: Vector,
     told: [bool; INVARIANTS.len()],
 }
@@ -38,7 +38,8 @@ impl Watch {
     fn remember(&mut self, update: &Arc<Update>) {
         let (site, number) = (update.dot.site, update.dot.number);
         if number <= self.last[site as usize] {
-            // A crash took the ones that had this number and later ones: nobody else knows them.
+            // The number is being reused, so a crash lost the earlier updates from here on before they were
+            // replicated.
             let stays = |old: &Arc<Update>| old.dot.site != site || old.dot.number < number;
             self.updates.iter_mut().for_each(|(_, all)| all.retain(stays));
         }
@@ -46,7 +47,7 @@ impl Watch {
         self.updates.get_or_insert_with(update.key, Vec::new).push(Arc::clone(update));
     }
 
-    /// What a replica shows otherwise than its updates say, and what they say.
+    /// Finds a changed key whose value violates the specification, and returns it with the expected value.
     fn odd(&self, replica: &Replica) -> Option<(u64, Value)> {
         let seen = replica.kept.state.seen.vector();
         replica.happened.changed.iter().find_map(|key| {
@@ -63,7 +64,7 @@ impl Watch {
         Some(Violation::new(INVARIANTS[which], nodes, text))
     }
 
-    /// Acknowledged updates of what a client just read that this replica has not seen.
+    /// Counts the acknowledged updates to the key just read that this replica has not seen.
     fn missed(&self, replica: &Replica) -> usize {
         let (seen, key) = (replica.kept.state.seen.vector(), replica.happened.read);
         let all = key.and_then(|key| self.updates.get(&key));
@@ -72,7 +73,8 @@ impl Watch {
     }
 }
 
-/// Another replica that has seen the same, and an object that it shows otherwise, with what it shows.
+/// Finds a replica with the same updates but a different value, and returns its index, the key and that
+/// value.
 fn other<N: AsServer<Replica>>(nodes: &[N], replica: &Replica, up: &[bool]) -> Option<(usize, u64, String)> {
     let same = |at: &usize| up[*at] && *at != replica.me as usize;
     (0..replica.sites as usize).filter(same).find_map(|at| {
@@ -90,10 +92,10 @@ impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
         self.updates.values().map(|all| 40 + 8 * all.len()).sum()
     }
 
-    /// - `as_updates_say`: a replica shows what the updates that it has seen come to.
-    /// - `same_updates_same_value`: two replicas that have seen the same updates show the same.
-    /// - `not_below_zero`: where each site takes away only what it sees, no counter falls below zero.
-    /// - `latest_seen`: who answers a read has seen all updates that were acknowledged until then.
+    /// - `as_updates_say`: a replica's value matches the specification for the updates it has seen.
+    /// - `same_updates_same_value`: replicas that have seen the same updates have the same value.
+    /// - `not_below_zero`: if sites check before decrementing, no counter becomes negative.
+    /// - `latest_seen`: a replica that serves a read has seen all updates acknowledged before it.
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let replica = nodes.get(who.index())?.server()?;
         let happened = &replica.happened;
