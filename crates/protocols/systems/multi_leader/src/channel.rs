@@ -1,5 +1,6 @@
-//! How a site's log reaches the others, read from `sql/rpl_replica.cc` and `sql/rpl_binlog_sender.cc` of MySQL 8.4: whoever copies
-//! it connects, says from which place on, and gets all that follows. It confirms nothing, and the source remembers nobody.
+//! Replication channels, following `sql/rpl_replica.cc` and `sql/rpl_binlog_sender.cc` in MySQL 8.4. A
+//! replica connects to its source with a log position, and the source streams everything after it. The
+//! replica sends no acknowledgments, and the source keeps no state for it beyond the connection.
 
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Map;
@@ -11,32 +12,32 @@ use super::state::Change;
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::host::Envelope;
 
-/// Changes in a message.
+/// The maximum number of changes per message.
 const BATCH: u64 = 64;
 
-/// Somebody who copies the log here.
+/// A connected replica that streams this site's log.
 #[derive(Clone, Copy, Debug)]
 struct Reader {
-    /// Which connection it is, of all that were ever made to this site.
+    /// A connection id that distinguishes it from earlier connections.
     number: u64,
-    /// Up to where the log was sent.
+    /// The log position sent so far.
     sent: u64,
-    /// When something was sent last (ns of elapsed time).
+    /// The elapsed time of the last send.
     at: Nanos,
 }
 
-/// A site whose log is copied here.
+/// A site that this site replicates from.
 #[derive(Clone, Copy, Debug, Default)]
 struct Source {
-    /// When something was heard last (ns of elapsed time).
+    /// The elapsed time of the last message or connection attempt.
     heard: Nanos,
-    /// Connections in a row of which nothing came.
+    /// The number of consecutive unanswered connection attempts.
     tries: u32,
-    /// The next one is made after a pause.
+    /// Whether a reconnect timer is pending.
     pauses: bool,
 }
 
-/// A site's connections.
+/// A site's incoming and outgoing replication channels.
 #[derive(Clone, Debug)]
 pub(super) struct Channels {
     number: u64,
@@ -45,7 +46,8 @@ pub(super) struct Channels {
 }
 
 impl Channels {
-    /// None yet. In a ring each site copies the one before it, in a star the first copies all others, and they copy it.
+    /// Creates unconnected channels. In a ring, each site replicates from its predecessor. In a star, the
+    /// first site replicates from all others, and they replicate from it.
     pub(super) fn new(topology: Topology, me: u32, sites: u32) -> Self {
         let sources: Vec<u32> = match topology {
             Topology::Ring => vec![(me + sites - 1) % sites],
@@ -56,13 +58,13 @@ impl Channels {
         Self { number: 0, readers: Map::new(), sources }
     }
 
-    /// The sites whose logs are copied here.
+    /// The sites that this site replicates from.
     pub(super) fn sources(&self) -> impl Iterator<Item = u32> + '_ {
         self.sources.keys().copied()
     }
 
-    /// Something has come from a source, and follows what is here (`next`), or else something between was lost with a connection.
-    /// False where that has to be asked for.
+    /// Records a message from a source. `next` is false if a lost connection left a gap before it. Returns
+    /// false if the site must reconnect to fill that gap.
     pub(super) fn heard(&mut self, from: NodeId, next: bool, now: Nanos) -> bool {
         let Some(source) = self.sources.get_mut(&from.0) else { return true };
         if next {
@@ -71,7 +73,7 @@ impl Channels {
         next || source.tries > 0
     }
 
-    /// What is in the log up to there goes to all who copy it.
+    /// Streams the log up to position `open` to all connected replicas.
     pub(super) fn send(&mut self, log: &Chunked<Change>, open: u64, ctx: &mut Ctx<'_, Site>) {
         let now = ctx.elapsed();
         for (site, reader) in self.readers.iter_mut() {
@@ -91,7 +93,7 @@ impl Channels {
 }
 
 impl Site {
-    /// Asks a source for its log, from the place on that is copied here.
+    /// Connects to a source and requests its log from the current position.
     pub(super) fn connect(&mut self, site: u32, ctx: &mut Ctx<'_, Self>) {
         let Some(source) = self.channels.sources.get_mut(&site) else { return };
         (source.heard, source.tries) = (ctx.elapsed(), source.tries + 1);
@@ -99,7 +101,7 @@ impl Site {
         ctx.send(NodeId(site), Envelope::Server(Copy::Dump(place)));
     }
 
-    /// The pause is over.
+    /// Retries a connection after the reconnect interval.
     pub(super) fn connect_again(&mut self, site: u32, ctx: &mut Ctx<'_, Self>) {
         let Some(source) = self.channels.sources.get_mut(&site) else { return };
         source.pauses = false;
@@ -108,29 +110,29 @@ impl Site {
         }
     }
 
-    /// Somebody copies the log here from this place on. Who had asked before is the same one, connected anew.
+    /// Starts streaming the log to a replica from position `from`, replacing its earlier connection.
     pub(super) fn dump(&mut self, to: NodeId, from: u64, ctx: &mut Ctx<'_, Self>) {
         self.channels.number += 1;
         let (number, at) = (self.channels.number, ctx.elapsed());
         self.channels.readers.insert(to.0, Reader { number, sent: from, at });
         self.channels.send(&self.state.log, self.open, ctx);
         if from >= self.open {
-            // The first event says where the log is (`Rotate`).
+            // The first event always reports the log position (`Rotate`).
             ctx.send(to, Envelope::Server(Copy::Heartbeat(from)));
         }
         ctx.set_timer(self.config.beat(), Timer::Beat(to.0, number));
     }
 
-    /// A connection broke. It is made again at once, and after a pause where nothing came of that.
+    /// Handles a reset connection in both directions.
     pub(super) fn broke(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
         if self.channels.readers.remove(&peer.0).is_some() {
-            // Whoever is there after all has to ask again.
+            // If the replica is still alive, it has to reconnect.
             ctx.send(peer, Envelope::Server(Copy::Closed));
         }
         self.lost_source(peer, ctx);
     }
 
-    /// A source sends no more on this connection.
+    /// Reconnects to a source: immediately the first time, and after the reconnect interval otherwise.
     pub(super) fn lost_source(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
         let Some(source) = self.channels.sources.get_mut(&peer.0) else { return };
         if source.tries == 0 {
@@ -140,7 +142,7 @@ impl Site {
         }
     }
 
-    /// A source has not said anything for a while: whoever copies it looks whether that is too long.
+    /// Reconnects if a source has been silent for `replica_net_timeout`.
     pub(super) fn listen(&mut self, site: u32, ctx: &mut Ctx<'_, Self>) {
         let Some(source) = self.channels.sources.get(&site).copied() else { return };
         let (now, silence) = (ctx.elapsed(), self.config.silence);
@@ -151,7 +153,7 @@ impl Site {
         ctx.set_timer((heard + silence).saturating_sub(now).max(1), Timer::Listen(site));
     }
 
-    /// Who was sent nothing for half the time that it bears silence hears that this site is there.
+    /// Sends a heartbeat to a replica whose connection has been idle for half the timeout.
     pub(super) fn beat(&mut self, to: u32, number: u64, ctx: &mut Ctx<'_, Self>) {
         let (now, pause) = (ctx.elapsed(), self.config.beat());
         let Some(reader) = self.channels.readers.get_mut(&to).filter(|reader| reader.number == number) else {

@@ -1,18 +1,23 @@
-//! Multi-leader replication: each site takes writes, answers at once, and streams them to the others afterwards.
+//! Multi-leader replication: every site accepts writes, acknowledges them locally, and replicates them
+//! asynchronously.
 //!
-//! Changes travel as in MySQL (`channel`): each site copies the logs of its sources from the position that it has reached, and
-//! sends no acknowledgments. A site drops changes that carry its own id (`--replicate-same-server-id`), so none circles a ring
-//! forever. The center of a star is n1.
+//! Replication follows MySQL (`channel`). Each site streams its sources' logs from its current position and
+//! sends no acknowledgments. It skips changes with its own server id (`--replicate-same-server-id`), so they
+//! do not circle a ring forever. The center of a star is n1.
 //!
-//! - **A write** is on its site's disk before the client gets an answer. Its version vector records the writes to the key that
-//!   the site had seen. Two writes are concurrent if neither saw the other.
-//! - **Last writer wins**: of two versions, the one with the later timestamp stays. A site applies its own clients' writes without
-//!   comparing timestamps, so sites whose clocks differ may never converge.
-//! - **Precedence**: of concurrent writes, the one from the site with the higher number is shown.
-//! - **Both are kept**: all sites show the version with the longest history, until a write that saw all versions replaces them.
+//! A write is on disk before it is acknowledged. Its version vector records the writes to that key that the
+//! site had seen, and two writes are concurrent if neither saw the other. There are three ways to resolve
+//! conflicts:
 //!
-//! A site that loses a source reconnects at once, and then at intervals (`SOURCE_CONNECT_RETRY`). A source that is silent for too
-//! long (`replica_net_timeout`) counts as lost. An idle source sends two heartbeats in that time (`SOURCE_HEARTBEAT_PERIOD`).
+//! - **Last writer wins** keeps the version with the later timestamp. A site applies its own clients' writes
+//!   without comparing timestamps, so sites with clock skew may never converge.
+//! - **Precedence** serves the concurrent write from the site with the higher number.
+//! - **Keeping both** stores all concurrent versions and serves the one with the longest history, until a
+//!   write that has seen them all replaces them.
+//!
+//! A site that loses a source reconnects immediately, and then at intervals (`SOURCE_CONNECT_RETRY`). A
+//! source that is silent for too long (`replica_net_timeout`) counts as lost. An idle source sends two
+//! heartbeats in that time (`SOURCE_HEARTBEAT_PERIOD`).
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
@@ -42,10 +47,10 @@ use netsplit_parts::record::{
 };
 use netsplit_parts::{choices, parameters};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&MULTI_LEADER];
 
-/// Several leaders.
+/// Asynchronous multi-leader replication.
 pub static MULTI_LEADER: Algorithm = Algorithm {
     id: "multi_leader",
     semantics: 2,
@@ -81,7 +86,7 @@ parameters! {
 }
 
 impl Config {
-    /// Who has nothing to send says so after this time (ns).
+    /// The heartbeat period, which is half the network timeout.
     fn beat(&self) -> Nanos {
         (self.silence / 2).max(1)
     }
@@ -91,7 +96,7 @@ const fn lasts(param: &'static str, span: Nanos, source: &'static str) -> Preset
     PresetValue { param, value: Value::Duration(span), source }
 }
 
-/// The product's waiting times.
+/// MySQL's default timeouts.
 const MYSQL: Preset = Preset {
     id: "mysql",
     values: &[
@@ -109,37 +114,37 @@ const MYSQL: Preset = Preset {
 };
 
 choices! {
-    /// Who sends to whom.
+    /// The replication topology.
     pub enum Topology {
-        /// Each to all others.
+        /// Each site sends to all others.
         AllToAll = "all_to_all",
-        /// Each to the next one.
+        /// Each site sends to the next one, which forwards the changes.
         Ring = "ring",
-        /// All to the first one, and it to all.
+        /// All changes pass through the first site.
         Star = "star",
     }
 }
 
 choices! {
-    /// What becomes of writes that have not seen each other.
+    /// The policy for resolving concurrent writes.
     pub enum Conflicts {
-        /// The one with the later time wins.
+        /// The later timestamp wins.
         LastWriter = "last_writer",
-        /// That of the site with the higher number wins.
+        /// The site with the higher number wins.
         Precedence = "precedence",
-        /// All are kept.
+        /// All concurrent versions are kept.
         Merge = "merge",
     }
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// What arrives last wins, though it may be what the other one replaced.
+        /// The last change to arrive wins, even if it is causally older.
         LastArrival = "last_arrival",
-        /// Nobody drops a change that it knows.
+        /// Sites reapply changes that they already have.
         Loop = "loop",
     }
 }
@@ -168,7 +173,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     ]
 }
 
-/// The cluster itself, for tests that look into sites.
+/// Builds the cluster with its concrete type, so that tests can inspect sites.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
     let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();

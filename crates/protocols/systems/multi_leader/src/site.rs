@@ -1,4 +1,4 @@
-//! A site: it takes writes, and takes over those of others.
+//! A site accepts writes from clients and applies the changes from its sources.
 
 use std::sync::Arc;
 
@@ -17,16 +17,16 @@ use netsplit_parts::host::Envelope;
 use netsplit_parts::messages;
 
 messages! {
-    /// What sites say to each other.
+    /// A replication message.
     #[derive(PartialEq, Eq, Hash)]
     pub enum Copy {
-        /// What follows this place in the sender's log.
+        /// The changes after this position in the sender's log.
         Changes(u64, Arc<[Change]>): Append Square,
-        /// To a source: send all that follows this place in your log (`COM_BINLOG_DUMP`).
+        /// Asks a source to stream its log after this position (`COM_BINLOG_DUMP`).
         Dump(u64): VoteRequest Triangle "Connect",
-        /// From a source that has nothing to send: its log ends there.
+        /// A heartbeat from an idle source, with its current log position.
         Heartbeat(u64): Gossip HollowSquare,
-        /// From a source that has lost the connection: it sends no more.
+        /// Tells a replica that the source has lost the connection.
         Closed: Vote HollowCircle "Connection closed",
     } by hand
 }
@@ -43,41 +43,41 @@ impl Message for Copy {
     }
 }
 
-/// Timers.
+/// A site's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// Time to connect to a source again.
+    /// Reconnect to this source.
     Connect(u32),
-    /// Time to see whether a source has been silent for too long.
+    /// Check whether this source has timed out.
     Listen(u32),
-    /// Time to tell somebody who copies the log here that this site is there, on this connection.
+    /// Send a heartbeat to this replica, if this connection is still current.
     Beat(u32, u64),
 }
 
-/// What waits until the writes before it are on disk.
+/// An action that waits until all earlier writes are durable.
 #[derive(Clone, Copy, Debug)]
 enum Then {
     Answer(Request, Answer),
-    /// Others may have the log up to here.
+    /// Streams the log up to this position.
     Send(u64),
 }
 
-/// A site.
+/// One leader in a multi-leader cluster.
 #[derive(Clone, Debug)]
 pub struct Site {
     pub(super) config: Arc<Config>,
     me: NodeId,
     sites: u32,
-    /// What it holds.
+    /// The in-memory copy of the durable state.
     pub state: State,
     disk: Durable<Then, Write>,
     pub(super) open: u64,
     pub(super) channels: Channels,
-    /// Writes accepted here that lost to another one that had not seen them.
+    /// The number of local writes that lost to a write that had not seen them.
     pub dropped: u64,
-    /// Versions that gave way to one that they had replaced.
+    /// The number of versions overwritten by a causally older one.
     pub undone: u64,
-    /// Changes that it took over a second time.
+    /// The number of changes applied a second time.
     pub twice: u64,
 }
 
@@ -98,7 +98,7 @@ impl Site {
         }
     }
 
-    /// Whether it passes on what it gets from others.
+    /// Whether this site forwards the changes that it receives.
     fn relays(&self) -> bool {
         match self.config.topology {
             Topology::AllToAll => false,
@@ -114,7 +114,7 @@ impl Site {
         let Some(change) = write.change else { return };
         let shown = self.state.shown(change.key).map_or(change.site, |shown| shown.site);
         match effect.dropped {
-            // Told where it was accepted, and once.
+            // Report a lost write only once, at the site that accepted it.
             Some(lost) if lost.site == self.me.0 => {
                 self.dropped += 1;
                 ctx.notable(|| {
@@ -170,7 +170,7 @@ impl Site {
         self.then(Then::Send(self.state.log.len() as u64), ctx);
     }
 
-    /// A source's log goes on after this place.
+    /// Applies the changes that follow position `after` in a source's log.
     fn changes(&mut self, from: NodeId, after: u64, changes: &[Change], ctx: &mut Ctx<'_, Self>) {
         let place = self.state.places.get(&from.0).copied().unwrap_or(0);
         if !self.channels.heard(from, after <= place, ctx.elapsed()) {
@@ -277,7 +277,7 @@ impl Node for Site {
     fn heap(&self) -> usize {
         let versions: usize =
             self.state.items.values().map(|held| 48 + held.len() * size_of::<Change>()).sum();
-        // In memory and on disk.
+        // The state exists both in memory and on disk.
         2 * (self.state.log.heap() + versions) + 1_024
     }
 

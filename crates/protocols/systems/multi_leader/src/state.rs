@@ -1,4 +1,4 @@
-//! What a site holds, and what becomes of versions that meet.
+//! A site's durable state and its conflict resolution.
 
 use netsplit_sim::node::{NodeId, Storage};
 use netsplit_sim::small::Map;
@@ -7,32 +7,32 @@ use netsplit_sim::time::Nanos;
 use super::{Conflicts, Mistake};
 use netsplit_parts::chunked::Chunked;
 
-/// Most sites.
+/// The maximum number of sites.
 pub const SITES: usize = 7;
 
-/// A write, as it travels.
+/// A write in the replication log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Change {
     /// The site that accepted it.
     pub site: u32,
-    /// Its number among that site's writes, from 1.
+    /// The sequence number at that site, starting from 1.
     pub number: u32,
-    /// Whose it is.
+    /// The client that wrote it.
     pub client: NodeId,
     /// The key.
     pub key: u64,
     /// Its new value.
     pub value: u64,
-    /// Of each site the last write to this key that it follows, itself included.
+    /// The key's version vector, including this write.
     pub seen: [u32; SITES],
-    /// How many versions it follows in a row, itself included.
+    /// The length of the version's history, including this write.
     pub depth: u32,
-    /// When it was written, by its site's clock (ns).
+    /// The timestamp from the accepting site's clock.
     pub time: Nanos,
 }
 
 impl Change {
-    /// Whether it follows the other one, or is the same.
+    /// Whether this change is `other` or causally follows it.
     #[must_use]
     pub fn covers(&self, other: &Self) -> bool {
         self.seen[other.site as usize] >= other.number
@@ -42,52 +42,52 @@ impl Change {
 /// One write to a site's disk.
 #[derive(Clone, Copy, Debug)]
 pub struct Write {
-    /// A change that it did not have.
+    /// The change to apply, or `None` if it is skipped.
     pub change: Option<Change>,
-    /// A client's: it takes the place of all that is there.
+    /// Whether it is a local client's write, which replaces all stored versions.
     pub own: bool,
-    /// Others get it from here.
+    /// Whether to append the change to this site's log.
     pub logged: bool,
-    /// Whose log it is from, and its place there.
+    /// The source and log position that it came from.
     pub from: Option<(u32, u64)>,
-    /// The rule for conflicts.
+    /// The conflict resolution policy.
     pub rule: Conflicts,
-    /// The mistake, if one is made.
+    /// The planted bug, if any.
     pub broken: Mistake,
 }
 
-/// What a change did.
+/// The outcome of applying a change.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Effect {
-    /// A version that nobody sees any more though the one that is kept has not seen it.
+    /// A version that lost to one that had not seen it.
     pub dropped: Option<Change>,
-    /// It met a version that it had not seen, and which had not seen it.
+    /// Whether the change was concurrent with a stored version.
     pub conflict: bool,
-    /// It took the place of one that had seen it.
+    /// Whether the change overwrote a causally later version.
     pub undone: bool,
 }
 
-/// All that a site has on its disk.
+/// A site's durable state.
 #[derive(Clone, Debug, Default)]
 pub struct State {
-    /// The versions of each key that are kept: the first one is shown.
+    /// The stored versions of each key. Reads return the first.
     pub items: Map<u64, Vec<Change>>,
-    /// What others get, in order.
+    /// The replication log.
     pub log: Chunked<Change>,
-    /// The last change of each site that it has.
+    /// The highest sequence number applied from each site.
     pub known: [u32; SITES],
-    /// How far it has come in the logs of others.
+    /// The position reached in each source's log.
     pub places: Map<u32, u64>,
 }
 
 impl State {
-    /// What reads see.
+    /// The version that reads return.
     #[must_use]
     pub fn shown(&self, key: u64) -> Option<&Change> {
         self.items.get(&key)?.first()
     }
 
-    /// Takes over a change.
+    /// Applies a write and resolves any conflict.
     pub fn take(&mut self, write: &Write) -> Effect {
         if let Some((site, place)) = write.from {
             self.places.insert(site, place);
@@ -110,7 +110,7 @@ impl State {
         if write.rule == Conflicts::LastWriter {
             let old = held[0];
             let conflict = !old.covers(&change) && !change.covers(&old);
-            // A site may accept two at the same instant.
+            // The sequence number breaks ties between writes that one site accepted at the same instant.
             let newer = (change.time, change.site, change.number) > (old.time, old.site, old.number);
             let (kept, lost) = if newer { (change, old) } else { (old, change) };
             held[0] = kept;

@@ -21,9 +21,10 @@ fn baseline() -> SetupBuilder {
 #[test]
 fn a_write_costs_what_its_way_costs() {
     for sites in 2..=7_u32 {
-        // Client c1 writes at n1. In a ring its change comes back, in a star n1 is the centre.
+        // Client c1 writes at n1. In a ring the change returns to n1, and in a star n1 is the center.
         let (others, around) = (sites as usize - 1, sites as usize);
-        // Changes, ways to the last site, and connections that are made at first: a question and an answer each.
+        // Each row has the change messages, the hops to the last site, and the initial connections (two
+        // messages each).
         let laws = [
             ("all_to_all", others, 1, others * around),
             ("ring", around, u64::from(sites) - 1, around),
@@ -50,7 +51,7 @@ fn a_write_costs_what_its_way_costs() {
                     .filter(|site| !site.state.items.is_empty())
                     .count()
             };
-            // The last site has it when it was on the disk of each on its way, and is written there.
+            // Each site on the path syncs the change before forwarding it to the next.
             let last = SECOND + TRIP + SYNC + hops * TRIP + (hops - 1) * SYNC;
             sim.run(last - 1, u64::MAX);
             assert!(there(&sim) < sites as usize, "{sites} sites, {topology}");
@@ -67,7 +68,8 @@ fn a_write_costs_what_its_way_costs() {
     }
 }
 
-/// Faults for eight seconds, and writes for ten: how many were dropped, and whether the sites agree at the end.
+/// Runs eight seconds of faults and ten of writes. Returns the dropped writes, and whether the sites
+/// converged.
 fn storm(seed: u64, topology: &'static str, conflicts: &'static str) -> (u64, bool) {
     let workload = Workload { rate: 60.0, keys: 4, stop: 10 * SECOND, ..Workload::default() };
     let chosen = [("topology", topology), ("conflicts", conflicts)];

@@ -1,4 +1,4 @@
-//! What a site shows of itself, and what all of them together hold.
+//! Site views and cluster-wide metrics.
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::Map;
@@ -13,18 +13,18 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// What is measured of all sites.
+    /// The cluster-wide metrics.
     pub struct Measured {
-        /// Keys that not all sites show alike.
+        /// Keys whose value differs between sites.
         divergent_keys: gauge(),
-        /// Keys of which some site keeps several versions.
+        /// Keys with concurrent versions at some site.
         conflicts: gauge(),
-        /// Acknowledged writes that gave way to one that had not seen them.
+        /// Acknowledged writes that lost to a write that had not seen them.
         dropped: gauge(),
     }
 }
 
-/// What a site shows.
+/// Builds a site's node view.
 pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-site");
     if detail == Detail::Dot {

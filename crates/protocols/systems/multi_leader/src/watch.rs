@@ -1,4 +1,4 @@
-//! What becomes of versions that meet, seen from outside.
+//! Invariants of conflict resolution.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
@@ -8,16 +8,16 @@ use netsplit_sim::watch::Violation;
 use super::site::Site;
 use netsplit_parts::host::AsServer;
 
-/// What was counted at each site: writes that were dropped, versions that came back, changes that were taken twice.
+/// Tracks each site's counts of dropped writes, reverted versions and duplicate changes.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     known: Vec<[u64; 3]>,
 }
 
 impl<N: AsServer<Site>> watch::Watch<N> for Watch {
-    /// - `no_write_dropped`: an acknowledged write gives way only to one that has seen it.
-    /// - `replaced_stays_away`: no version gives way to one that it has replaced.
-    /// - `taken_once`: no site takes the same change over twice.
+    /// - `no_write_dropped`: an acknowledged write is overwritten only by a causally later one.
+    /// - `replaced_stays_away`: no version is overwritten by a causally older one.
+    /// - `taken_once`: no site applies the same change twice.
     fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let site = nodes.get(who.index())?.server()?;
         self.known.resize(nodes.len(), [0; 3]);
