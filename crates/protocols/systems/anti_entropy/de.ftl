@@ -1,29 +1,29 @@
 # Anti-entropy, last writer wins.
 
-anti-entropy-lww = Anti-Entropie, Last Writer Wins
-    .summary = Jeder Knoten liest und schreibt. Zufällige Paare gleichen sich ab, und der spätere Zeitstempel gewinnt.
-anti-entropy-lww-param-interval = Abgleich alle
-    .help = So oft gleicht sich ein Knoten mit einem zufälligen anderen ab.
+anti-entropy-lww = Anti-Entropy, Last Writer Wins
+    .summary = Jeder Knoten nimmt Lese- und Schreibzugriffe an. Zufällige Paare gleichen ihre Daten ab, und der höhere Zeitstempel gewinnt.
+anti-entropy-lww-param-interval = Anti-Entropy-Intervall
+    .help = Wie oft ein Knoten seine Daten mit einem zufälligen Peer abgleicht.
 anti-entropy-lww-param-sync =
-    .help = So lange dauert es, bis Daten dauerhaft gespeichert sind. Die Antwort an den Client wartet darauf.
+    .help = Wie lange es dauert, einen Schreibzugriff auf die Platte zu bringen. Die Antwort wartet darauf.
 anti-entropy-lww-param-broken =
-    .help = Ein Fehler zum Finden: Von zwei Versionen behält ein Knoten die, die zuletzt bei ihm ankommt, egal welche Zeitstempel sie haben.
-    .last_arrival = Behält, was zuletzt kommt
-anti-entropy-lww-series-divergent-keys = Ungleiche Schlüssel
-anti-entropy-lww-series-discarded = Verworfene Werte
+    .help = Baut einen Bug ein: Ein Knoten behält die zuletzt eintreffende Version, unabhängig vom Zeitstempel.
+    .last_arrival = Letzte Ankunft gewinnt
+anti-entropy-lww-series-divergent-keys = Abweichende Schlüssel
+anti-entropy-lww-series-discarded = Verworfene Schreibzugriffe
 anti-entropy-lww-lane-agreement = Einigkeit
-anti-entropy-lww-promise-eventual = Am Ende haben alle Knoten dieselben Werte.
-anti-entropy-lww-promise-linearizable = Wer liest, kann einen alten Wert bekommen, und ein bestätigter Wert kann gegen einen mit späterem Zeitstempel verlieren.
-anti-entropy-lww-promise-available = Jeder Knoten antwortet, egal wovon er abgeschnitten ist.
+anti-entropy-lww-promise-eventual = Alle Knoten konvergieren irgendwann.
+anti-entropy-lww-promise-linearizable = Gelesene Werte können veraltet sein, und ein bestätigter Schreibzugriff kann gegen einen mit höherem Zeitstempel verlieren.
+anti-entropy-lww-promise-available = Ein Knoten antwortet seinen Clients auch dann, wenn er von den anderen getrennt ist.
 
 role-replica = Replikat
-lww-discards = verwirft, was { $client } unter Schlüssel { $key } schreibt, und bestätigt es: Die eigene Uhr sagt { $clock }, die behaltene Version ist von { $kept }
-anti-entropy-repaired = übernahm { $count ->
-    [one] { $count } neueren Wert
-   *[other] { $count } neuere Werte
- } von { $peer }
+lww-discards = bestätigt den Schreibzugriff von { $client } auf Schlüssel { $key }, verwirft ihn aber, weil seine Uhr { $clock } zeigt und der gespeicherte Zeitstempel { $kept } ist
+anti-entropy-repaired = erhält { $count ->
+        [one] { $count } neueren Wert
+       *[other] { $count } neuere Werte
+    } von { $peer }
 lww-rounds = Abgleiche
-lww-lost-here = hier verworfen
-invariant-newer-stays = Der letzte Schreiber gewinnt
-breach-lww-newer = { $node } gibt eine Version von Schlüssel { $key } für eine mit früherem Zeitstempel auf
-members-anti-entropy-lww = Jedes Replikat hat von Anfang an die Liste der anderen, also kommt später keins dazu.
+lww-lost-here = verworfene Writes
+invariant-newer-stays = Last-Writer-Wins-Regel
+breach-lww-newer = { $node } überschreibt eine Version von Schlüssel { $key } mit einer, die einen niedrigeren Zeitstempel hat
+members-anti-entropy-lww = Jedes Replikat hat eine feste Liste von Peers, daher kann später keines beitreten.

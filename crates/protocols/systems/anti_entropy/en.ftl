@@ -1,29 +1,29 @@
 # Anti-entropy, last writer wins.
 
 anti-entropy-lww = Anti-entropy, last writer wins
-    .summary = Every node accepts reads and writes. Random pairs reconcile; the higher timestamp wins.
-anti-entropy-lww-param-interval = Anti-entropy every
-    .help = How often a node reconciles with a random other one.
+    .summary = Every node accepts reads and writes. Random pairs of nodes reconcile their data, and the higher timestamp wins.
+anti-entropy-lww-param-interval = Anti-entropy interval
+    .help = How often a node reconciles its data with a random peer.
 anti-entropy-lww-param-sync =
-    .help = Time until a write is durable; the client's answer waits for it.
+    .help = How long it takes to sync a write to disk. The client's response waits for the sync.
 anti-entropy-lww-param-broken =
-    .help = A mistake to find: of two versions a node keeps the one that reaches it last, whatever their timestamps.
-    .last_arrival = Keeps what comes last
-anti-entropy-lww-series-divergent-keys = Keys that differ
-anti-entropy-lww-series-discarded = Writes that lost
+    .help = Plants a bug: a node keeps the version that arrives last, regardless of timestamps.
+    .last_arrival = Last arrival wins
+anti-entropy-lww-series-divergent-keys = Divergent keys
+anti-entropy-lww-series-discarded = Discarded writes
 anti-entropy-lww-lane-agreement = Agreement
-anti-entropy-lww-promise-eventual = All nodes hold the same values in the end.
-anti-entropy-lww-promise-linearizable = A read may return an old value, and an acknowledged write may lose to one with a higher timestamp.
-anti-entropy-lww-promise-available = Any node answers, whatever it is cut off from.
+anti-entropy-lww-promise-eventual = All nodes eventually converge.
+anti-entropy-lww-promise-linearizable = Reads may be stale, and an acknowledged write may lose to one with a higher timestamp.
+anti-entropy-lww-promise-available = A node answers its clients even when it is partitioned from the others.
 
 role-replica = Replica
-lww-discards = discards { $client }'s write to key { $key } and acknowledges it: its clock says { $clock }, the kept version is from { $kept }
-anti-entropy-repaired = took { $count ->
-    [one] { $count } newer value
-   *[other] { $count } newer values
- } from { $peer }
+lww-discards = acknowledges but discards { $client }'s write to key { $key }, because its clock reads { $clock } and the stored timestamp is { $kept }
+anti-entropy-repaired = receives { $count ->
+        [one] { $count } newer value
+       *[other] { $count } newer values
+    } from { $peer }
 lww-rounds = rounds
-lww-lost-here = writes that lost here
-invariant-newer-stays = rule of the last writer
-breach-lww-newer = { $node } gives up a version of key { $key } for one with a lower timestamp
-members-anti-entropy-lww = Each replica has the list of its peers from the start, so none joins later.
+lww-lost-here = writes discarded
+invariant-newer-stays = last-writer-wins rule
+breach-lww-newer = { $node } overwrites a version of key { $key } with one that has a lower timestamp
+members-anti-entropy-lww = Each replica has a fixed list of peers, so none can join later.

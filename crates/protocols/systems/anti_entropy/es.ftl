@@ -1,29 +1,29 @@
 # Anti-entropy, last writer wins.
 
 anti-entropy-lww = Antientropía, gana la última
-    .summary = Todos los nodos aceptan lecturas y escrituras. Pares al azar se ponen de acuerdo; gana la marca de tiempo más alta.
-anti-entropy-lww-param-interval = Antientropía cada
-    .help = Cada cuánto se pone de acuerdo un nodo con otro al azar.
+    .summary = Cada nodo acepta lecturas y escrituras. Pares de nodos al azar concilian sus datos y gana la marca de tiempo mayor.
+anti-entropy-lww-param-interval = Intervalo de antientropía
+    .help = Cada cuánto concilia un nodo sus datos con otro al azar.
 anti-entropy-lww-param-sync =
-    .help = Tiempo hasta que una escritura es durable; la respuesta al cliente lo espera.
+    .help = Cuánto se tarda en sincronizar una escritura en disco. La respuesta al cliente espera a ello.
 anti-entropy-lww-param-broken =
-    .help = Un error para que lo encuentres: de dos versiones, un nodo se queda con la que le llega la última, sean cuales sean sus marcas de tiempo.
-    .last_arrival = Se queda con lo último que llega
-anti-entropy-lww-series-divergent-keys = Claves que difieren
-anti-entropy-lww-series-discarded = Escrituras que perdieron
+    .help = Introduce un bug: un nodo conserva la última versión en llegar, sin mirar las marcas de tiempo.
+    .last_arrival = Gana la última en llegar
+anti-entropy-lww-series-divergent-keys = Claves divergentes
+anti-entropy-lww-series-discarded = Escrituras descartadas
 anti-entropy-lww-lane-agreement = Acuerdo
-anti-entropy-lww-promise-eventual = Al final todos los nodos tienen los mismos valores.
-anti-entropy-lww-promise-linearizable = Una lectura puede devolver un valor viejo, y una escritura confirmada puede perder contra otra con una marca de tiempo más alta.
-anti-entropy-lww-promise-available = Cualquier nodo responde, esté aislado de lo que esté.
+anti-entropy-lww-promise-eventual = Todos los nodos acaban convergiendo.
+anti-entropy-lww-promise-linearizable = Las lecturas pueden estar obsoletas y una escritura confirmada puede perder frente a otra con marca de tiempo mayor.
+anti-entropy-lww-promise-available = Un nodo responde a sus clientes aunque esté aislado de los demás.
 
 role-replica = Réplica
-lww-discards = descarta la escritura de { $client } en la clave { $key } y la confirma: su reloj dice { $clock }, la versión que conserva es de { $kept }
-anti-entropy-repaired = tomó { $count ->
-    [one] { $count } valor más nuevo
-   *[other] { $count } valores más nuevos
- } de { $peer }
+lww-discards = confirma pero descarta la escritura de { $client } en la clave { $key }, porque su reloj marca { $clock } y la marca guardada es { $kept }
+anti-entropy-repaired = recibe { $count ->
+        [one] { $count } valor más reciente
+       *[other] { $count } valores más recientes
+    } de { $peer }
 lww-rounds = rondas
-lww-lost-here = escrituras que perdieron aquí
-invariant-newer-stays = gana la última escritura
-breach-lww-newer = { $node } deja una versión de la clave { $key } por otra con una marca de tiempo más baja
-members-anti-entropy-lww = Cada réplica tiene la lista de las demás desde el principio, así que no entra ninguna después.
+lww-lost-here = escrituras descartadas
+invariant-newer-stays = regla de la última escritura
+breach-lww-newer = { $node } sobrescribe una versión de la clave { $key } con otra de marca de tiempo menor
+members-anti-entropy-lww = Cada réplica tiene una lista fija de pares, así que ninguna puede unirse después.

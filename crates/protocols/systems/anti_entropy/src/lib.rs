@@ -1,8 +1,9 @@
-//! Anti-entropy with last-writer-wins: any node answers at once, and pairs of nodes reconcile from time to time.
+//! Anti-entropy with last-writer-wins: every node serves requests locally, and pairs of nodes reconcile
+//! periodically.
 //!
-//! Each node regularly picks another one at random, and both resolve their differences (push-pull). A version is the accepting node's
-//! wall clock time and its number. The higher version wins, whatever the real order of the writes, and nothing warns a client whose
-//! acknowledged write loses.
+//! Each node regularly picks a random peer, and the two exchange their differences (push-pull). A version
+//! consists of the accepting node's wall clock timestamp and its node id. The higher version wins regardless
+//! of the real order of the writes, so an acknowledged write can be lost silently.
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
@@ -28,7 +29,7 @@ use netsplit_parts::host::build_hosted;
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Uses};
 use netsplit_parts::{choices, parameters};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ANTI_ENTROPY];
 
 /// Anti-entropy with last-writer-wins.
@@ -61,11 +62,11 @@ parameters! {
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// What arrives last wins, whatever its timestamp.
+        /// The last version to arrive wins, regardless of its timestamp.
         LastArrival = "last_arrival",
     }
 }

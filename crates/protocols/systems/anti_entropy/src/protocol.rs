@@ -1,4 +1,4 @@
-//! What replicas hold, what they say to each other, and what each of them does.
+//! The replica, its stored data and its messages.
 
 use std::sync::Arc;
 
@@ -17,30 +17,31 @@ use netsplit_parts::messages;
 
 const PARTNER: Purpose = Purpose::named("anti_entropy.partner");
 
-/// Who wrote when, by the clock of the node that accepted the write.
+/// The version of a write. The higher version wins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Version {
-    /// That node's wall clock (ns).
+    /// The timestamp from the accepting node's wall clock.
     pub time: Nanos,
-    /// That node: breaks ties.
+    /// The accepting node, which breaks ties.
     pub node: u32,
 }
 
-/// What a key holds.
+/// A stored value with its version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Held {
-    /// Its version.
+    /// The version of the write.
     pub version: Version,
-    /// Its value.
+    /// The written value.
     pub value: u64,
 }
 
 messages! {
-    /// What replicas say to each other.
+    /// An anti-entropy message.
     pub enum Gossip {
-        /// Versions of all keys of the sender.
+        /// The versions of all the sender's keys.
         Digest(Arc<[(u64, Version)]>): Gossip Hexagon,
-        /// Newer items for the receiver, and keys of which the sender wants the receiver's newer ones.
+        /// Items that are newer than the receiver's, and keys for which the sender requests the receiver's
+        /// newer items.
         Repair(Arc<[(u64, Held)]>, Arc<[u64]>): Data Pill,
     } by hand
 }
@@ -49,7 +50,7 @@ impl Message for Gossip {
     fn kind(&self) -> u8 {
         self.place()
     }
-    /// As runs had it before messages had digests by themselves.
+    /// Written by hand to keep the trace hashes from before digests were derived.
     fn digest(&self) -> u64 {
         match self {
             Self::Digest(keys) => {
@@ -69,7 +70,7 @@ impl Message for Gossip {
     }
 }
 
-/// What is on disk.
+/// The items on a replica's disk.
 #[derive(Clone, Debug, Default)]
 pub struct Disk(Map<u64, Held>);
 
@@ -80,7 +81,7 @@ impl Storage for Disk {
     }
 }
 
-/// Time to reconcile.
+/// The timer for the next anti-entropy round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reconcile;
 
@@ -94,7 +95,7 @@ pub struct Replica {
     ticket: u64,
     waiting: Map<u64, Request>,
     pub(super) discarded: u64,
-    /// What the latest message replaced: keys, and the versions that they had.
+    /// The keys that the latest message overwrote, with their previous versions.
     pub(super) replaced: Vec<(u64, Version)>,
 }
 
@@ -112,13 +113,13 @@ impl Replica {
         }
     }
 
-    /// What it holds.
+    /// The stored items, by key.
     #[must_use]
     pub fn items(&self) -> &Map<u64, Held> {
         &self.items
     }
 
-    /// Takes an item if its version is higher and the disk has room; what loses is gone.
+    /// Stores an item if its version is higher and the disk has room, and returns whether it did.
     fn merge(&mut self, key: u64, item: Held, ctx: &mut Ctx<'_, Self>) -> bool {
         let kept = self.items.get(&key).map(|kept| kept.version);
         if kept.is_some_and(|kept| kept == item.version || self.stays(kept, item.version)) {
@@ -133,7 +134,7 @@ impl Replica {
         true
     }
 
-    /// Whether the version of a key stays where another one arrives.
+    /// Whether the stored version wins against an incoming one.
     fn stays(&self, kept: Version, other: Version) -> bool {
         kept > other && self.config.broken != Mistake::LastArrival
     }
@@ -171,7 +172,7 @@ impl Replica {
     fn gossip(&mut self, from: NodeId, message: &Gossip, ctx: &mut Ctx<'_, Self>) {
         match message {
             Gossip::Digest(theirs) => {
-                // A digest is in the order of its keys.
+                // A digest is sorted by key.
                 let has =
                     |key: &u64| theirs.binary_search_by_key(key, |(key, _)| *key).map(|at| theirs[at].1);
                 let newer =
@@ -215,7 +216,7 @@ impl Node for Replica {
 
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
-        // Rounds start apart, as machines do.
+        // Start at a random phase, so that replicas do not reconcile in lockstep.
         let first = ctx.draw(PARTNER, u64::MAX) % self.config.interval.max(1);
         ctx.set_timer(first, Reconcile);
     }

@@ -1,4 +1,4 @@
-//! What a replica shows of itself, and what all of them together hold.
+//! Replica views and cluster-wide metrics.
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::Map;
@@ -12,19 +12,19 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// What is measured of all replicas.
+    /// The cluster-wide metrics.
     pub struct Measured {
-        /// Keys of which not all have the same version.
+        /// Keys whose version differs between replicas.
         divergent_keys: gauge(),
-        /// Writes that lost to a higher timestamp where they arrived.
+        /// Client writes discarded on arrival because the stored timestamp was higher.
         discarded: gauge(),
     }
 }
 
-/// So many keys of a replica are handed to the stage, which has room for fewer.
+/// The maximum number of keys passed to the stage, which is more than it can draw.
 const DRAWN: usize = 9;
 
-/// What a replica shows.
+/// Builds a replica's node view.
 pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-replica");
     let newest = me.items.values().map(|item| item.version).max().unwrap_or_default();
@@ -35,14 +35,14 @@ pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
     let keys = me.items.len();
     view.caption = localized(if keys == 1 { "phrase-one-key" } else { "phrase-keys" }, &[("number", &keys)]);
     if detail == Detail::Card && keys > 0 {
-        // The last ones are drawn, and a value while there is only one.
+        // Draw the last keys, and include the value if there is only one key.
         let label = |key, value| match keys {
             1 => format!("{}={}", names::format_key(key), names::format_value(value)),
             _ => names::format_key(key),
         };
         let copies = me.items.iter().skip(keys.saturating_sub(DRAWN)).map(|(key, item)| Cell {
             label: label(*key, item.value),
-            // Two values of one writer differ as well.
+            // Mix both halves of the value, so that two values from one writer get different hues.
             hue: 1 + ((item.value ^ (item.value >> 32)) % 60) as u32,
             solid: true,
         });

@@ -63,7 +63,7 @@ fn replicas_converge_once_faults_and_writes_stop() {
     }
 }
 
-/// Story 11: a clock 10 s fast, and a later, acknowledged write that nobody ever sees.
+/// With one clock 10 s fast, a later write is acknowledged but never becomes visible.
 #[test]
 fn a_fast_clock_makes_a_later_write_lose() {
     let algorithm = &ANTI_ENTROPY;
