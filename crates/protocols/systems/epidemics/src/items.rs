@@ -1,4 +1,4 @@
-//! What a site has.
+//! A site's stored items.
 
 use std::cell::Cell;
 use std::ops::Deref;
@@ -12,18 +12,18 @@ use super::rumor::Hot;
 /// An item at a site.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Item {
-    /// What it holds.
+    /// The value and its version.
     pub held: Held,
-    /// The cycle in which it came here.
+    /// The cycle in which the item arrived.
     pub came: u64,
-    /// The rumor about it, as long as the site spreads it.
+    /// The rumor state, while the site is spreading the item.
     pub hot: Option<Hot>,
-    /// A death certificate that is only kept in case something old returns.
+    /// Whether it is a dormant death certificate, kept only in case an older version reappears.
     pub dormant: bool,
 }
 
-/// A site's items, by key. What is asked of all of them in every cycle and at every checkpoint is remembered until one changes:
-/// of thousands of sites, most would have to be fetched from far away in memory for the same answer as before.
+/// A site's items, by key. The summary that every cycle and checkpoint needs is cached until an item changes,
+/// which avoids CPU cache misses with thousands of sites.
 #[derive(Clone, Debug, Default)]
 pub struct Items {
     all: Map<u64, Item>,
@@ -50,25 +50,25 @@ impl Items {
         summary
     }
 
-    /// A digest of what they hold and which of them are rumors.
+    /// Hashes the items and whether each is a hot rumor.
     #[must_use]
     pub fn digest(&self) -> u64 {
         self.summary().digest
     }
 
-    /// Whether the site spreads any of them.
+    /// Whether any item is a hot rumor.
     #[must_use]
     pub fn any_spreads(&self) -> bool {
         self.summary().spreads
     }
 
-    /// All, to change them.
+    /// Returns the items for mutation, and invalidates the summary.
     pub fn change(&mut self) -> &mut Map<u64, Item> {
         self.summary.set(None);
         &mut self.all
     }
 
-    /// The rumor about this version of a key, to count contacts.
+    /// The rumor state for this version of a key, for counting contacts.
     pub fn rumor(&mut self, key: u64, version: Version) -> Option<&mut Hot> {
         let item = self.all.get_mut(&key).filter(|item| item.held.version == version)?;
         item.hot.as_mut()

@@ -1,9 +1,14 @@
-//! Epidemic algorithms: how an update reaches every site without a coordinator.
+//! Epidemic (gossip) algorithms spread an update to every site without a coordinator. They run in cycles, in
+//! each of which a site contacts one peer.
 //!
-//! The model has the methods of Demers and others, by section: direct mail (1.2), anti-entropy by push, pull or both (1.3), rumor
-//! mongering (1.4: blind or with feedback, counter or coin, push, pull or both, minimization, connection limit, hunting), death
-//! certificates with dormant copies (2), and partners chosen by distance, with probability d^-a (3). A cycle is the time in which each
-//! site contacts one other site.
+//! The model covers these sections of Demers et al.:
+//!
+//! - Direct mail (1.2) sends each update once to every site.
+//! - Anti-entropy (1.3) compares two sites' data, by push, pull or both.
+//! - Rumor mongering (1.4) spreads a new update until contacts become unnecessary. Its variants are blind or
+//!   feedback, counter or coin, push, pull or both, minimization, connection limits and hunting.
+//! - Death certificates (2) are tombstones for deleted items, with dormant copies at a few sites.
+//! - Spatial distributions (3) pick a peer at distance d with a probability proportional to d^-a.
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
@@ -38,10 +43,10 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, Invariant, Plot, REPLICATION, Setup, Uses};
 use netsplit_parts::{choices, parameters};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&EPIDEMICS];
 
-/// Epidemics.
+/// The epidemic algorithms of Demers et al.
 pub static EPIDEMICS: Algorithm = Algorithm {
     id: "epidemics",
     semantics: 2,
@@ -63,8 +68,8 @@ pub static EPIDEMICS: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
-/// Of copies that go to random sites, m for each, none comes to a share of e^-m (1.4 of the paper). Whoever asks does better,
-/// and whoever prefers neighbours worse.
+/// Plots the residue against the traffic. If each site pushes m copies to random peers, a fraction e^-m of
+/// the sites gets none (section 1.4). Pull does better, and preferring nearby peers does worse.
 const MISSED: Plot = Plot {
     id: "missed",
     along: "copies",
@@ -99,15 +104,15 @@ parameters! {
 }
 
 choices! {
-    /// In which direction a rumor goes when one site turns to another.
+    /// The direction in which rumors travel during a contact.
     pub enum Way {
-        /// Whoever knows one tells it.
+        /// A site sends its hot rumors to a peer.
         Push = "push",
-        /// Everybody asks for those that the other one spreads.
+        /// A site asks a peer for its hot rumors.
         Pull = "pull",
-        /// Both.
+        /// The two sites exchange their hot rumors.
         PushPull = "push_pull",
-        /// There are no rumors.
+        /// Rumor mongering is disabled.
         Off = "off",
     }
 }
@@ -115,33 +120,33 @@ choices! {
 choices! {
     /// How a site loses interest in a rumor.
     pub enum Interest {
-        /// After `k` contacts that were unnecessary, one after the other.
+        /// After `k` consecutive unnecessary contacts.
         Counter = "counter",
-        /// With the probability 1/`k` after each.
+        /// With probability 1/`k` after each unnecessary contact.
         Coin = "coin",
     }
 }
 
 choices! {
-    /// Who gets what the other one lacks when two sites compare all that they have.
+    /// The direction in which anti-entropy repairs differences.
     pub enum Repair {
-        /// Nobody compares.
+        /// Anti-entropy is disabled.
         Off = "off",
-        /// The site that was asked.
+        /// The contacted site is updated.
         Push = "push",
-        /// The site that asks.
+        /// The initiating site is updated.
         Pull = "pull",
-        /// Both.
+        /// Both sites are updated.
         PushPull = "push_pull",
     }
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
-        /// None.
+        /// No bug.
         Nothing = "none",
-        /// A dormant death certificate sleeps on when it meets what it had deleted.
+        /// A dormant death certificate is not reactivated when the deleted item reappears.
         SleepsOn = "sleeps_on",
     }
 }
@@ -184,7 +189,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     ]
 }
 
-/// A run with its own type, for those who want to look inside.
+/// Builds the cluster with its concrete type, so that tests can inspect sites.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
     let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();

@@ -1,4 +1,4 @@
-//! What a site holds, and what sites say to each other.
+//! Versioned values, and the messages between sites.
 
 use std::sync::Arc;
 
@@ -7,45 +7,46 @@ use netsplit_sim::time::Nanos;
 
 use netsplit_parts::messages;
 
-/// Who wrote when, by the clock of the site that took the write. The higher one wins.
+/// The version of a write. The higher version wins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// That site's wall clock (ns).
+    /// The timestamp from the accepting site's wall clock.
     pub time: Nanos,
-    /// That site: breaks ties.
+    /// The accepting site, which breaks ties.
     pub node: u32,
 }
 
-/// What a key holds.
+/// A stored value or death certificate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Held {
-    /// Its version.
+    /// The version of the write or deletion.
     pub version: Version,
-    /// Its value; a death certificate has none.
+    /// The value, or `None` for a death certificate.
     pub value: Option<u64>,
-    /// When it was written or, of a death certificate, last awakened: the paper's activation timestamp (ns).
+    /// The paper's activation timestamp: the time of the write, or of a death certificate's last
+    /// reactivation.
     pub awake: Nanos,
 }
 
-/// A rumor on its way.
+/// A rumor in a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rumor {
     /// The key.
     pub key: u64,
-    /// What it holds.
+    /// The value or death certificate.
     pub held: Held,
-    /// How many unnecessary contacts its site has counted.
+    /// The sender's count of unnecessary contacts.
     pub count: u32,
 }
 
-/// What came of a rumor that was told.
+/// The recipient's feedback on a rumor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Heard {
-    /// It was news.
+    /// The rumor was new.
     News,
-    /// It was known: the contact was unnecessary.
+    /// The rumor was already known, so the contact was unnecessary.
     Known,
-    /// It was known, and the other site counts the contact ([`super::Config::minimize`]).
+    /// The rumor was already known, but only the recipient counts the contact ([`super::Config::minimize`]).
     Mine,
 }
 
@@ -53,23 +54,23 @@ messages! {
     /// Between sites.
     #[derive(PartialEq, Eq, Hash)]
     pub enum Epidemic {
-        /// An update, to everybody at once (direct mail).
+        /// An update sent to all sites at once (direct mail).
         Mail(u64, Held): Data Circle,
-        /// The rumors that the sender spreads.
+        /// The sender's hot rumors.
         Push(Arc<[Rumor]>): Gossip Pill,
-        /// Which rumors do you spread?
+        /// Requests the receiver's hot rumors.
         Pull: Gossip HollowSquare,
-        /// The rumors that the sender spreads. Which do you?
+        /// The sender's hot rumors, with a request for the receiver's.
         Exchange(Arc<[Rumor]>): Gossip Diamond,
-        /// Those that were asked for.
+        /// The hot rumors that were requested.
         Rumors(Arc<[Rumor]>): Gossip Pill,
-        /// What came of each rumor: key and version.
+        /// Feedback on each rumor, identified by key and version.
         Feedback(Arc<[(u64, Version, Heard)]>): Gossip TickSquare,
-        /// No: too many others have turned to this site in this cycle.
+        /// Rejects a contact because the connection limit for this cycle has been reached.
         Busy: Gossip HollowTriangle,
-        /// Versions of all keys of the sender (anti-entropy).
+        /// The versions of all the sender's keys (anti-entropy).
         Versions(Arc<[(u64, Version)]>): Gossip Hexagon,
-        /// Items that the receiver lacks, and keys of which the sender wants the receiver's newer ones.
+        /// Items that the receiver lacks, and keys for which the sender requests the receiver's newer items.
         Repair(Arc<[(u64, Held)]>, Arc<[u64]>): Data Pill,
     } by hand
 }

@@ -1,25 +1,26 @@
-//! Whom a site turns to: anybody, or rather somebody near (3 of the paper). Sites stand on a square, row by row.
+//! Peer selection, either uniform or biased toward nearby sites (section 3 of the paper). Sites fill a square
+//! grid row by row.
 
 use std::sync::Arc;
 
 use netsplit_sim::draw;
 use netsplit_sim::math;
 
-/// How often a place beside the square is drawn anew.
+/// The maximum number of draws to find a position inside the grid.
 const TRIES: u64 = 64;
 
-/// Partners by distance: each with the probability d^-a.
+/// Picks a peer at distance d with a probability proportional to d^-a.
 #[derive(Clone, Debug)]
 pub struct Near {
-    /// Sites in a row.
+    /// The number of sites per row.
     side: u32,
     sites: u32,
-    /// For each distance from 1 on, the share of partners who are not farther away; empty where all are alike.
+    /// The cumulative probability of each distance from 1. It is empty for uniform selection.
     within: Arc<[f64]>,
 }
 
 impl Near {
-    /// For `a`, and so many sites. With 0 all are alike.
+    /// Creates the distribution for the exponent `a`. An exponent of 0 is uniform.
     pub fn of(a: f64, sites: u32) -> Self {
         let mut side = 1;
         while side * side < sites {
@@ -29,7 +30,7 @@ impl Near {
         if a > 0.0 {
             let mut sum = 0.0;
             for distance in 1..2 * side {
-                // So many places are at this distance on a square without an end.
+                // An infinite grid has 4d positions at Manhattan distance d.
                 sum += 4.0 * f64::from(distance) * math::exp(-a * math::ln(f64::from(distance)));
                 within.push(sum);
             }
@@ -38,7 +39,7 @@ impl Near {
         Self { side, sites, within: within.into() }
     }
 
-    /// A partner of `me`, by words that belong to numbers.
+    /// Picks a peer for `me`. `word(n)` supplies the nth random draw.
     pub fn partner(&self, me: u32, word: impl Fn(u64) -> u64) -> u32 {
         if !self.within.is_empty() {
             for try_ in 0..TRIES {
@@ -54,7 +55,7 @@ impl Near {
     fn place(&self, me: u32, far: u64, where_: u64) -> Option<u32> {
         let far = draw::unit(far);
         let distance = self.within.partition_point(|share| *share < far) as i64 + 1;
-        // Along the four edges of the diamond at this distance.
+        // Pick a position on one of the four edges of the diamond at this distance.
         let step = i64::from(draw::below(where_, 4 * distance as u32));
         let (edge, along) = (step / distance, step % distance);
         let (dx, dy) = match edge {
@@ -87,7 +88,7 @@ mod tests {
             };
             (0..2000).map(apart).sum::<f64>() / 2000.0
         };
-        // Anybody: 50 on average, from the middle. With d^-3 most are neighbours.
+        // From the center, a uniform peer is 50 away on average. With d^-3, most peers are close.
         let (anybody, near) = (mean(0.0), mean(3.0));
         assert!((48.0..52.0).contains(&anybody) && near < 4.0, "{anybody} {near}");
     }

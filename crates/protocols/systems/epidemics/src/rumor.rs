@@ -1,25 +1,25 @@
-//! How long a site spreads a rumor (1.4 of the paper).
+//! The rule for when a site stops spreading a rumor (section 1.4 of the paper).
 
 use super::{Config, Interest};
 
-/// A rumor that a site spreads.
+/// The state of a hot rumor, which the site is still spreading.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Hot {
-    /// Unnecessary contacts, one after the other.
+    /// The number of consecutive unnecessary contacts.
     pub count: u32,
-    /// Whether there was a contact in this cycle that counts.
+    /// Whether a contact in this cycle counts toward the stopping rule.
     pub met: bool,
-    /// Whether it was news to somebody in this cycle.
+    /// Whether the rumor was new to any peer in this cycle.
     pub news: bool,
 }
 
 impl Hot {
-    /// A cycle is over. Whether the site goes on; `coin` says how a coin that shows 1 in `k` fell.
+    /// Ends a cycle and returns whether the rumor stays hot. `coin` returns true with probability 1/`k`.
     pub fn goes_on(&mut self, config: &Config, coin: impl FnOnce() -> bool) -> bool {
         let (met, news) = (std::mem::take(&mut self.met), std::mem::take(&mut self.news));
         match (met, news, config.interest) {
             (false, ..) => true,
-            // Several may have asked in one cycle: one of them to whom it was news is enough.
+            // Several peers may pull in one cycle. The counter resets if any of them needed the rumor.
             (true, true, _) => {
                 self.count = 0;
                 true

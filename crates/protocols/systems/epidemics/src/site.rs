@@ -1,4 +1,4 @@
-//! What a site does: it takes writes, spreads rumors, compares what it has, and remembers what was deleted.
+//! A site accepts writes, spreads rumors, runs anti-entropy and keeps death certificates.
 
 use std::sync::Arc;
 
@@ -25,12 +25,12 @@ const COIN: Purpose = Purpose::named("epidemics.coin");
 const OTHER: Purpose = Purpose::named("epidemics.anti_entropy");
 const KEEPER: Purpose = Purpose::named("epidemics.keeper");
 
-/// What is on disk.
+/// The items on a site's disk.
 #[derive(Clone, Debug, Default)]
 pub struct Disk(Map<u64, Held>);
 
 impl Storage for Disk {
-    /// A key and what it holds from now on, if anything.
+    /// A key and its new item, or `None` to remove it.
     type Write = (u64, Option<Held>);
     fn apply(&mut self, (key, held): Self::Write) {
         match held {
@@ -45,9 +45,9 @@ impl Storage for Disk {
 pub enum Timer {
     /// A cycle begins.
     Cycle,
-    /// Time to compare with another site.
+    /// An anti-entropy round is due.
     Compare,
-    /// The death certificate of this key is old.
+    /// This key's death certificate may have expired.
     Expire(u64),
 }
 
@@ -60,18 +60,18 @@ pub struct Site {
     phase: Nanos,
     pub(super) items: Items,
     ticking: bool,
-    /// The cycle in which others last turned to it, and how many did.
+    /// The last cycle with incoming contacts, and their number.
     visits: (u64, u32),
-    /// How often it was sent on in this cycle.
+    /// The number of extra peers tried in this cycle after rejections.
     hunted: u32,
-    /// Copies of updates that it sent.
+    /// The number of update copies sent.
     pub(super) sent: u64,
     compared: u64,
     ticket: u64,
     waiting: Map<u64, Request>,
-    /// What the latest event brought here.
+    /// The items that the latest event stored, for the invariant checks.
     pub(super) taken: Vec<(u64, Held)>,
-    /// The keys of which it met something that a dormant death certificate had deleted.
+    /// The keys for which the latest event brought a version older than a dormant death certificate.
     pub(super) met: Vec<u64>,
 }
 
@@ -95,7 +95,7 @@ impl Site {
         }
     }
 
-    /// What it holds.
+    /// The stored items, by key.
     #[must_use]
     pub fn items(&self) -> &Map<u64, Item> {
         &self.items
@@ -107,24 +107,23 @@ impl Site {
         self.sent
     }
 
-    /// The cycle that it is in.
+    /// The current cycle number.
     fn cycle(&self, ctx: &Ctx<'_, Self>) -> u64 {
         self.cycle_at(ctx.elapsed())
     }
 
-    /// The same at an instant of its life.
+    /// The cycle number at a given elapsed time.
     fn cycle_at(&self, elapsed: Nanos) -> u64 {
         (elapsed + self.phase) / self.config.cycle
     }
 
-    /// Whether something has come to it in the cycle that it is in, at an instant of its life: from the next one on it spreads
-    /// that.
+    /// Whether a rumor arrived in the cycle at `elapsed`. The site starts spreading it in the next cycle.
     pub(super) fn is_told(&self, elapsed: Nanos) -> bool {
         let cycle = self.cycle_at(elapsed);
         self.items.any_spreads() && self.items.values().any(|item| item.came >= cycle && item.hot.is_some())
     }
 
-    /// Sees to it that it hears of the next cycle.
+    /// Sets the timer for the next cycle, unless it is already set.
     fn tick(&mut self, ctx: &mut Ctx<'_, Self>) {
         if !std::mem::replace(&mut self.ticking, true) {
             let left = self.config.cycle - (ctx.elapsed() + self.phase) % self.config.cycle;
@@ -132,7 +131,7 @@ impl Site {
         }
     }
 
-    /// Takes an item if its version is higher and the disk has room; whether it did.
+    /// Stores an item if its version is higher and the disk has room, and returns whether it did.
     fn take(&mut self, key: u64, held: Held, ctx: &mut Ctx<'_, Self>) -> bool {
         if let Some(known) = self.items.get(&key).map(|item| item.held) {
             let awakened = held.value.is_none() && held.awake > known.awake;
@@ -164,7 +163,7 @@ impl Site {
         true
     }
 
-    /// This version of a key came along. One that is older than a dormant death certificate awakens it.
+    /// Reactivates a dormant death certificate if this version of its key is older.
     fn meet(&mut self, key: u64, version: Version, ctx: &mut Ctx<'_, Self>) {
         let sleeps = |item: &&Item| item.dormant && version < item.held.version;
         let Some(known) = self.items.get(&key).filter(sleeps).map(|item| item.held) else { return };
@@ -178,7 +177,7 @@ impl Site {
         }
     }
 
-    /// A death certificate has been there for long enough: a few sites keep it, and it sleeps there.
+    /// Expires a death certificate. A few retention sites keep it as dormant, and the others delete it.
     fn expire(&mut self, key: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(item) = self.items.change().get_mut(&key).filter(|item| item.held.value.is_none()) else {
             return;
@@ -227,7 +226,7 @@ impl Site {
         ctx.sync(self.ticket);
     }
 
-    /// The rumors that it spreads in this cycle, but for those that `told` has: they go out now.
+    /// Returns the hot rumors for this cycle, except those in `told`, and counts them as sent.
     fn hot(&mut self, cycle: u64, told: &[Rumor]) -> Arc<[Rumor]> {
         if !self.items.any_spreads() {
             return Arc::default();
@@ -245,7 +244,7 @@ impl Site {
         all
     }
 
-    /// There were contacts about these rumors that count.
+    /// Records a contact for these rumors, and whether they were new to the peer.
     fn met(&mut self, rumors: impl Iterator<Item = (u64, Version)>, news: bool) {
         for (key, version) in rumors {
             if let Some(hot) = self.items.rumor(key, version) {
@@ -254,7 +253,7 @@ impl Site {
         }
     }
 
-    /// Turns to another site; `hunted` says how often it was sent on in this cycle.
+    /// Contacts a random peer. Each hunting attempt in a cycle uses a different draw.
     fn turn(&mut self, cycle: u64, ctx: &mut Ctx<'_, Self>) {
         let message = match self.config.rumors {
             Way::Push => Epidemic::Push(self.hot(cycle, &[])),
@@ -270,7 +269,7 @@ impl Site {
         ctx.send(NodeId(partner), Envelope::Server(message));
     }
 
-    /// The other site had no time: there was no contact. It tries another one, if it may.
+    /// Handles a rejected contact, which does not count, and hunts for another peer if the limit allows.
     fn refused(&mut self, cycle: u64, ctx: &mut Ctx<'_, Self>) {
         for item in self.items.change().iter_mut().map(|(_, item)| item).filter(|item| item.came < cycle) {
             if let Some(hot) = &mut item.hot {
@@ -284,7 +283,7 @@ impl Site {
         }
     }
 
-    /// A cycle begins: what came of the last one, and whom it turns to now.
+    /// Starts a cycle: applies the stopping rule to the last one, and contacts a peer.
     fn begin(&mut self, ctx: &mut Ctx<'_, Self>) {
         (self.ticking, self.hunted) = (false, 0);
         let cycle = self.cycle(ctx);
@@ -302,7 +301,7 @@ impl Site {
         }
     }
 
-    /// Whether it still has time for one more who turns to it in this cycle.
+    /// Counts an incoming contact, and returns whether it is within the connection limit.
     fn has_time(&mut self, cycle: u64) -> bool {
         if self.visits.0 != cycle {
             self.visits = (cycle, 0);
@@ -311,7 +310,7 @@ impl Site {
         self.config.connections == 0 || self.visits.1 <= self.config.connections
     }
 
-    /// Hears rumors, and says what came of each.
+    /// Stores incoming rumors and sends feedback on each.
     fn hear(&mut self, from: NodeId, rumors: &[Rumor], cycle: u64, ctx: &mut Ctx<'_, Self>) {
         let mut all = Vec::with_capacity(rumors.len());
         for Rumor { key, held, count } in rumors {
@@ -322,9 +321,9 @@ impl Site {
                 *key,
                 held.version,
                 match (known, own) {
-                    // What came in this cycle was not known when it began.
+                    // A rumor that arrived during this cycle still counts as new.
                     (Some(known), _) if known.came < cycle => match own {
-                        // Both knew it: with `minimize` only the site that counts less goes on counting.
+                        // Both sites knew it. With `minimize`, only the lower counter is incremented.
                         Some(own) if self.config.minimize && own.count < *count => Heard::Mine,
                         _ => Heard::Known,
                     },
@@ -333,7 +332,7 @@ impl Site {
             ));
             if let Some(own) = own.filter(|_| known.is_some_and(|known| known.came < cycle)) {
                 let counts = !self.config.minimize || own.count <= *count;
-                // Whoever both tells and asks would have told this one in vain as well.
+                // With push-pull, this site's own copy of the rumor would have been unnecessary too.
                 if counts && self.config.rumors == Way::PushPull && self.config.feedback {
                     self.met(std::iter::once((*key, held.version)), false);
                 }
@@ -382,7 +381,7 @@ impl Site {
         }
     }
 
-    /// Tells the rumors that it spreads to somebody who asks, but for those that he has just told.
+    /// Responds to a pull with the hot rumors, except those that the peer has just sent.
     fn tell(&mut self, to: NodeId, told: &[Rumor], cycle: u64, ctx: &mut Ctx<'_, Self>) {
         let rumors = self.hot(cycle, told);
         if !rumors.is_empty() {
@@ -390,7 +389,7 @@ impl Site {
         }
     }
 
-    /// Compares what another site has with its own items: anti-entropy.
+    /// Runs anti-entropy by comparing a peer's versions with the local items.
     fn compare(&mut self, from: NodeId, theirs: &[(u64, Version)], ctx: &mut Ctx<'_, Self>) {
         let has = |key: &u64| theirs.binary_search_by_key(key, |(key, _)| *key).ok().map(|at| theirs[at].1);
         let (gives, gets) = match self.config.anti_entropy {
@@ -442,7 +441,7 @@ impl Node for Site {
         }
     }
 
-    /// What it was spreading is forgotten with the memory; the items stay.
+    /// Items survive a restart, but their rumor state does not.
     fn recall(&mut self, disk: &Disk) -> bool {
         self.items =
             disk.0.iter().map(|(key, held)| (*key, Item { held: *held, ..Item::default() })).collect();

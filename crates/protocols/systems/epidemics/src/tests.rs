@@ -26,14 +26,14 @@ fn settings(chosen: &[(&str, Value)]) -> Settings {
     settings
 }
 
-/// What became of one update that one of 1,000 sites had: means over some runs.
+/// The spread of one update among 1,000 sites, averaged over several runs.
 #[derive(Debug, Default)]
 struct Spread {
-    /// Sites that never heard of it.
+    /// The residue: the sites that never received the update.
     residue: f64,
     /// Copies sent per site.
     traffic: f64,
-    /// The cycle in which the last one heard of it.
+    /// The cycle in which the last site received it.
     last: f64,
 }
 
@@ -49,7 +49,7 @@ fn epidemic(chosen: &[(&str, Value)], runs: u64, cycles: u64) -> Spread {
             .workload(Workload { clients: 1, start: Nanos::MAX, ..Workload::default() })
             .build();
         let mut sim = cluster(&setup);
-        // In the middle of the first cycle: it spreads from the second one on.
+        // Write in the middle of the first cycle, so that spreading starts in the second.
         let write = Action {
             id: "operation".to_owned(),
             node: Some(CLIENT),
@@ -72,7 +72,7 @@ fn near(found: f64, printed: f64, rounding: f64, tolerance: f64) -> bool {
     (found - printed).abs() <= printed * tolerance + rounding
 }
 
-/// Holds what was simulated against a row of the paper: residue, traffic, and the last cycle, where it is told.
+/// Compares a simulation with a row of the paper's tables: residue, traffic and last cycle.
 fn as_printed(
     chosen: &[(&str, Value)],
     runs: u64,
@@ -82,7 +82,7 @@ fn as_printed(
 ) {
     let found = epidemic(chosen, runs, cycles);
     println!("{chosen:?}: {found:?}");
-    // Two digits are printed.
+    // The paper gives two significant digits.
     assert!(near(found.residue, residue, residue * 0.03, loose), "{chosen:?}: {found:?}");
     assert!(near(found.traffic, traffic, 0.05, 0.03), "{chosen:?}: {found:?}");
     assert!(near(found.last, last, 0.5, 0.04), "{chosen:?}: {found:?}");
@@ -115,7 +115,7 @@ fn rumors_that_are_asked_for_are_as_in_table_3() {
     }
 }
 
-/// Push misses the fewer sites for the same traffic where a site has time for one contact a cycle: s = e^-m without a limit.
+/// With a connection limit of 1, push misses fewer sites for the same traffic. Without a limit, s = e^-m.
 #[test]
 fn a_connection_limit_makes_push_better() {
     let exponent = |limit: i64| {
@@ -145,7 +145,7 @@ fn a_site_says_whether_it_was_news_and_tells_it_from_the_next_cycle_on() {
     let mut bench = bench(&[]);
     let update = held(5, Some(7));
     let heard = |heard| Envelope::Server(Epidemic::Feedback(Arc::new([(0, update.version, heard)])));
-    // Two in the same cycle: neither came in vain.
+    // Two contacts in the same cycle both count as necessary.
     for _ in 0..2 {
         let done = bench.receive(NodeId(4), push(0, update));
         assert_eq!(done.sent, [(NodeId(4), heard(Heard::News))]);

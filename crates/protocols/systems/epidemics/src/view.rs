@@ -1,4 +1,4 @@
-//! What a site shows of itself, and how far the newest update has come.
+//! Site views, and metrics for the spread of the newest update.
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::time::MILLISECOND;
@@ -13,25 +13,25 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// What is measured of all sites.
+    /// The cluster-wide metrics.
     pub struct Measured {
-        /// Sites that have the newest update, in a hundred.
+        /// The percentage of sites that have the newest update.
         told: gauge(),
-        /// Sites that spread it, in a hundred.
+        /// The percentage of sites that are spreading it.
         spreading: gauge(),
-        /// Copies of updates sent so far, for each site: the paper's traffic m.
+        /// The update copies sent per site, which is the paper's traffic m.
         copies: gauge(),
     }
 }
 
-/// Hue class of who knows something.
+/// The hue of a site that has data.
 const KNOWS: u32 = 5;
 
 fn value(held: &Held) -> String {
     held.value.map_or_else(|| localized("phrase-deleted", &[]), names::format_value)
 }
 
-/// What a site shows.
+/// Builds a site's node view.
 pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
     let hot = me.items.values().filter(|item| item.hot.is_some()).count();
     let (role, dot) = if me.items.is_empty() {
@@ -83,7 +83,7 @@ pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
 
 impl Overview for Site {
     fn overview(servers: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
-        // Who has the newest update, and who spreads it: each site is looked at once, for there may be thousands.
+        // Count the sites that have and spread the newest update in one pass, because there may be thousands.
         let (mut newest, mut told, mut spreading, mut sent) = (None, 0, 0, 0);
         for (_, site) in servers {
             sent += site.sent;

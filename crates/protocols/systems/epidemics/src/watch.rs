@@ -1,4 +1,4 @@
-//! What was deleted stays so, checked by an observer who sees every site.
+//! Invariants that deleted items stay deleted.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
@@ -11,16 +11,16 @@ use super::site::Site;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
 
-/// Remembers who knew of which deletion.
+/// Tracks the deletions that each site has seen.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// By key and site: the version of the latest deletion that this site heard of.
+    /// The version of the latest deletion seen, by key and site.
     known: Map<(u64, u32), Version>,
 }
 
 impl<N: AsServer<Site>> watch::Watch<N> for Watch {
-    /// - `certificate_wakes`: a dormant death certificate sleeps on nowhere where something came along that it had deleted.
-    /// - `deleted_stays`: a site that knew of a deletion never again has what was deleted.
+    /// - `certificate_wakes`: a dormant death certificate is reactivated when an older version reappears.
+    /// - `deleted_stays`: a site that has seen a deletion never stores the deleted version again.
     fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let site = nodes.get(who.index())?.server()?;
         let sleeps = |key: &&u64| site.items().get(key).is_some_and(|item| item.dormant);
@@ -35,7 +35,7 @@ impl<N: AsServer<Site>> watch::Watch<N> for Watch {
             if held.value.is_none() {
                 self.known.insert(place, held.version);
             } else if self.known.get(&place).is_some_and(|deleted| held.version < *deleted) {
-                // One breach for each time.
+                // Report each resurrection only once.
                 self.known.remove(&place);
                 risen = Some(*key);
             }
