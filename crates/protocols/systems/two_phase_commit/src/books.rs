@@ -1,4 +1,4 @@
-//! What a node keeps on its disk. The same state is in its memory, where writes count at once.
+//! A node's durable state. It keeps a copy in memory, where writes take effect at once.
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::node::Storage;
@@ -7,47 +7,47 @@ use netsplit_sim::small::Map;
 use super::message::{Task, Txn};
 use netsplit_parts::operations::{Model, Object};
 
-/// What each account has at first.
+/// Each account's initial balance.
 pub const FIRST: u64 = match Object::ACCOUNTS.model {
     Model::Accounts(each) => each as u64,
     _ => 0,
 };
 
-/// How many ends of transactions a participant remembers, to tell others.
+/// The number of outcomes that a participant remembers for other participants.
 const KEPT: usize = 64;
 
-/// What a participant has promised to do.
+/// A participant's prepare record.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Prepared {
-    /// The transaction, which says what is locked.
+    /// The transaction's task, which determines its locks.
     pub task: Task,
-    /// What these accounts have once it commits.
+    /// The new balances if it commits, as (account, balance).
     pub after: Vec<(u64, u64)>,
 }
 
-/// One write.
+/// A log record.
 #[derive(Clone, Debug)]
 pub enum Record {
-    /// A participant can commit.
+    /// A participant has prepared.
     Prepared(Txn, Prepared),
-    /// It has committed, or not.
+    /// A participant has committed (true) or aborted.
     Ended(Txn, bool),
     /// The coordinator decides to commit.
     Committed(Txn, Task),
-    /// All participants have acknowledged that.
+    /// All participants have acknowledged the commit.
     Acknowledged(Txn),
 }
 
-/// The state.
+/// The state that results from the log records.
 #[derive(Clone, Debug, Default)]
 pub struct Books {
-    /// What accounts have, where that was ever changed.
+    /// The balances of the accounts that have changed.
     pub balances: Map<u64, u64>,
-    /// Transactions that a participant voted yes for, and whose end it does not know.
+    /// Transactions that a participant voted yes on, and whose outcome it does not know.
     pub prepared: Map<Txn, Prepared>,
-    /// How the last ones ended: whether they changed anything.
+    /// Recent outcomes: true for a commit.
     pub ended: Map<Txn, bool>,
-    /// What the coordinator decided to commit and not everybody has acknowledged.
+    /// The coordinator's commits that some participant has not acknowledged.
     pub committed: Map<Txn, Task>,
 }
 
@@ -73,13 +73,13 @@ impl Storage for Books {
 }
 
 impl Books {
-    /// What an account has.
+    /// An account's balance.
     #[must_use]
     pub fn balance(&self, account: u64) -> u64 {
         self.balances.get(&account).copied().unwrap_or(FIRST)
     }
 
-    /// How this one ended may have been forgotten.
+    /// Whether this transaction's outcome may have been forgotten.
     #[must_use]
     pub fn too_old(&self, txn: Txn) -> bool {
         self.ended.len() >= KEPT && self.ended.keys().next().is_some_and(|first| txn < *first)
@@ -96,7 +96,7 @@ impl Books {
             .end()
     }
 
-    /// About how many bytes a copy takes.
+    /// The approximate size of a clone, in bytes.
     #[must_use]
     pub fn heap(&self) -> usize {
         16 * (self.balances.len() + self.ended.len()) + 96 * (self.prepared.len() + self.committed.len())

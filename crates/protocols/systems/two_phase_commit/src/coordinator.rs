@@ -1,6 +1,7 @@
-//! The coordinator: it asks for votes, decides, writes the decision down, and tells everybody.
+//! The coordinator collects votes, logs its decision, and sends it to the participants.
 //!
-//! It presumes abort: only a commit is written. Of what is neither under way nor in its books it says that it was aborted.
+//! It uses presumed abort: only commits are logged, and a transaction that is neither active nor logged is
+//! reported as aborted.
 
 use std::sync::Arc;
 
@@ -20,27 +21,27 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
-/// How far a transaction is.
+/// A transaction's progress.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Phase {
-    /// These have not voted.
+    /// Waiting for votes from these participants.
     Voting(Vec<NodeId>),
-    /// It had to give way, and is tried again once this one is over.
+    /// Aborted by wait-die, and retried once this other transaction has finished.
     Behind(Txn),
-    /// All voted yes; the decision is on its way to the disk.
+    /// All voted yes, and the commit record is being synced.
     Deciding,
 }
 
-/// A transaction whose client waits.
+/// A transaction whose client is waiting.
 #[derive(Clone, Debug, Hash)]
 struct Open {
     txn: Txn,
     request: Request,
     task: Task,
     phase: Phase,
-    /// To whom it had to give way last.
+    /// The older transaction that last forced it to abort.
     obstacle: Option<Txn>,
-    /// The balances so far.
+    /// The balances read so far.
     seen: Vec<(u64, u64)>,
 }
 
@@ -49,11 +50,11 @@ struct Open {
 pub struct Coordinator {
     config: Arc<Config>,
     participants: u32,
-    /// Transactions of this life.
+    /// The number of transactions started since the last restart.
     count: u32,
-    /// Those under way, by age.
+    /// Active transactions, by age.
     open: Map<(u32, u32), Open>,
-    /// What is committed, and who has not acknowledged it.
+    /// For each commit, the participants that have not acknowledged it.
     missing: Map<Txn, Vec<NodeId>>,
     books: Books,
     durable: Durable<Txn, Record>,
@@ -92,7 +93,7 @@ impl Coordinator {
         self.prepare(txn, ctx);
     }
 
-    /// Asks for votes.
+    /// Starts phase 1 by asking for votes.
     fn prepare(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         let Some(open) = self.open.get_mut(&txn.age()) else { return };
         let parts = open.task.parts(self.participants);
@@ -100,7 +101,7 @@ impl Coordinator {
         open.phase = Phase::Voting(parts);
     }
 
-    /// The transaction, where this attempt at it is under way.
+    /// The active transaction, if `txn` is its current attempt.
     fn under_way(&self, txn: Txn) -> Option<&Open> {
         self.open.get(&txn.age()).filter(|open| open.txn == txn)
     }
@@ -117,7 +118,7 @@ impl Coordinator {
         if task == Task::Balances {
             let all: Map<u64, u64> = open.seen.drain(..).collect();
             let all: Vec<u64> = all.iter().flat_map(|(account, has)| [*account, *has]).collect();
-            // Nothing has changed, so there is nothing to decide: the locks go.
+            // A read-only transaction needs no decision, so just release its locks.
             let list = ctx.store_list(&all);
             return self.end(txn, Answer::Ok(Some(list)), ctx);
         }
@@ -128,7 +129,7 @@ impl Coordinator {
         }
     }
 
-    /// The decision to commit is durable.
+    /// Starts phase 2, once the commit record is durable.
     fn committed(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         ctx.note(|| Text::new("two-phase-commits").with("txn", txn.name()));
         if let Some(open) = self.open.remove(&txn.age()) {
@@ -138,7 +139,7 @@ impl Coordinator {
         self.over(txn, ctx);
     }
 
-    /// Tells those who take part in what is committed, until all have acknowledged.
+    /// Sends the commit to the participants, repeatedly until all have acknowledged it.
     fn announce(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         let Some(task) = self.books.committed.get(&txn) else { return };
         let parts = self.missing.get_or_insert_with(txn, || task.parts(self.participants));
@@ -151,7 +152,7 @@ impl Coordinator {
         missing.retain(|node| *node != from);
         if missing.is_empty() {
             self.missing.remove(&txn);
-            // Nobody will ask again. If this write is lost, all are told once more.
+            // No participant will ask again. If this record is lost, the commit is simply resent.
             self.write(Record::Acknowledged(txn), ctx);
         }
     }
@@ -173,7 +174,8 @@ impl Coordinator {
         open.phase = Phase::Behind(other);
         let next = open.txn;
         if !waits {
-            // It is over, and its end is on the way. Whoever has not heard of it by now never will.
+            // The older transaction has finished. If it blocks this one a second time, its outcome was lost,
+            // so resend it.
             if again {
                 self.tell(from, other, ctx);
             }
@@ -182,7 +184,7 @@ impl Coordinator {
         self.over(txn, ctx);
     }
 
-    /// Ends a transaction that changes nothing, and tells its client.
+    /// Ends a transaction without committing anything, and replies to its client.
     fn end(&mut self, txn: Txn, said: Answer, ctx: &mut Context<'_>) {
         let Some(open) = self.open.remove(&txn.age()) else { return };
         if let Phase::Voting(_) = open.phase {
@@ -197,7 +199,7 @@ impl Coordinator {
         self.over(open.txn, ctx);
     }
 
-    /// Whoever had to give way to this one is tried again.
+    /// Retries the transactions that were waiting for this one.
     fn over(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         let behind = self.open.values().filter(|open| open.phase == Phase::Behind(txn));
         let behind: Vec<Txn> = behind.map(|open| open.txn).collect();
@@ -206,7 +208,7 @@ impl Coordinator {
         }
     }
 
-    /// Tells a participant how a transaction ended, if it did.
+    /// Tells a participant a transaction's outcome, if it has one.
     fn tell(&mut self, to: NodeId, txn: Txn, ctx: &mut Context<'_>) {
         if self.under_way(txn).is_none() {
             let done = self.books.committed.contains_key(&txn);
@@ -266,7 +268,7 @@ impl Role<Server> for Coordinator {
         }
     }
 
-    /// Who was asked for a vote may never have heard of it.
+    /// Aborts transactions that need this peer's vote, because the prepare request may have been lost.
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
         let lost = |open: &&Open| matches!(&open.phase, Phase::Voting(missing) if missing.contains(&peer));
         let lost: Vec<Txn> = self.open.values().filter(lost).map(|open| open.txn).collect();

@@ -39,7 +39,7 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, REPLICATION, Setup};
 use netsplit_parts::{choices, parameters};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&TWO_PHASE_COMMIT];
 
 /// Two-phase commit.
@@ -75,13 +75,13 @@ parameters! {
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
         /// None.
         Nothing = "none",
-        /// A participant votes before its promise is on disk.
+        /// A participant votes before its prepare record is on disk.
         Early = "early",
-        /// A participant that has heard nothing for a while aborts by itself.
+        /// A prepared participant aborts on its own after a timeout.
         Alone = "alone",
     }
 }
@@ -97,7 +97,7 @@ const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition
     Promise { id, aspect, promised: true, assuming, sentence: "" }
 }
 
-/// The cluster itself, for tests that look into servers.
+/// Builds the concrete cluster, so that tests can inspect its nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let participants = setup.nodes.saturating_sub(1);
@@ -115,7 +115,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     });
     let clients = ClientConfig::new(setup.workload.clone(), vec![COORDINATOR], Route::Sticky);
     let mut clients = clients.with_objects(TWO_PHASE_COMMIT.operations);
-    // The coordinator remembers no requests: what may have been done is not asked for again.
+    // The coordinator does not deduplicate, so clients never retry a request whose outcome is unknown.
     clients.careful = true;
     hosted_cluster(setup, nodes.collect(), clients, 1)
 }

@@ -1,31 +1,31 @@
-//! What coordinator and participants speak about, and what they say.
+//! Transactions, and the messages between the coordinator and the participants.
 
 use netsplit_sim::node::NodeId;
 
 use netsplit_parts::messages;
 
-/// The node that coordinates. The others take part.
+/// The coordinator. All other servers are participants.
 pub const COORDINATOR: NodeId = NodeId(0);
 
-/// An attempt at a transaction. Of two transactions the lesser one is older, and stays so when it is tried again.
+/// One attempt at a transaction. Older transactions sort first, and a retry keeps its age.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Txn {
-    /// The coordinator's life in which it was asked for.
+    /// The coordinator's incarnation when the transaction started.
     pub life: u32,
-    /// Counts the transactions of that life from 1.
+    /// Its number within that incarnation, from 1.
     pub number: u32,
     /// 0 for the first attempt.
     pub attempt: u32,
 }
 
 impl Txn {
-    /// What all attempts at the same transaction have alike.
+    /// The part of the id that all attempts share.
     #[must_use]
     pub fn age(self) -> (u32, u32) {
         (self.life, self.number)
     }
 
-    /// Its name for people: "T17", and "T2.17" where the coordinator has crashed once before.
+    /// The display name: "T17", or "T2.17" after the coordinator's first restart.
     #[must_use]
     pub fn name(self) -> String {
         match self.life {
@@ -40,25 +40,25 @@ impl Txn {
 pub enum Task {
     /// Moves money between two accounts.
     Transfer {
-        /// From this account …
+        /// The source account.
         from: u64,
-        /// … to that one.
+        /// The destination account.
         to: u64,
-        /// So much.
+        /// The amount to move.
         amount: u64,
     },
     /// Reads all accounts.
     Balances,
 }
 
-/// Who has an account, of so many participants.
+/// The participant that owns an account.
 #[must_use]
 pub fn owner(account: u64, participants: u32) -> NodeId {
     NodeId((account % u64::from(participants.max(1))) as u32 + 1)
 }
 
 impl Task {
-    /// Who takes part in it, of so many participants.
+    /// The participants that the task involves.
     #[must_use]
     pub fn parts(self, participants: u32) -> Vec<NodeId> {
         match self {
@@ -70,8 +70,8 @@ impl Task {
         }
     }
 
-    /// Whether two cannot have their locks at the same time at a participant that has these accounts. Who reads locks all
-    /// accounts against changes, who moves money locks the two.
+    /// Whether two tasks need conflicting locks at a participant whose accounts satisfy `has`. A read takes
+    /// shared locks on all accounts, and a transfer takes exclusive locks on its two.
     #[must_use]
     pub fn conflicts(self, other: Self, has: impl Fn(u64) -> bool) -> bool {
         match (self, other) {
@@ -87,32 +87,32 @@ impl Task {
 /// Why a participant votes no.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Refusal {
-    /// This one is older and has, or waits for, a lock that it needs.
+    /// This older transaction holds or awaits a conflicting lock.
     Older(Txn),
-    /// There is not so much in the account.
+    /// The account has insufficient funds.
     Short,
-    /// Another participant asked how it had ended, before this one was to vote: it never will.
+    /// It has already aborted, because another participant asked for the outcome before it had voted.
     Ended,
 }
 
 messages! {
     /// Between the coordinator and participants.
     pub enum TwoPhase {
-        /// To a participant: do your part, and vote.
+        /// To a participant: prepare and vote.
         Prepare(Txn, Task): VoteRequest Diamond,
-        /// I can do it, whatever happens to me. With the balances, where they were asked for.
+        /// The participant can commit, even after a crash. Includes the balances, for a read.
         Yes(Txn, Vec<(u64, u64)>): Vote Triangle "Vote yes",
-        /// I will not do it.
+        /// The participant will not commit.
         No(Txn, Refusal): Vote HollowTriangle "Vote no",
-        /// To a participant: it is done.
+        /// To a participant: commit.
         Commit(Txn): Append Square,
-        /// To a participant: it is not done.
+        /// To a participant: abort.
         Abort(Txn): Gossip HollowSquare,
-        /// To a participant: the balances are read.
+        /// To a participant: the read is complete, so release its locks.
         Release(Txn): Append HollowSquare,
-        /// The commit is on my disk.
+        /// The participant has synced the commit.
         Ack(Txn): Append TickSquare "Acknowledge",
-        /// I voted yes: how did it end?
+        /// A prepared participant asks for the outcome.
         Ask(Txn): Gossip Hexagon "Ask for the outcome",
     }
 }

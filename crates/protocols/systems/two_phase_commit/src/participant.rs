@@ -1,8 +1,9 @@
-//! A participant: it has a part of the accounts, locks what a transaction touches, and votes.
+//! A participant owns some of the accounts, locks those that a transaction uses, and votes.
 //!
-//! Locks are held until a transaction is over (strict two-phase locking). Who meets a lock waits if it is older than all who are
-//! in its way, and gives up otherwise (wait-die: Rosenkrantz, Stearns and Lewis, "System Level Concurrency Control for Distributed
-//! Database Systems", ACM TODS 3(2), 1978). So nobody ever waits for an older one, and there is no deadlock.
+//! Locks are held until the transaction ends (strict two-phase locking). A transaction waits for a lock if it
+//! is older than all conflicting transactions, and aborts otherwise (wait-die: Rosenkrantz, Stearns and
+//! Lewis, "System Level Concurrency Control for Distributed Database Systems", ACM TODS 3(2), 1978). No
+//! transaction ever waits for an older one, so there are no deadlocks.
 
 use std::sync::Arc;
 
@@ -28,16 +29,17 @@ pub struct Participant {
     config: Arc<Config>,
     me: NodeId,
     participants: u32,
-    /// How many accounts clients know, of all participants.
+    /// The number of accounts in the workload, across all participants.
     accounts: u64,
-    /// What it has, and what it has promised.
+    /// Its balances and prepared transactions.
     pub books: Books,
     /// Transactions that wait for locks.
     waiting: Map<Txn, Task>,
-    /// Those that it voted yes for, and has asked about.
+    /// In-doubt transactions: it voted yes, and has had to ask for the outcome.
     pub doubt: Set<Txn>,
     durable: Durable<(NodeId, TwoPhase), Record>,
-    /// The last that it was told to commit and cannot: it had aborted it (true), or knows nothing of it.
+    /// The last commit that it could not carry out, because it had aborted the transaction (true) or has no
+    /// record of it.
     pub torn: Option<(Txn, bool)>,
 }
 
@@ -71,7 +73,7 @@ impl Participant {
         self.durable.write(record, ctx);
     }
 
-    /// Says something once all writes so far are durable.
+    /// Sends a message once all earlier writes are durable.
     fn say_after(&mut self, to: NodeId, message: TwoPhase, ctx: &mut Context<'_>) {
         if let Some((to, message)) = self.durable.when_durable((to, message), ctx) {
             ctx.send(to, Envelope::Server(message));
@@ -82,7 +84,7 @@ impl Participant {
         ctx.send(COORDINATOR, Envelope::Server(TwoPhase::No(txn, why)));
     }
 
-    /// Those that have, or wait for, a lock that this one needs.
+    /// The transactions that hold or await a conflicting lock.
     fn in_the_way(&self, txn: Txn, task: Task) -> Vec<Txn> {
         let held = self.books.prepared.iter().map(|(txn, prepared)| (*txn, prepared.task));
         let all = held.chain(self.waiting.iter().map(|(txn, task)| (*txn, *task)));
@@ -107,7 +109,7 @@ impl Participant {
         }
     }
 
-    /// It has its locks.
+    /// Prepares and votes, once the transaction holds its locks.
     fn vote(&mut self, txn: Txn, task: Task, ctx: &mut Context<'_>) {
         let (mut after, mut seen) = (Vec::new(), Vec::new());
         match task {
@@ -135,7 +137,7 @@ impl Participant {
         ctx.set_timer(self.config.patience, Timer::Doubt(txn));
     }
 
-    /// What its accounts have.
+    /// The balances of its accounts.
     fn all(&self) -> Vec<(u64, u64)> {
         let known = (0..self.accounts).filter(|account| self.has(*account));
         let named = self.books.balances.range_from(&self.accounts).map(|(account, _)| *account);
@@ -168,7 +170,8 @@ impl Participant {
         self.release(ctx);
     }
 
-    /// Locks are free: whoever now has nobody in its way goes on, the youngest first, so that all still wait for younger ones.
+    /// Resumes waiting transactions after locks are released. The youngest go first, so that none ends up
+    /// waiting for an older one.
     fn release(&mut self, ctx: &mut Context<'_>) {
         let waiting: Vec<(Txn, Task)> = self.waiting.iter().rev().map(|(txn, task)| (*txn, *task)).collect();
         for (txn, task) in waiting {
@@ -179,7 +182,7 @@ impl Participant {
         }
     }
 
-    /// It voted yes and has heard nothing: it cannot know how that ended.
+    /// Asks for the outcome of a prepared transaction after a timeout. It must not decide on its own.
     fn ask(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         let Some(task) = self.books.prepared.get(&txn).map(|prepared| prepared.task) else { return };
         if self.config.broken == Mistake::Alone {
@@ -198,7 +201,7 @@ impl Participant {
         ctx.set_timer(self.config.patience, Timer::Doubt(txn));
     }
 
-    /// Another participant is in doubt. Who has not voted can still see to it that it is aborted.
+    /// Answers a participant that is in doubt. If this one has not voted yet, it can safely abort.
     fn asked(&mut self, from: NodeId, txn: Txn, ctx: &mut Context<'_>) {
         if self.books.prepared.contains_key(&txn) || self.books.too_old(txn) {
             return;

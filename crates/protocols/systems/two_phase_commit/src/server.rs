@@ -1,4 +1,4 @@
-//! The two kinds of server as one type, and what is seen of all of them together.
+//! One node type for both roles, and the cluster's metrics.
 
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::view::ClusterView;
@@ -12,34 +12,34 @@ use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::{measures, roles};
 
-/// What a server acts in.
+/// A server's simulation context.
 pub type Context<'a> = Ctx<'a, Server>;
 
 /// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// A client has waited long enough for this transaction.
+    /// The coordinator's vote timeout.
     Patience(Txn),
-    /// Nobody has said how this one ended, or that it is known.
+    /// The retry timer: a participant asks for the outcome, or the coordinator resends the commit.
     Doubt(Txn),
 }
 
 roles! {
     /// A server.
     pub enum Server(message: Envelope<TwoPhase>, timer: Timer, disk: Books, watch: Watch) {
-        /// Decides.
+        /// Decides each transaction's outcome.
         coordinator: Coordinator(Coordinator),
-        /// Has accounts.
+        /// Owns accounts.
         participant: Participant(Participant),
     }
 }
 
 measures! {
-    /// What is measured of all participants that are up.
+    /// Metrics over all running participants.
     pub struct Measured {
-        /// Promises to commit, each with its locks.
+        /// Prepared transactions, which hold locks.
         prepared: gauge(),
-        /// Those of them whose end a participant has had to ask for.
+        /// Prepared transactions whose outcome a participant has had to ask for.
         in_doubt: gauge(),
         /// Transactions that wait for a lock.
         waiting: gauge(),

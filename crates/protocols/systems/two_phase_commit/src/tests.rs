@@ -38,7 +38,7 @@ fn n2(cooperative: bool) -> Bench<Server> {
     Bench::new(&Server::Participant(Participant::new(config, N2, 2, 4)), N2, 4).0
 }
 
-/// What was said to whom, without the envelopes.
+/// The sent messages and their recipients, without envelopes.
 fn said(sent: Vec<(NodeId, Envelope<TwoPhase>)>) -> Vec<(NodeId, TwoPhase)> {
     let servers = sent.into_iter().filter_map(|(to, message)| match message {
         Envelope::Server(message) => Some((to, message)),
@@ -72,7 +72,7 @@ fn the_older_waits_and_the_younger_gives_up() {
     assert_eq!(said(ask(7).sent), [(COORDINATOR, TwoPhase::No(txn(7), Refusal::Older(txn(5))))]);
     let waits = ask(3);
     assert!(waits.sent.is_empty() && waits.syncs == 0);
-    // Who waits is in the way of younger ones, too.
+    // A waiting transaction also blocks younger ones.
     assert_eq!(said(ask(4).sent), [(COORDINATOR, TwoPhase::No(txn(4), Refusal::Older(txn(3))))]);
     bench.sync();
     let goes_on = bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Abort(txn(5))));
@@ -90,7 +90,7 @@ fn who_has_not_voted_ends_the_doubt_of_others_and_never_votes_yes() {
     let late = bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Prepare(txn(1), TRANSFER)));
     assert_eq!(said(late.sent), [(COORDINATOR, TwoPhase::No(txn(1), Refusal::Ended))]);
 
-    // In doubt itself, it cannot help; it asks both.
+    // It is in doubt too, so it cannot help. It asks both of the others.
     bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Prepare(txn(2), TRANSFER)));
     bench.sync();
     assert!(bench.receive(N3, Envelope::Server(TwoPhase::Ask(txn(2)))).sent.is_empty());
@@ -109,7 +109,7 @@ fn the_decision_is_on_disk_before_anybody_hears_it() {
     for node in [N2, N3] {
         assert!(bench.receive(node, Envelope::Server(TwoPhase::Yes(txn(1), Vec::new()))).sent.is_empty());
     }
-    // While it decides nobody learns anything.
+    // It reveals nothing until the decision is durable.
     assert!(bench.receive(N2, Envelope::Server(TwoPhase::Ask(txn(1)))).sent.is_empty());
     let tells = bench.sync().expect("a sync").sent;
     let reply = |(to, message): &(NodeId, _)| {
@@ -119,7 +119,7 @@ fn the_decision_is_on_disk_before_anybody_hears_it() {
     assert!(tells.iter().any(reply));
     assert_eq!(said(tells), [N2, N3].map(|node| (node, TwoPhase::Commit(txn(1)))));
 
-    // Its next life knows what was committed, and presumes that all else was aborted.
+    // After a restart it knows its commits, and presumes that everything else aborted.
     assert_eq!(said(bench.restart().sent), [N2, N3].map(|node| (node, TwoPhase::Commit(txn(1)))));
     let told = bench.receive(N2, Envelope::Server(TwoPhase::Ask(txn(2))));
     assert_eq!(said(told.sent), [(N2, TwoPhase::Abort(txn(2)))]);
@@ -130,7 +130,7 @@ fn baseline() -> SetupBuilder {
     SetupBuilder::new(&TWO_PHASE_COMMIT).nodes(3).settings(settings(false))
 }
 
-/// Answers' latencies (ns), then how many messages, writes and syncs there were, of one client that only reads or only
+/// The latencies (ns) and the numbers of messages, writes and syncs, for one client that only reads or only
 /// transfers between two servers.
 fn cost(read_share: f64) -> (Vec<Nanos>, usize, u64, usize) {
     let think = Distribution::Constant(500 * MILLISECOND);
@@ -165,9 +165,10 @@ fn a_transfer_takes_four_trips_and_two_syncs() {
     let count = took.len();
     println!("{count} transfers: {took:?} ns, {messages} messages, {writes} writes, {syncs} syncs");
     assert!(count > 5 && took.iter().all(|took| *took == (4 * 10 + 2) * MILLISECOND));
-    // The request and its answer; prepare, vote, commit, acknowledgement for each of two.
+    // The request and reply, plus prepare, vote, commit and acknowledgment for each of two participants.
     assert_eq!(messages, count * (2 + 4 * 2));
-    // Promise and end of each of two, the decision, and later that it can be forgotten; the last one forces nothing.
+    // Each participant logs a prepare and a commit, and the coordinator logs its decision and an end record,
+    // which is not forced.
     assert_eq!((writes, syncs), (count as u64 * 6, count * 5));
 }
 
@@ -181,7 +182,7 @@ fn reading_all_balances_takes_four_trips_and_one_sync() {
     assert_eq!((writes, syncs), (count as u64 * 4, count * 2));
 }
 
-/// Whatever happens, no commit is torn, and once it is over nobody is in doubt and all money is there.
+/// Under any faults, commits are atomic. Afterward no participant is in doubt, and the total is unchanged.
 #[test]
 fn no_money_is_lost_in_a_storm() {
     let seeds = seeds(24, 60);

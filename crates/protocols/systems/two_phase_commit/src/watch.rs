@@ -1,4 +1,4 @@
-//! What must hold of a commit, seen where it arrives.
+//! Invariants, checked when a participant receives a commit.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
@@ -10,16 +10,16 @@ use super::message::Txn;
 use super::server::Server;
 use netsplit_parts::host::AsServer;
 
-/// Looks at participants that are told to commit.
+/// Checks participants that are told to commit.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// The last breach of each.
+    /// The last violation reported for each participant.
     told: Map<NodeId, Txn>,
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
-    /// - `one_outcome`: nobody has aborted what the coordinator commits.
-    /// - `commit_kept`: whoever is told to commit still knows what.
+    /// - `one_outcome`: no participant has aborted a transaction that the coordinator commits.
+    /// - `commit_kept`: a participant that is told to commit still has its prepare record.
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let node = nodes.get(who.index()).filter(|_| up[who.index()])?;
         let (txn, aborted) = node.server()?.participant()?.torn?;
