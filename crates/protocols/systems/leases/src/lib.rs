@@ -47,10 +47,10 @@ use netsplit_parts::{choices, parameters};
 use store::Store;
 use worker::Worker;
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&LEASES];
 
-/// A lock service, who contends for its lease, and what they write to.
+/// A lock service, the workers that compete for its lease, and the store that they write to.
 pub static LEASES: Algorithm = Algorithm {
     id: "leases",
     pattern: LEADER_ELECTION,
@@ -97,13 +97,14 @@ parameters! {
 }
 
 choices! {
-    /// What keeps a holder of old from writing.
+    /// What stops a former lease holder from writing.
     pub enum Guard {
-        /// The store compares tokens. As with the check, the holder stops when its clock says that the lease is over.
+        /// The store checks fencing tokens. The holder also stops when its clock says that the lease has
+        /// expired.
         Fencing = "fencing",
-        /// It looks at its clock just before.
+        /// The holder checks its clock before it starts a write.
         Check = "check",
-        /// Nothing: it goes on until it is told that it lost the lease.
+        /// Nothing: the holder continues until it learns that it has lost the lease.
         None = "none",
     }
 }
@@ -119,13 +120,13 @@ choices! {
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
         /// None.
         Nothing = "none",
         /// The store keeps no token on disk.
         StoreForgets = "store_forgets",
-        /// The leader of the lock service counts tokens itself instead of having the log count them.
+        /// The lock service's leader counts tokens in memory instead of in the replicated log.
         TokensReused = "tokens_reused",
     }
 }
@@ -175,7 +176,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
     Vec::from_iter((poll >= ttl).then_some(text))
 }
 
-/// What the log of the lock service is told.
+/// The Paxos settings of the lock service.
 const LOG: paxos::Config = paxos::Config {
     election: (300 * MILLISECOND, 600 * MILLISECOND),
     heartbeat: 100 * MILLISECOND,
@@ -183,7 +184,8 @@ const LOG: paxos::Config = paxos::Config {
     broken: paxos::PlantedBug::Nothing,
 };
 
-/// The cluster itself, for tests that look into nodes: workers, lock servers, the store, clients.
+/// Builds the concrete cluster, so that tests can inspect its nodes. Their order is workers, lock servers,
+/// the store, clients.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Node>> {
     let all = Arc::new(Config::of(&setup.settings));
@@ -194,7 +196,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Node>> {
     let mut nodes = Vec::new();
     for me in &workers {
         let name = format!("n{}", me.0 + 1);
-        // Guard and span are agreed among all.
+        // All workers share the same guard and lease duration.
         let config = Config { guard: all.guard, ttl: all.ttl, ..Config::of(setup.settings_of(&name)) };
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;

@@ -1,4 +1,4 @@
-//! A lock server: who has the lease is decided by a replicated log, and so is the token.
+//! A lock server. A replicated log decides the lease holder and the fencing token.
 
 use std::sync::Arc;
 
@@ -19,21 +19,21 @@ use netsplit_parts::paxos::{Command, Replica, Role as Standing};
 /// A lock server.
 #[derive(Clone, Debug)]
 pub struct Lock {
-    /// Its part of the log.
+    /// Its Paxos replica.
     pub core: Replica,
     config: Arc<Config>,
     counted: Token,
-    /// Who has the lease: the node and the order with which it asked.
+    /// The lease holder, and the id of its request.
     pub holder: Option<(NodeId, Order)>,
     /// The last token handed out.
     pub token: Token,
     renewals: u64,
     led: bool,
-    /// Orders that this server put into the log and answers once they are decided.
+    /// Requests that this server has proposed, and answers once they are decided.
     asked: Map<(u32, Order), ()>,
 }
 
-/// A command of the log. Nodes ask with a comparison and prolong with a write; the lock servers end with a call.
+/// Builds a log command. `Cas` acquires the lease, `Write` renews it, and `Call` expires it.
 fn command(who: NodeId, number: Order, function: Function, token: Token) -> Command {
     Command::Client(who, Operation { number, function, key: 0, value: token, expected: 0 })
 }
@@ -53,7 +53,7 @@ impl Lock {
         }
     }
 
-    /// Lets the log act, then does what it decided.
+    /// Runs `act` on the log, then applies the decided commands.
     fn with(&mut self, ctx: &mut Ctx<'_, Node>, act: impl FnOnce(&mut Replica, &mut PaxosCtx<'_>)) {
         let core = &mut self.core;
         ctx.scoped(0, &|m| Envelope::Server(Lease::Log(m)), &Timer::Log, &Write::Log, |ctx| act(core, ctx));
@@ -64,7 +64,7 @@ impl Lock {
         }
         let leads = self.core.role == Standing::Leading;
         if leads && !self.led {
-            // How much of the lease is left is not known: it gets its whole span again. Never less.
+            // A new leader does not know how much of the lease is left, so it allows the full duration.
             self.counted = self.config.first_token - 1;
             self.arm(ctx);
         }
@@ -102,7 +102,7 @@ impl Lock {
                 holds
             }
             _ => {
-                // Whoever was prolonged meanwhile keeps it.
+                // A lease that was renewed in the meantime does not expire.
                 if self.token == operation.value && self.renewals == order {
                     let token = self.token;
                     if self.core.role == Standing::Leading {
@@ -126,7 +126,7 @@ impl Lock {
         }
     }
 
-    /// The lease has lasted its span since this server heard of it.
+    /// Proposes to expire the lease, unless it was renewed since the timer was set.
     fn expire(&mut self, token: Token, renewals: u64, ctx: &mut Ctx<'_, Node>) {
         if self.token == token && self.renewals == renewals && self.holder.is_some() {
             let command = command(ctx.me(), renewals, Function::Call, token);
@@ -148,7 +148,7 @@ impl Lock {
         }
         let held = self.holder.filter(|holder| function == Function::Cas && *holder != (from, order));
         if let Some((holder, _)) = held {
-            // The log would only say the same.
+            // The lease is taken, so refuse without going through the log.
             return ctx.send(from, Envelope::Server(Lease::Refused(order, Some(holder))));
         }
         if self.asked.insert((from.0, order), ()).is_none() {

@@ -1,4 +1,4 @@
-//! What nodes say to each other, and what they keep on disk.
+//! Messages and durable state.
 
 use std::sync::Arc;
 
@@ -9,20 +9,20 @@ use netsplit_sim::small::Map;
 use netsplit_parts::messages;
 use netsplit_parts::paxos::{self, Paxos};
 
-/// Number of an order to the lock service or the store; its sender never uses it again.
+/// The id of a request to the lock service or the store. A sender never reuses one.
 pub type Order = u64;
 /// A fencing token.
 pub type Token = u64;
 
-/// The document that the store keeps, as a whole: a holder reads it, changes it and writes it back.
+/// The store's document. A holder reads it, changes it and writes it back whole.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Document {
     /// Values by key.
     pub values: Map<u64, u64>,
-    /// The last writes in it, by client and number: what comes twice is done once.
+    /// The ids of recent writes (client and number), for deduplication.
     pub done: Vec<u64>,
-    /// For each life and lane of a client the highest number that is in there no more: what is not above it might have
-    /// been done, and is not done any more.
+    /// The highest id evicted from `done`, for each client incarnation and lane. A write at or below it may
+    /// be a duplicate, and is rejected.
     pub floors: Map<u64, u64>,
 }
 
@@ -30,7 +30,7 @@ pub struct Document {
 const DONE: usize = 256;
 
 impl Document {
-    /// Takes a client's write in, unless it is in already; false where that is not known any more.
+    /// Applies a client's write unless it is a duplicate. Returns false if it is too old to tell.
     pub fn write(&mut self, client: NodeId, number: u64, key: u64, value: u64) -> bool {
         let id = u64::from(client.0) << 40 | number;
         if self.done.contains(&id) {
@@ -49,7 +49,7 @@ impl Document {
         true
     }
 
-    /// As a word.
+    /// A digest of the document.
     #[must_use]
     pub fn word(&self) -> u64 {
         let pairs = self.values.iter().flat_map(|(key, value)| [*key, *value]);
@@ -61,31 +61,31 @@ impl Document {
 messages! {
     /// Between nodes.
     pub enum Lease {
-        /// Among the lock servers.
+        /// A Paxos message between lock servers.
         Log(Paxos): [Paxos],
-        /// To the lock service: the lease, please.
+        /// To the lock service: acquire the lease.
         Acquire(Order): VoteRequest Diamond,
-        /// To the lock service: longer, please.
+        /// To the lock service: renew the lease.
         Renew(Order, Token): VoteRequest HollowSquare,
-        /// It is yours from the moment at which you asked, with this token.
+        /// The lease is granted with this token. It runs from the time of the request.
         Granted(Order, Token): Vote Triangle,
-        /// It is not yours; who has it.
+        /// The lease is refused. Names the current holder, if any.
         Refused(Order, Option<NodeId>): Vote HollowTriangle,
-        /// Another lock server leads.
+        /// This lock server is not the leader. Names the leader, if known.
         Elsewhere(Order, Option<NodeId>): Vote HollowTriangle "Not the leader",
-        /// To the store: the document, please.
+        /// To the store: read the document.
         Load(Order, Token): Data Hexagon,
         /// The document.
         Loaded(Order, Arc<Document>): Data Pill "Document",
-        /// To the store: the value of a key, please.
+        /// To the store: read one key.
         Get(Order, Token, u64): Data Hexagon,
-        /// Its value.
+        /// The key's value.
         Value(Order, Option<u64>): Data HollowCircle,
-        /// To the store: the document is this now. The number counts the writes under that token.
+        /// To the store: replace the document. The number counts the writes under this token.
         Put(Order, Token, u64, Arc<Document>): Append Square,
-        /// It is.
+        /// The write is durable.
         Stored(Order): Append TickSquare,
-        /// It is not: a newer token than yours was here.
+        /// The request is rejected, because the store has seen this newer token.
         Fenced(Order, Token): Vote HollowTriangle,
     } by hand
 }
@@ -128,32 +128,32 @@ impl Message for Lease {
     }
 }
 
-/// What the store keeps.
+/// The store's durable state.
 #[derive(Clone, Debug, Default)]
 pub struct Kept {
     /// The document.
     pub document: Arc<Document>,
     /// The highest token that it has seen.
     pub token: Token,
-    /// The last write of each holder: its token, and its number under it.
+    /// Each worker's last write, as (token, sequence number).
     pub last: Map<u32, (Token, u64)>,
 }
 
-/// What is on disk: a lock server's log, or what the store keeps.
+/// A node's disk: a lock server's log, or the store's state.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    /// Of a lock server.
+    /// A lock server's log.
     pub log: paxos::Disk,
-    /// Of the store.
+    /// The store's state.
     pub kept: Kept,
 }
 
 /// One write to disk.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// To a lock server's log.
+    /// A write to a lock server's log.
     Log(paxos::Write),
-    /// All that the store keeps.
+    /// The store's whole state.
     Keep(Kept),
 }
 

@@ -1,4 +1,4 @@
-//! The kinds of node in one system.
+//! The node roles and their timers.
 
 use super::lock::Lock;
 use super::message::{Disk, Lease, Order, Token};
@@ -14,24 +14,24 @@ use netsplit_sim::view::ClusterView;
 /// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// A lock server's log.
+    /// A timer of a lock server's log.
     Log(LogTimer),
-    /// At a lock server: the lease with this token, prolonged so many times, is over.
+    /// Lock server: the lease with this token and renewal count has expired.
     Expire(Token, u64),
-    /// At a worker: time to ask for the lease, or for more of it.
+    /// Worker: time to acquire or renew the lease.
     Poll,
-    /// At a worker: its lease is over.
+    /// Worker: its lease may have expired.
     Lease,
-    /// At a worker: the write of this order is ready.
+    /// Worker: the write with this request id is ready to send.
     Write(Order),
 }
 
 roles! {
     /// A node.
     pub enum Node(message: Envelope<Lease>, timer: Timer, disk: Disk, watch: Watch) {
-        /// Works for clients.
+        /// Serves clients while it holds the lease.
         worker: Worker(Worker),
-        /// One of the lock service.
+        /// A server of the lock service.
         lock: Lock(Lock) boxed,
         /// Keeps the document.
         store: Store(Store),

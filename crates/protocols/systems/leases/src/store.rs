@@ -1,4 +1,4 @@
-//! The store that the holder of the lease writes to. Where it fences, it compares tokens.
+//! The store that the lease holder writes to. With fencing, it rejects requests with old tokens.
 
 use std::sync::Arc;
 
@@ -17,13 +17,13 @@ use netsplit_parts::host::Envelope;
 #[derive(Clone, Debug)]
 pub struct Store {
     config: Arc<Config>,
-    /// What it keeps.
+    /// Its durable state.
     pub kept: Kept,
-    /// Writes that it accepted in this life, and the token of the last one.
+    /// The number of writes accepted since it started, and the last one's token.
     pub accepted: (u64, Token),
-    /// Orders that it refused, for an old token, in this life.
+    /// The number of requests rejected for an old token since it started.
     pub fenced: u64,
-    /// Writes that it accepted in this life although it had seen a newer token.
+    /// The number of writes accepted with an old token since it started.
     pub stale: u64,
     dirty: bool,
     durable: Durable<(NodeId, Lease), Write>,
@@ -42,7 +42,7 @@ impl Store {
         }
     }
 
-    /// Answers once all that the answer rests on is durable.
+    /// Replies once the state that the reply depends on is durable.
     fn answer(&mut self, to: NodeId, answer: Lease, ctx: &mut Ctx<'_, Node>) {
         if self.dirty {
             self.dirty = false;
@@ -71,7 +71,7 @@ impl Store {
             });
             return self.answer(from, Lease::Fenced(order, newest), ctx);
         }
-        // Whoever shows a token, reading or writing, shuts the older ones out.
+        // Any request, even a read, fences off older tokens.
         if token > newest {
             self.kept.token = token;
             self.dirty = true;
@@ -80,7 +80,8 @@ impl Store {
             Lease::Get(_, _, key) => Lease::Value(order, self.kept.document.values.get(&key).copied()),
             Lease::Put(_, _, count, document) => {
                 let last = self.kept.last.get_or_insert_with(from.0, || (0, 0));
-                // What its own later write has overtaken is in that one.
+                // Skip a write that a later one from the same worker has overtaken, because that one includes
+                // it.
                 if (token, count) > *last {
                     *last = (token, count);
                     if token < newest {
@@ -101,7 +102,7 @@ impl Store {
         self.answer(from, answer, ctx);
     }
 
-    /// Writes that a full disk refused and that wait for room.
+    /// The number of writes that wait for space on a full disk.
     pub(super) fn refused(&self) -> usize {
         self.durable.refused_writes()
     }

@@ -1,4 +1,4 @@
-//! How the nodes want to be seen, and what is measured of all of them.
+//! How nodes are displayed, and the cluster's metrics.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{
@@ -16,13 +16,13 @@ use netsplit_parts::names;
 use netsplit_parts::paxos::views::{log_view, refused_writes_fact};
 
 measures! {
-    /// What is measured of all nodes.
+    /// Metrics over all nodes.
     pub struct Measured {
         /// Workers that believe that they hold the lease.
         holders: gauge(),
         /// The last token that was handed out.
         token: gauge(),
-        /// Orders that the store refused, for an old token.
+        /// Requests that the store rejected for an old token.
         fenced: gauge(),
         /// Writes that the store accepted although it had seen a newer token.
         stale: gauge(),
@@ -44,7 +44,7 @@ pub(super) fn worker(worker: &Worker, look: &NodeStatus, detail: Detail) -> Node
         return view;
     };
     let now = if worker.config.clock == Clock::Wall { look.clock } else { look.elapsed };
-    // By its own clock the lease is over, and it has not noticed.
+    // Mark it as in doubt if its own clock says that the lease has expired.
     view.mark = if now < worker.until { Mark::Leader } else { Mark::LeaderInDoubt };
     view.hue = token as u32;
     if detail >= Detail::Card {
@@ -56,7 +56,7 @@ pub(super) fn worker(worker: &Worker, look: &NodeStatus, detail: Detail) -> Node
             form: IntervalStyle::Lease,
             text: Text::new("lease-with-token").with("token", token),
             hue: token as u32,
-            // By its wall clock, also where it measures with the other one.
+            // Convert to wall clock time, even if the worker uses the monotonic clock.
             until: Some((look.clock + worker.until).saturating_sub(now)),
         }));
     }
@@ -69,7 +69,7 @@ pub(super) fn worker(worker: &Worker, look: &NodeStatus, detail: Detail) -> Node
 
 pub(super) fn lock(lock: &Lock, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = log_view(&lock.core, look, detail);
-    // Who holds the lease follows from the log, once that is known to be decided.
+    // The holder comes from replaying the decided log, so only a running server knows it.
     if detail >= Detail::Card && look.up {
         let holder = name(lock.holder.map(|(node, _)| node), "phrase-nobody");
         view.items.insert(0, Item::Fact("lease-holder", holder));

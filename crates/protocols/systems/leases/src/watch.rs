@@ -1,4 +1,4 @@
-//! What must hold, checked by an observer who sees every node.
+//! Invariants, checked with a global view of all nodes.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
@@ -11,24 +11,24 @@ use super::node::Node;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::paxos;
 
-/// Watches the nodes, event by event.
+/// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     log: paxos::Watch,
-    /// Who got each token, with which order.
+    /// The worker and request id that each token was granted to.
     pub granted: Map<Token, (NodeId, Order)>,
     /// Writes that the store accepted, and the highest token among them.
     pub accepted: u64,
     newest: Token,
     seen: u64,
-    /// Most workers that believed to hold the lease at the same time.
+    /// The largest number of workers that believed at the same time that they held the lease.
     pub believers: usize,
-    /// Whether more than one does.
+    /// Whether more than one worker believes so now.
     doubled: bool,
 }
 
 impl Watch {
-    /// How often another lock server came to lead.
+    /// The number of leader changes in the lock service.
     #[must_use]
     pub fn leaders(&self) -> u64 {
         self.log.ballots
@@ -81,7 +81,7 @@ impl<N: AsServer<Node>> watch::Watch<N> for Watch {
             }
             Node::Store(store) => {
                 let (count, token) = store.accepted;
-                // A new life counts anew.
+                // The count restarts when the store does.
                 let new = count != self.seen && count > 0;
                 self.seen = count;
                 self.accepted += u64::from(new);

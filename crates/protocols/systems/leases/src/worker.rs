@@ -1,4 +1,4 @@
-//! A node that works for clients while it holds the lease.
+//! A worker, which serves clients while it holds the lease.
 
 use std::sync::Arc;
 
@@ -16,11 +16,11 @@ use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
-/// Where it stands with the lock service.
+/// An outstanding request to the lock service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Asking {
     order: Order,
-    /// Its clock when it first asked: the lease counts from there.
+    /// Its clock when it first sent the request. The lease runs from then.
     since: Nanos,
 }
 
@@ -35,7 +35,7 @@ pub struct Worker {
     asking: Option<Asking>,
     /// Its token, while it believes that it holds the lease.
     pub token: Option<Token>,
-    /// By its clock the lease ends here.
+    /// When the lease expires, by its own clock.
     pub(super) until: Nanos,
     pub(super) began: Nanos,
     timer: Option<TimerId>,
@@ -43,13 +43,13 @@ pub struct Worker {
     document: Option<Document>,
     /// Writes sent under this token.
     count: u64,
-    /// Who holds it, as it was last told.
+    /// The last known lease holder.
     pub(super) holder: Option<NodeId>,
-    /// What the store is to answer, by order.
+    /// Client requests that wait for the store, by request id.
     open: Map<Order, Request>,
-    /// Writes that are being prepared, with the token of their beginning.
+    /// Writes in progress, each with the token under which it began.
     pub(super) jobs: Map<Order, (Request, Token)>,
-    /// Orders of its own that the store turned away, in this life.
+    /// The number of its requests that the store rejected since it started.
     pub rejected: u64,
 }
 
@@ -88,7 +88,7 @@ impl Worker {
 
     // ---- the lease ----
 
-    /// Asks the lock service for the lease, or for more of it; again with the same number where no answer came.
+    /// Asks the lock service to grant or renew the lease. A retry reuses the request id.
     fn ask(&mut self, ctx: &mut Ctx<'_, Node>) {
         let asking = match self.asking {
             Some(asking) => asking,
@@ -102,13 +102,13 @@ impl Worker {
         ctx.send(self.locks[self.lock], Envelope::Server(message));
     }
 
-    /// The time to ask has come.
+    /// Handles the poll timer.
     fn poll(&mut self, ctx: &mut Ctx<'_, Node>) {
         if self.asking.is_some() {
-            // No answer: perhaps that server is gone.
+            // The last request got no reply, so try the next lock server.
             self.lock = (self.lock + 1) % self.locks.len();
         }
-        // The holder asks for more once a third of the lease is over.
+        // The holder renews after a third of the lease.
         let rests = self.token.is_some() && self.now(ctx) < self.began + self.config.ttl / 3;
         if !rests || self.asking.is_some() {
             self.ask(ctx);
@@ -148,12 +148,12 @@ impl Worker {
         if self.config.guard == Guard::None {
             return;
         }
-        // Never at once again: a timer of a clock that runs fast may fire a nanosecond early.
+        // Always wait a little, because a timer on a fast clock may fire a nanosecond early.
         let left = self.until.saturating_sub(self.now(ctx)).max(MICROSECOND);
         self.timer = Some(ctx.set_timer(left, Timer::Lease));
     }
 
-    /// A lease may have run out: by its clock, which may have jumped, it may also not.
+    /// Handles the lease timer. It checks the clock again, because the clock may have jumped.
     fn run_out(&mut self, ctx: &mut Ctx<'_, Node>) {
         self.timer = None;
         if self.token.is_some() && self.now(ctx) >= self.until {
@@ -188,7 +188,8 @@ impl Worker {
         let operation = request.operation;
         match operation.function {
             Function::Write if self.config.gap > 0 => {
-                // It was checked, and is written when the work is done. What happens in between is the point.
+                // The lease was checked above, but the write goes out later. A pause in this gap defeats the
+                // check.
                 self.jobs.insert(order, (request, token));
                 ctx.set_timer(self.config.gap, Timer::Write(order));
             }
@@ -210,7 +211,7 @@ impl Worker {
     fn write(&mut self, order: Order, request: Request, token: Token, ctx: &mut Ctx<'_, Node>) {
         let Some(document) = &mut self.document else { return };
         if self.token.is_some_and(|now| now != token) {
-            // The document is that of a later lease of its own.
+            // The write began under an earlier lease than the one that loaded this document.
             return reply(&request, Answer::Refused(Cause::Unavailable), ctx);
         }
         let operation = request.operation;
@@ -268,7 +269,7 @@ impl Worker {
 
 impl Role<Node> for Worker {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Node>) {
-        // No life uses another's numbers.
+        // Request ids are unique across incarnations.
         self.orders = u64::from(ctx.incarnation()) << 32;
         ctx.set_timer(if ctx.incarnation() == 0 { self.config.join } else { 0 }, Timer::Poll);
     }

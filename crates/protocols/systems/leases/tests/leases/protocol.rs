@@ -22,7 +22,7 @@ struct Run {
     watch: Watch,
     clients: ClientHistory,
     fenced: u64,
-    /// How often two came to believe that they hold the lease.
+    /// How often two workers both believed that they held the lease.
     doubled: u64,
     seen: u64,
 }
@@ -57,7 +57,8 @@ fn schedule(
     may: impl Fn(&FaultKind) -> bool,
 ) -> Result<Run, String> {
     let workers = 2 + (seed % 2) as u32;
-    // Little traffic leaves gaps for what comes late, much traffic and long work fill pauses with what is to be written.
+    // Light traffic leaves gaps for late messages. Heavy traffic and slow work put writes in progress during
+    // pauses.
     let rate = [8.0, 16.0, 40.0][seed as usize % 3];
     let mut setup = mixed::baseline(&LEASES)
         .seed(seed)
@@ -72,7 +73,7 @@ fn schedule(
     setup = with_param(setup, "clock", Value::Choice(if seed % 4 < 2 { "wall" } else { "monotonic" }));
     let mut sim = leases::cluster(&setup);
     let mut run = Run::default();
-    // At the holder; while two believe that they are it, at the store, which has to tell them apart.
+    // Target the holder or, while two workers claim the lease, the store that must tell them apart.
     let aim = |nodes: &[Hosted<Node>]| {
         let holds =
             |node: &Hosted<Node>| node.server().and_then(Node::worker).is_some_and(|w| w.token.is_some());
@@ -118,13 +119,13 @@ fn fencing_is_safe_under_random_schedules() {
     );
 }
 
-/// The promise that needs no store: nobody pauses, clocks run at one rate, and nobody sets the one that measures the
-/// lease.
+/// Mutual exclusion holds without fencing if no process pauses, clocks run at the same rate, and the lease
+/// clock never jumps.
 #[test]
 fn while_clocks_agree_and_nobody_pauses_one_holds_the_lease() {
     let (mut tokens, mut schedules) = (0, 0);
     for seed in seeds(96, 400) {
-        // Of four seeds two measure by the monotonic clock, which nobody sets.
+        // Two of every four seeds use the monotonic clock, which never jumps.
         let wall = seed % 4 < 2;
         let mild = |kind: &FaultKind| match kind {
             FaultKind::Pause | FaultKind::ClockDrift(_) => false,
@@ -149,7 +150,7 @@ fn one_schedule() {
     }
 }
 
-/// The store's disk, or those of all lock servers, have no room for 200 ms: afterwards all goes on as before.
+/// The store's disk, or every lock server's, is full for 200 ms. The system recovers afterward.
 #[test]
 fn a_full_disk_holds_things_up_only_while_it_is_full() {
     let seeds = seeds(32, 100);
@@ -177,7 +178,7 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
             clients.record(&seen);
             clients.acked_writes.len() - before
         };
-        // What is under way then may come to its end.
+        // Let the requests in flight finish.
         writes(at + 50 * MILLISECOND);
         let during = writes(at + 200 * MILLISECOND);
         assert!(during == 0 || seed % 2 > 0, "seed {seed}: {during}");
@@ -193,7 +194,7 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
     assert!(after > seeds.scale(2_000), "{after}");
 }
 
-/// Neither of the two is a promise: here is what each of them costs.
+/// Neither case is covered by the guarantee. This test shows the consequence of each.
 #[test]
 fn without_fencing_holders_of_old_overwrite() {
     for guard in ["none", "check"] {
@@ -215,7 +216,7 @@ fn planted_mistakes_are_caught() {
     assert!(numbers.iter().all(|caught| *caught >= 20), "{numbers:?}");
 }
 
-/// More writes come meanwhile than the document names: one that is sent again is not done once more.
+/// A retried write is not applied twice, even after the document's deduplication window has moved past it.
 #[test]
 fn what_is_sent_again_late_is_done_once() {
     for seed in 0..6 {
@@ -235,8 +236,8 @@ fn what_is_sent_again_late_is_done_once() {
     }
 }
 
-/// Two workers, constant delays of 5 ms, a lease of ten seconds, nothing but what is asked by hand: n1 asks for the
-/// lease from 1 s on, n2 from 2.5 s on, and the next token is 33.
+/// Two workers, 5 ms delays, a 10 s lease and only scheduled requests. n1 requests the lease from 1 s and n2
+/// from 2.5 s, and the next token is 33.
 fn quiet(guard: &'static str, gap: Nanos) -> Setup {
     let mut setup =
         mixed::baseline(&LEASES).seed(7).nodes(2).rate(0.001).duration("ttl", 10 * SECOND).build();
@@ -272,7 +273,7 @@ impl Told {
         sim.listen(true);
         Self { sim, clients: ClientHistory::default(), notes: Vec::new() }
     }
-    /// A client's operation by hand: client 1 or 2, read (0) or write (1), at this worker.
+    /// Schedules a read (0) or write (1) by client 1 or 2 at this worker.
     fn ask(&mut self, at: Nanos, client: u32, function: u64, key: u64, value: u64, worker: NodeId) {
         let args = vec![function, key, value, 0, u64::from(worker.0) + 1];
         let node = Some(NodeId(5 + client));
@@ -302,21 +303,21 @@ impl Told {
     fn notes(&self, id: &str) -> Vec<&(Nanos, NodeId, Text)> {
         self.notes.iter().filter(|(.., text)| text.id == id).collect()
     }
-    /// (writes with an old token accepted, orders refused)
+    /// The numbers of stale writes accepted and of requests rejected.
     fn store(&self) -> (u64, u64) {
         let store = self.sim.nodes()[STORE.index()].server().and_then(Node::store).expect("the store");
         (store.stale, store.fenced)
     }
 }
 
-/// Lease of 10 s; n1 takes token 33 at 1 s, checks, is paused from 2 s to 17 s; n2 takes 34 and writes at 12 s; n1
-/// writes on waking.
+/// With a 10 s lease, n1 gets token 33 at 1 s, checks it, and pauses from 2 s to 17 s. n2 gets token 34 and
+/// writes at 12 s, and n1 writes when it resumes.
 fn woke_up_late(guard: &'static str) -> Told {
     let mut told = Told::new(&quiet(guard, 100 * MILLISECOND));
     told.ask(1_300 * MILLISECOND, 1, 1, X, 1, N1);
     told.ask(1_950 * MILLISECOND, 1, 1, Y, 1, N1);
     told.fault(2 * SECOND, Some(15 * SECOND), FaultKind::Pause, N1, None);
-    // Asked of n1 while it sleeps.
+    // Sent to n1 while it is paused.
     told.ask(5 * SECOND, 1, 1, Y, 2, N1);
     told.ask(12 * SECOND, 2, 1, X, 2, N2);
     told.ask(20 * SECOND, 2, 0, X, 0, N2);
@@ -344,7 +345,7 @@ fn the_client_who_woke_up_late() {
     assert_eq!(told.store().0, 0);
     told.clients.check_linearizable().expect("n1's writes changed nothing");
 
-    // The check passed before the pause; what was asked for meanwhile is turned down.
+    // The check passed before the pause. The request that arrived during the pause is rejected.
     let mut told = woke_up_late("check");
     assert_eq!((told.notes("lease-overwrites").len(), told.store()), (1, (1, 0)));
     assert!(told.clients.check_linearizable().is_err(), "x is 1 again");
@@ -354,7 +355,7 @@ fn the_client_who_woke_up_late() {
     assert!(told.clients.check_linearizable().is_err(), "x is 1 again");
 }
 
-/// Nobody pauses and nothing lies between check and write: one slow message is enough.
+/// One delayed message defeats the check, even with no pause and no gap before the write.
 #[test]
 fn a_slow_message_defeats_the_check() {
     for (guard, expected) in [("none", (1, 0)), ("check", (1, 0)), ("fencing", (0, 1))] {
@@ -362,7 +363,7 @@ fn a_slow_message_defeats_the_check() {
         told.ask(1_300 * MILLISECOND, 1, 1, X, 1, N1);
         told.fault(2 * SECOND, Some(100 * MILLISECOND), FaultKind::Latency(15 * SECOND), N1, Some(STORE));
         told.ask(2_010 * MILLISECOND, 1, 1, Y, 1, N1);
-        // n1 is gone, and its message still under way.
+        // n1 crashes while its message is still in flight.
         told.fault(2_100 * MILLISECOND, Some(20 * SECOND), FaultKind::Crash { host: true }, N1, None);
         told.ask(13 * SECOND, 2, 1, X, 2, N2);
         told.ask(20 * SECOND, 2, 0, X, 0, N2);
@@ -372,7 +373,8 @@ fn a_slow_message_defeats_the_check() {
     }
 }
 
-/// A write with an old token that comes before any newer one is accepted, and that is right: the new holder reads it.
+/// A write with an old token is safely accepted if it arrives before any newer token, because the new holder
+/// will read it.
 #[test]
 fn an_old_token_before_any_newer_one_is_accepted() {
     let mut told = Told::new(&quiet("fencing", 0));
@@ -380,7 +382,7 @@ fn an_old_token_before_any_newer_one_is_accepted() {
     told.fault(2 * SECOND, Some(100 * MILLISECOND), FaultKind::Latency(9_800 * MILLISECOND), N1, Some(STORE));
     told.ask(2_010 * MILLISECOND, 1, 1, Y, 7, N1);
     told.fault(2_100 * MILLISECOND, Some(20 * SECOND), FaultKind::Crash { host: true }, N1, None);
-    // n2 gets token 34 at about 11 s; its first order reaches the store a second later.
+    // n2 gets token 34 at about 11 s, and its first request reaches the store a second later.
     told.fault(10_500 * MILLISECOND, Some(SECOND), FaultKind::Latency(SECOND), N2, Some(STORE));
     told.run(11_700 * MILLISECOND);
     assert_eq!(told.notes("lease-holds").len(), 2);
@@ -395,7 +397,7 @@ fn an_old_token_before_any_newer_one_is_accepted() {
     told.clients.check_linearizable().expect("it is");
 }
 
-/// What clocks do to the check, by the clock that measures the lease. n1 is cut off from the lock service alone.
+/// How clock faults affect the check, for each lease clock. n1 is cut off from the lock service only.
 #[test]
 fn clocks_and_the_check() {
     let wrong = |guard, clock: &'static str, kind: FaultKind, from: Nanos| {
@@ -423,11 +425,11 @@ fn clocks_and_the_check() {
         assert_eq!(wrong("check", clock, FaultKind::ClockOffset(-second / 2), 0), (0, true), "{clock}");
         assert_eq!(wrong("check", clock, FaultKind::ClockOffset(5 * second), 0), (0, true), "{clock}");
     }
-    // A jump back moves the end of a lease by the wall clock, and not by the other.
+    // A backward jump extends a lease on the wall clock, but not on the monotonic clock.
     let jump = || FaultKind::ClockJump(-5 * second);
     assert_eq!(wrong("check", "wall", jump(), 7 * SECOND), (1, false));
     assert_eq!(wrong("check", "monotonic", jump(), 7 * SECOND), (0, true));
-    // A slow clock deceives both.
+    // A slow clock affects both.
     for clock in ["monotonic", "wall"] {
         assert_eq!(
             wrong("check", clock, FaultKind::ClockDrift(-400_000.0), 2 * SECOND),
