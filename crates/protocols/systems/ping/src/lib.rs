@@ -25,7 +25,7 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Setup, TIME, Uses};
 use netsplit_parts::{choices, parameters};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&PING];
 
 /// The distributed ping.
@@ -53,7 +53,7 @@ parameters! {
         interval: Nanos = duration(250 * MILLISECOND, MILLISECOND, 3600 * SECOND),
         turnaround: Nanos = duration(0, 0, 10 * SECOND),
         least: Nanos = duration(0, 0, 10 * SECOND),
-        /// Parts per million.
+        /// The assumed maximum clock drift (ppm).
         drift: u64 = count(200, 0, 100_000),
         timeout: Nanos = duration(2 * SECOND, MILLISECOND, 3600 * SECOND),
         broken: Mistake = Mistake::OPTION.in_group("broken"),
@@ -61,12 +61,12 @@ parameters! {
 }
 
 choices! {
-    /// A mistake to find.
+    /// A planted bug.
     pub enum Mistake {
         /// None.
         Nothing = "none",
-        /// NTP's test of the origin timestamp is left out (RFC 5905, section 8): whatever answer arrives counts as that to
-        /// the last ping.
+        /// Skips NTP's origin timestamp check (RFC 5905, section 8), so every reply is matched to the latest
+        /// ping.
         AnyAnswer = "any_answer",
     }
 }
@@ -101,7 +101,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
     late.into_iter().chain(too_high).collect()
 }
 
-/// The machines in one world.
+/// Builds the concrete cluster, so that tests can inspect its nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Machine> {
     let config = Arc::new(Config::of(&setup.settings));

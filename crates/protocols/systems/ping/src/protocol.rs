@@ -1,4 +1,4 @@
-//! What machines say to each other, and what each of them does.
+//! The ping messages, and each machine's behavior.
 
 use std::sync::Arc;
 
@@ -14,15 +14,16 @@ use super::view::{self, own, signed};
 use super::{Config, Mistake};
 use netsplit_parts::messages;
 
-/// Exchanges that the filter looks at.
+/// The number of exchanges in the clock filter.
 const FILTER: usize = 8;
 
 messages! {
-    /// What machines say to each other.
+    /// Messages between machines.
     pub enum Say {
-        /// Number and when it was sent, by the sender's clock.
+        /// A ping's number, and its send time by the sender's clock.
         Ping(u64, Nanos): Client Circle,
-        /// The ping's number and time, when it was received and when this was sent, by the answering machine's clock.
+        /// The ping's number and send time, then its receive time and the reply's send time by the
+        /// responder's clock.
         Pong(u64, Nanos, Nanos, Nanos): Client HollowCircle,
     } by hand
 }
@@ -31,7 +32,7 @@ impl Message for Say {
     fn kind(&self) -> u8 {
         self.place()
     }
-    /// As runs had it before messages had digests by themselves.
+    /// Written out by hand to keep the trace hashes of existing runs.
     fn digest(&self) -> u64 {
         match self {
             Self::Ping(number, t1) => digest::of(&[0, *number, *t1]),
@@ -40,18 +41,18 @@ impl Message for Say {
     }
 }
 
-/// What a machine waits for.
+/// A machine's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wait {
     /// Time for the next ping.
     Next,
-    /// The answer to a ping that was received then is due.
+    /// Time to reply to a ping, as (sender, number, send time, receive time).
     Answer(NodeId, u64, Nanos, Nanos),
-    /// A ping of this number counts as lost.
+    /// The ping with this number has timed out.
     Lost(u64),
 }
 
-/// What a machine knows of another one's clock.
+/// The clock samples from one peer.
 #[derive(Clone, Debug, Default)]
 pub struct Peer {
     /// The last exchanges, newest last.
@@ -62,7 +63,7 @@ pub struct Peer {
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Now {
     pub(super) life: u32,
-    /// Since this life began (ns): it never jumps.
+    /// The monotonic time since this incarnation started (ns).
     pub(super) elapsed: Nanos,
     /// The wall clock (ns).
     pub(super) clock: Nanos,
@@ -83,12 +84,12 @@ pub struct Machine {
     sent: u64,
     /// When it sent the last pings, by its own clock.
     latest: Nanos,
-    /// Number of a ping that is not answered yet, to whom.
+    /// Unanswered pings by number, with their destinations.
     pub(super) open: Map<u64, NodeId>,
     pub(super) peers: Map<u32, Peer>,
-    /// Pings that came before they were sent, by the logs.
+    /// The number of pings whose receive time precedes their send time.
     pub(super) impossible: u64,
-    /// From whom such pings came.
+    /// The peers that sent such a ping.
     warned: Map<u32, ()>,
 }
 
@@ -98,27 +99,27 @@ impl Machine {
         Self { config, machines, now: Now::default(), sent: 0, latest: 0, open, peers, impossible: 0, warned }
     }
 
-    /// What it knows of another one, by its number.
+    /// The samples from a peer.
     #[must_use]
     pub fn peer(&self, node: NodeId) -> Option<&Peer> {
         self.peers.get(&node.0)
     }
 
-    /// Cristian's estimate by the last exchange with another machine.
+    /// Cristian's estimate from the last exchange with a peer.
     #[must_use]
     pub fn cristian(&self, node: NodeId) -> Option<Estimate> {
         let last = self.peer(node)?.exchanges.last()?;
         Some(last.cristian(self.config.least, self.config.drift))
     }
 
-    /// NTP's estimate by the last exchange.
+    /// NTP's estimate from the last exchange with a peer.
     #[must_use]
     pub fn ntp(&self, node: NodeId) -> Option<Estimate> {
         self.peer(node)?.exchanges.last().map(|last| last.ntp(self.config.drift))
     }
 
-    /// NTP's estimate by the exchange of the filter that it believes, as of the reading `now` of its own clock: both clocks
-    /// may have drifted since.
+    /// NTP's estimate from the exchange with the lowest delay. The error bound includes possible drift up to
+    /// the local time `now`.
     #[must_use]
     pub fn filtered(&self, node: NodeId, now: Nanos) -> Option<Estimate> {
         let best = self.peer(node)?.exchanges.iter().min_by_key(|exchange| exchange.delay())?;
@@ -132,7 +133,7 @@ impl Machine {
         let me = ctx.me();
         self.latest = ctx.clock();
         for peer in (0..self.machines).map(NodeId).filter(|peer| *peer != me) {
-            // Unique over lives, and not among the numbers of operations by hand.
+            // Unique across incarnations, and distinct from the numbers of manual operations.
             let number = (u64::from(ctx.incarnation() & 0x3ff) << 20) | (self.sent & 0xf_ffff);
             self.sent += 1;
             self.open.insert(number, peer);
@@ -156,7 +157,7 @@ impl Machine {
         };
         if t2 < t1 {
             self.impossible += 1;
-            // One is worth a stop; the others say the same.
+            // Only the first one from each peer is a notable event.
             if self.warned.add(from.0) {
                 ctx.notable(|| text("ping-impossible"));
             } else {
@@ -173,7 +174,7 @@ impl Machine {
     }
 
     fn answered(&mut self, from: NodeId, number: u64, mut times: Exchange, ctx: &mut Ctx<'_, Self>) {
-        // A late or second answer says nothing that is asked for.
+        // Ignore late and duplicate replies.
         if self.open.get(&number) != Some(&from) {
             return;
         }
@@ -204,7 +205,7 @@ impl Node for Machine {
 
     fn start(&mut self, (): &(), ctx: &mut Ctx<'_, Self>) {
         self.now = Now::of(ctx);
-        // Not all at once: each by its place in the first interval.
+        // Stagger the machines' pings across the interval.
         let machines = u64::from(self.machines.max(1));
         ctx.set_timer(self.config.interval / machines * u64::from(ctx.me().0), Wait::Next);
     }

@@ -1,4 +1,4 @@
-//! What a machine shows of itself, and what all of them together say.
+//! How machines are displayed, and the cluster's metrics.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -10,18 +10,18 @@ use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::measures;
 
 measures! {
-    /// What is measured of all machines.
+    /// Metrics over all machines.
     pub struct Measured {
-        /// How far away the farthest clock seems to be (ms).
+        /// The largest estimated offset (ms).
         apart: gauge().in_chart("offsets"),
-        /// How much that may be off (ms).
+        /// The error bound of that estimate (ms).
         error: gauge().in_chart("offsets"),
-        /// Pings that were received before they were sent, by the logs.
+        /// Pings whose logged receive time precedes their send time.
         impossible: total(),
     }
 }
 
-/// What a machine shows.
+/// A machine's view.
 pub(super) fn machine(me: &Machine, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-machine");
     if detail == Detail::Dot {
@@ -45,7 +45,7 @@ pub(super) fn machine(me: &Machine, look: &NodeStatus, detail: Detail) -> NodeVi
     view
 }
 
-/// What is measured of all of them.
+/// The cluster's metrics.
 pub(super) fn all(nodes: &[Machine], up: &[bool]) -> ClusterView {
     let known = nodes.iter().zip(up).filter(|(_, up)| **up).flat_map(|(machine, _)| {
         let peers = machine.peers.keys();
@@ -53,7 +53,7 @@ pub(super) fn all(nodes: &[Machine], up: &[bool]) -> ClusterView {
     });
     let farthest = known.max_by_key(|estimate| estimate.offset.unsigned_abs());
     let impossible: u64 = nodes.iter().map(|machine| machine.impossible).sum();
-    // Before the first exchange nobody knows.
+    // There is no estimate before the first exchange.
     let millis = |span: Option<u64>| span.map_or(f64::NAN, |span| span as f64 / 1e6);
     let measured = Measured {
         apart: millis(farthest.map(|estimate| estimate.offset.unsigned_abs())),
@@ -72,12 +72,12 @@ pub(super) fn own(clock: Nanos) -> Arg {
     Arg::Word(reading(clock))
 }
 
-/// A span in milliseconds: "5.125 ms".
+/// Formats a duration in milliseconds: "5.125 ms".
 fn millis(span: Nanos) -> String {
     format!("{}.{:03} ms", span / MILLISECOND, span / 1_000 % 1000)
 }
 
-/// "+80.125 ms".
+/// Formats a signed duration: "+80.125 ms".
 pub(super) fn signed(span: i64) -> String {
     format!("{}{}", if span < 0 { "−" } else { "+" }, millis(span.unsigned_abs()))
 }

@@ -1,4 +1,4 @@
-//! The bound of an estimate, checked by an observer who sees all clocks.
+//! Checks error bounds with a global view of all clocks.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::Nanos;
@@ -8,14 +8,14 @@ use netsplit_sim::watch::Violation;
 
 use super::protocol::Machine;
 
-/// Watches what machines make of their exchanges.
+/// Checks each new estimate against the true offset.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     told: bool,
 }
 
-/// How far the other machine's clock is ahead, and how much that may be off (ns): the other's clock has gone on since its latest
-/// event. For how long is known of machines that have been up from the start: their lives began at one instant.
+/// The true offset of the other clock, and a tolerance (ns). That clock has advanced since its last event, by
+/// an amount that is known only if neither machine has restarted.
 fn truth(me: &Machine, other: &Machine) -> Option<(i64, Nanos)> {
     let (here, there) = (me.now, other.now);
     let since = here.elapsed as i64 - there.elapsed as i64;

@@ -16,8 +16,8 @@ fn truth(sim: &Cluster<Machine>, of: NodeId, to: NodeId) -> i64 {
     sim.core().clock(of) as i64 - sim.core().clock(to) as i64
 }
 
-/// Runs to the end and looks at each estimate at the instant at which it is made; gives how many there were, and how many
-/// did not allow the truth, by Cristian's rule, by NTP's and by the filter.
+/// Runs to the end and checks each estimate as it is made. Returns the number of estimates, and how many
+/// missed the true offset for Cristian's algorithm, NTP and the filter.
 fn watch(sim: &mut Cluster<Machine>, end: Nanos) -> (u64, [u64; 3]) {
     let (mut looked, mut wrong) = (0, [0; 3]);
     let mut seen: Map<(u32, u32), Nanos> = Map::new();
@@ -48,7 +48,7 @@ fn watch(sim: &mut Cluster<Machine>, end: Nanos) -> (u64, [u64; 3]) {
     (looked, wrong)
 }
 
-/// Every link its own law of latency, both ways apart.
+/// Gives each direction of each link its own latency distribution.
 fn network(seed: u64, nodes: u32) -> (Network, Nanos) {
     let word = |what| draw::keyed(draw::mix(seed), what);
     let least = word(1) % (3 * MILLISECOND);
@@ -92,7 +92,7 @@ fn no_estimate_is_off_by_more_than_its_bound() {
         for node in 0..nodes {
             let signed =
                 |what: u64, most: u64| (word(what + u64::from(node)) % (2 * most + 1)) as i64 - most as i64;
-            // A clock does not go below 0, so all go forward, by different spans.
+            // A clock cannot go below 0, so all offsets are positive, but they differ.
             let ahead = 300 * MILLISECOND as i64 + signed(100, 300 * MILLISECOND);
             sim.schedule_fault(faults::on_nodes(0, None, FaultKind::ClockOffset(ahead), &[node]));
             sim.schedule_fault(faults::on_nodes(
@@ -118,7 +118,7 @@ fn two(out: Nanos, back: Nanos, values: &[(&str, Value)]) -> Cluster<Machine> {
 
 #[test]
 fn a_slower_way_back_shifts_the_estimate_by_half_of_it_and_no_more() {
-    // 5 ms there, 45 ms back: NTP takes 25 for each, and so is off by 20, of 25 that it allows.
+    // 5 ms out and 45 ms back. NTP assumes 25 ms each way, so its error is 20 ms, within its bound of 25 ms.
     let mut sim = two(5 * MILLISECOND, 45 * MILLISECOND, &[("drift", Value::Int(0))]);
     sim.schedule_fault(faults::on_nodes(0, None, FaultKind::ClockOffset(80_000_000), &[1]));
     assert_eq!(watch(&mut sim, 2 * SECOND).1, [0; 3]);
@@ -128,7 +128,7 @@ fn a_slower_way_back_shifts_the_estimate_by_half_of_it_and_no_more() {
     assert_eq!(truth(&sim, other, NodeId(0)), 80_000_000);
     // The other side sees the same exchange from the other end.
     assert_eq!(sim.nodes()[1].ntp(NodeId(0)).map(|e| e.offset), Some(-60_000_000));
-    // Who knows that no message takes less than 5 ms has a bound that the truth just reaches: it cannot be narrower.
+    // With a known minimum delay of 5 ms, the true offset lies exactly on the bound, so the bound is tight.
     let mut sim = two(
         5 * MILLISECOND,
         45 * MILLISECOND,
@@ -138,7 +138,7 @@ fn a_slower_way_back_shifts_the_estimate_by_half_of_it_and_no_more() {
     assert_eq!(watch(&mut sim, 2 * SECOND).1, [0; 3]);
     let cristian = sim.nodes()[0].cristian(other).expect("there were exchanges");
     assert_eq!((80_000_000 - cristian.offset, cristian.error), (20_000_000, 20_000_002));
-    // With a bound that is wrong the truth is out of reach.
+    // With a wrong minimum delay, the true offset is outside the bound.
     let mut sim = two(
         5 * MILLISECOND,
         45 * MILLISECOND,
@@ -160,7 +160,7 @@ fn turnaround_is_taken_out_by_ntp_only() {
 
 #[test]
 fn a_clock_that_jumps_or_drifts_more_than_was_said_breaks_the_bound() {
-    // The filter still believes exchanges from before the jump.
+    // The filter still uses exchanges from before the jump.
     let mut sim = two(10 * MILLISECOND, 10 * MILLISECOND, &[]);
     sim.schedule_fault(faults::on_nodes(SECOND, None, FaultKind::ClockJump(500_000_000), &[1]));
     let (_, wrong) = watch(&mut sim, 10 * SECOND);
@@ -182,7 +182,7 @@ fn logs_say_the_impossible_exactly_where_the_offset_beats_the_delay() {
             &[1],
         ));
         sim.run(SECOND, u64::MAX);
-        // A clock does not go below 0, where it would be at the start.
+        // Run for a while first, because a clock cannot jump below 0.
         sim.run(4 * SECOND, u64::MAX);
         let of = |sim: &Cluster<Machine>| {
             sim.overview().values.iter().find(|(id, _)| *id == "impossible").map(|v| v.1)
