@@ -1,6 +1,6 @@
 //! Multi-Paxos: a replicated log in which a value that a majority accepts in one ballot is chosen forever.
 //!
-//! the `paxos` system is the single decree, and [`netsplit_parts::paxos`] is the log. The leader runs phase 1 once for all slots
+//! The `paxos` system shows a single decree, and [`netsplit_parts::paxos`] is the log. The leader runs phase 1 once for all slots
 //! and fills the gaps that it finds with no-ops. After that it runs only phase 2, for several slots at once. It is also the
 //! distinguished learner, and tells the others what is decided.
 //!
@@ -34,10 +34,10 @@ use netsplit_parts::paxos;
 use netsplit_parts::paxos::{Paxos, PlantedBug, Replica};
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&MULTI_PAXOS];
 
-/// Paxos with a leader, for a log.
+/// Paxos with a stable leader and a replicated log.
 pub static MULTI_PAXOS: Algorithm = Algorithm {
     id: "multi_paxos",
     pattern: LEADER_ELECTION,
@@ -73,7 +73,7 @@ parameters! {
 }
 
 impl Config {
-    /// What its log is told.
+    /// The settings for the Paxos log.
     fn log(&self) -> paxos::Config {
         paxos::Config {
             election: (self.election_min, self.election_max.max(self.election_min)),
@@ -99,7 +99,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     ]
 }
 
-/// The cluster itself, for tests that look into servers.
+/// Builds the concrete cluster, so that tests can inspect its nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();

@@ -1,4 +1,4 @@
-//! A key-value server on the log.
+//! A key-value server on top of the replicated log.
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Cause;
@@ -17,15 +17,15 @@ use netsplit_parts::paxos::{Command, Disk, Paxos, PaxosCtx, Replica, Role, Timer
 use netsplit_parts::store::Store;
 
 measures! {
-    /// What is measured of all servers.
+    /// Metrics over all servers.
     pub struct Measured {
         /// Servers that lead.
         leaders: gauge(),
         /// The highest round that was promised.
         round: gauge(),
-        /// Slots that somebody knows to be decided.
+        /// The largest number of slots that any server knows to be decided.
         decided: gauge(),
-        /// Commands that were lost before later ones of their leader.
+        /// Commands that were lost although a later one from the same leader was decided.
         order_lost: gauge(),
     }
 }
@@ -33,12 +33,12 @@ measures! {
 /// A server.
 #[derive(Clone, Debug)]
 pub struct Server {
-    /// Its part of the log.
+    /// Its Paxos replica.
     pub core: Replica,
-    /// What the decided commands made.
+    /// The state machine, which applies decided commands.
     pub store: Store,
     service: Nanos,
-    /// Clients that wait, by client and operation.
+    /// Pending requests, by client and operation number.
     waiting: Map<(u32, u64), Request>,
 }
 
@@ -47,7 +47,7 @@ impl Server {
         Self { core, store: Store::default(), service, waiting: Map::new() }
     }
 
-    /// Lets the log act, then applies what it decided.
+    /// Runs `act` on the log, then applies the decided commands.
     fn with(&mut self, ctx: &mut Ctx<'_, Self>, act: impl FnOnce(&mut Replica, &mut PaxosCtx<'_>)) {
         let core = &mut self.core;
         ctx.scoped(0, &Envelope::Server, &|timer| timer, &|write| write, |ctx| act(core, ctx));
@@ -65,7 +65,7 @@ impl Server {
 
     fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         if self.core.role == Role::Leading {
-            // The reply is remembered first: alone, a leader may decide at once.
+            // Record the request first, because a single-node cluster may decide at once.
             self.waiting.insert((request.client.0, request.operation.number), request);
             let command = Command::Client(request.client, request.operation);
             self.with(ctx, |core, ctx| {
@@ -166,7 +166,8 @@ impl Overview for Server {
         view
     }
 
-    /// Of any majority, somebody has accepted what was chosen in a slot, by the highest ballot of all that they have.
+    /// Recovers the writes from a majority. In each slot, the value with the highest ballot is the chosen
+    /// one, if one was chosen.
     fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let live: Vec<&Replica> =
             servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| &server.core).collect();

@@ -1,4 +1,4 @@
-//! What always holds, checked by an observer who sees every node.
+//! Invariants, checked with a global view of all nodes.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::watch;
@@ -8,15 +8,15 @@ use super::server::Server;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::paxos;
 
-/// Watches the servers, event by event.
+/// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// What it knows of their log.
+    /// The monitor for the Paxos log.
     pub log: paxos::Watch,
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
-    /// What [`paxos::Watch::look`] checks, and [`paxos::Watch::order`].
+    /// Runs [`paxos::Watch::check`] and [`paxos::Watch::check_primary_order`].
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let core = |at: usize| nodes[at].server().filter(|_| up[at]).map(|server| &server.core);
         let found = self.log.check(nodes.len(), core, who);

@@ -21,9 +21,9 @@ struct Run {
     watch: Watch,
     clients: ClientHistory,
     order_lost: u64,
-    /// Several proposals may be open: then their order is not promised.
+    /// Whether several proposals may be outstanding, in which case primary order is not guaranteed.
     outstanding: bool,
-    /// Times that it was lost.
+    /// The number of primary order violations.
     disordered: u64,
     checked: usize,
 }
@@ -36,7 +36,7 @@ impl Observer<Hosted<Server>> for Run {
             Some(breach) => return Err(format!("{breach:?}")),
             None => {}
         }
-        // Only what a client asked may be decided.
+        // Only a command that a client requested may be decided.
         for value in &self.watch.log.decided[self.checked..] {
             if let Command::Client(client, operation) = value.command
                 && self.clients.invoked.get(&(client.0, operation.number)) != Some(&operation)
@@ -57,13 +57,13 @@ fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
     windowed(seed, bug, 16)
 }
 
-/// With so many proposals outstanding at most.
+/// Runs with at most `window` outstanding proposals.
 fn windowed(seed: u64, bug: &'static str, window: i64) -> Result<Run, String> {
     let nodes = 3 + 2 * (seed % 2) as u32;
     let setup = mixed::baseline(&MULTI_PAXOS).seed(seed).nodes(nodes).rate(40.0).planted_bug(bug).build();
     let mut sim = multi_paxos::cluster(&with_param(setup, "window", Value::Int(window)));
     let mut run = Run { outstanding: window > 1, ..Run::default() };
-    // At whoever leads in the highest ballot.
+    // Target the leader with the highest ballot.
     let aim = |nodes: &[Hosted<Server>]| {
         let leads =
             |at: &usize| nodes[*at].server().filter(|s| s.core.role == Role::Leading).map(|s| s.core.ballot);
@@ -104,7 +104,7 @@ fn safety_under_random_schedules() {
         ballots += run.watch.log.ballots;
         writes += run.clients.acked_writes.len();
         reads += run.clients.reads;
-        // The other way round, whoever knew it may be down at the end.
+        // The converse does not hold, because the server that saw the loss may be down at the end.
         assert!(run.disordered > 0 || run.order_lost == 0, "seed {seed}");
         lost += run.order_lost;
     }
@@ -160,7 +160,7 @@ fn planted_mistakes_are_caught() {
     }
 }
 
-/// A node comes to know a slot to be decided out of nowhere.
+/// Makes a node learn a decision that was never made.
 #[test]
 fn what_nobody_proposed_is_told_once() {
     let mut sim = multi_paxos::cluster(&mixed::baseline(&MULTI_PAXOS).seed(1).nodes(3).rate(40.0).build());
@@ -190,8 +190,8 @@ fn most_decided(sim: &Cluster<Hosted<Server>>) -> u64 {
     sim.nodes().iter().filter_map(Hosted::server).map(|s| s.core.decided()).max().unwrap_or(0)
 }
 
-/// All disks, or those of a majority, have no room for 200 ms: nothing that is asked then is decided, and afterwards
-/// all goes on as before.
+/// All disks, or a majority of them, are full for 200 ms. No request from that period is decided, and the
+/// cluster recovers afterward.
 #[test]
 fn a_full_disk_holds_things_up_only_while_it_is_full() {
     let seeds = seeds(32, 100);
@@ -203,7 +203,7 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
         let at = 3 * SECOND + seed * 37 % 500 * MILLISECOND;
         let first = if seed % 4 < 2 { 0 } else { nodes / 2 };
         sim.schedule_fault(faults::full_disks(at, 200 * MILLISECOND, first..nodes));
-        // What is under way then may come to its end.
+        // Let the requests in flight finish.
         sim.run(at + 40 * MILLISECOND, u64::MAX);
         let before = most_decided(&sim);
         sim.run(at + 200 * MILLISECOND, u64::MAX);
@@ -223,7 +223,7 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
     assert!(during > seeds.scale(500) && after > seeds.scale(8_000), "{during} {after}");
 }
 
-/// n1 leads; its followers' hops and syncs differ.
+/// n1 leads, and its followers have different latencies and sync times.
 fn quiet(slowest: u64) -> Cluster<Hosted<Server>> {
     let mut setup = mixed::baseline(&MULTI_PAXOS).seed(1).nodes(5).rate(0.01).build();
     setup.workload.clients = 1;
@@ -253,8 +253,8 @@ fn quiet(slowest: u64) -> Cluster<Hosted<Server>> {
     sim
 }
 
-/// Two clients' hops, then the leader's sync beside the second fastest follower's round trip and sync; and without
-/// batching 2(n-1) messages between the servers.
+/// A commit takes the client's round trip, plus the longer of the leader's sync and the second fastest
+/// follower's round trip and sync. Without batching it needs 2(n-1) messages between servers.
 #[test]
 fn a_write_takes_exactly_as_long_and_as_many_messages_as_the_law_says() {
     for slowest in [40, 45] {
@@ -296,7 +296,7 @@ fn progress_if_and_only_if_a_majority_is_up() {
     }
 }
 
-/// The leader proposes two commands; all that reaches anybody is the second one, and then the leader is gone.
+/// The leader proposes two commands and crashes, and only the second reaches any follower.
 fn first_lost(window: i64) -> (u64, Vec<u64>) {
     let mut setup =
         mixed::baseline(&MULTI_PAXOS).seed(1).nodes(3).rate(0.01).param("window", Value::Int(window)).build();
@@ -345,7 +345,7 @@ fn the_first_is_lost_and_the_second_decided_unless_they_go_one_by_one() {
     assert_eq!((lost, keys.contains(&2) && !keys.contains(&1)), (0, false), "{keys:?}");
 }
 
-/// More commands come meanwhile than answers are kept: one that is sent again is not applied once more.
+/// A retried command is not applied twice, even after its reply has left the deduplication cache.
 #[test]
 fn what_is_sent_again_late_is_applied_once() {
     for seed in 0..12 {
@@ -367,8 +367,8 @@ fn what_is_sent_again_late_is_applied_once() {
     }
 }
 
-/// After faults of all kinds have ended, with all servers up and delays below a tenth of the timeout, how long until a
-/// leader has decided something in its own ballot; in greatest timeouts.
+/// The time from the end of all faults until a leader decides a slot in its own ballot, in maximum election
+/// timeouts. All servers are up, and delays are below a tenth of the timeout.
 fn recovery(seed: u64) -> u64 {
     let nodes = [1, 2, 3, 5, 7, 15][seed as usize % 6];
     let mut sim =
@@ -398,7 +398,7 @@ fn recovery(seed: u64) -> u64 {
         .unwrap_or(u64::MAX)
 }
 
-/// The highest ballot in which anybody leads.
+/// The highest ballot of any leader.
 fn most_ballot(sim: &Cluster<Hosted<Server>>) -> u64 {
     let servers = sim.nodes().iter().filter_map(Hosted::server);
     servers
@@ -421,7 +421,7 @@ fn a_leader_stands_soon_after_the_faults() {
     assert!(rounds[last - 1] <= 20 && rounds[last] <= 200, "{:?}", &rounds[last - 9..]);
 }
 
-/// A clock that runs fast counts a nanosecond in less than one: its timers wait for the next.
+/// A fast clock counts a nanosecond in less than one real nanosecond, so its timers must round up.
 #[test]
 fn a_client_whose_clock_drifts_does_not_stop_time() {
     for ppm in (-20..=20).map(|step| f64::from(step) * 9_973.0) {
