@@ -33,10 +33,10 @@ use netsplit_parts::paxos::PlantedBug;
 use netsplit_parts::record::{Algorithm, LEADER_ELECTION, Setup};
 use netsplit_parts::{choices, parameters};
 
-/// What the registry has of this folder.
+/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&PAXOS];
 
-/// The single decree.
+/// Single-decree Paxos.
 pub static PAXOS: Algorithm = Algorithm {
     id: "paxos",
     pattern: LEADER_ELECTION,
@@ -64,13 +64,13 @@ parameters! {
 }
 
 choices! {
-    /// When a proposer whose ballot was refused tries a higher one.
+    /// How a rejected proposer waits before it tries a higher ballot.
     pub enum Backoff {
-        /// After a pause that is drawn; the most that it can be doubles with each refusal.
+        /// A random pause, whose maximum doubles with each rejection.
         Random = "random",
-        /// After the same pause each time.
+        /// A fixed pause.
         Fixed = "fixed",
-        /// At once.
+        /// No pause.
         Nothing = "none",
     }
 }
@@ -86,7 +86,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     ]
 }
 
-/// The cluster itself, for tests that look into servers.
+/// Builds the concrete cluster, so that tests can inspect its nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();

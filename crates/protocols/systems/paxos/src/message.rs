@@ -1,4 +1,4 @@
-//! What servers say to each other, and what they keep on disk.
+//! Messages and durable state.
 
 use std::sync::Arc;
 
@@ -11,19 +11,19 @@ use netsplit_parts::messages;
 use netsplit_parts::paxos::{Ballot, Value};
 
 messages! {
-    /// Between servers; all of one decree, the first number.
+    /// Messages between servers. The first number is the decree.
     pub enum Decree {
         /// Phase 1a.
         Prepare(u64, Ballot): VoteRequest Diamond,
-        /// Phase 1b, with what was accepted.
+        /// Phase 1b, with the last accepted ballot and value.
         Promise(u64, Ballot, Option<(Ballot, Value)>): Vote Triangle,
         /// Phase 2a.
         Accept(u64, Ballot, Value): Append Square,
         /// Phase 2b.
         Accepted(u64, Ballot): Append TickSquare,
-        /// This ballot was promised, which is higher.
+        /// A rejection: the acceptor has promised this higher ballot.
         Refused(u64, Ballot): Vote HollowTriangle,
-        /// What was decided, from this decree on.
+        /// The decided values, from this decree on.
         Decided(u64, Arc<[Value]>): Data Pill,
     } by hand
 }
@@ -52,9 +52,9 @@ impl Message for Decree {
 /// What an acceptor has promised and accepted for one decree.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Acceptor {
-    /// Nothing below this ballot is accepted.
+    /// The highest ballot promised. Lower ballots are rejected.
     pub promised: Ballot,
-    /// What was accepted, and in which ballot.
+    /// The last accepted ballot and value.
     pub accepted: Option<(Ballot, Value)>,
 }
 
@@ -65,12 +65,12 @@ pub struct Disk {
     pub(super) decided: Chunked<Value>,
 }
 
-/// One write: how an acceptor stands on a decree; or the next decree is decided.
+/// A disk write.
 #[derive(Clone, Copy, Debug)]
 pub enum Write {
-    /// How it stands.
+    /// The acceptor's state for an open decree.
     Open(u64, Acceptor),
-    /// The decided value.
+    /// The value of the next decided decree.
     Decided(Value),
 }
 

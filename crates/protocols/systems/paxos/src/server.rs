@@ -21,11 +21,11 @@ use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::paxos::{Ballot, Command, PlantedBug, Value, ballot, ballot_name};
 use netsplit_parts::store::Store;
 
-/// Most decided values in one message to a server that missed them.
+/// The maximum number of decided values in one catch-up message.
 const BATCH: usize = 64;
 const BACKOFF: Purpose = Purpose::named("paxos.backoff");
 
-/// A server's timers: the pause after a refusal is over, or a majority is overdue. The number tells attempts apart.
+/// The backoff or proposal timer. The number identifies the attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Again(u64);
 
@@ -34,7 +34,7 @@ pub struct Again(u64);
 pub(super) struct Attempt {
     pub decree: u64,
     pub ballot: Ballot,
-    /// Its own command, or what it has to propose instead.
+    /// Its own command, or the value that it had to adopt.
     value: Value,
     /// The ballot of the value that it adopted.
     adopted: Ballot,
@@ -48,28 +48,28 @@ pub struct Server {
     config: Arc<Config>,
     me: NodeId,
     pub(super) peers: Arc<[NodeId]>,
-    /// How it stands on open decrees.
+    /// Its acceptor state for each open decree.
     pub open: Map<u64, Acceptor>,
     /// The highest ballot in which it has answered for an open decree.
     pub answered: Map<u64, Ballot>,
-    /// The ballot of its last answer that it had accepted, for open decrees.
+    /// The ballot of the last `Accepted` that it sent for each open decree.
     pub voted: Map<u64, Ballot>,
     /// The decided values, without a gap.
     pub decided: Chunked<Value>,
     /// Decided values after a gap.
     pub(super) later: Map<u64, Value>,
-    /// What the decided commands made.
+    /// The state machine, which applies decided commands.
     pub store: Store,
     pub(super) attempt: Option<Attempt>,
     attempts: u64,
     refusals: u32,
     highest: Ballot,
-    /// What clients wait for, and until when (ns of its elapsed time).
+    /// Pending client requests, each with its deadline (ns of elapsed time).
     pub(super) queue: VecDeque<(Nanos, Request)>,
-    /// What a client asked for last; for observers.
+    /// The latest client request, recorded for the invariant checks.
     pub asked: Option<(NodeId, Operation)>,
     timer: Option<TimerId>,
-    /// Ballots of its own that were refused, in this life.
+    /// The number of its ballots that were rejected since it started.
     pub preempted: u64,
     pub(super) durable: Durable<(NodeId, Decree), Write>,
 }
@@ -109,7 +109,7 @@ impl Server {
         self.timer = Some(ctx.set_timer(delay, Again(self.attempts)));
     }
 
-    /// Sends once all writes so far are durable; to itself at once then.
+    /// Sends a message once all earlier writes are durable. A message to itself is handled directly.
     fn send(&mut self, to: NodeId, message: Decree, ctx: &mut Ctx<'_, Self>) {
         if let Some((to, message)) = self.durable.when_durable((to, message), ctx) {
             self.deliver(to, message, ctx);
@@ -145,7 +145,7 @@ impl Server {
     /// Proposes the first command in its queue for the next decree.
     fn propose(&mut self, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
-        // What nobody waits for any more only holds up the others.
+        // Drop requests whose clients have timed out, because they would only delay the others.
         self.queue.retain(|(until, _)| *until > now);
         let Some((_, request)) = self.queue.front() else { return };
         let decree = self.next();
@@ -157,14 +157,15 @@ impl Server {
         self.attempt = Some(Attempt { decree, ballot, value, adopted: 0, accepting: false, heard: 0 });
         ctx.note(|| Text::new("decree-prepares").with("decree", decree).with("ballot", ballot_name(ballot)));
         self.arm(self.config.timeout, ctx);
-        // It promises itself first: a ballot that a crash forgets might be used again, for something else.
+        // Promise the ballot locally first. Otherwise a crash could lead to reusing it with a different
+        // value.
         self.acceptor(self.me, Decree::Prepare(decree, ballot), ctx);
         for peer in Arc::clone(&self.peers).iter() {
             self.send(*peer, Decree::Prepare(decree, ballot), ctx);
         }
     }
 
-    /// Its ballot was refused, or no majority answered.
+    /// Backs off after a rejection or a timeout.
     fn pause(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.attempt = None;
         self.attempts += 1;
@@ -261,7 +262,7 @@ impl Server {
             }
         }
         if self.attempt.is_none_or(|attempt| attempt.decree < self.next()) {
-            // The duel for that decree is over, however it ended.
+            // That decree is decided, whichever proposer won, so move on to the next.
             if self.attempt.take().is_some() {
                 self.propose(ctx);
             }
@@ -277,7 +278,8 @@ impl Server {
                     && (attempt.decree, attempt.ballot, attempt.accepting) == (decree, ballot, false)
                     && if any { attempt.adopted == 0 } else { theirs > attempt.adopted }
                 {
-                    // P2c: the value of the highest ballot that any of a majority accepted.
+                    // P2c: adopt the value with the highest ballot that any acceptor in the majority has
+                    // accepted.
                     (attempt.adopted, attempt.value) = (theirs, value);
                 }
                 self.heard(from, decree, ballot, false, ctx);
@@ -389,7 +391,7 @@ impl Node for Server {
 }
 
 impl Server {
-    /// Nothing to propose: the timer of the last attempt means nothing any more.
+    /// Cancels the attempt and its timer if there is nothing left to propose.
     fn rest(&mut self, ctx: &mut Ctx<'_, Self>) {
         if self.queue.is_empty() {
             self.attempt = None;

@@ -1,4 +1,4 @@
-//! How a server wants to be seen.
+//! How servers are displayed, and the cluster's metrics.
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
@@ -10,9 +10,9 @@ use netsplit_parts::names;
 use netsplit_parts::paxos::views::{ballot_label, refused_writes_fact, written_data};
 
 measures! {
-    /// What is measured of all servers.
+    /// Metrics over all servers.
     pub struct Measured {
-        /// Decrees that somebody knows to be decided.
+        /// The largest number of decrees that any server knows to be decided.
         decided: gauge(),
         /// Ballots that were refused.
         preempted: gauge(),

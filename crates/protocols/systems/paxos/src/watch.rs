@@ -1,4 +1,4 @@
-//! What always holds, checked by an observer who sees every server.
+//! Invariants, checked with a global view of all servers.
 
 use netsplit_sim::history::Operation;
 use netsplit_sim::node::NodeId;
@@ -12,19 +12,20 @@ use netsplit_parts::host::AsServer;
 use netsplit_parts::paxos::ChosenValues;
 use netsplit_parts::paxos::{Ballot, Command, Value, ballot_name};
 
-/// Watches the servers, event by event.
+/// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// The first value that anybody knew to be decided, by decree; and who. Each of them was asked for, or that was told.
+    /// For each decree, the first value that a server learned, and that server. Each was requested by a
+    /// client, or reported as a violation.
     pub decided: Vec<(Value, u32)>,
     /// For each server: how many of its decrees were compared, and in which ballots it has answered for open ones.
     seen: Vec<(usize, Map<u64, Ballot>)>,
     chosen: ChosenValues,
-    /// What clients have asked servers for, by client and number.
+    /// The operations that clients have requested, by client and number.
     asked: Map<u32, Map<u64, Operation>>,
-    /// Decided values that were compared with what another server, or an earlier life, had known.
+    /// The number of decided values compared with those of another server or an earlier incarnation.
     pub compared: u64,
-    /// What was told of each server: once is enough.
+    /// The violations already reported, by server and invariant.
     told: Set<(u32, &'static str)>,
 }
 
@@ -55,7 +56,7 @@ impl Watch {
 
     fn decisions(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
         let me = who.index();
-        // A new life knows less, and is compared anew.
+        // A restarted server may know fewer decrees, which are then compared again.
         let from = self.seen[me].0.min(server.decided.len());
         self.seen[me].0 = server.decided.len();
         let mut found = None;
@@ -83,9 +84,9 @@ impl Watch {
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
-    /// After `who` handled an event; `up[i]` says whether node i is running. The invariants are those of the log,
-    /// `paxos_chosen`, `paxos_agreement`, `paxos_validity` and `paxos_promise`, here for each decree. Proposed is what a
-    /// client has asked some server for: nothing else may be decided.
+    /// Runs after `who` has handled an event; `up[i]` says whether node i is running. Checks the log's
+    /// invariants for each decree: `paxos_chosen`, `paxos_agreement`, `paxos_validity` and `paxos_promise`. A
+    /// value is valid only if a client requested it.
     fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         self.seen.resize(nodes.len(), (0, Map::new()));
         let server = nodes.get(who.index()).filter(|_| up[who.index()]).and_then(AsServer::server)?;
@@ -96,7 +97,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
             let (ballot, value) = acceptor.accepted?;
             Some((*decree, ballot, value, server.voted.get(decree) == Some(&ballot)))
         });
-        // All of them, for each keeps its own accounts; what is told is the first that is new.
+        // Run all checks, because each updates its own state, and report the first new violation.
         [
             self.promises(who, server),
             self.chosen.observe(server.peers.len() + 1, who, votes),

@@ -44,13 +44,13 @@ impl Observer<Hosted<Server>> for Run {
 fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
     let nodes = 3 + 2 * (seed % 2) as u32;
     let mut setup = mixed::baseline(&PAXOS).seed(seed).nodes(nodes).rate(15.0).planted_bug(bug).build();
-    // Endless duels are many events: few schedules have them.
+    // Endless duels produce many events, so few schedules allow them.
     let backoff = ["random", "fixed", "random", "random", "random", "none", "random", "random"];
     setup = with_param(setup, "backoff", Value::Choice(backoff[seed as usize / 2 % 8]));
     let mut sim = paxos::cluster(&setup);
     sim.listen(true);
     let mut run = Run::default();
-    // At whoever has promised the highest ballot for what is undecided.
+    // Target the server that has promised the highest ballot for an open decree.
     let aim = |nodes: &[Hosted<Server>]| {
         let open = |node: &Hosted<Server>| node.server().and_then(|s| s.open.values().last().copied());
         (0..3).max_by_key(|at| open(&nodes[*at]).map_or(0, |acceptor| acceptor.promised))
@@ -116,7 +116,7 @@ fn planted_mistakes_are_caught() {
     }
 }
 
-/// What a server's history has to hold for its observer to say that an invariant is broken: each by hand.
+/// Corrupts a server's state to check that the monitor detects each violation.
 #[test]
 fn what_nobody_asked_for_is_told_once() {
     let mut sim = paxos::cluster(&mixed::baseline(&PAXOS).seed(1).nodes(3).rate(15.0).build());
@@ -126,7 +126,7 @@ fn what_nobody_asked_for_is_told_once() {
         sim.run(20 * SECOND, 1);
         let at = sim.core().trace.last().map_or(0, |record| record.node);
         if events == 2_000 {
-            // n2 learns a decree out of nowhere, and everybody from it.
+            // n2 learns a decree that was never decided, and the others learn it from n2.
             let Hosted::Server(server) = sim.node_mut(NodeId(1)) else { panic!("a server") };
             let mut value = *server.decided.get(0).expect("something is decided");
             let Command::Client(_, operation) = &mut value.command else { panic!("of a client") };
@@ -143,8 +143,8 @@ fn most_decided(sim: &Cluster<Hosted<Server>>) -> usize {
     sim.nodes().iter().filter_map(Hosted::server).map(|server| server.decided.len()).max().unwrap_or(0)
 }
 
-/// All disks, or those of a majority, have no room for 200 ms: nothing that is asked then is decided, and afterwards
-/// all goes on as before.
+/// All disks, or a majority of them, are full for 200 ms. No request from that period is decided, and the
+/// cluster recovers afterward.
 #[test]
 fn a_full_disk_holds_things_up_only_while_it_is_full() {
     let seeds = seeds(32, 100);
@@ -155,7 +155,7 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
         let at = 3 * SECOND + seed * 37 % 500 * MILLISECOND;
         let first = if seed % 4 < 2 { 0 } else { nodes / 2 };
         sim.schedule_fault(faults::full_disks(at, 200 * MILLISECOND, first..nodes));
-        // What is under way then may come to its end.
+        // Let the requests in flight finish.
         sim.run(at + 40 * MILLISECOND, u64::MAX);
         let before = most_decided(&sim);
         sim.run(at + 200 * MILLISECOND, u64::MAX);
@@ -169,8 +169,8 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
     assert!(after > seeds.scale(3_000), "{after}");
 }
 
-/// A server is cut off with its client for a minute. What that client asked for in vain is not proposed afterwards, the
-/// decrees that the server missed come many at a time, and the client is answered as before.
+/// A server and its client are cut off for a minute. Afterward the timed-out requests are not proposed, the
+/// server catches up in batches, and the client gets replies again.
 #[test]
 fn a_server_that_was_cut_off_soon_serves_again() {
     for seed in 0..6 {
@@ -196,7 +196,7 @@ fn a_server_that_was_cut_off_soon_serves_again() {
     }
 }
 
-/// After faults of all kinds have ended, how long until every client is answered; in milliseconds.
+/// The time from the end of all faults until every client gets a reply (ms).
 fn recovery(seed: u64) -> u64 {
     let nodes = [1, 2, 3, 5, 7][seed as usize % 5];
     let mut sim = paxos::cluster(&mixed::baseline(&PAXOS).seed(seed).nodes(nodes).rate(15.0).build());
@@ -226,7 +226,7 @@ fn recovery(seed: u64) -> u64 {
         .map_or(u64::MAX, |round| round * 100)
 }
 
-/// Nothing but a pause may be left of the faults: 64 times 50 ms at most.
+/// After the faults, only the backoff remains, which is at most 64 times 50 ms.
 #[test]
 fn every_client_is_answered_soon_after_the_faults() {
     let mut took: Vec<u64> = seeds(250, 1000).range().map(recovery).collect();
@@ -261,7 +261,7 @@ fn progress_if_and_only_if_a_majority_is_up() {
             let (kind, to) = (FaultKind::Crash { host: true }, Vec::new());
             sim.schedule_fault(faults::between(0, None, kind, from, to));
             sim.run(4 * SECOND, u64::MAX);
-            // Of those that are asked; a client stays with its server.
+            // Only servers with a client count, because a client stays with its server.
             let asked = up & 0b11 > 0;
             let decides = asked && up.count_ones() * 2 > nodes;
             assert_eq!(most_decided(&sim) > 1, decides, "up: {up:b} of {nodes}");
@@ -269,8 +269,8 @@ fn progress_if_and_only_if_a_majority_is_up() {
     }
 }
 
-/// Without a rival: two hops of the client, the proposer's sync of its ballot, then twice the round trip and sync of
-/// the second fastest of the others; 4(n-1) messages to decide, and n-1 to tell.
+/// Without contention, a decree takes the client's round trip, the proposer's sync of its ballot, and twice
+/// the second fastest peer's round trip and sync. It needs 4(n-1) messages to decide and n-1 to announce.
 #[test]
 fn a_decree_takes_exactly_as_long_and_as_many_messages_as_the_law_says() {
     for slowest in [40, 400] {
@@ -306,8 +306,8 @@ fn a_decree_takes_exactly_as_long_and_as_many_messages_as_the_law_says() {
     }
 }
 
-/// Two proposers asked at the same moment, equal delays: without a pause neither ever wins; with a random one both
-/// are soon done.
+/// Two proposers start at the same moment with equal delays. Without backoff neither ever wins, and with
+/// random backoff both soon finish.
 #[test]
 fn a_duel_ends_with_a_random_pause_and_never_without_one() {
     let duel = |backoff: &'static str, seed: u64| {
