@@ -49,7 +49,7 @@ impl Message for Decree {
     }
 }
 
-/// What an acceptor has promised and accepted for one decree.
+/// An acceptor's state for one decree.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Acceptor {
     /// The highest ballot promised. Lower ballots are rejected.
@@ -58,7 +58,7 @@ pub struct Acceptor {
     pub accepted: Option<(Ballot, Value)>,
 }
 
-/// What is on disk: open decrees, and decided ones.
+/// A server's durable state: open and decided decrees.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     pub(super) open: Map<u64, Acceptor>,

@@ -65,7 +65,7 @@ pub enum Write {
     Vote(u32, Option<Vote>),
 }
 
-/// What a server keeps on its disk.
+/// A server's durable state.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// The log of each group.

@@ -35,7 +35,7 @@ impl Txn {
     }
 }
 
-/// What a transaction does.
+/// A transaction's operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Task {
     /// Moves money between two accounts.

@@ -194,7 +194,7 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
     assert!(after > seeds.scale(2_000), "{after}");
 }
 
-/// Neither case is covered by the guarantee. This test shows the consequence of each.
+/// Without fencing, a former holder overwrites newer data, whether or not it checks its clock.
 #[test]
 fn without_fencing_holders_of_old_overwrite() {
     for guard in ["none", "check"] {
