@@ -60,6 +60,7 @@ pub mod network;
 pub mod node;
 mod operation;
 pub mod queue;
+pub mod scene;
 pub mod small;
 pub mod time;
 pub mod trace;

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use crate::core::{Core, Importance};
 use crate::draw::{self, Purpose};
 use crate::history::{Operation, Outcome};
+use crate::scene::{Scene, SceneContext};
 use crate::time::Nanos;
 use crate::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData, Text};
 use crate::watch::Watch;
@@ -262,6 +263,12 @@ pub trait Node: Clone + 'static {
     /// has the state that [`Node::recall`] restored.
     fn overview(_nodes: &[Self], _up: &[bool]) -> ClusterView {
         ClusterView::default()
+    }
+    /// Declares the system's map, board and counters. As in [`Node::overview`], a node that is down has the
+    /// state that [`Node::recall`] restored. This is called many times a second, so it should not scan a
+    /// whole history.
+    fn scene(_nodes: &[Self], _context: &SceneContext<'_>) -> Scene {
+        Scene::default()
     }
     /// Returns the data that the system stores and the order in which it was written, for checkers.
     fn data(_nodes: &[Self], _up: &[bool]) -> StoredData {

@@ -31,6 +31,7 @@ use crate::fault::{Entry, Fault};
 use crate::history::Observation;
 use crate::network::Network;
 use crate::node::{Action, Node, NodeId};
+use crate::scene::{Scene, SceneContext};
 use crate::time::Nanos;
 use crate::trace::Kind;
 use crate::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
@@ -94,6 +95,10 @@ pub trait Simulation {
     fn observe(&self, node: NodeId, detail: Detail) -> NodeView;
     /// Describes the whole system for display. See [`Node::overview`].
     fn overview(&self) -> ClusterView;
+    /// Declares the system's map, board and counters. See [`Node::scene`].
+    fn scene(&self, _context: &SceneContext<'_>) -> Scene {
+        Scene::default()
+    }
     /// Returns the data that the system stores. See [`Node::data`].
     fn data(&self) -> StoredData;
     /// Returns true if [`Simulation::data`] includes the disks of nodes that are down.
@@ -350,6 +355,10 @@ impl<N: Node> Simulation for Cluster<N> {
     fn overview(&self) -> ClusterView {
         let up = self.up_flags();
         self.nodes.overview(&up)
+    }
+
+    fn scene(&self, context: &SceneContext<'_>) -> Scene {
+        N::scene(&self.nodes.displayed_states(&self.up_flags()), context)
     }
 
     fn data(&self) -> StoredData {

@@ -3,6 +3,8 @@
 //! Each pending event occupies a numbered *slot* in the core. Its *payload*, a message or a timer value, is
 //! stored here under the same number. The *watch* is the system's invariant checker.
 
+use std::borrow::Cow;
+
 use std::sync::Arc;
 
 use crate::core::Core;
@@ -221,6 +223,15 @@ impl<N: Node> Nodes<N> {
         states.map(|(index, (state, up))| if *up { state.clone() } else { crashed_state(index) }).collect()
     }
 
+    /// Like [`Self::with_recalled_state`], but copies nothing if there is no state to restore.
+    pub(super) fn displayed_states(&self, up: &[bool]) -> Cow<'_, [N]> {
+        if size_of::<N::Disk>() == 0 || up.iter().all(|up| *up) {
+            Cow::Borrowed(&self.states)
+        } else {
+            Cow::Owned(self.with_recalled_state(up))
+        }
+    }
+
     #[cold]
     fn copy_duplicates(&mut self, core: &mut Core) {
         while let Some(copy) = core.pending_copies.pop() {
@@ -306,11 +317,7 @@ impl<N: Node> AnyNodes for Nodes<N> {
     }
 
     fn overview(&self, up: &[bool]) -> ClusterView {
-        // Without a disk or a crashed node, there is no state to restore.
-        if size_of::<N::Disk>() == 0 || up.iter().all(|up| *up) {
-            return N::overview(&self.states, up);
-        }
-        N::overview(&self.with_recalled_state(up), up)
+        N::overview(&self.displayed_states(up), up)
     }
 
     fn footprint(&self) -> usize {

@@ -1,0 +1,135 @@
+//! The kinds of board. Each answers one question about a system's data.
+
+use super::{Dataflow, Note, Queue, Table, Tracks};
+
+/// One picture of a system's data. Keep its rows in a fixed order, and their number small and steady: about
+/// six rows fit below the map, and ten beside it.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Board {
+    /// Who has which entries, and which are committed? The axis counts entries.
+    Logs(Tracks),
+    /// Who owns which keys, and what is moving? The axis is the key space.
+    KeySpace(Tracks),
+    /// A key space that wraps around. The first row is also drawn as a ring.
+    Ring(Tracks),
+    /// Where are the copies, and are there enough? One row per item, and one column per node.
+    Placement(Table),
+    /// What is waiting, and who is working on it?
+    Queue(Queue),
+    /// What time might it be, and who holds the lease? The axis is in nanoseconds.
+    Clocks(Tracks),
+    /// What does each replica hold, and do they agree? One row per replica, and one column per key or time.
+    Versions(Table),
+    /// Who believes what about whom? One row per observer.
+    Views(Table),
+    /// Which tasks are done, and which hold up the rest?
+    Dataflow(Dataflow),
+}
+
+/// The kind of a [`Board`], by which a story asks for one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum BoardKind {
+    /// [`Board::Logs`].
+    Logs,
+    /// [`Board::KeySpace`] or [`Board::Ring`].
+    KeySpace,
+    /// [`Board::Placement`].
+    Placement,
+    /// [`Board::Queue`].
+    Queue,
+    /// [`Board::Clocks`].
+    Clocks,
+    /// [`Board::Versions`].
+    Versions,
+    /// [`Board::Views`].
+    Views,
+    /// [`Board::Dataflow`].
+    Dataflow,
+}
+
+impl BoardKind {
+    /// Every kind, with its name in documents.
+    pub const ALL: &[(Self, &str)] = &[
+        (Self::Logs, "logs"),
+        (Self::KeySpace, "key_space"),
+        (Self::Placement, "placement"),
+        (Self::Queue, "queue"),
+        (Self::Clocks, "clocks"),
+        (Self::Versions, "versions"),
+        (Self::Views, "views"),
+        (Self::Dataflow, "dataflow"),
+    ];
+
+    /// Returns the kind with this name in documents.
+    #[must_use]
+    pub fn from_id(id: &str) -> Option<Self> {
+        Self::ALL.iter().find(|(_, name)| *name == id).map(|(kind, _)| *kind)
+    }
+}
+
+impl Board {
+    /// Returns the board's kind.
+    #[must_use]
+    pub fn kind(&self) -> BoardKind {
+        match self {
+            Self::Logs(_) => BoardKind::Logs,
+            Self::KeySpace(_) | Self::Ring(_) => BoardKind::KeySpace,
+            Self::Placement(_) => BoardKind::Placement,
+            Self::Queue(_) => BoardKind::Queue,
+            Self::Clocks(_) => BoardKind::Clocks,
+            Self::Versions(_) => BoardKind::Versions,
+            Self::Views(_) => BoardKind::Views,
+            Self::Dataflow(_) => BoardKind::Dataflow,
+        }
+    }
+
+    /// Returns the board's title and the remark that follows it.
+    #[must_use]
+    pub fn heading(&self) -> (&str, &str) {
+        match self {
+            Self::Logs(tracks) | Self::KeySpace(tracks) | Self::Ring(tracks) | Self::Clocks(tracks) => {
+                (&tracks.title, &tracks.subtitle)
+            }
+            Self::Placement(table) | Self::Versions(table) | Self::Views(table) => {
+                (&table.title, &table.subtitle)
+            }
+            Self::Queue(queue) => (&queue.title, &queue.subtitle),
+            Self::Dataflow(dataflow) => (&dataflow.title, &dataflow.subtitle),
+        }
+    }
+}
+
+/// The name of a row, column or tray on a board.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Header {
+    /// The id for spotlights.
+    pub id: String,
+    /// The node that it stands for. It is then in the spotlight whenever the node is, and shows whether the
+    /// node leads or has crashed.
+    pub node: Option<u32>,
+    /// The name. If it is empty, the node's kind and name are used.
+    pub label: String,
+    /// A remark after the name, such as "leader". It is dropped if space is short.
+    pub note: Note,
+    /// The color of a dot before the name, or 0 for none.
+    pub hue: u32,
+}
+
+impl Header {
+    /// Creates a header with a name.
+    #[must_use]
+    pub fn new(label: impl Into<String>) -> Self {
+        Self { label: label.into(), ..Self::default() }
+    }
+
+    /// Creates the header for a node.
+    #[must_use]
+    pub fn node(node: u32) -> Self {
+        Self { node: Some(node), ..Self::default() }
+    }
+
+    setters!([id: String, label: String, note: Note], [hue: u32]);
+}

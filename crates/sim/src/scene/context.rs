@@ -1,0 +1,103 @@
+//! What a system may consult while it builds its scene.
+
+use std::hash::{Hash, Hasher};
+
+use super::BoardKind;
+use crate::NodeId;
+use crate::core::Core;
+use crate::node::NodeStatus;
+use crate::time::Nanos;
+
+/// The engine's state, and what the viewer wants to see. Unlike a node, a scene may use true time and the
+/// state of the network.
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub struct SceneContext<'a> {
+    /// The engine's state.
+    pub core: &'a Core,
+    /// The board that the story asks for. A system that lacks it shows its usual one.
+    pub board: Option<BoardKind>,
+    /// The ids in the spotlight. A board that shows only some keys or partitions should include these.
+    pub subjects: &'a [String],
+    /// The number of acknowledged writes that have been lost, if the system has the series `lost_writes`.
+    pub lost_writes: u64,
+}
+
+impl<'a> SceneContext<'a> {
+    /// Creates a context for the system's usual board, without a spotlight.
+    #[must_use]
+    pub fn new(core: &'a Core) -> Self {
+        Self { core, board: None, subjects: &[], lost_writes: 0 }
+    }
+
+    /// Returns the true time.
+    #[must_use]
+    pub fn now(&self) -> Nanos {
+        self.core.now
+    }
+
+    /// Returns a node's name, such as "n1".
+    #[must_use]
+    pub fn name(&self, node: u32) -> &'a str {
+        &self.core.meta[node as usize].name
+    }
+
+    /// Returns a node's clocks and load.
+    #[must_use]
+    pub fn status(&self, node: u32) -> NodeStatus {
+        self.core.status(NodeId(node))
+    }
+
+    /// Returns whether a node is part of the cluster, running or not.
+    #[must_use]
+    pub fn is_present(&self, node: u32) -> bool {
+        !self.core.nodes[node as usize].absent
+    }
+
+    /// Returns whether a node's process exists, although it may be paused.
+    #[must_use]
+    pub fn is_up(&self, node: u32) -> bool {
+        self.core.nodes[node as usize].up
+    }
+
+    /// Returns whether a node is up and not paused.
+    #[must_use]
+    pub fn is_running(&self, node: u32) -> bool {
+        self.is_up(node) && !self.core.nodes[node as usize].paused()
+    }
+
+    /// Returns whether both nodes are running and the link from one to the other is not cut.
+    #[must_use]
+    pub fn can_reach(&self, from: u32, to: u32) -> bool {
+        self.is_running(from) && self.is_running(to) && !self.core.is_cut(NodeId(from), NodeId(to))
+    }
+
+    /// Returns whether the story asks for this board.
+    #[must_use]
+    pub fn wants(&self, board: BoardKind) -> bool {
+        self.board == Some(board)
+    }
+
+    /// Returns whether the spotlight is on this id.
+    #[must_use]
+    pub fn is_subject(&self, id: &str) -> bool {
+        self.subjects.iter().any(|subject| subject == id)
+    }
+}
+
+/// State that a node keeps only for its scene, such as the entries that it last truncated. It is left out of
+/// hashes and comparisons, so the protocol must never read it. Keep it small, because snapshots copy it.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct DisplayOnly<T>(pub T);
+
+impl<T> Hash for DisplayOnly<T> {
+    fn hash<H: Hasher>(&self, _state: &mut H) {}
+}
+
+impl<T> PartialEq for DisplayOnly<T> {
+    fn eq(&self, _other: &Self) -> bool {
+        true
+    }
+}
+
+impl<T> Eq for DisplayOnly<T> {}

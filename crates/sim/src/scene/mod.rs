@@ -1,0 +1,142 @@
+//! What a system shows on the stage: a map of its nodes, a board with its data, and a few counters.
+//!
+//! [`Node::scene`](crate::Node::scene) builds a [`Scene`] from the current state of all nodes. It names no
+//! coordinates: `netsplit-stage` lays it out for any screen, and adds what the engine knows, such as crashes,
+//! partitions and the links that carry messages.
+//!
+//! - Every text is a `String` that is either plain, such as a key, or built with [`text!`](crate::text).
+//! - A *hue* is an index into the color palette, and 0 is neutral. Use the same hues on the map and the board.
+//! - An *id* lets a story name an element as a subject of its spotlight. Several elements may share one. A
+//!   node's id is its name.
+//!
+//! ```
+//! use netsplit_sim::scene::{Board, Counter, Group, Header, Marker, Scene, Span, Track, Tracks};
+//! use netsplit_sim::text;
+//!
+//! let mut scene = Scene::default();
+//! scene.columns.push(Group::boxed("cluster", text!("scene-cluster")).nodes([0, 1, 2]).circle());
+//! scene.counters.push(Counter::count(text!("scene-committed"), 7));
+//!
+//! let mut logs = Tracks::new(text!("scene-logs"), 0, 10);
+//! for node in 0..3 {
+//!     logs.rows.push(Track::new(Header::node(node)).with(Span::cells(0, 7).hue(1)));
+//! }
+//! logs.markers.push(Marker::line(7, text!("scene-commit-index")).id("commit-index"));
+//! scene.board = Some(Board::Logs(logs));
+//! ```
+
+/// Defines chainable setters. Those in the first list accept anything that converts to the field's type.
+macro_rules! setters {
+    ([$($converted:ident: $target:ty),*], [$($exact:ident: $type:ty),*]) => {
+        $(
+            #[doc = concat!("Sets the field `", stringify!($converted), "`.")]
+            #[must_use]
+            pub fn $converted(mut self, value: impl Into<$target>) -> Self {
+                self.$converted = value.into();
+                self
+            }
+        )*
+        $(
+            #[doc = concat!("Sets the field `", stringify!($exact), "`.")]
+            #[must_use]
+            pub fn $exact(mut self, value: $type) -> Self {
+                self.$exact = value;
+                self
+            }
+        )*
+    };
+}
+
+mod board;
+mod context;
+mod format;
+mod map;
+mod pipeline;
+mod style;
+mod table;
+mod tracks;
+
+pub use board::{Board, BoardKind, Header};
+pub use context::{DisplayOnly, SceneContext};
+pub use format::{DECIMAL_MARK, GROUP_MARK, count, decimal, duration, time};
+pub use map::{Arrangement, Flow, FlowKind, Group, NodeLabel, Outline, Stripe, StripeCell};
+pub use pipeline::{Dataflow, Edge, Phase, Queue, Tray};
+pub use style::{Chip, Fill, Note, Tone};
+pub use table::{Arrow, Column, Row, Table};
+pub use tracks::{Bracket, Marker, Span, SpanForm, Track, Tracks, Transfer};
+
+/// Everything that a system declares about its picture at one instant.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Scene {
+    /// The nodes of the control plane, which are drawn in a quiet band above the others.
+    pub control: Vec<u32>,
+    /// The other nodes, in the direction in which requests flow: left to right, or downward on a phone.
+    ///
+    /// Clients that are not listed form a column at the start, and other unlisted nodes one at the end. Absent
+    /// nodes are skipped. Keep this structure the same throughout a run, so that nodes stay in their places.
+    pub columns: Vec<Group>,
+    /// The labels of nodes. A node without one is described by its role and its view.
+    pub labels: Vec<NodeLabel>,
+    /// Sets of nodes that change during a run.
+    pub outlines: Vec<Outline>,
+    /// Lines to label or emphasize. Links that have recently carried a message get a plain line anyway.
+    pub flows: Vec<Flow>,
+    /// The picture of the system's data.
+    pub board: Option<Board>,
+    /// What the colors and fills on the board mean, as one sample each. The first few are always visible.
+    pub legend: Vec<Chip>,
+    /// The two or three numbers that matter most.
+    pub counters: Vec<Counter>,
+}
+
+impl Scene {
+    /// Returns the label that the system has declared for a node.
+    #[must_use]
+    pub fn label_of(&self, node: u32) -> Option<&NodeLabel> {
+        self.labels.iter().find(|label| label.node == node)
+    }
+}
+
+/// A headline number, such as "Replicas in sync: 1 of 3".
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Counter {
+    /// What is counted, in at most three words.
+    pub label: String,
+    /// The number, or a short word.
+    pub value: String,
+    /// A small suffix, such as "of 3".
+    pub unit: String,
+    /// Whether the value is good or bad news.
+    pub tone: Tone,
+}
+
+impl Counter {
+    /// Creates a counter whose value is already formatted.
+    #[must_use]
+    pub fn new(label: String, value: String) -> Self {
+        Self { label, value, ..Self::default() }
+    }
+
+    /// Creates a counter with an integer value.
+    #[must_use]
+    pub fn count(label: String, value: u64) -> Self {
+        Self::new(label, count(value))
+    }
+
+    /// Creates a counter that reads "`part` of `total`", with a warning unless the two are equal.
+    #[must_use]
+    pub fn part(label: String, part: u64, total: u64) -> Self {
+        let tone = if part == total { Tone::Good } else { Tone::Warning };
+        Self::count(label, part).unit(crate::text!("scene-of", total = count(total))).tone(tone)
+    }
+
+    /// Creates a counter of something undesirable, which has this tone unless it is zero.
+    #[must_use]
+    pub fn problem(label: String, value: u64, tone: Tone) -> Self {
+        Self::count(label, value).tone(if value == 0 { Tone::Good } else { tone })
+    }
+
+    setters!([unit: String], [tone: Tone]);
+}

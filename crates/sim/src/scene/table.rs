@@ -1,0 +1,103 @@
+//! Boards that are tables of chips: placement, versions and views.
+
+use super::{Chip, Header, Note};
+
+/// A table whose cells hold chips.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Table {
+    /// The title, such as "Where each block is stored".
+    pub title: String,
+    /// A remark after the title.
+    pub subtitle: String,
+    /// The heading of the rows' names, such as "Seen by".
+    pub corner: String,
+    /// The columns. If they do not all fit, those in the spotlight and the first ones are shown.
+    pub columns: Vec<Column>,
+    /// The rows, which give way like the columns.
+    pub rows: Vec<Row>,
+    /// Whether the columns are points in time. Arrows then lead from each cell to the next, and the last
+    /// columns are kept if space is short.
+    pub over_time: bool,
+    /// Copies and merges between cells.
+    pub arrows: Vec<Arrow>,
+}
+
+impl Table {
+    /// Creates a table without rows.
+    #[must_use]
+    pub fn new(title: String, columns: Vec<Column>) -> Self {
+        Self { title, columns, ..Self::default() }
+    }
+
+    setters!([subtitle: String, corner: String], [over_time: bool]);
+}
+
+/// A column of a [`Table`].
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Column {
+    /// The column's name.
+    pub header: Header,
+    /// A heading such as "Rack 1". Neighbors with the same one share a backdrop, which is red if the tone is
+    /// bad or all their nodes have crashed.
+    pub group: Note,
+}
+
+impl Column {
+    /// Creates a column outside of any group.
+    #[must_use]
+    pub fn new(header: Header) -> Self {
+        Self { header, group: Note::default() }
+    }
+
+    setters!([group: Note], []);
+}
+
+/// A row of a [`Table`].
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Row {
+    /// The row's name.
+    pub header: Header,
+    /// The chips in each column. Only a versions board shows more than one per cell.
+    pub cells: Vec<Vec<Chip>>,
+    /// A remark at the end of the row, such as "n1 thinks n4 is dead".
+    pub note: Note,
+    /// A count of replicas at the end of the row, as `(live, wanted)`. It replaces the remark.
+    pub replicas: Option<(u32, u32)>,
+}
+
+impl Row {
+    /// Creates a row.
+    #[must_use]
+    pub fn new(header: Header, cells: Vec<Vec<Chip>>) -> Self {
+        Self { header, cells, ..Self::default() }
+    }
+
+    setters!([note: Note, replicas: Option<(u32, u32)>], []);
+}
+
+/// An arrow between two cells of a [`Table`], each given as `(row, column)`.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Arrow {
+    /// The source cell.
+    pub from: (usize, usize),
+    /// The target cell.
+    pub to: (usize, usize),
+    /// The color.
+    pub hue: u32,
+    /// What is sent. It is dropped if space is short.
+    pub label: String,
+}
+
+impl Arrow {
+    /// Creates an arrow without a label.
+    #[must_use]
+    pub fn new(from: (usize, usize), to: (usize, usize)) -> Self {
+        Self { from, to, ..Self::default() }
+    }
+
+    setters!([label: String], [hue: u32]);
+}

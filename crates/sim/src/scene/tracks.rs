@@ -1,0 +1,233 @@
+//! Boards whose rows share one horizontal axis: logs, key spaces and clocks.
+
+use super::{Fill, Header, Note, Tone};
+
+/// Rows of spans along a shared axis.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Tracks {
+    /// The title, such as "Log of partition 0".
+    pub title: String,
+    /// A remark after the title.
+    pub subtitle: String,
+    /// The id of a message that states the scale of [cells](SpanForm::Cells), such as "one cell is { $count }
+    /// records". It follows the subtitle. If it is empty, cells are called entries.
+    pub scale: &'static str,
+    /// The name of the axis, such as "Offset".
+    pub axis: String,
+    /// The start of the visible part of the axis. Anything outside that part is clipped.
+    pub from: u64,
+    /// The end of the visible part, exclusive.
+    pub to: u64,
+    /// Labels along the axis. If there are none, logs and clocks get round numbers.
+    pub ticks: Vec<(u64, String)>,
+    /// The rows.
+    pub rows: Vec<Track>,
+    /// Positions to point out, most important first.
+    pub markers: Vec<Marker>,
+    /// Ranges to point out, above the rows.
+    pub brackets: Vec<Bracket>,
+    /// Ranges that are being copied from one row to another.
+    pub transfers: Vec<Transfer>,
+}
+
+impl Tracks {
+    /// Creates a board without rows.
+    #[must_use]
+    pub fn new(title: String, from: u64, to: u64) -> Self {
+        Self { title, from, to, ..Self::default() }
+    }
+
+    setters!([subtitle: String, axis: String], [scale: &'static str]);
+}
+
+/// One row of [`Tracks`].
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Track {
+    /// The row's name.
+    pub header: Header,
+    /// The contents. Later spans are drawn over earlier ones.
+    pub spans: Vec<Span>,
+    /// A remark after the last span, such as "truncated".
+    pub note: Note,
+}
+
+impl Track {
+    /// Creates an empty row.
+    #[must_use]
+    pub fn new(header: Header) -> Self {
+        Self { header, ..Self::default() }
+    }
+
+    /// Appends a span, or extends the last one if the new one continues it. Empty spans are ignored.
+    pub fn push(&mut self, span: Span) {
+        let looks_like = |last: &Span| {
+            (last.to, last.form, last.hue, last.fill, last.tone)
+                == (span.from, span.form, span.hue, span.fill, span.tone)
+                && (&last.id, &last.label) == (&span.id, &span.label)
+        };
+        let has_extent = matches!(span.form, SpanForm::Cells | SpanForm::Bar);
+        match self.spans.last_mut() {
+            _ if has_extent && span.to <= span.from => {}
+            Some(last) if has_extent && looks_like(last) => last.to = span.to,
+            _ => self.spans.push(span),
+        }
+    }
+
+    /// The chainable form of [`Self::push`].
+    #[must_use]
+    pub fn with(mut self, span: Span) -> Self {
+        self.push(span);
+        self
+    }
+
+    setters!([note: Note], []);
+}
+
+/// The shape of a [`Span`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum SpanForm {
+    /// One cell per position, each with the label. If they would be too narrow, one cell stands for several.
+    #[default]
+    Cells,
+    /// One bar, with the label inside or beside it.
+    Bar,
+    /// An uncertainty interval, with a dot at this true value.
+    Interval(u64),
+    /// A single event at `from`.
+    Point,
+}
+
+/// A range of one row.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Span {
+    /// The id for spotlights.
+    pub id: String,
+    /// The start position.
+    pub from: u64,
+    /// The end position, exclusive.
+    pub to: u64,
+    /// The shape.
+    pub form: SpanForm,
+    /// The text.
+    pub label: String,
+    /// The color.
+    pub hue: u32,
+    /// The fill.
+    pub fill: Fill,
+    /// Whether it is good or bad news.
+    pub tone: Tone,
+}
+
+impl Span {
+    /// Creates a run of cells.
+    #[must_use]
+    pub fn cells(from: u64, to: u64) -> Self {
+        Self { from, to, ..Self::default() }
+    }
+
+    /// Creates a bar.
+    #[must_use]
+    pub fn bar(from: u64, to: u64) -> Self {
+        Self { form: SpanForm::Bar, ..Self::cells(from, to) }
+    }
+
+    /// Creates an uncertainty interval around a true value.
+    #[must_use]
+    pub fn interval(from: u64, to: u64, actual: u64) -> Self {
+        Self { form: SpanForm::Interval(actual), ..Self::cells(from, to) }
+    }
+
+    /// Creates a single event.
+    #[must_use]
+    pub fn point(at: u64) -> Self {
+        Self { form: SpanForm::Point, ..Self::cells(at, at) }
+    }
+
+    setters!([id: String, label: String], [hue: u32, fill: Fill, tone: Tone]);
+}
+
+/// A labeled position on the axis, such as the commit index or a key.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Marker {
+    /// The id for spotlights.
+    pub id: String,
+    /// The position.
+    pub at: u64,
+    /// The text.
+    pub label: String,
+    /// Whether a line crosses all rows. Otherwise there is only a pointer above them.
+    pub has_line: bool,
+    /// The color.
+    pub hue: u32,
+    /// Whether it is good or bad news.
+    pub tone: Tone,
+}
+
+impl Marker {
+    /// Creates a line across all rows.
+    #[must_use]
+    pub fn line(at: u64, label: String) -> Self {
+        Self { has_line: true, ..Self::pointer(at, label) }
+    }
+
+    /// Creates a pointer above the rows.
+    #[must_use]
+    pub fn pointer(at: u64, label: String) -> Self {
+        Self { at, label, ..Self::default() }
+    }
+
+    setters!([id: String], [hue: u32, tone: Tone]);
+}
+
+/// A labeled range of the axis, such as "only on b1".
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Bracket {
+    /// The id for spotlights.
+    pub id: String,
+    /// The start position.
+    pub from: u64,
+    /// The end position, exclusive.
+    pub to: u64,
+    /// The text and the color.
+    pub note: Note,
+}
+
+impl Bracket {
+    /// Creates a bracket. An empty one is not drawn.
+    #[must_use]
+    pub fn new(id: impl Into<String>, from: u64, to: u64, note: impl Into<Note>) -> Self {
+        Self { id: id.into(), from, to, note: note.into() }
+    }
+}
+
+/// Arrows from one row to another, along a range of the axis.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Transfer {
+    /// The indices of the source and the target row.
+    pub rows: (usize, usize),
+    /// The start position.
+    pub from: u64,
+    /// The end position, exclusive.
+    pub to: u64,
+    /// The color.
+    pub hue: u32,
+    /// A remark beside the arrows, such as "copy interrupted".
+    pub note: Note,
+}
+
+impl Transfer {
+    /// Creates a transfer without a remark.
+    #[must_use]
+    pub fn new(rows: (usize, usize), from: u64, to: u64) -> Self {
+        Self { rows, from, to, ..Self::default() }
+    }
+
+    setters!([note: Note], [hue: u32]);
+}
