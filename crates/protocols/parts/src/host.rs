@@ -11,6 +11,7 @@ use std::sync::Arc;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::digest;
 use netsplit_sim::node::{Action, Context, Message, NodeStatus};
+use netsplit_sim::scene::{NodeLabel, Note, Scene, SceneContext};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
 use netsplit_sim::watch::Watch;
@@ -99,6 +100,12 @@ pub trait Overview: Sized {
         ClusterView::default()
     }
 
+    /// Declares the system's map, board and counters; see [`netsplit_sim::scene`]. `clients` pairs each client
+    /// with its node index. A client whose label has no state shows its [activity](Client::activity).
+    fn scene(_servers: &[(usize, &Self)], _clients: &[(usize, &Client)], _context: &SceneContext<'_>) -> Scene {
+        Scene::default()
+    }
+
     /// Returns the data that the replicas hold, and the order in which it was written.
     fn data(_servers: &[(usize, &Self)], _up: &[bool]) -> StoredData {
         StoredData::default()
@@ -173,6 +180,19 @@ impl<S> Hosted<S> {
 /// Returns the servers with their node indices.
 fn servers<S>(nodes: &[Hosted<S>]) -> Vec<(usize, &S)> {
     nodes.iter().enumerate().filter_map(|(index, node)| Some((index, node.server()?))).collect()
+}
+
+/// Shows each client's activity, unless the system has given it a state.
+fn label_clients(scene: &mut Scene, clients: &[(usize, &Client)], context: &SceneContext<'_>) {
+    for (index, client) in clients {
+        let node = *index as u32;
+        let activity = || client.activity(context.status(node).elapsed);
+        match scene.labels.iter_mut().find(|label| label.node == node) {
+            Some(label) if label.state == Note::default() => label.state = activity(),
+            Some(_) => {}
+            None => scene.labels.push(NodeLabel::new(node, String::new()).state(activity())),
+        }
+    }
 }
 
 /// Calls `run` with a context that has the server's timer type.
@@ -334,6 +354,13 @@ where
             clients.failed += failed;
         }
         <S as Overview>::overview(&servers(nodes), up, clients)
+    }
+    fn scene(nodes: &[Self], context: &SceneContext<'_>) -> Scene {
+        let clients: Vec<(usize, &Client)> =
+            nodes.iter().enumerate().filter_map(|(index, node)| Some((index, node.client()?))).collect();
+        let mut scene = <S as Overview>::scene(&servers(nodes), &clients, context);
+        label_clients(&mut scene, &clients, context);
+        scene
     }
     fn data(nodes: &[Self], up: &[bool]) -> StoredData {
         <S as Overview>::data(&servers(nodes), up)

@@ -10,3 +10,37 @@ client-answered = beantwortet
 client-failed = fehlgeschlagen
 client-unknown = Ausgang ungewiss
 client-session = gesehene Version
+
+scene-client-idle = untätig
+scene-client-read = las { $key } = { $value }
+scene-client-read-nothing = { $key } nicht gefunden
+scene-client-wrote = schrieb { $key } = { $value }
+scene-client-mismatch = CAS abgelehnt
+scene-client-deleted = löschte { $key }
+scene-client-locked = hat das Lock
+scene-client-unlocked = Lock freigegeben
+scene-client-declined = nicht überwiesen
+scene-client-committed = committet
+scene-client-answered = { $count } beantwortet
+scene-client-reading = liest { $key }
+scene-client-writing = schreibt { $key } = { $value }
+scene-client-locking = wartet auf das Lock
+scene-client-waiting = wartet auf Antwort
+scene-client-timeout =
+    { $action ->
+        [read] Timeout beim Lesen
+        [write] Timeout beim Schreiben
+       *[request] Timeout
+    }
+scene-client-rejected =
+    { $action ->
+        [read] Lesen abgelehnt
+        [write] Schreiben abgelehnt
+       *[request] Anfrage abgelehnt
+    }
+scene-client-failed =
+    { $action ->
+        [read] Fehler beim Lesen
+        [write] Fehler beim Schreiben
+       *[request] Anfrage gescheitert
+    }

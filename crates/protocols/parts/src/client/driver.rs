@@ -8,6 +8,7 @@
 //! this file, `number` is the number that identifies the operation.
 
 mod inspect;
+mod label;
 mod routing;
 mod selection;
 
@@ -146,6 +147,8 @@ pub struct Client {
     ok_count: u64,
     failed_count: u64,
     unknown_count: u64,
+    /// The operation that ended last, its outcome and the time, for display only.
+    latest_result: Option<(Operation, Outcome, Nanos)>,
 }
 
 impl Client {
@@ -179,6 +182,7 @@ impl Client {
             ok_count: 0,
             failed_count: 0,
             unknown_count: 0,
+            latest_result: None,
         }
     }
 
@@ -551,6 +555,7 @@ impl Client {
         self.deadlines.trim(|number, attempt| is_attempt_active(&self.pending, number, attempt));
         let attempts = finished.attempt + 1;
         ctx.complete(number, outcome, attempts);
+        self.latest_result = Some((finished.operation, outcome, ctx.elapsed()));
         match outcome {
             Outcome::Ok(_) => self.ok_count += 1,
             Outcome::Fail(_) => self.failed_count += 1,

@@ -10,3 +10,37 @@ client-answered = answered
 client-failed = failed
 client-unknown = outcome unknown
 client-session = version seen
+
+scene-client-idle = idle
+scene-client-read = read { $key } = { $value }
+scene-client-read-nothing = { $key } not found
+scene-client-wrote = wrote { $key } = { $value }
+scene-client-mismatch = CAS did not match
+scene-client-deleted = deleted { $key }
+scene-client-locked = got the lock
+scene-client-unlocked = released the lock
+scene-client-declined = transfer declined
+scene-client-committed = committed
+scene-client-answered = { $count } answered
+scene-client-reading = reading { $key }
+scene-client-writing = writing { $key } = { $value }
+scene-client-locking = waiting for the lock
+scene-client-waiting = waiting for a reply
+scene-client-timeout =
+    { $action ->
+        [read] read timed out
+        [write] write timed out
+       *[request] request timed out
+    }
+scene-client-rejected =
+    { $action ->
+        [read] read rejected
+        [write] write rejected
+       *[request] request rejected
+    }
+scene-client-failed =
+    { $action ->
+        [read] read failed
+        [write] write failed
+       *[request] request failed
+    }

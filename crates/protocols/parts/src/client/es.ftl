@@ -10,3 +10,37 @@ client-answered = respondidas
 client-failed = fallidas
 client-unknown = resultado desconocido
 client-session = versión vista
+
+scene-client-idle = inactivo
+scene-client-read = leyó { $key } = { $value }
+scene-client-read-nothing = { $key } no existe
+scene-client-wrote = escribió { $key } = { $value }
+scene-client-mismatch = CAS rechazado
+scene-client-deleted = borró { $key }
+scene-client-locked = obtuvo el lock
+scene-client-unlocked = liberó el lock
+scene-client-declined = sin transferir
+scene-client-committed = confirmado
+scene-client-answered = { $count } respondidas
+scene-client-reading = leyendo { $key }
+scene-client-writing = escribe { $key } = { $value }
+scene-client-locking = espera el lock
+scene-client-waiting = espera respuesta
+scene-client-timeout =
+    { $action ->
+        [read] timeout al leer
+        [write] timeout al escribir
+       *[request] timeout
+    }
+scene-client-rejected =
+    { $action ->
+        [read] lectura rechazada
+        [write] escritura rechazada
+       *[request] petición rechazada
+    }
+scene-client-failed =
+    { $action ->
+        [read] falló la lectura
+        [write] falló la escritura
+       *[request] falló la petición
+    }

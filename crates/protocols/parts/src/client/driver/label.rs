@@ -1,0 +1,87 @@
+//! Describes a client's latest outcome, or what it is waiting for, on the stage.
+
+use netsplit_sim::history::{Cause, Function, Operation, Outcome};
+use netsplit_sim::scene::{Note, Tone, count};
+use netsplit_sim::text;
+use netsplit_sim::time::{MILLISECOND, Nanos};
+
+use super::Client;
+use crate::client::is_manual;
+use crate::names::{format_key, format_value};
+
+/// A busy client always has a request in flight. It counts as waiting only after this long without a result.
+const PATIENT_WAIT: Nanos = 300 * MILLISECOND;
+
+impl Client {
+    /// Returns the operation that ended last, and its outcome.
+    #[must_use]
+    pub fn latest_result(&self) -> Option<(Operation, Outcome)> {
+        self.latest_result.map(|(operation, outcome, _)| (operation, outcome))
+    }
+
+    /// Returns the oldest operation in flight, and the number of the node that it was sent to.
+    #[must_use]
+    pub fn oldest_open(&self) -> Option<(Operation, u32)> {
+        self.pending.iter().next().map(|(_, pending)| (pending.operation, pending.target.0))
+    }
+
+    /// Describes what the client is doing, given the time since it started.
+    #[must_use]
+    pub fn activity(&self, elapsed: Nanos) -> Note {
+        let waiting_for = self.pending.iter().map(|(_, pending)| pending).find(|pending| {
+            let is_slow = pending.attempt > 0 || elapsed >= pending.attempt_started + PATIENT_WAIT;
+            let is_stalled = |(_, _, ended): (_, _, Nanos)| is_slow && elapsed >= ended + PATIENT_WAIT;
+            is_manual(pending.operation.number) || self.latest_result.is_none_or(is_stalled)
+        });
+        match (waiting_for, self.latest_result()) {
+            (Some(pending), _) => Note::new(describe_open(pending.operation), Tone::Waiting),
+            (None, Some((operation, Outcome::Ok(result)))) => self.describe_success(operation, result),
+            (None, Some((operation, Outcome::Fail(cause) | Outcome::Unknown(cause)))) => {
+                Note::new(describe_failure(operation, cause), Tone::Bad)
+            }
+            (None, None) => text!("scene-client-idle").into(),
+        }
+    }
+
+    fn describe_success(&self, operation: Operation, result: Option<u64>) -> Note {
+        let (key, value) = (format_key(operation.key), format_value(operation.value));
+        let text = match (operation.function, result) {
+            (Function::Read, Some(read)) => text!("scene-client-read", key = key, value = format_value(read)),
+            (Function::Read, None) => text!("scene-client-read-nothing", key = key),
+            (Function::Cas, Some(0)) => return Note::new(text!("scene-client-mismatch"), Tone::Warning),
+            (Function::Write | Function::Cas, _) => text!("scene-client-wrote", key = key, value = value),
+            (Function::Delete, _) => text!("scene-client-deleted", key = key),
+            (Function::Acquire, _) => text!("scene-client-locked"),
+            (Function::Release, _) => text!("scene-client-unlocked"),
+            (Function::Transfer, Some(0)) => return Note::new(text!("scene-client-declined"), Tone::Warning),
+            (Function::Transact | Function::Transfer, _) => text!("scene-client-committed"),
+            _ => text!("scene-client-answered", count = count(self.ok_count)),
+        };
+        Note::new(text, Tone::Good)
+    }
+}
+
+fn describe_open(operation: Operation) -> String {
+    let key = format_key(operation.key);
+    match operation.function {
+        Function::Read => text!("scene-client-reading", key = key),
+        Function::Write | Function::Cas => {
+            text!("scene-client-writing", key = key, value = format_value(operation.value))
+        }
+        Function::Acquire => text!("scene-client-locking"),
+        _ => text!("scene-client-waiting"),
+    }
+}
+
+fn describe_failure(operation: Operation, cause: Cause) -> String {
+    let action = match operation.function {
+        Function::Read => "read",
+        Function::Write | Function::Cas => "write",
+        _ => "request",
+    };
+    match cause {
+        Cause::Timeout => text!("scene-client-timeout", action = action),
+        Cause::Overload => text!("scene-client-rejected", action = action),
+        _ => text!("scene-client-failed", action = action),
+    }
+}

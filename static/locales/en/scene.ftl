@@ -1,0 +1,49 @@
+# Texts on the map and the boards that all systems share.
+
+scene-of = of { $total }
+scene-cluster = Cluster
+scene-control-plane = Control plane
+scene-box-down = down
+scene-partition = Network partition
+scene-zone = Zone { $name }
+scene-kind-client = Client
+scene-kind-server = Server
+scene-kind-node = Node
+scene-kind-replica = Replica
+scene-crashed = crashed
+scene-paused = paused
+scene-logs = Replicated log
+scene-commit-index = Commit index
+scene-committed = Committed
+scene-uncommitted = Not committed yet
+scene-writes-lost = Writes lost
+scene-requests-answered = Requests answered
+scene-requests-failed = Requests failed
+scene-requests-waiting = Requests waiting
+scene-servers-up = Servers up
+scene-scale-entries =
+    { $count ->
+        [one] one cell is one entry
+       *[other] one cell is { $count } entries
+    }
+scene-more = { $count } more not shown
+scene-live-replicas = Live replicas
+scene-part = { $part } of { $total }
+scene-range = { $from } to { $to }
+scene-legend-leader = Leader
+scene-legend-doubtful-leader = Thinks it leads
+scene-legend-crashed = Crashed
+scene-legend-paused = Paused
+scene-legend-stopped = Nothing gets through
+scene-legend-pipe = Bulk copy
+scene-fill-present = present
+scene-fill-old = old
+scene-fill-pending = pending
+scene-fill-partial = { $percent }% done
+scene-fill-waiting = in progress
+scene-fill-missing = missing
+scene-fill-lost = lost or unreachable
+scene-tone-good = OK
+scene-tone-waiting = waiting
+scene-tone-warning = at risk
+scene-tone-bad = failed
