@@ -1,0 +1,143 @@
+//! The boards: pictures of a system's data.
+//!
+//! Four modules draw all kinds. `tracks` draws logs, key spaces and clocks, and `table` draws placement, versions
+//! and views. `queue` and `dataflow` draw one kind each.
+
+mod axis;
+mod dataflow;
+mod headers;
+mod queue;
+mod ring;
+mod table;
+mod table_cells;
+mod tracks;
+
+use netsplit_sim::scene::{Board, count};
+use netsplit_sim::text;
+use netsplit_sim::view::localized;
+
+use crate::geometry::{Rect, point};
+use crate::metrics::{bold, regular};
+use crate::painter::{Align, Painter};
+use crate::shape::Color;
+
+/// The height of the title, and of the margin at the bottom, in a board of normal size.
+const TITLE_HEIGHT: f64 = 28.0;
+const BOTTOM_MARGIN: f64 = 6.0;
+
+/// The space that a board needs.
+pub(crate) struct Needs {
+    /// The height at which it looks best.
+    pub roomy_height: f64,
+    /// The height below which it has to hide rows.
+    pub min_height: f64,
+    /// The width below which it has to hide columns or labels.
+    pub width: f64,
+}
+
+/// What a board adds to its heading.
+#[derive(Default)]
+struct Remarks {
+    /// The scale, as the id of a message and the number of items per cell.
+    scale: Option<(&'static str, u64)>,
+    /// The number of rows and columns that did not fit.
+    hidden: usize,
+}
+
+type DrawBoard = fn(&mut Painter<'_>, &Board, Rect) -> Remarks;
+
+pub(crate) fn needs(board: &Board) -> Needs {
+    let content = match board {
+        Board::Logs(tracks) | Board::KeySpace(tracks) | Board::Ring(tracks) | Board::Clocks(tracks) => {
+            tracks::needs(tracks)
+        }
+        Board::Placement(table) | Board::Versions(table) | Board::Views(table) => table::needs(board, table),
+        Board::Queue(queue) => queue::needs(queue),
+        Board::Dataflow(dataflow) => dataflow::needs(dataflow),
+        _ => Needs { roomy_height: 0.0, min_height: 0.0, width: 0.0 },
+    };
+    let frame = TITLE_HEIGHT + BOTTOM_MARGIN;
+    Needs { roomy_height: content.roomy_height + frame, min_height: content.min_height + frame, ..content }
+}
+
+pub(crate) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) {
+    let draw_content: DrawBoard = match board {
+        Board::Logs(_) | Board::KeySpace(_) | Board::Ring(_) | Board::Clocks(_) => tracks::draw,
+        Board::Placement(_) | Board::Versions(_) | Board::Views(_) => table::draw,
+        Board::Queue(_) => queue::draw,
+        Board::Dataflow(_) => dataflow::draw,
+        _ => return,
+    };
+    (painter.may_dim, painter.dimmed) = (false, false);
+    painter.panel(area, 10.0, Color::SURFACE, Color::HAIRLINE.stroke(1.0));
+    let margin = if area.width < 600.0 { 8.0 } else { 14.0 };
+    let title_height = if area.height < 130.0 { TITLE_HEIGHT - 7.0 } else { TITLE_HEIGHT };
+    let content = area.trim(margin, title_height, margin, BOTTOM_MARGIN);
+
+    // The board is dimmed only if the spotlight is on one of its own elements, which a trial run reveals.
+    let mut trial = Painter::new(painter.snapshot, painter.spotlight);
+    let is_on_map = |id: &String| painter.anchors.iter().any(|(anchor, _)| anchor == id);
+    if !painter.spotlight.subjects.iter().all(is_on_map) {
+        draw_content(&mut trial, board, content);
+    }
+    painter.may_dim = trial.anchors.iter().any(|(id, _)| painter.is_subject(id));
+    let remarks = draw_content(painter, board, content);
+
+    painter.dimmed = false;
+    draw_heading(painter, board, &remarks, Rect { y: area.y + 2.0, height: title_height - 2.0, ..content });
+    painter.anchor("board", area);
+}
+
+fn draw_heading(painter: &mut Painter<'_>, board: &Board, remarks: &Remarks, area: Rect) {
+    let (title, subtitle) = board.heading();
+    let (title, at) = (painter.translate(title), point(area.x, area.center().y));
+    let font = bold(if area.width >= 560.0 && bold(13.5).width(&title) <= area.width { 13.5 } else { 12.0 });
+    let title = painter.fitted(at, Align::Left, area.width, font, Color::INK, &title);
+    let hidden = (remarks.hidden > 0).then(|| text!("scene-more", count = remarks.hidden));
+    let scale = remarks.scale.map(|(id, per_cell)| localized(id, &[("count", &count(per_cell))]));
+    // A scale other than 1 is needed to read the board, so it goes before the subtitle, which gives way first.
+    let mut clauses = [hidden, Some(subtitle.to_owned()), scale];
+    if remarks.scale.is_some_and(|(_, per_cell)| per_cell > 1) {
+        clauses.swap(1, 2);
+    }
+    let clauses: Vec<String> = clauses
+        .iter()
+        .flatten()
+        .filter(|text| !text.is_empty())
+        .map(|text| painter.translate(text))
+        .collect();
+    let x = title.map_or(at.x, |title| title.right() + 8.0);
+    let font = regular((font.size - 1.5).max(11.0));
+    painter.fitted(point(x, at.y), Align::Left, area.right() - x, font, Color::FAINT, &clauses.join(", "));
+}
+
+/// Returns the smallest of 1, 2, 5, 10, 20 and so on that is at least `minimum`.
+fn round_step(minimum: f64) -> u64 {
+    let steps = (0..19).flat_map(|power| [1, 2, 5].map(|digit| digit * 10u64.pow(power)));
+    steps.into_iter().find(|step| *step as f64 >= minimum).unwrap_or(u64::MAX)
+}
+
+/// Chooses up to `capacity` of `count` items in their original order: the important ones, and then the first.
+fn select(count: usize, capacity: usize, is_important: &dyn Fn(usize) -> bool) -> Vec<usize> {
+    let mut chosen: Vec<usize> = (0..count).filter(|index| is_important(*index)).collect();
+    chosen.extend((0..count).filter(|index| !is_important(*index)));
+    chosen.truncate(capacity.max(1));
+    netsplit_sim::small::sort(&mut chosen);
+    chosen
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn steps_are_round_numbers() {
+        assert_eq!([0.3, 1.0, 1.1, 31.0, 501.0].map(round_step), [1, 1, 2, 50, 1000]);
+    }
+
+    #[test]
+    fn important_rows_stay_visible_without_reordering() {
+        assert_eq!(select(6, 3, &|index| index == 4), [0, 1, 4]);
+        assert_eq!(select(2, 3, &|_| false), [0, 1]);
+    }
+}

@@ -1,0 +1,174 @@
+//! Draws a queue board: trays of squares, one square per message or request.
+
+use netsplit_sim::scene::{Board, Fill, Phase, Queue, Tone, Tray};
+
+use super::{Needs, Remarks, headers, round_step, select};
+use crate::geometry::{Rect, point, rect};
+use crate::metrics::{Font, regular};
+use crate::painter::{Align, Painter, tone_color};
+use crate::shape::Color;
+
+pub(super) const HEADING_HEIGHT: f64 = 18.0;
+const MIN_TRAY_HEIGHT: f64 = 17.0;
+const NOTE_FONT: Font = regular(11.5);
+/// The distances between neighboring squares that are tried, in order. Below the last, squares are merged.
+const PITCHES: [f64; 5] = [17.0, 13.0, 10.0, 8.0, 6.0];
+const MAX_SQUARES_PER_TRAY: f64 = 1000.0;
+
+pub(super) fn needs(queue: &Queue) -> Needs {
+    let trays = queue.phases.iter().map(|phase| phase.items.len()).max().unwrap_or(0) as f64;
+    Needs {
+        roomy_height: HEADING_HEIGHT + (trays * 32.0).max(150.0),
+        min_height: HEADING_HEIGHT + (trays.min(12.0) * MIN_TRAY_HEIGHT).max(50.0),
+        width: 220.0 + 110.0 * queue.phases.len() as f64,
+    }
+}
+
+/// Divides an area among phases by their weights, leaving a gap between neighbors.
+pub(super) fn phase_areas<T>(phases: &[Phase<T>], area: Rect, gap: f64) -> Vec<Rect> {
+    let total: u32 = phases.iter().map(|phase| phase.weight).sum();
+    let unit = (area.width - gap * phases.len().saturating_sub(1) as f64) / f64::from(total.max(1));
+    let mut x = area.x;
+    let next = |phase: &Phase<T>| {
+        let width = unit * f64::from(phase.weight);
+        x += width + gap;
+        rect(x - width - gap, area.y, width, area.height)
+    };
+    phases.iter().map(next).collect()
+}
+
+struct PlacedTray<'a> {
+    tray: &'a Tray,
+    is_bright: bool,
+    name: Rect,
+    frame: Rect,
+    /// The parts of the frame for the squares and for the note.
+    squares: Rect,
+    note: Rect,
+}
+
+pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Remarks {
+    let Board::Queue(queue) = board else { return Remarks::default() };
+    let gap = (area.width * 0.035).clamp(14.0, 44.0);
+    let (mut trays, mut hidden) = (Vec::new(), 0);
+    for (index, (phase, column)) in queue.phases.iter().zip(phase_areas(&queue.phases, area, gap)).enumerate()
+    {
+        let body = column.trim(0.0, HEADING_HEIGHT, 0.0, 0.0);
+        let placed = place_trays(painter, phase, body);
+        hidden += phase.items.len() - placed.len();
+        painter.dimmed = false;
+        headers::draw_phase(painter, &phase.header, Rect { height: HEADING_HEIGHT - 3.0, ..column });
+        if index > 0 {
+            let y = body.center().y;
+            painter.arrow(
+                vec![point(body.x - gap + 3.0, y), point(body.x - 3.0, y)],
+                1.2,
+                Color::STRONG_LINE,
+            );
+        }
+        painter.anchor(&phase.header.id, body);
+        trays.extend(placed);
+    }
+
+    // All trays share one scale, so that their contents can be compared.
+    let fullness = |pitch: f64| {
+        let ratio = |placed: &PlacedTray<'_>| {
+            let capacity = (placed.squares.width / pitch).floor() * (placed.squares.height / pitch).floor();
+            let count: u64 = placed.tray.contents.iter().map(|(count, ..)| count).sum();
+            count as f64 / capacity.clamp(1.0, MAX_SQUARES_PER_TRAY)
+        };
+        trays.iter().map(ratio).fold(0.0, f64::max)
+    };
+    let fits_every_tray = |pitch: f64| trays.iter().all(|placed| placed.squares.height >= pitch);
+    let pitch = PITCHES
+        .into_iter()
+        .find(|pitch| fits_every_tray(*pitch) && fullness(*pitch) <= 1.0)
+        .unwrap_or(PITCHES[3]);
+    let per_square = round_step(fullness(pitch));
+    for placed in &trays {
+        draw_tray(painter, placed, pitch, per_square);
+    }
+    Remarks { scale: Some((queue.scale, per_square)).filter(|(id, _)| !id.is_empty()), hidden }
+}
+
+fn place_trays<'a>(painter: &Painter<'_>, phase: &'a Phase<Tray>, area: Rect) -> Vec<PlacedTray<'a>> {
+    let is_subject = |index: usize| headers::is_subject(painter, &phase.items[index].header);
+    let is_important = |index: usize| is_subject(index) || phase.items[index].note.tone == Tone::Bad;
+    let visible = select(phase.items.len(), (area.height / MIN_TRAY_HEIGHT + 0.01) as usize, &is_important);
+    let names: Vec<_> = visible.iter().map(|index| &phase.items[*index].header).collect();
+    let name_width = headers::column_width(painter, &names, area.width);
+    let height = area.height / visible.len().max(1) as f64;
+    let gap = (height * 0.14).min(8.0);
+    let has_notes = phase.items.iter().any(|tray| !tray.note.text.is_empty());
+    let place = |(order, index): (usize, usize)| {
+        let row = rect(area.x, area.y + height * order as f64, area.width, height - gap);
+        let frame = row.trim(name_width, 0.0, 0.0, 0.0);
+        let inner = frame.grow(-(frame.height * 0.12).min(6.0));
+        // The note goes below the squares in a tall tray, and beside them in a flat one.
+        let (squares, note) = if !has_notes {
+            (inner, inner)
+        } else if inner.height >= 44.0 {
+            (inner.trim(0.0, 0.0, 0.0, 15.0), inner.trim(0.0, inner.height - 13.0, 0.0, 0.0))
+        } else {
+            let width = (inner.width * 0.45).min(190.0);
+            (inner.trim(0.0, 0.0, width, 0.0), inner.trim(inner.width - width, 0.0, 0.0, 0.0))
+        };
+        let is_bright = is_important(index) || painter.is_subject(&phase.header.id);
+        PlacedTray {
+            tray: &phase.items[index],
+            is_bright,
+            name: Rect { width: name_width, ..row },
+            frame,
+            squares,
+            note,
+        }
+    };
+    visible.into_iter().enumerate().map(place).collect()
+}
+
+fn draw_tray(painter: &mut Painter<'_>, placed: &PlacedTray<'_>, pitch: f64, per_square: u64) {
+    let PlacedTray { tray, frame, squares, .. } = *placed;
+    painter.dimmed = false;
+    headers::draw_row(painter, &tray.header, placed.name);
+    painter.focus(placed.is_bright);
+    let is_alarming = matches!(tray.note.tone, Tone::Warning | Tone::Bad);
+    let border = if is_alarming {
+        tone_color(tray.note.tone, Color::LINE).stroke(1.4)
+    } else {
+        Color::LINE.stroke(1.0)
+    };
+    painter.outline(frame, (frame.height / 4.0).min(7.0), border);
+
+    let (columns, rows) = (((squares.width / pitch) as u64).max(1), ((squares.height / pitch) as u64).max(1));
+    let top = squares.center().y - rows as f64 * pitch / 2.0;
+    let side = pitch * 0.78;
+    // A wide tray fills column by column, like a bar. A narrow one fills row by row.
+    let square = |slot: u64| {
+        let (column, row) =
+            if columns > rows * 2 { (slot / rows, slot % rows) } else { (slot % columns, slot / columns) };
+        rect(
+            squares.x + column as f64 * pitch + 1.0,
+            top + row as f64 * pitch + (pitch - side) / 2.0,
+            side,
+            side,
+        )
+    };
+    let mut used = 0;
+    for (count, hue, fill) in &tray.contents {
+        let end = (used + count.div_ceil(per_square)).min(columns * rows);
+        let (color, cells) = (painter.color(*hue, Tone::Normal), (used..end).map(square).collect());
+        // Hatching and crosses would be illegible at this size.
+        match fill {
+            Fill::Lost => painter.cells(cells, Color::BAD, Fill::Solid),
+            Fill::Hatched => painter.cells(cells, color, Fill::Tinted),
+            _ => painter.cells(cells, color, *fill),
+        };
+        used = end;
+    }
+    let (color, note) = (tone_color(tray.note.tone, Color::MUTED), painter.translate(&tray.note.text));
+    let area = if used == 0 { frame.trim(3.0, 0.0, 3.0, 0.0) } else { placed.note };
+    let (x, align) = if used == 0 { (area.center().x, Align::Center) } else { (area.right(), Align::Right) };
+    painter.fitted(point(x, area.center().y), align, area.width, NOTE_FONT, color, &note);
+    painter.taken.push(frame);
+    painter.anchor(&tray.header.id, frame);
+}

@@ -1,0 +1,96 @@
+//! Places the spotlight's callout as close to its subject as possible, without covering any text or data.
+
+use crate::geometry::{Point, Rect, point, rect};
+use crate::metrics::bold;
+use crate::painter::{Align, Painter};
+use crate::picture::Picture;
+use crate::shape::Color;
+
+const PADDING: f64 = 10.0;
+const POINTER_LENGTH: f64 = 7.0;
+/// The spacing of the positions that are tried.
+const SEARCH_STEP: Point = point(12.0, 3.0);
+/// The cost of wrapping the text, and of a leader line that crosses text or data, as a distance.
+const WRAP_COST: f64 = 30.0;
+const CROSSING_COST: f64 = 25.0;
+
+/// Draws the callout and returns its bounds. Returns `None` if there is no text, no subject or no space.
+pub(crate) fn draw(painter: &mut Painter<'_>, picture: &Picture) -> Option<Rect> {
+    let spotlight = painter.spotlight;
+    let subject = spotlight.subjects.first().filter(|_| !spotlight.callout.is_empty())?;
+    // If several elements have the id, the first one is the target.
+    let target = painter.anchors.iter().find(|(id, _)| id == subject)?.1;
+    let font = bold(if picture.bounds.width < 800.0 { 12.0 } else { 14.0 });
+    let line_height = font.size + 3.0;
+    let full_width = font.width(&spotlight.callout);
+
+    let mut best: Option<(f64, Rect, Vec<String>)> = None;
+    for (max_width, extra_cost) in [(full_width + 1.0, 0.0), (full_width * 0.62, WRAP_COST)] {
+        let lines = font.wrap(&spotlight.callout, max_width.min(picture.bounds.width - PADDING * 3.0));
+        let width = lines.iter().map(|line| font.width(line)).fold(0.0, f64::max) + PADDING * 2.0;
+        let height = lines.len() as f64 * line_height + 9.0;
+        if let Some((cost, area)) = closest_free_area(painter, picture, target, width, height)
+            && best.as_ref().is_none_or(|(best_cost, ..)| cost + extra_cost < *best_cost)
+        {
+            best = Some((cost + extra_cost, area, lines));
+        }
+    }
+    let (_, area, lines) = best?;
+
+    painter.dimmed = false;
+    let (base, tip) = pointer(area, target);
+    let direction = base.direction(tip);
+    if base.distance(tip) > POINTER_LENGTH + 5.0 {
+        painter.line(vec![base, tip], Color::INK.stroke(1.3));
+        painter.circle(tip, 2.6, Some(Color::INK.into()), None);
+    }
+    painter.arrowhead(base, base.step(direction, POINTER_LENGTH, 0.0), POINTER_LENGTH + 5.0, Color::INK);
+    painter.fill(area, 6.0, Color::INK);
+    for (index, line) in lines.iter().enumerate() {
+        let at = point(area.center().x, area.y + 4.5 + (index as f64 + 0.5) * line_height);
+        painter.text(at, Align::Center, font, Color::INVERSE, line);
+    }
+    Some(area)
+}
+
+/// Returns the ends of the shortest line from the callout to its target, avoiding the callout's corners.
+fn pointer(area: Rect, target: Rect) -> (Point, Point) {
+    let tip = target.nearest(area.trim(PADDING, 0.0, PADDING, 0.0).nearest(target.center()));
+    let is_above_or_below = tip.y < area.y || tip.y > area.bottom();
+    let edge =
+        if is_above_or_below { area.trim(PADDING, 0.0, PADDING, 0.0) } else { area.trim(0.0, 9.0, 0.0, 9.0) };
+    (edge.nearest(tip), tip)
+}
+
+fn closest_free_area(
+    painter: &Painter<'_>,
+    picture: &Picture,
+    target: Rect,
+    width: f64,
+    height: f64,
+) -> Option<(f64, Rect)> {
+    let room = picture.bounds.trim(2.0, 1.0, width + 2.0, height + 1.0);
+    let mut best: Option<(f64, Rect)> = None;
+    for row in 0..=(room.height / SEARCH_STEP.y) as u32 {
+        let y = room.y + f64::from(row) * SEARCH_STEP.y;
+        let strip = rect(0.0, y - 2.0, picture.bounds.right(), height + 4.0);
+        let mut obstacles: Vec<Rect> =
+            painter.taken.iter().copied().filter(|area| area.overlaps(strip)).collect();
+        obstacles.push(target.grow(POINTER_LENGTH - 2.0));
+        for column in 0..=(room.width / SEARCH_STEP.x) as u32 {
+            let area = rect(room.x + f64::from(column) * SEARCH_STEP.x, y, width, height);
+            let (base, tip) = pointer(area, target);
+            let mut cost = base.distance(tip) + area.center().distance(target.center()) * 0.08;
+            let is_better = |cost: f64| best.is_none_or(|(best_cost, _)| cost < best_cost);
+            if !is_better(cost) || obstacles.iter().any(|obstacle| obstacle.overlaps(area.grow(2.0))) {
+                continue;
+            }
+            let crosses = |taken: &&Rect| !taken.overlaps(target) && taken.is_crossed_by(base, tip);
+            cost += painter.taken.iter().filter(crosses).count() as f64 * CROSSING_COST;
+            if is_better(cost) {
+                best = Some((cost, area));
+            }
+        }
+    }
+    best
+}

@@ -1,0 +1,113 @@
+//! Divides the space between the map and the board, and draws both.
+
+use netsplit_sim::scene::Board;
+
+use crate::geometry::{Rect, rect};
+use crate::painter::Painter;
+use crate::picture::{Options, Picture};
+use crate::snapshot::Snapshot;
+use crate::{boards, callout, map};
+
+const GAP: f64 = 10.0;
+/// In a shorter picture, the map gets all the space.
+const MIN_HEIGHT_FOR_BOARD: f64 = 150.0;
+const MIN_MAP_HEIGHT: f64 = 90.0;
+/// A narrower picture never has its board beside the map.
+const MIN_WIDTH_FOR_SIDE_BY_SIDE: f64 = 640.0;
+/// The height of the strip that is kept free for a callout that fits nowhere else.
+const CALLOUT_STRIP: f64 = 34.0;
+
+/// The areas of the map and of the board.
+#[derive(Clone, Copy)]
+struct Split {
+    map: Rect,
+    board: Option<Rect>,
+}
+
+pub(crate) fn compose(snapshot: &Snapshot, options: &Options, bounds: Rect) -> Picture {
+    let margin = if bounds.width < 600.0 { 6.0 } else { 12.0 };
+    let area = bounds.trim(margin, 2.0, margin, 2.0);
+    let picture = draw(snapshot, options, bounds, choose_split(snapshot, options, area));
+    let first_subject = options.spotlight.subjects.first();
+    let has_target = picture.anchors.iter().any(|(id, _)| Some(id) == first_subject);
+    if picture.callout_area.is_some() || options.spotlight.callout.is_empty() || !has_target {
+        return picture;
+    }
+    // Open a strip for the callout between the map and a board below it, or else at the bottom.
+    let mut split = choose_split(snapshot, options, area.trim(0.0, 0.0, 0.0, CALLOUT_STRIP));
+    if let Some(board) = split.board.as_mut().filter(|board| board.y > area.y) {
+        board.y += CALLOUT_STRIP;
+    }
+    draw(snapshot, options, bounds, split)
+}
+
+fn draw(snapshot: &Snapshot, options: &Options, bounds: Rect, split: Split) -> Picture {
+    let mut picture = Picture { bounds, map_area: split.map, board_area: split.board, ..Picture::default() };
+    let mut painter = Painter::new(snapshot, &options.spotlight);
+    if options.blank_map {
+        painter.taken.push(split.map);
+    } else {
+        map::draw(&mut painter, options, &mut picture);
+    }
+    picture.map = std::mem::take(&mut painter.shapes);
+    if let (Some(board), Some(area)) = (&snapshot.scene.board, split.board) {
+        boards::draw(&mut painter, board, area);
+    }
+    picture.board = std::mem::take(&mut painter.shapes);
+    picture.callout_area = callout::draw(&mut painter, &picture);
+    Picture { callout: painter.shapes, anchors: painter.anchors, omitted: painter.omitted, ..picture }
+}
+
+fn below(area: Rect, board_height: f64) -> Split {
+    let board_height = board_height.min(area.height - MIN_MAP_HEIGHT - GAP);
+    let board = rect(area.x, area.bottom() - board_height, area.width, board_height);
+    Split { map: area.trim(0.0, 0.0, 0.0, board_height + GAP), board: Some(board) }
+}
+
+fn beside(area: Rect, board_share: f64) -> Split {
+    let width = (area.width * board_share).round();
+    let board = rect(area.right() - width, area.y, width, area.height);
+    Split { map: area.trim(0.0, 0.0, width + GAP * 2.0, 0.0), board: Some(board) }
+}
+
+/// Returns the split in which the map and the board together lose the least detail.
+fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
+    let whole = Split { map: area, board: None };
+    let has_room = !options.hides_board && area.height >= MIN_HEIGHT_FOR_BOARD;
+    let Some(board) = snapshot.scene.board.as_ref().filter(|_| has_room) else { return whole };
+    if let Some(share) = options.map_share {
+        return below(area, area.height * (1.0 - share.clamp(0.1, 0.85)));
+    }
+    let needs = boards::needs(board);
+    let heights = [needs.roomy_height, (needs.roomy_height + needs.min_height) / 2.0, needs.min_height];
+    let mut candidates: Vec<Split> =
+        heights.iter().map(|height| below(area, height.min(area.height * 0.62))).collect();
+    if area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE {
+        candidates.extend([0.6, 0.5, 0.42].map(|share| beside(area, share)));
+    }
+    let is_wide = matches!(board, Board::Logs(_) | Board::KeySpace(_) | Board::Clocks(_) | Board::Queue(_));
+    let cost = |split: &Split| {
+        let board = split.board.unwrap_or_default();
+        let shortfall = |needed: f64, actual: f64| (1.0 - actual / needed).max(0.0);
+        // Each step of the map's detail costs 1. Squeezing the board is cheap until it must hide something.
+        let map_cost = if options.blank_map {
+            shortfall(area.height, split.map.height) + shortfall(area.width, split.map.width)
+        } else {
+            map::lost_detail(snapshot, split.map)
+        };
+        let is_beside = board.x > area.x;
+        map_cost
+            + 2.0 * shortfall(needs.roomy_height, board.height)
+            + 24.0 * shortfall(needs.min_height, board.height)
+            + 6.0 * shortfall(needs.width, board.width)
+            + if is_beside && is_wide { 1.2 } else { 0.0 }
+    };
+    let mut best = (f64::MAX, whole);
+    for candidate in candidates {
+        let cost = cost(&candidate);
+        if cost < best.0 {
+            best = (cost, candidate);
+        }
+    }
+    best.1
+}

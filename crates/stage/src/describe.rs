@@ -1,0 +1,148 @@
+//! Puts a board into words, for screen readers.
+
+use netsplit_sim::scene::{
+    Board, Chip, Fill, Header, Phase, Span, SpanForm, Table, Tone, Tracks, Tray, count, decimal, time,
+};
+use netsplit_sim::text;
+
+use crate::snapshot::Snapshot;
+
+/// Further spans of a row are only counted.
+const MAX_SPANS: usize = 12;
+
+/// Describes the board: first its title, and then one line for each row, marker or phase. Returns nothing if
+/// there is no board.
+#[must_use]
+pub fn describe_board(snapshot: &Snapshot) -> Vec<String> {
+    let Some(board) = &snapshot.scene.board else { return Vec::new() };
+    let words = Words { snapshot };
+    let (title, subtitle) = board.heading();
+    let mut lines = vec![words.join(&[title, subtitle])];
+    lines.extend(match board {
+        Board::Logs(tracks) => words.tracks(tracks, &count),
+        Board::Clocks(tracks) => words.tracks(tracks, &time),
+        Board::KeySpace(tracks) | Board::Ring(tracks) => {
+            let length = tracks.to.saturating_sub(tracks.from).max(1) as f64;
+            let percent =
+                |at: u64| format!("{}%", decimal(at.saturating_sub(tracks.from) as f64 / length * 100.0, 0));
+            words.tracks(tracks, &percent)
+        }
+        Board::Placement(table) | Board::Versions(table) | Board::Views(table) => words.table(table),
+        Board::Queue(queue) => words.phases(&queue.phases, &|tray| words.tray(tray)),
+        Board::Dataflow(dataflow) => words.phases(&dataflow.phases, &|task| words.chip(task)),
+        _ => Vec::new(),
+    });
+    lines
+}
+
+struct Words<'a> {
+    snapshot: &'a Snapshot,
+}
+
+impl Words<'_> {
+    /// Translates the parts that are not empty, and separates them with commas.
+    fn join(&self, parts: &[&str]) -> String {
+        let parts = parts.iter().filter(|part| !part.is_empty()).map(|part| self.snapshot.text(part));
+        parts.collect::<Vec<_>>().join(", ")
+    }
+
+    fn header(&self, header: &Header) -> String {
+        let actor =
+            header.node.and_then(|node| self.snapshot.actor(node)).filter(|_| header.label.is_empty());
+        self.join(&[&actor.map_or(header.label.clone(), |actor| actor.title()), &header.note.text])
+    }
+
+    fn line(&self, header: &Header, parts: impl Iterator<Item = String>) -> String {
+        let parts: Vec<String> = parts.filter(|part| !part.is_empty()).collect();
+        format!("{}: {}", self.header(header), parts.join("; "))
+    }
+
+    /// Names a style by the system's legend, or else in general terms.
+    fn style(&self, hue: u32, fill: Fill, tone: Tone) -> String {
+        let same_style =
+            || self.snapshot.scene.legend.iter().filter(|chip| (chip.fill, chip.tone) == (fill, tone));
+        let is_unambiguous = same_style().count() == 1;
+        if let Some(chip) = same_style().find(|chip| is_unambiguous || chip.hue == hue) {
+            return chip.label.clone();
+        }
+        match (tone, fill) {
+            (Tone::Good, _) => text!("scene-tone-good"),
+            (Tone::Waiting, _) => text!("scene-tone-waiting"),
+            (Tone::Warning, _) => text!("scene-tone-warning"),
+            (Tone::Bad, _) => text!("scene-tone-bad"),
+            (_, Fill::Faded) => text!("scene-fill-old"),
+            (_, Fill::Pending) => text!("scene-fill-pending"),
+            (_, Fill::Partial(percent)) => text!("scene-fill-partial", percent = percent),
+            (_, Fill::Hatched) => text!("scene-fill-waiting"),
+            (_, Fill::Missing) => text!("scene-fill-missing"),
+            (_, Fill::Lost) => text!("scene-fill-lost"),
+            _ => text!("scene-fill-present"),
+        }
+    }
+
+    fn chip(&self, chip: &Chip) -> String {
+        self.join(&[&chip.label, &chip.detail, &self.style(chip.hue, chip.fill, chip.tone)])
+    }
+
+    fn tracks(&self, tracks: &Tracks, position: &dyn Fn(u64) -> String) -> Vec<String> {
+        let range = |from: u64, to: u64| text!("scene-range", from = position(from), to = position(to));
+        let span = |span: &Span| {
+            let place =
+                if span.form == SpanForm::Point { position(span.from) } else { range(span.from, span.to) };
+            self.join(&[&place, &span.label, &self.style(span.hue, span.fill, span.tone)])
+        };
+        let mut lines = Vec::new();
+        for track in &tracks.rows {
+            let skipped = track.spans.len().saturating_sub(MAX_SPANS);
+            let more = (skipped > 0).then(|| self.join(&[&text!("scene-more", count = skipped)]));
+            let spans = more.into_iter().chain(track.spans[skipped..].iter().map(span));
+            lines.push(self.line(&track.header, spans.chain([self.join(&[&track.note.text])])));
+        }
+        lines.extend(tracks.markers.iter().map(|marker| self.join(&[&marker.label, &position(marker.at)])));
+        let brackets = tracks.brackets.iter().filter(|bracket| bracket.from < bracket.to);
+        lines.extend(
+            brackets.map(|bracket| self.join(&[&bracket.note.text, &range(bracket.from, bracket.to)])),
+        );
+        lines.extend(
+            tracks
+                .transfers
+                .iter()
+                .map(|transfer| self.join(&[&transfer.note.text, &range(transfer.from, transfer.to)])),
+        );
+        lines
+    }
+
+    fn table(&self, table: &Table) -> Vec<String> {
+        let mut lines = Vec::new();
+        for row in &table.rows {
+            let cells = table.columns.iter().zip(&row.cells).filter(|(_, chips)| !chips.is_empty());
+            let cells = cells.map(|(column, chips)| {
+                let chips: Vec<String> = chips.iter().map(|chip| self.chip(chip)).collect();
+                let heading = self.join(&[&self.header(&column.header), &column.group.text]);
+                format!("{heading} ({})", chips.join(" / "))
+            });
+            let replicas =
+                row.replicas.map(|(live, wanted)| text!("scene-part", part = live, total = wanted));
+            let end = self.join(&[&replicas.unwrap_or_default(), &row.note.text]);
+            lines.push(self.line(&row.header, cells.chain([end])));
+        }
+        lines
+    }
+
+    fn tray(&self, tray: &Tray) -> String {
+        let mut parts = vec![self.header(&tray.header)];
+        for (amount, hue, fill) in tray.contents.iter().filter(|(amount, ..)| *amount > 0) {
+            parts.push(format!(
+                "{} × {}",
+                count(*amount),
+                self.join(&[&self.style(*hue, *fill, Tone::Normal)])
+            ));
+        }
+        parts.push(tray.note.text.clone());
+        self.join(&parts.iter().map(String::as_str).collect::<Vec<_>>())
+    }
+
+    fn phases<T>(&self, phases: &[Phase<T>], describe: &dyn Fn(&T) -> String) -> Vec<String> {
+        phases.iter().map(|phase| self.line(&phase.header, phase.items.iter().map(describe))).collect()
+    }
+}

@@ -1,0 +1,43 @@
+//! Lays out a system's [scene](netsplit_sim::scene) as a list of shapes.
+//!
+//! [`Picture::new`] takes a [`Snapshot`] of the run and the available space. The page paints the result on a
+//! canvas, and [`svg`] writes it to a file. Layout uses built-in font metrics and no browser APIs, so the
+//! geometry that [`Picture::problems`] checks in a native test is the geometry that users see.
+//!
+//! | Module | Job |
+//! | --- | --- |
+//! | `compose` | Divides the space between the map and the board |
+//! | `map` | Places and draws the nodes, their boxes and the lines between them |
+//! | `boards` | Draws each kind of board |
+//! | `callout` | Finds a free place for the spotlight's callout |
+//! | `painter` | Collects shapes, and remembers which areas are taken |
+//!
+//! A small screen gets a simpler drawing, not a scaled one: text is never smaller than 11 px. Text that does
+//! not fit is shortened to its first clause or left out, and listed in [`Picture::omitted`]. Lengths are in CSS
+//! pixels.
+
+mod boards;
+mod callout;
+mod compose;
+mod describe;
+mod geometry;
+mod glyphs;
+mod legend;
+mod map;
+mod metrics;
+mod painter;
+mod picture;
+pub mod poster;
+mod route;
+mod shape;
+mod snapshot;
+pub mod svg;
+
+pub use describe::describe_board;
+pub use geometry::{Point, Rect};
+pub use legend::{LegendItem, SWATCH_SIZE, legend};
+pub use metrics::Font;
+pub use picture::{BoxPlace, NodePlace, Options, Picture, Spotlight};
+pub use route::Route;
+pub use shape::{Color, Figure, Paint, Shape, Stroke};
+pub use snapshot::{Actor, InFlight, Link, LinkState, Partition, Snapshot, Status};

@@ -1,0 +1,118 @@
+//! Draws a line wherever something flows or is cut.
+
+use netsplit_sim::scene::{Flow, FlowKind, Tone};
+
+use crate::geometry::{Point, Rect};
+use crate::metrics::regular;
+use crate::painter::{Align, Painter, tone_color};
+use crate::picture::Picture;
+use crate::route::Route;
+use crate::shape::Color;
+use crate::snapshot::{LinkState, Status};
+
+const PILL_SPACING: f64 = 34.0;
+
+/// A line that has been drawn, and the label that it should get.
+pub(super) struct Line {
+    pub route: Route,
+    /// The translated label.
+    label: String,
+    color: Color,
+    dimmed: bool,
+}
+
+pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_nodes: &[u32]) -> Vec<Line> {
+    let snapshot = painter.snapshot;
+    let mut lines = Vec::new();
+    for link in &snapshot.links {
+        let (from, to) = link.ends;
+        let is_fault = matches!(link.state, LinkState::Cut | LinkState::Degraded(_));
+        let is_declared = snapshot.scene.flows.iter().any(|flow| link.joins(flow.from, flow.to));
+        let Some(route) = picture.route(from, to).filter(|_| is_fault || !is_declared) else { continue };
+        painter.focus(is_fault || bright_nodes.contains(&from) && bright_nodes.contains(&to));
+        let stroke = match link.state {
+            LinkState::Cut => Color::BAD.stroke(1.3).dotted(),
+            LinkState::Degraded(_) => Color::BAD.stroke(1.2).dashed(),
+            _ if link.state == LinkState::Losing || snapshot.is_cut(from, to) => {
+                Color::STRONG_LINE.stroke(1.2).dotted()
+            }
+            _ => Color::STRONG_LINE.stroke(1.0).faded(0.55),
+        };
+        painter.line(route.points(), stroke);
+        if link.state == LinkState::Cut {
+            cross_out(painter, route.point_at(0.5));
+        }
+        // Links that share a fault get one label.
+        let label = match &link.state {
+            LinkState::Degraded(name) if !lines.iter().any(|line: &Line| line.label == *name) => name.clone(),
+            _ => String::new(),
+        };
+        lines.push(Line { route, label, color: Color::BAD, dimmed: false });
+        picture.lines.push(link.ends);
+    }
+    for flow in &snapshot.scene.flows {
+        let Some(route) = picture.route(flow.from, flow.to).filter(|_| flow.from != flow.to) else {
+            continue;
+        };
+        let touches_subject = bright_nodes.contains(&flow.from) || bright_nodes.contains(&flow.to);
+        painter.focus(touches_subject || painter.is_subject(&flow.id));
+        draw_flow(painter, flow, &route);
+        painter.anchor(&flow.id, Rect::around(route.point_at(0.5), 10.0, 10.0));
+        let color =
+            tone_color(flow.tone, if flow.kind == FlowKind::Pipe { Color::INK } else { Color::FAINT });
+        lines.push(Line { route, label: painter.translate(&flow.label), color, dimmed: painter.dimmed });
+        picture.lines.push((flow.from, flow.to));
+    }
+    lines
+}
+
+fn cross_out(painter: &mut Painter<'_>, at: Point) {
+    painter.cross(at, 4.5, Color::BAD);
+    painter.taken.push(Rect::around(at, 10.0, 10.0));
+}
+
+fn draw_flow(painter: &mut Painter<'_>, flow: &Flow, route: &Route) {
+    let snapshot = painter.snapshot;
+    let is_down = |node: u32| snapshot.actor(node).is_some_and(|actor| actor.status != Status::Up);
+    let is_blocked = is_down(flow.from) || is_down(flow.to) || snapshot.is_cut(flow.from, flow.to);
+    let is_neutral = flow.hue == 0 && flow.tone == Tone::Normal;
+    let color = if is_neutral { Color::STRONG_LINE } else { painter.color(flow.hue, flow.tone) };
+    match flow.kind {
+        _ if is_blocked || flow.kind == FlowKind::Stopped => {
+            painter.line(route.points(), color.stroke(1.4).dotted());
+            if flow.kind == FlowKind::Pipe || flow.tone == Tone::Bad {
+                cross_out(painter, route.point_at(0.5));
+            }
+        }
+        FlowKind::Heartbeat => painter.line(route.points(), color.stroke(1.0).faded(0.5)),
+        FlowKind::Pipe => {
+            painter.line(route.points(), color.stroke(11.0).faded(0.25));
+            let pills = (route.point_at(0.0).distance(route.point_at(1.0)) / PILL_SPACING) as u32;
+            for fraction in (0..pills).map(|index| (f64::from(index) + 0.4) / f64::from(pills)) {
+                let (at, direction) = (route.point_at(fraction), route.direction_at(fraction));
+                painter.line(
+                    vec![at.step(direction, -6.0, 0.0), at.step(direction, 6.0, 0.0)],
+                    color.stroke(6.0),
+                );
+            }
+            painter.arrowhead(route.point_at(0.9), route.point_at(1.0), 14.0, color);
+        }
+        _ => painter.arrow(route.points(), 1.4, color),
+    }
+}
+
+pub(super) fn draw_labels(painter: &mut Painter<'_>, lines: &[Line], bounds: Rect) {
+    for line in lines.iter().filter(|line| !line.label.is_empty()) {
+        let places_near = |fraction: f64| {
+            let (at, direction) = (line.route.point_at(fraction), line.route.direction_at(fraction));
+            if direction.x.abs() > direction.y.abs() {
+                [14.0, -14.0].map(|dy| (at.offset(0.0, dy), Align::Center))
+            } else {
+                [(at.offset(11.0, 0.0), Align::Left), (at.offset(-11.0, 0.0), Align::Right)]
+            }
+        };
+        let places: Vec<_> = [0.35, 0.5, 0.25, 0.65, 0.15, 0.8].into_iter().flat_map(places_near).collect();
+        painter.dimmed = line.dimmed;
+        painter.placed(bounds, &places, regular(11.5), line.color, &line.label);
+    }
+}

@@ -1,0 +1,84 @@
+//! The map: where the nodes are, and what flows between them.
+//!
+//! `plan` chooses a level of detail and a grid for each group, `place` turns that plan into positions, and the
+//! other modules draw. Positions depend only on the groups and on the kinds of their nodes, so nodes stay where
+//! they are while their states change.
+
+mod band;
+mod boxes;
+mod density;
+mod lines;
+mod nodes;
+mod outlines;
+mod partition;
+mod place;
+mod plan;
+
+use crate::geometry::{Rect, point};
+use crate::painter::Painter;
+use crate::picture::{Options, Picture};
+use crate::snapshot::Snapshot;
+
+/// Returns how many steps of detail the map has to give up to fit into `area`.
+pub(crate) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
+    plan::choose(snapshot, band::split(snapshot, area).1).lost_detail
+}
+
+/// Draws the map into `picture.map_area`, and records the positions of its parts in the picture.
+pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
+    let (snapshot, area) = (painter.snapshot, picture.map_area);
+    let (band_area, body_area) = band::split(snapshot, area);
+    let plan = plan::choose(snapshot, body_area);
+    let mut layout = place::place(snapshot, &plan, body_area);
+    for (id, fraction) in &options.moved_nodes {
+        if let Some(node) = layout.nodes.iter_mut().find(|node| node.id == *id) {
+            let center = point(area.x + fraction.x * area.width, area.y + fraction.y * area.height);
+            let (dx, dy) = (center.x - node.body.center().x, center.y - node.body.center().y);
+            (node.body, node.cell) = (node.body.trim(dx, dy, -dx, -dy), node.cell.trim(dx, dy, -dx, -dy));
+        }
+    }
+    let band = band_area.map(|area| band::Band::new(snapshot, area));
+    picture.nodes = layout.nodes.clone();
+    picture.nodes.extend(band.iter().flat_map(band::Band::places));
+
+    let mut bright_nodes: Vec<u32> = Vec::new();
+    for placed in layout.boxes.iter().filter(|placed| painter.is_subject(&placed.group.id)) {
+        bright_nodes.extend(placed.group.all_nodes());
+    }
+    for outline in snapshot.scene.outlines.iter().filter(|outline| painter.is_subject(&outline.id)) {
+        bright_nodes.extend(&outline.nodes);
+    }
+    bright_nodes
+        .extend(snapshot.actors.iter().filter(|actor| painter.is_subject(&actor.name)).map(|actor| actor.id));
+    painter.may_dim = !bright_nodes.is_empty();
+
+    picture.boxes = boxes::draw_frames(painter, &layout.boxes, &bright_nodes);
+    if let Some(band) = &band {
+        band.draw_backdrop(painter);
+    }
+    let outlines = outlines::draw(painter, &layout.nodes);
+    let lines = lines::draw(painter, picture, &bright_nodes);
+    let boundaries = partition::draw(painter, options, picture, body_area);
+    let mut strokes: Vec<_> = lines.iter().map(|line| line.route.points()).collect();
+    strokes.extend(boundaries.iter().flatten().map(|segment| segment.to_vec()));
+    strokes.extend(outlines.iter().map(|(_, hull)| hull.clone()));
+
+    let first_foreground_shape = painter.shapes.len();
+    boxes::draw_titles(painter, &layout.boxes, plan.density, &bright_nodes);
+    for stripes in &layout.stripes {
+        boxes::draw_stripes(painter, stripes, &layout.nodes);
+    }
+    if let Some(band) = &band {
+        band.draw_nodes(painter, &bright_nodes);
+    }
+    for place in &layout.nodes {
+        if let Some(actor) = snapshot.actor(place.id) {
+            painter.focus(bright_nodes.contains(&place.id) || actor.has_fault());
+            nodes::draw(painter, actor, place, plan.density);
+        }
+    }
+    outlines::draw_labels(painter, &outlines, area);
+    partition::draw_labels(painter, &boundaries, picture, body_area);
+    lines::draw_labels(painter, &lines, area);
+    painter.back_crossed_text(first_foreground_shape, &strokes);
+}

@@ -1,0 +1,166 @@
+//! Draws one node, as a circle or as a card.
+
+use netsplit_sim::scene::Tone;
+use netsplit_sim::view::Mark;
+
+use super::density::{Density, KIND_FONT};
+use crate::geometry::{Point, Rect, point, rect};
+use crate::glyphs::ICON_WIDTH;
+use crate::metrics::{bold, regular};
+use crate::painter::{Align, Painter, tone_color};
+use crate::picture::NodePlace;
+use crate::shape::Color;
+use crate::snapshot::{Actor, Status};
+
+/// A smaller node is a dot without a name.
+const MIN_NAMED_SIZE: f64 = 18.0;
+
+pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, density: Density) {
+    if place.body.width <= MIN_NAMED_SIZE {
+        let is_crashed = actor.status == Status::Crashed;
+        let color = if is_crashed { Color::BAD } else { painter.color(actor.hue, Tone::Normal) };
+        painter.fill(place.body, if place.is_round { place.body.width / 2.0 } else { 1.0 }, color);
+    } else if place.is_round {
+        draw_circle(painter, actor, place, density);
+    } else {
+        draw_card(painter, actor, place.body);
+    }
+    painter.taken.push(place.body);
+    painter.anchor(&actor.name, place.body);
+}
+
+/// Draws a node's background and outline, and returns its color.
+pub(super) fn draw_body(painter: &mut Painter<'_>, actor: &Actor, body: Rect, is_round: bool) -> Color {
+    let corner = if is_round { body.width / 2.0 } else { (body.height / 5.0).min(8.0) };
+    let width = if is_round && body.width > 40.0 { 2.0 } else { 1.4 };
+    if actor.status == Status::Crashed {
+        painter.panel(body, corner, Color::STAGE, Color::BAD.stroke(1.4).dashed());
+        painter.hatch(body.grow(-1.5), is_round, Color::STRONG_LINE);
+        return Color::FAINT;
+    }
+    let color = if actor.hue == 0 { Color::STRONG_LINE } else { painter.color(actor.hue, Tone::Normal) };
+    let is_alarming = !is_round && matches!(actor.state.tone, Tone::Warning | Tone::Bad);
+    painter.fill(body, corner, if actor.hue == 0 { Color::RAISED } else { Color::STAGE });
+    let stroke = if is_alarming { tone_color(actor.state.tone, color) } else { color }.stroke(width);
+    let stroke = if actor.status == Status::Paused { Color::BAD.stroke(width) } else { stroke };
+    painter.panel(body, corner, color.at(if actor.hue == 0 { 0.0 } else { 0.14 }), stroke);
+    if actor.hue == 0 { Color::MUTED } else { color }
+}
+
+/// Draws the badge of a node that is crashed, paused or impaired.
+pub(super) fn draw_badge(painter: &mut Painter<'_>, actor: &Actor, center: Point, radius: f64) {
+    painter.circle(center, radius, Some(Color::STAGE.into()), Some(Color::BAD.stroke(1.3)));
+    match actor.status {
+        Status::Crashed => painter.cross(center, radius * 0.42, Color::BAD),
+        Status::Paused => painter.pause_bars(center, radius * 0.48, Color::BAD),
+        Status::Up => {
+            let stem = vec![center.offset(0.0, radius * -0.55), center.offset(0.0, radius * 0.15)];
+            painter.line(stem, Color::BAD.stroke(1.8));
+            painter.circle(center.offset(0.0, radius * 0.48), 1.1, Some(Color::BAD.into()), None);
+        }
+    }
+    painter.taken.push(Rect::around(center, radius * 2.0, radius * 2.0));
+}
+
+fn draw_circle(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, density: Density) {
+    let (center, radius) = (place.body.center(), density.radius);
+    let color = draw_body(painter, actor, place.body, true);
+    let is_up = actor.status != Status::Crashed;
+    if is_up && actor.mark == Mark::Candidate {
+        painter.circle(center, radius - 3.5, None, Some(color.stroke(1.2).dashed()));
+    }
+    let arc = match actor.mark {
+        Mark::Joining(permille) => Some((f64::from(permille) / 1000.0, color)),
+        _ => actor.timer.map(|remaining| (f64::from(remaining), Color::STRONG_LINE)),
+    };
+    if let Some((fraction, color)) = arc.filter(|_| is_up && density.state_height > 0.0) {
+        painter.line(center.arc(radius + 3.5, 0.0, fraction.clamp(0.0, 1.0)), color.stroke(2.0));
+    }
+    if actor.has_crown() {
+        let scale = (density.crown_height / 18.0).max(0.35);
+        let at = point(center.x, place.body.y - 7.0 * scale - 1.5);
+        painter.crown(at, scale, color, actor.mark == Mark::LeaderInDoubt);
+        painter.taken.push(Rect::around(at, 24.0 * scale, 16.0 * scale));
+    }
+
+    let ink = if is_up { Color::INK } else { Color::MUTED };
+    if density.shows_kinds() && !actor.kind.is_empty() && KIND_FONT.width(&actor.kind) <= radius * 1.85 {
+        painter.text(center.offset(0.0, -8.0), Align::Center, KIND_FONT, Color::MUTED, &actor.kind);
+        painter.fitted(
+            center.offset(0.0, 7.5),
+            Align::Center,
+            radius * 1.8,
+            bold(radius * 0.2 + 9.5),
+            ink,
+            &actor.name,
+        );
+    } else {
+        let font = bold((radius * 0.7).clamp(11.0, 15.0));
+        let font = if font.width(&actor.name) <= radius * 1.8 { font } else { regular(11.0) };
+        painter.fitted(center, Align::Center, place.cell.width, font, ink, &actor.name);
+    }
+    if actor.has_fault() {
+        draw_badge(painter, actor, center.orbit(radius + 2.0, 0.125), (radius * 0.3).max(5.0));
+    }
+    if density.state_height > 0.0 {
+        let at = point(center.x, place.cell.bottom() - 6.5);
+        let font = regular(if density.radius > 28.0 { 12.0 } else { 11.0 });
+        let color = tone_color(actor.state.tone, Color::MUTED);
+        painter.fitted(at, Align::Center, place.cell.width - 2.0, font, color, &actor.state.text);
+    }
+}
+
+fn draw_card(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
+    let color = draw_body(painter, actor, body, false);
+    let has_second_line = body.height >= 30.0;
+    let padding = (body.height * 0.2).min(10.0);
+    let mut room = body.trim(padding, 0.0, padding * 0.6, 0.0);
+    let title_y = if has_second_line { body.y + body.height * 0.3 } else { body.center().y };
+    let font = bold(if body.height >= 40.0 { 13.0 } else { 11.0 });
+
+    // One symbol at the right of the title, if the name leaves room for it.
+    let symbol = point(room.right() - 7.0, title_y);
+    let shows_tone = !has_second_line && actor.state.tone != Tone::Normal;
+    let has_symbol = actor.has_fault() || actor.has_crown() || shows_tone;
+    if has_symbol && font.width(&actor.name) + ICON_WIDTH <= room.width {
+        if actor.has_fault() {
+            draw_badge(painter, actor, symbol, 6.5);
+        } else if actor.has_crown() {
+            painter.crown(symbol, 0.6, color, actor.mark == Mark::LeaderInDoubt);
+        } else {
+            painter.tone_icon(symbol, actor.state.tone);
+        }
+        room.width -= ICON_WIDTH;
+    }
+    let title = Some(actor.title()).filter(|title| font.width(title) <= room.width);
+    let ink = if actor.status == Status::Crashed { Color::MUTED } else { Color::INK };
+    painter.fitted(
+        point(room.x, title_y),
+        Align::Left,
+        room.width,
+        font,
+        ink,
+        title.as_ref().unwrap_or(&actor.name),
+    );
+    if !has_second_line {
+        return;
+    }
+
+    let (at, width) = (point(room.x, body.y + body.height * 0.71), body.width - padding * 1.5);
+    let state_matters = actor.state.tone != Tone::Normal && actor.status != Status::Crashed;
+    if actor.chips.is_empty() || state_matters {
+        painter.note(at, width, regular(if body.height >= 50.0 { 12.0 } else { 11.0 }), &actor.state);
+        return;
+    }
+    let (font, height) = (bold(11.0), (body.height * 0.4).max(13.0));
+    let widths: Vec<f64> =
+        actor.chips.iter().map(|chip| (painter.chip_width(chip, font) - 4.0).max(height)).collect();
+    let squeeze = (width / widths.iter().map(|width| width + 2.0).sum::<f64>()).min(1.0);
+    let mut x = at.x;
+    for (chip, width) in actor.chips.iter().zip(widths) {
+        // The chip's id belongs to its counterpart on the board, which makes the better target for a callout.
+        let chip = chip.clone().id("");
+        painter.chip(rect(x, at.y - height / 2.0, width * squeeze, height), font, &chip);
+        x += (width + 2.0) * squeeze;
+    }
+}

@@ -1,0 +1,224 @@
+//! Collects a picture's shapes, and remembers which areas they cover.
+
+use netsplit_sim::scene::Tone;
+
+use crate::geometry::{Point, Rect, rect};
+use crate::metrics::Font;
+use crate::picture::Spotlight;
+use crate::shape::{Color, Figure, Paint, Shape, Stroke};
+use crate::snapshot::Snapshot;
+
+/// The opacity of shapes outside the spotlight.
+const DIMMED_OPACITY: f64 = 0.5;
+/// The horizontal space that optional text keeps from its neighbors.
+const TEXT_CLEARANCE: f64 = 3.0;
+
+/// Which point of a text its position refers to. Vertically, it is always the middle.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Align {
+    Left,
+    Center,
+    Right,
+}
+
+pub(crate) struct Painter<'a> {
+    pub snapshot: &'a Snapshot,
+    pub spotlight: &'a Spotlight,
+    pub shapes: Vec<Shape>,
+    /// The areas that text and data cover. Optional text and the callout avoid them.
+    pub taken: Vec<Rect>,
+    /// The elements that have an id, and where they are.
+    pub anchors: Vec<(String, Rect)>,
+    /// The texts that were shortened or left out.
+    pub omitted: Vec<String>,
+    /// Whether the shapes that are being drawn are outside the spotlight.
+    pub dimmed: bool,
+    /// Whether anything in the current part, the map or the board, may be dimmed.
+    pub may_dim: bool,
+}
+
+pub(crate) fn text_bounds(at: Point, align: Align, font: Font, text: &str) -> Rect {
+    let width = font.width(text);
+    let left = match align {
+        Align::Left => at.x,
+        Align::Center => at.x - width / 2.0,
+        Align::Right => at.x - width,
+    };
+    rect(left, at.y - font.size / 2.0, width, font.size)
+}
+
+/// Returns the color of a tone, or `normal` if it has none.
+pub(crate) fn tone_color(tone: Tone, normal: Color) -> Color {
+    match tone {
+        Tone::Good => Color::GOOD,
+        Tone::Waiting | Tone::Warning => Color::WARNING,
+        Tone::Bad => Color::BAD,
+        _ => normal,
+    }
+}
+
+impl<'a> Painter<'a> {
+    pub fn new(snapshot: &'a Snapshot, spotlight: &'a Spotlight) -> Self {
+        Self {
+            snapshot,
+            spotlight,
+            shapes: Vec::new(),
+            taken: Vec::new(),
+            anchors: Vec::new(),
+            omitted: Vec::new(),
+            dimmed: false,
+            may_dim: false,
+        }
+    }
+
+    pub fn translate(&self, text: &str) -> String {
+        self.snapshot.text(text)
+    }
+
+    /// Returns the color of an element. Its tone takes precedence over its hue.
+    pub fn color(&self, hue: u32, tone: Tone) -> Color {
+        tone_color(tone, Color::of_hue(hue, self.snapshot.hues_are_shards))
+    }
+
+    pub fn is_subject(&self, id: &str) -> bool {
+        !id.is_empty() && self.spotlight.subjects.iter().any(|subject| subject == id)
+    }
+
+    pub fn is_node_subject(&self, node: u32) -> bool {
+        self.snapshot.actor(node).is_some_and(|actor| self.is_subject(&actor.name))
+    }
+
+    /// Dims the shapes that follow, unless they are `bright`.
+    pub fn focus(&mut self, bright: bool) {
+        self.dimmed = self.may_dim && !bright;
+    }
+
+    pub fn anchor(&mut self, id: &str, area: Rect) {
+        if !id.is_empty() {
+            self.anchors.push((id.to_owned(), area));
+        }
+    }
+
+    pub fn is_free(&self, area: Rect) -> bool {
+        !self.taken.iter().any(|taken| taken.overlaps(area))
+    }
+
+    pub fn draw(&mut self, figure: Figure, fill: Option<Paint>, stroke: Option<Stroke>) {
+        let dim = |paint: Paint| {
+            // Backgrounds stay opaque, because they hide the lines behind a node.
+            let is_background = [Color::STAGE, Color::SURFACE, Color::RAISED].contains(&paint.color);
+            if self.dimmed && !is_background { paint.color.at(paint.opacity * DIMMED_OPACITY) } else { paint }
+        };
+        let stroke = stroke.map(|stroke| Stroke { paint: dim(stroke.paint), ..stroke });
+        self.shapes.push(Shape { figure, fill: fill.map(dim), stroke });
+    }
+
+    pub fn fill(&mut self, area: Rect, radius: f64, paint: impl Into<Paint>) {
+        self.draw(Figure::Rects(vec![area], radius), Some(paint.into()), None);
+    }
+
+    pub fn outline(&mut self, area: Rect, radius: f64, stroke: Stroke) {
+        self.draw(Figure::Rects(vec![area], radius), None, Some(stroke));
+    }
+
+    pub fn panel(&mut self, area: Rect, radius: f64, paint: impl Into<Paint>, stroke: Stroke) {
+        self.draw(Figure::Rects(vec![area], radius), Some(paint.into()), Some(stroke));
+    }
+
+    pub fn circle(&mut self, center: Point, radius: f64, fill: Option<Paint>, stroke: Option<Stroke>) {
+        let square = Rect::around(center, radius * 2.0, radius * 2.0);
+        self.draw(Figure::Rects(vec![square], radius), fill, stroke);
+    }
+
+    pub fn line(&mut self, points: Vec<Point>, stroke: Stroke) {
+        self.draw(Figure::Paths(vec![points]), None, Some(stroke));
+    }
+
+    pub fn polygon(&mut self, mut points: Vec<Point>, fill: Option<Paint>, stroke: Option<Stroke>) {
+        points.extend(points.first().copied());
+        self.draw(Figure::Paths(vec![points]), fill, stroke);
+    }
+
+    /// Draws translated text, whether or not there is space for it, and returns its bounds.
+    pub fn text(&mut self, at: Point, align: Align, font: Font, color: Color, text: &str) -> Rect {
+        let bounds = text_bounds(at, align, font, text);
+        if !text.is_empty() {
+            // Dimmed text stays opaque, so that it remains readable.
+            let color = if self.dimmed && color != Color::BAD { Color::FAINT } else { color };
+            let figure = Figure::Text(bounds, font, text.to_owned());
+            self.shapes.push(Shape { figure, fill: Some(color.into()), stroke: None });
+            self.taken.push(bounds);
+        }
+        bounds
+    }
+
+    /// Draws as many clauses of a translated text as fit into `width`.
+    pub fn fitted(
+        &mut self,
+        at: Point,
+        align: Align,
+        width: f64,
+        font: Font,
+        color: Color,
+        text: &str,
+    ) -> Option<Rect> {
+        let shortened = font.shorten(text, width);
+        if shortened.unwrap_or_default() != text {
+            self.omitted.push(text.to_owned());
+        }
+        shortened.map(|text| self.text(at, align, font, color, text))
+    }
+
+    /// Finds the first of the `places` that is free and inside `bounds`, shortening the text if necessary.
+    pub fn find_place<'t>(
+        &self,
+        bounds: Rect,
+        places: &[(Point, Align)],
+        font: Font,
+        text: &'t str,
+    ) -> Option<(Rect, &'t str)> {
+        let mut candidate = font.shorten(text, f64::MAX)?;
+        loop {
+            let areas = places.iter().map(|(at, align)| text_bounds(*at, *align, font, candidate));
+            let has_clearance =
+                |area: Rect| self.is_free(area.trim(-TEXT_CLEARANCE, 0.0, -TEXT_CLEARANCE, 0.0));
+            if let Some(area) = areas.into_iter().find(|area| bounds.encloses(*area) && has_clearance(*area))
+            {
+                return Some((area, candidate));
+            }
+            candidate = font.shorten(candidate, font.width(candidate) - 1.0)?;
+        }
+    }
+
+    /// Draws translated text at the first of the `places` that is free and inside `bounds`.
+    pub fn placed(
+        &mut self,
+        bounds: Rect,
+        places: &[(Point, Align)],
+        font: Font,
+        color: Color,
+        text: &str,
+    ) -> Option<Rect> {
+        let place = self.find_place(bounds, places, font, text);
+        if place.map_or("", |(_, shortened)| shortened) != text {
+            self.omitted.push(text.to_owned());
+        }
+        place.map(|(area, text)| self.text(area.center(), Align::Center, font, color, text))
+    }
+
+    /// Puts an opaque backing under each text, from shape number `first` on, that one of the `lines` crosses.
+    pub fn back_crossed_text(&mut self, first: usize, lines: &[Vec<Point>]) {
+        for shape in self.shapes.split_off(first) {
+            if let Figure::Text(bounds, ..) = shape.figure {
+                let area = bounds.grow(1.5);
+                let is_crossed =
+                    lines.iter().flat_map(|line| line.windows(2)).any(|s| area.is_crossed_by(s[0], s[1]));
+                if is_crossed {
+                    let figure = Figure::Rects(vec![area], 3.0);
+                    self.shapes.push(Shape { figure, fill: Some(Color::SURFACE.into()), stroke: None });
+                }
+            }
+            self.shapes.push(shape);
+        }
+    }
+}

@@ -1,0 +1,167 @@
+//! A laid-out picture, and the options that shape it.
+
+use crate::geometry::{Point, Rect, rect};
+use crate::route::Route;
+use crate::shape::{Figure, Shape};
+use crate::snapshot::Snapshot;
+
+/// What matters now. Everything else is dimmed, except faults.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Spotlight {
+    /// The names of nodes, and the ids of other elements.
+    pub subjects: Vec<String>,
+    /// A short text that points at the first subject, or empty for none.
+    pub callout: String,
+}
+
+/// The space for a picture, and the viewer's choices.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Options {
+    /// The width.
+    pub width: f64,
+    /// The height.
+    pub height: f64,
+    /// The spotlight.
+    pub spotlight: Spotlight,
+    /// Whether the map gets all the space.
+    pub hides_board: bool,
+    /// The fraction of the height that the map gets, with the board below it. By default, the layout chooses.
+    pub map_share: Option<f64>,
+    /// Whether the map is left blank, because the frontend draws a large cluster itself.
+    pub blank_map: bool,
+    /// Nodes that the user has moved, with their centers as fractions of the map's width and height.
+    pub moved_nodes: Vec<(u32, Point)>,
+    /// Partition lines that the user has drawn, by fault index. Each is used while it separates the sides.
+    pub drawn_partitions: Vec<(usize, [Point; 2])>,
+}
+
+impl Options {
+    /// Creates the default options for a picture of this size.
+    #[must_use]
+    pub fn new(width: f64, height: f64) -> Self {
+        Self { width, height, ..Self::default() }
+    }
+}
+
+/// Where a node is drawn.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct NodePlace {
+    /// The node.
+    pub id: u32,
+    /// The bounds of its circle or card.
+    pub body: Rect,
+    /// Whether it is a circle.
+    pub is_round: bool,
+    /// The space that it may use, including its crown and its state.
+    pub cell: Rect,
+}
+
+/// Where a labeled box is drawn.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct BoxPlace {
+    /// The group's id.
+    pub id: String,
+    /// The translated title.
+    pub label: String,
+    /// The bounds.
+    pub area: Rect,
+    /// The strip at the top that holds the title.
+    pub header: Rect,
+    /// The nodes inside it, including those in nested boxes.
+    pub nodes: Vec<u32>,
+}
+
+/// A map and a board as shapes, in drawing order, with the positions that a frontend needs for interaction.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Picture {
+    /// The bounds of the whole picture.
+    pub bounds: Rect,
+    /// The bounds of the map.
+    pub map_area: Rect,
+    /// The shapes of the map.
+    pub map: Vec<Shape>,
+    /// The bounds of the board, if one is shown.
+    pub board_area: Option<Rect>,
+    /// The shapes of the board.
+    pub board: Vec<Shape>,
+    /// The bounds of the callout, if there is one.
+    pub callout_area: Option<Rect>,
+    /// The shapes of the callout.
+    pub callout: Vec<Shape>,
+    /// The nodes.
+    pub nodes: Vec<NodePlace>,
+    /// The boxes, each before those inside it.
+    pub boxes: Vec<BoxPlace>,
+    /// The pairs of nodes that a line connects.
+    pub lines: Vec<(u32, u32)>,
+    /// The partitions that are drawn as one straight line, by fault index.
+    pub partition_lines: Vec<(usize, [Point; 2])>,
+    /// The elements that a spotlight can name, with their bounds.
+    pub anchors: Vec<(String, Rect)>,
+    /// The texts that were shortened or left out for lack of space.
+    pub omitted: Vec<String>,
+}
+
+impl Picture {
+    /// Lays out a snapshot.
+    #[must_use]
+    pub fn new(snapshot: &Snapshot, options: &Options) -> Self {
+        crate::compose::compose(snapshot, options, rect(0.0, 0.0, options.width, options.height))
+    }
+
+    /// Iterates over all shapes in drawing order.
+    pub fn shapes(&self) -> impl Iterator<Item = &Shape> {
+        self.map.iter().chain(&self.board).chain(&self.callout)
+    }
+
+    /// Returns the place of a node, unless it is absent.
+    #[must_use]
+    pub fn node(&self, id: u32) -> Option<&NodePlace> {
+        self.nodes.iter().find(|node| node.id == id)
+    }
+
+    /// Returns the path between two nodes. This searches for obstacles, so cache the result while animating.
+    #[must_use]
+    pub fn route(&self, from: u32, to: u32) -> Option<Route> {
+        Some(Route::between(self.node(from)?, self.node(to)?, &self.nodes, self.map_area))
+    }
+
+    /// Describes each place where something overlaps or is cut off.
+    #[must_use]
+    pub fn problems(&self) -> Vec<String> {
+        let mut problems = Vec::new();
+        let texts: Vec<(Rect, &str)> = self
+            .shapes()
+            .filter_map(|shape| match &shape.figure {
+                Figure::Text(bounds, _, text) => Some((*bounds, text.as_str())),
+                _ => None,
+            })
+            .collect();
+        for (index, (bounds, text)) in texts.iter().enumerate() {
+            if !self.bounds.encloses(*bounds) {
+                problems.push(format!("\"{text}\" is cut off"));
+            }
+            for (_, other) in texts[..index].iter().filter(|(other, _)| other.overlaps(*bounds)) {
+                problems.push(format!("\"{text}\" overlaps \"{other}\""));
+            }
+            let straddles = |area: Rect| area.overlaps(*bounds) && !area.encloses(*bounds);
+            let cards = self.nodes.iter().filter(|node| !node.is_round).map(|node| node.body);
+            if cards.chain(self.board_area).chain(self.callout_area).any(straddles) {
+                problems.push(format!("\"{text}\" crosses the edge of a card, the board or the callout"));
+            }
+        }
+        for (index, node) in self.nodes.iter().enumerate() {
+            if !self.map_area.encloses(node.body) {
+                problems.push(format!("node {} is outside the map", node.id));
+            }
+            if self.nodes[..index].iter().any(|other| other.body.overlaps(node.body)) {
+                problems.push(format!("node {} overlaps another node", node.id));
+            }
+        }
+        problems
+    }
+}

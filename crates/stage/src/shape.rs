@@ -1,0 +1,134 @@
+//! The shapes that a picture consists of.
+
+use netsplit_sim::declare::Role;
+
+use crate::geometry::{Point, Rect};
+use crate::metrics::Font;
+
+/// A color of the page's theme.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Color(&'static str);
+
+impl Color {
+    /// The background.
+    pub const STAGE: Self = Self("stage");
+    pub(crate) const SURFACE: Self = Self("surface");
+    pub(crate) const RAISED: Self = Self("raised");
+    pub(crate) const HAIRLINE: Self = Self("line");
+    pub(crate) const LINE: Self = Self("line-2");
+    pub(crate) const STRONG_LINE: Self = Self("line-3");
+    pub(crate) const INK: Self = Self("ink");
+    pub(crate) const MUTED: Self = Self("ink-2");
+    pub(crate) const FAINT: Self = Self("ink-3");
+    pub(crate) const INVERSE: Self = Self("ink-inv");
+    pub(crate) const GOOD: Self = Self("ok");
+    pub(crate) const WARNING: Self = Self("warn");
+    pub(crate) const BAD: Self = Self("fault");
+    const YELLOW_SHARD: Self = Self("shard-6");
+
+    /// Returns the name of the CSS custom property in `tokens.css`, without its leading dashes.
+    #[must_use]
+    pub fn token(self) -> &'static str {
+        self.0
+    }
+
+    /// Returns a hue's color from the palette for shards or for terms.
+    pub(crate) fn of_hue(hue: u32, hues_are_shards: bool) -> Self {
+        let palette: &[&str] = if hues_are_shards {
+            &["shard-1", "shard-2", "shard-3", "shard-4", "shard-5", Self::YELLOW_SHARD.0]
+        } else {
+            &["term-1", "term-2", "term-3", "term-4", "term-5"]
+        };
+        hue.checked_sub(1).map_or(Self::MUTED, |index| Self(palette[index as usize % palette.len()]))
+    }
+
+    pub(crate) fn of_message(role: Role) -> Self {
+        Self(match role {
+            Role::Append => "msg-append",
+            Role::VoteRequest => "msg-voteq",
+            Role::Vote => "msg-vote",
+            Role::Client => "msg-client",
+            Role::Data => "msg-data",
+            Role::Gossip => "msg-gossip",
+        })
+    }
+
+    /// Returns the color for text on a solid fill of this color.
+    pub(crate) fn contrast(self) -> Self {
+        Self(if self == Self::YELLOW_SHARD { "on-yellow" } else { "on-cat" })
+    }
+
+    pub(crate) fn at(self, opacity: f64) -> Paint {
+        Paint { color: self, opacity }
+    }
+
+    pub(crate) fn stroke(self, width: f64) -> Stroke {
+        Stroke { paint: self.into(), width, dash: None }
+    }
+}
+
+/// A color with an opacity.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Paint {
+    /// The color.
+    pub color: Color,
+    /// The opacity, from 0 to 1.
+    pub opacity: f64,
+}
+
+impl From<Color> for Paint {
+    fn from(color: Color) -> Self {
+        color.at(1.0)
+    }
+}
+
+/// The style of a line. Joins are round, and ends are flat.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Stroke {
+    /// The color.
+    pub paint: Paint,
+    /// The width.
+    pub width: f64,
+    /// The lengths of a dash and of a gap, or `None` for a solid line.
+    pub dash: Option<[f64; 2]>,
+}
+
+impl Stroke {
+    pub(crate) fn dashed(self) -> Self {
+        Self { dash: Some([4.0, 3.0]), ..self }
+    }
+
+    pub(crate) fn dotted(self) -> Self {
+        Self { dash: Some([2.0, 4.0]), ..self }
+    }
+
+    pub(crate) fn faded(self, opacity: f64) -> Self {
+        Self { paint: self.paint.color.at(opacity), ..self }
+    }
+}
+
+/// The geometry of a [`Shape`].
+#[derive(Clone, Debug, PartialEq)]
+pub enum Figure {
+    /// Rectangles that share a corner radius. A circle is a square whose radius is half its width.
+    Rects(Vec<Rect>, f64),
+    /// Polylines. One that ends at its start is closed.
+    Paths(Vec<Vec<Point>>),
+    /// One line of text, centered in a rectangle that it must not exceed. The rectangle is as wide as the
+    /// text's [estimated width](Font::width).
+    Text(Rect, Font, String),
+}
+
+/// A figure and its style. It is filled first, and then stroked.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Shape {
+    /// The geometry.
+    pub figure: Figure,
+    /// The color of the interior, or of the text.
+    pub fill: Option<Paint>,
+    /// The outline.
+    pub stroke: Option<Stroke>,
+}

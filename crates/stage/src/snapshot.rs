@@ -1,0 +1,209 @@
+//! The input to the layout: a system's scene, and what the engine knows about its nodes and links.
+
+use netsplit_sim::declare::MessageKind;
+use netsplit_sim::scene::{Chip, Note, Scene};
+use netsplit_sim::view::Mark;
+
+/// The state of a run at one instant, ready to be laid out.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Snapshot {
+    /// What the system declares. Its groups must list every node in `actors` once, and no other node.
+    pub scene: Scene,
+    /// The nodes that are part of the cluster, ordered by id.
+    pub actors: Vec<Actor>,
+    /// The links that are in use or affected by a fault.
+    pub links: Vec<Link>,
+    /// The active network partitions.
+    pub partitions: Vec<Partition>,
+    /// Whether hues identify shards instead of terms.
+    pub hues_are_shards: bool,
+    /// Renders a text from the scene in the user's language.
+    pub translate: fn(&str) -> String,
+}
+
+impl Default for Snapshot {
+    fn default() -> Self {
+        Self {
+            scene: Scene::default(),
+            actors: Vec::new(),
+            links: Vec::new(),
+            partitions: Vec::new(),
+            hues_are_shards: false,
+            translate: str::to_owned,
+        }
+    }
+}
+
+/// Two snapshots are equal if they give the same picture in one language.
+impl PartialEq for Snapshot {
+    fn eq(&self, other: &Self) -> bool {
+        (&self.actors, &self.scene, &self.links, &self.partitions, self.hues_are_shards)
+            == (&other.actors, &other.scene, &other.links, &other.partitions, other.hues_are_shards)
+    }
+}
+
+impl Snapshot {
+    /// Returns the node with this id, unless it is absent.
+    #[must_use]
+    pub fn actor(&self, id: u32) -> Option<&Actor> {
+        self.actors.binary_search_by_key(&id, |actor| actor.id).ok().map(|index| &self.actors[index])
+    }
+
+    /// Renders a text from the scene in the user's language.
+    #[must_use]
+    pub fn text(&self, text: &str) -> String {
+        (self.translate)(text)
+    }
+
+    /// Returns whether a cut link or a partition separates two nodes, in either direction.
+    pub(crate) fn is_cut(&self, a: u32, b: u32) -> bool {
+        let separates = |partition: &Partition| partition.side_of(a) != partition.side_of(b);
+        self.partitions.iter().any(separates)
+            || self.links.iter().any(|link| link.joins(a, b) && link.state == LinkState::Cut)
+    }
+
+    /// Returns whether there are servers among these nodes, and all of them have crashed.
+    pub(crate) fn are_all_crashed(&self, nodes: &[u32]) -> bool {
+        let mut servers =
+            nodes.iter().filter_map(|id| self.actor(*id)).filter(|actor| !actor.is_client).peekable();
+        servers.peek().is_some() && servers.all(|actor| actor.status == Status::Crashed)
+    }
+}
+
+/// Whether a node's process is running.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Status {
+    /// Running.
+    #[default]
+    Up,
+    /// Frozen, with its memory intact.
+    Paused,
+    /// Stopped.
+    Crashed,
+}
+
+/// A node as it is displayed. Its own texts are already translated.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Actor {
+    /// The node's number.
+    pub id: u32,
+    /// The name, such as "b1".
+    pub name: String,
+    /// The kind, such as "Broker".
+    pub kind: String,
+    /// The current state.
+    pub state: Note,
+    /// Whether the process is running.
+    pub status: Status,
+    /// Whether a fault other than a crash or a pause affects the node. The state names it.
+    pub is_impaired: bool,
+    /// The marker, such as a leader's crown.
+    pub mark: Mark,
+    /// The color.
+    pub hue: u32,
+    /// The remaining fraction of a timer.
+    pub timer: Option<f32>,
+    /// Whether the node is a client.
+    pub is_client: bool,
+    /// Whether the node is drawn as a card instead of a circle.
+    pub is_card: bool,
+    /// The things that it holds.
+    pub chips: Vec<Chip>,
+}
+
+impl Actor {
+    /// Creates a running server without a kind or a state.
+    #[must_use]
+    pub fn new(id: u32, name: String) -> Self {
+        Self {
+            id,
+            name,
+            kind: String::new(),
+            state: Note::default(),
+            status: Status::Up,
+            is_impaired: false,
+            mark: Mark::None,
+            hue: 0,
+            timer: None,
+            is_client: false,
+            is_card: false,
+            chips: Vec::new(),
+        }
+    }
+
+    /// Returns the kind and the name, such as "Broker b1".
+    #[must_use]
+    pub fn title(&self) -> String {
+        format!("{} {}", self.kind, self.name).trim_start().to_owned()
+    }
+
+    pub(crate) fn has_fault(&self) -> bool {
+        self.status != Status::Up || self.is_impaired
+    }
+
+    pub(crate) fn has_crown(&self) -> bool {
+        self.status != Status::Crashed && matches!(self.mark, Mark::Leader | Mark::LeaderInDoubt)
+    }
+}
+
+/// Why a link is drawn.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum LinkState {
+    /// It has recently carried a message.
+    Busy,
+    /// It has recently lost a message, because its receiver is down or cut off.
+    Losing,
+    /// A fault has cut it.
+    Cut,
+    /// A fault with this translated name slows it down or damages its traffic.
+    Degraded(String),
+}
+
+/// A link between two nodes, in either direction.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Link {
+    /// The nodes at its ends.
+    pub ends: (u32, u32),
+    /// Why it is drawn.
+    pub state: LinkState,
+}
+
+impl Link {
+    /// Returns whether the link connects these two nodes.
+    #[must_use]
+    pub fn joins(&self, a: u32, b: u32) -> bool {
+        self.ends == (a, b) || self.ends == (b, a)
+    }
+}
+
+/// An active network partition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Partition {
+    /// The fault's index in the scenario.
+    pub fault: usize,
+    /// The nodes on each side.
+    pub sides: Vec<Vec<u32>>,
+}
+
+impl Partition {
+    pub(crate) fn side_of(&self, node: u32) -> Option<usize> {
+        self.sides.iter().position(|side| side.contains(&node))
+    }
+}
+
+/// A message in a still picture.
+#[derive(Clone, Debug)]
+pub struct InFlight {
+    /// The sender and the receiver.
+    pub ends: (u32, u32),
+    /// How far it has traveled, from 0 to 1.
+    pub progress: f64,
+    /// Its appearance.
+    pub kind: MessageKind,
+    /// The translated name of its kind.
+    pub name: String,
+}

@@ -1,0 +1,111 @@
+//! Writes shapes as SVG elements.
+
+use std::fmt::Write as _;
+
+use crate::geometry::{Point, Rect};
+use crate::shape::{Color, Figure, Shape};
+
+/// Escapes text for an element or an attribute, and drops the characters that XML forbids.
+#[must_use]
+pub fn escape(text: &str) -> String {
+    let allowed =
+        text.replace(|character: char| character < ' ' || matches!(character, '\u{fffe}' | '\u{ffff}'), " ");
+    allowed.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}
+
+/// Formats a number with at most one decimal.
+fn number(value: f64) -> String {
+    let tenths = (value * 10.0).round() as i64;
+    let sign = if tenths < 0 { "-" } else { "" };
+    match (tenths.abs() / 10, tenths.abs() % 10) {
+        (whole, 0) => format!("{sign}{whole}"),
+        (whole, fraction) => format!("{sign}{whole}.{fraction}"),
+    }
+}
+
+fn write_rect(data: &mut String, area: Rect, radius: f64) {
+    let r = radius.min(area.width / 2.0).min(area.height / 2.0);
+    let [x, y, w, h, r] = [area.x + r, area.y, area.width - r * 2.0, area.height - r * 2.0, r].map(number);
+    let corner = format!("a{r} {r} 0 0 1 ");
+    let _ = write!(
+        data,
+        "M{x} {y}h{w}{corner}{r} {r}v{h}{corner}-{r} {r}h-{w}{corner}-{r}-{r}v-{h}{corner}{r}-{r}z"
+    );
+}
+
+fn write_polyline(data: &mut String, points: &[Point]) {
+    for (index, at) in points.iter().enumerate() {
+        let _ = write!(data, "{}{} {}", if index == 0 { 'M' } else { ' ' }, number(at.x), number(at.y));
+    }
+    if points.len() > 2 && points.first() == points.last() {
+        data.push('z');
+    }
+}
+
+/// Returns a figure as the data of an SVG path, which is empty for text.
+#[must_use]
+pub fn path_data(figure: &Figure) -> String {
+    let mut data = String::new();
+    match figure {
+        Figure::Rects(areas, radius) => areas.iter().for_each(|area| write_rect(&mut data, *area, *radius)),
+        Figure::Paths(paths) => paths.iter().for_each(|points| write_polyline(&mut data, points)),
+        Figure::Text(..) => {}
+    }
+    data
+}
+
+/// Returns a shape's presentation attributes. `css_color` returns the CSS value of a color.
+#[must_use]
+pub fn attributes(shape: &Shape, css_color: &dyn Fn(Color) -> String) -> Vec<(&'static str, String)> {
+    let mut attributes = vec![("fill", shape.fill.map_or("none".to_owned(), |fill| css_color(fill.color)))];
+    let percent = |opacity: f64| format!("{}%", number(opacity * 100.0));
+    attributes.extend(
+        shape.fill.filter(|fill| fill.opacity < 1.0).map(|fill| ("fill-opacity", percent(fill.opacity))),
+    );
+    if let Some(stroke) = shape.stroke {
+        attributes
+            .extend([("stroke", css_color(stroke.paint.color)), ("stroke-width", number(stroke.width))]);
+        attributes
+            .extend((stroke.paint.opacity < 1.0).then(|| ("stroke-opacity", percent(stroke.paint.opacity))));
+        attributes.extend(stroke.dash.map(|dash| ("stroke-dasharray", dash.map(number).join(" "))));
+    }
+    attributes
+}
+
+/// Returns a group with one element per shape. Text inherits its font family.
+#[must_use]
+pub fn group(shapes: &[Shape], css_color: &dyn Fn(Color) -> String) -> String {
+    let mut out = String::from("<g stroke-linejoin=\"round\" text-anchor=\"middle\">");
+    for shape in shapes {
+        let style: String =
+            attributes(shape, css_color).iter().map(|(name, value)| format!(" {name}=\"{value}\"")).collect();
+        let _ = match &shape.figure {
+            Figure::Text(bounds, font, text) => {
+                let [x, y, size] = [bounds.center().x, font.baseline(*bounds), font.size].map(number);
+                let weight = if font.bold { " font-weight=\"600\"" } else { "" };
+                write!(
+                    out,
+                    "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\"{weight}{style}>{}</text>",
+                    escape(text)
+                )
+            }
+            figure => write!(out, "<path d=\"{}\"{style}/>", path_data(figure)),
+        };
+    }
+    out + "</g>"
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn text_cannot_become_markup() {
+        assert_eq!(escape("<a href=\"x\">&\u{0}"), "&lt;a href=&quot;x&quot;&gt;&amp; ");
+    }
+
+    #[test]
+    fn numbers_are_short() {
+        assert_eq!([3.0, -0.26, 12.04, -0.01].map(number), ["3", "-0.3", "12", "0"]);
+    }
+}
