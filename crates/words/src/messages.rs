@@ -17,6 +17,8 @@ pub const LANGUAGE_ID: &str = "language";
 ///
 /// Documents refer to labels such as "Leader" in English, whatever the page's language is.
 pub const ENGLISH_SUFFIX: &str = ".en";
+/// The id suffix under which every bundle keeps a node label's earlier English text, from `former.ftl`.
+pub const FORMER_SUFFIX: &str = ".former";
 /// The id prefix of message kinds. These have no English Fluent message, because systems declare their
 /// English names in code.
 pub const KIND_PREFIX: &str = "kind-";
@@ -65,6 +67,8 @@ pub(crate) fn load(files: &[PathBuf], code: &str, language: &mut Language) -> Re
         }
         messages.extend(english_labels);
     }
+    let former_labels = read_table(files.iter().filter(|path| path.ends_with("former.ftl")))?;
+    messages.extend(former_labels.into_iter().map(|(id, text)| (id + FORMER_SUFFIX, text)));
     messages.insert(LANGUAGE_ID.to_owned(), code.to_owned());
     Ok(compile(&messages))
 }
@@ -75,9 +79,9 @@ fn may_be_node_label(id: &str, english: &str) -> bool {
     const MAX_LABEL_BYTES: usize = 30;
     /// Id segments of other messages that are also short.
     #[rustfmt::skip]
-    const OTHER_CATEGORIES: [&str; 14] = [
+    const OTHER_CATEGORIES: [&str; 15] = [
         "param", "series", "lane", "action", "promise", "preset", "plot", "group", "chart", "invariant",
-        "pace", "message", "problem", "kind",
+        "pace", "message", "problem", "kind", "scene",
     ];
     english.len() <= MAX_LABEL_BYTES
         && !english.contains(char::is_control)

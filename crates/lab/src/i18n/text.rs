@@ -114,6 +114,18 @@ pub fn render_localized_in_english(text: String) -> String {
     render_message(message, english, &numbers::ENGLISH)
 }
 
+/// Returns the earlier English text of a caption or value, if it has been reworded. Saved documents may use it.
+pub(crate) fn former_phrase(text: &str) -> Option<String> {
+    let message = Localized::parse(text)?;
+    let former = find(&format!("{}.former", message.id()))?;
+    Some(render_message(message, Some(former), &numbers::ENGLISH))
+}
+
+/// Like [`former_phrase`], but for the id of a state or of a fact's label.
+pub(crate) fn former_label(id: &str) -> Option<String> {
+    lookup(&format!("{id}.former"))
+}
+
 /// Renders `compiled` with the arguments of `message`. Without a compiled text, returns the message's id.
 fn render_message(message: Localized, compiled: Option<&str>, format: &NumberFormat) -> String {
     let mut out = String::new();

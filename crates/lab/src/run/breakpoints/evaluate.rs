@@ -29,23 +29,36 @@ const MAX_SERVERS_FOR_REACHABILITY: usize = 256;
 /// The current value of a node's fact, by its English label. The labels `"state"` and `"caption"` select
 /// those parts of its view.
 pub(crate) fn fact_value(experiment: &Experiment, node: u32, label: &str) -> Option<String> {
+    fact_wordings(experiment, node, label).map(|(current, _)| current)
+}
+
+/// Returns the [`fact_value`], and its former wording if it has one. `label` may be a former wording too.
+fn fact_wordings(experiment: &Experiment, node: u32, label: &str) -> Option<(String, Option<String>)> {
     if node as usize >= experiment.node_names.len() {
         return None;
     }
     let core = experiment.simulation.core();
     let state = &core.nodes[node as usize];
     if label == "state" && !state.up {
-        return Some("crashed".to_owned());
+        return Some(("crashed".to_owned(), None));
     }
     // This runs after each of the node's events, so request no more detail than needed. `Dot` is the least.
     let view = |detail| experiment.simulation.observe(NodeId(node), detail);
+    let wordings = |phrase: String| {
+        let former = text::former_phrase(&phrase);
+        (text::render_localized_in_english(phrase), former)
+    };
+    let has_label = |id: &str| {
+        text::english_label(id) == label || text::former_label(id).is_some_and(|former| former == label)
+    };
     match label {
-        "state" => Some(text::english_label(view(Detail::Dot).role)),
-        "caption" => Some(text::render_localized_in_english(view(Detail::Full).caption)),
+        "state" => {
+            let role = view(Detail::Dot).role;
+            Some((text::english_label(role), text::former_label(role)))
+        }
+        "caption" => Some(wordings(view(Detail::Full).caption)),
         _ => view(Detail::Full).items.into_iter().find_map(|item| match item {
-            Item::Fact(name, value) if text::english_label(name) == label => {
-                Some(text::render_localized_in_english(value))
-            }
+            Item::Fact(name, value) if has_label(name) => Some(wordings(value)),
             _ => None,
         }),
     }
@@ -103,9 +116,8 @@ pub(super) fn condition_holds(experiment: &Experiment, condition: &StopCondition
     match condition {
         StopCondition::Metric(id, above, threshold) => metric_value(experiment, id)
             .is_some_and(|value| if *above { value > *threshold } else { value < *threshold }),
-        StopCondition::Fact(node, label, value) => {
-            fact_value(experiment, *node, label).is_some_and(|actual| actual == *value)
-        }
+        StopCondition::Fact(node, label, value) => fact_wordings(experiment, *node, label)
+            .is_some_and(|(current, former)| current == *value || former.as_ref() == Some(value)),
         StopCondition::Promise(id, grade) => experiment.promise_has_grade(id, grade, PROMISE_CHECK_STEPS),
         StopCondition::Answered(share, within) => {
             experiment.share_answered_within(*within).is_some_and(|actual| actual >= *share)

@@ -119,7 +119,8 @@ fn find_suspect<'a>(experiment: &Experiment, condition: &'a BreakpointSpec) -> O
     let vocabulary = Vocabulary::new(experiment.instance().algorithm());
     if fact == "state" {
         suspect_unless_listed("warning-value", value, vocabulary.states)
-    } else if !vocabulary.facts.contains(fact) {
+            .filter(|_| !vocabulary.former.contains(value))
+    } else if !vocabulary.facts.contains(fact) && !vocabulary.former.contains(fact) {
         Some(Suspect { message_id: "warning-fact", name: fact, candidates: vocabulary.facts })
     } else {
         (!vocabulary.may_contain(value)).then_some(Suspect {

@@ -18,6 +18,8 @@ pub(super) struct Vocabulary {
     pub facts: Vec<String>,
     /// Every string literal in the system's code.
     texts: Vec<String>,
+    /// Earlier wordings of states, labels and captions, which still match but are never suggested.
+    pub former: Vec<String>,
 }
 
 impl Vocabulary {
@@ -36,13 +38,16 @@ impl Vocabulary {
                 &mut marked_labels.chain(literals().filter(may_be_label)),
             ),
             texts: english_names(&[], &mut literals()),
+            former: literals().filter_map(|id| text::former_label(id.trim_start_matches('!'))).collect(),
         }
     }
 
     /// Whether a fact could have this value, because each of its words occurs in the system's code. Numbers
     /// and names such as `n3` are ignored.
     pub(super) fn may_contain(&self, value: &str) -> bool {
-        words(value).all(|word| self.texts.iter().any(|text| words(text).any(|other| other == word)))
+        words(value).all(|word| {
+            self.texts.iter().chain(&self.former).any(|text| words(text).any(|other| other == word))
+        })
     }
 }
 
