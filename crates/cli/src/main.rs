@@ -16,8 +16,8 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand};
 
 use commands::{
-    cards, check_history, compare, export, hash, lesson, link, merge, patterns, run, serve, story, sweep,
-    validate,
+    cards, check_history, compare, export, hash, lesson, link, merge, patterns, pictures, run, serve, story,
+    sweep, validate,
 };
 use failure::Failure;
 
@@ -44,6 +44,9 @@ enum Command {
     /// Show when each moment of a scenario's story occurs, how the web app paces it, and what clients experienced.
     /// Exits with 1 if a moment never occurs.
     Story(args::InspectArgs),
+    /// Draw each moment of a story as the web app shows it. Exits with 1 if a moment's subject is missing from its
+    /// picture, or if something overlaps.
+    Pictures(pictures::PicturesArgs),
     /// Test a lesson by playing each step's solution. Exits with 1 if a step cannot be completed, or if it completes
     /// without any action from the learner.
     Lesson(lesson::LessonArgs),
@@ -74,6 +77,7 @@ fn main() -> ExitCode {
         Command::Compare(args) => compare::run(&args),
         Command::Export(args) => export::run(&args),
         Command::Story(args) => story::run(&args),
+        Command::Pictures(args) => pictures::run(&args),
         Command::Lesson(args) => lesson::run(&args),
         Command::Validate(args) => validate::run(&args),
         Command::Serve(args) => serve::run(&args),

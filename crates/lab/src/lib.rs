@@ -36,7 +36,8 @@ pub mod teach;
 
 pub use netsplit_protocols::parts::{hashing, keyhash, placement};
 pub use netsplit_scenario as scenario;
-pub use netsplit_sim::small;
+pub use netsplit_sim::{scene, small};
+pub use netsplit_stage as stage;
 
 pub use batch::cap::{CapAnalysis, GivenUp, Measurement, PartitionCost};
 pub use catalog::advice::{self, advice};

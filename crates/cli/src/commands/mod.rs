@@ -9,6 +9,7 @@ pub(crate) mod lesson;
 pub(crate) mod link;
 pub(crate) mod merge;
 pub(crate) mod patterns;
+pub(crate) mod pictures;
 pub(crate) mod run;
 pub(crate) mod serve;
 pub(crate) mod story;

@@ -102,7 +102,11 @@ pub trait Overview: Sized {
 
     /// Declares the system's map, board and counters; see [`netsplit_sim::scene`]. `clients` pairs each client
     /// with its node index. A client whose label has no state shows its [activity](Client::activity).
-    fn scene(_servers: &[(usize, &Self)], _clients: &[(usize, &Client)], _context: &SceneContext<'_>) -> Scene {
+    fn scene(
+        _servers: &[(usize, &Self)],
+        _clients: &[(usize, &Client)],
+        _context: &SceneContext<'_>,
+    ) -> Scene {
         Scene::default()
     }
 

@@ -9,5 +9,6 @@
 pub mod card;
 pub mod history;
 pub mod metrics;
+pub mod poster;
 pub mod svg;
 pub mod trace;

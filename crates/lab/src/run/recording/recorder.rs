@@ -229,6 +229,12 @@ impl Recorder {
         (self.samples.len() as u64 + 1).saturating_mul(self.sample_interval)
     }
 
+    /// The number of lost writes in the last sample up to `time` (ns), or 0 if the system has no such series.
+    pub(crate) fn lost_writes_at(&self, time: u64) -> u64 {
+        let index = self.series.iter().position(|id| *id == LOST_WRITES_SERIES);
+        index.and_then(|index| self.samples_between(0, time).last()?.values[index]).unwrap_or(0.0) as u64
+    }
+
     /// The number of lost writes in the latest sample, if the system has that series.
     pub(crate) fn lost_writes(&self) -> Option<u64> {
         let index = self.series.iter().position(|id| *id == LOST_WRITES_SERIES)?;

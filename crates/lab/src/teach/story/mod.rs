@@ -13,6 +13,7 @@ mod highlights;
 mod moments;
 mod planner;
 mod playback;
+mod stills;
 
 use netsplit_scenario::{BreakpointSpec, Problems, Scenario};
 use netsplit_sim::{NodeId, small};
@@ -28,6 +29,7 @@ use planner::{FoundMoment, PlanInput, opening_time};
 
 pub use moments::MomentTime;
 pub use playback::{PlaybackPlan, Segment};
+pub use stills::{STAGE_SIZES, Still, stills};
 
 /// The lower limit on [`typical_message_delay`] (ns). Playback speeds are proportional to that delay.
 const MIN_MESSAGE_DELAY: u64 = 10_000;

@@ -44,3 +44,6 @@ scene-client-failed =
         [write] Fehler beim Schreiben
        *[request] Anfrage gescheitert
     }
+scene-client-read-key = las { $key }
+scene-client-wrote-key = schrieb { $key }
+scene-client-writing-key = schreibt { $key }

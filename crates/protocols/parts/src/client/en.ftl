@@ -44,3 +44,6 @@ scene-client-failed =
         [write] write failed
        *[request] request failed
     }
+scene-client-read-key = read { $key }
+scene-client-wrote-key = wrote { $key }
+scene-client-writing-key = writing { $key }

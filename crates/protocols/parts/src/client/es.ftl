@@ -44,3 +44,6 @@ scene-client-failed =
         [write] falló la escritura
        *[request] falló la petición
     }
+scene-client-read-key = leyó { $key }
+scene-client-wrote-key = escribió { $key }
+scene-client-writing-key = escribe { $key }

@@ -10,7 +10,7 @@ use crate::client::is_manual;
 use crate::names::{format_key, format_value};
 
 /// A busy client always has a request in flight. It counts as waiting only after this long without a result.
-const PATIENT_WAIT: Nanos = 300 * MILLISECOND;
+const PATIENT_WAIT: Nanos = 150 * MILLISECOND;
 
 impl Client {
     /// Returns the operation that ended last, and its outcome.
@@ -46,6 +46,11 @@ impl Client {
     fn describe_success(&self, operation: Operation, result: Option<u64>) -> Note {
         let (key, value) = (format_key(operation.key), format_value(operation.value));
         let text = match (operation.function, result) {
+            // The workload's generated values mean nothing to a viewer.
+            (Function::Read, _) if !is_manual(operation.number) => text!("scene-client-read-key", key = key),
+            (Function::Write, _) if !is_manual(operation.number) => {
+                text!("scene-client-wrote-key", key = key)
+            }
             (Function::Read, Some(read)) => text!("scene-client-read", key = key, value = format_value(read)),
             (Function::Read, None) => text!("scene-client-read-nothing", key = key),
             (Function::Cas, Some(0)) => return Note::new(text!("scene-client-mismatch"), Tone::Warning),
@@ -65,6 +70,9 @@ fn describe_open(operation: Operation) -> String {
     let key = format_key(operation.key);
     match operation.function {
         Function::Read => text!("scene-client-reading", key = key),
+        Function::Write | Function::Cas if !is_manual(operation.number) => {
+            text!("scene-client-writing-key", key = key)
+        }
         Function::Write | Function::Cas => {
             text!("scene-client-writing", key = key, value = format_value(operation.value))
         }

@@ -1,0 +1,94 @@
+//! `netsplit pictures`: draws each moment of a story as an SVG file, and checks its spotlight.
+
+use std::fs;
+use std::path::PathBuf;
+
+use clap::Args;
+use clap::builder::PossibleValuesParser;
+use netsplit_lab::i18n::numbers::format_time;
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::stage::describe_board;
+use netsplit_lab::teach::story::{STAGE_SIZES, Still, stills};
+
+use crate::args::ScenarioArg;
+use crate::{Failure, output};
+
+#[derive(Args)]
+pub(crate) struct PicturesArgs {
+    #[command(flatten)]
+    scenario: ScenarioArg,
+    /// Write the pictures into this folder, as 1.svg, 2.svg and so on. The replay's are fix-1.svg and so on.
+    #[arg(long, value_name = "FOLDER")]
+    out: Option<PathBuf>,
+    /// The screen to draw for.
+    #[arg(long, default_value = STAGE_SIZES[0].0, value_parser = PossibleValuesParser::new(STAGE_SIZES.map(|size| size.0)))]
+    size: String,
+    /// Also print each picture as text, with the ids that a moment can use as subjects.
+    #[arg(long)]
+    describe: bool,
+}
+
+pub(crate) fn run(args: &PicturesArgs) -> Result<(), Failure> {
+    let scenario = args.scenario.load()?.scenario;
+    if scenario.moments.is_empty() {
+        return Err(Failure::BadInput(
+            "this scenario has no moments; `export --format stage` draws any run".to_owned(),
+        ));
+    }
+    let mut problem_count = draw_story(args, &scenario, "")?;
+    if let Some(replay) = scenario.with_fix() {
+        problem_count += draw_story(args, &replay, "fix-")?;
+    }
+    match problem_count {
+        0 => Ok(()),
+        count => Err(Failure::CheckFailed(Some(format!("problems found: {count}")))),
+    }
+}
+
+/// Draws and checks each moment, and returns the number of problems.
+fn draw_story(args: &PicturesArgs, scenario: &Scenario, prefix: &str) -> Result<usize, Failure> {
+    let (_, width, height) =
+        STAGE_SIZES.into_iter().find(|size| size.0 == args.size).unwrap_or(STAGE_SIZES[0]);
+    let stills = stills(scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+    let mut problem_count = 0;
+    for (index, moment) in scenario.moments.iter().enumerate() {
+        let name = format!("{prefix}{}", index + 1);
+        let still = stills.iter().find(|still| still.moment == index);
+        let time = still.map_or(String::new(), |still| format_time(still.time));
+        let mut lines = vec![format!("{name:>5}  {time:>10}  {}", moment.label)];
+        let problems = still.map_or(vec!["the moment never occurs".to_owned()], Still::problems);
+        problem_count += problems.len();
+        lines.extend(problems.iter().map(|problem| format!("problem: {problem}")));
+        lines.extend(
+            still.filter(|_| args.describe).into_iter().flat_map(|still| describe(still, width, height)),
+        );
+        output::print_line(&lines.join("\n       "))?;
+        if let (Some(folder), Some(still)) = (&args.out, still) {
+            let path = folder.join(format!("{name}.svg"));
+            fs::create_dir_all(folder)
+                .and_then(|()| fs::write(&path, still.svg(width, height, &scenario.title)))
+                .map_err(|error| Failure::BadInput(format!("{}: {error}", path.display())))?;
+        }
+    }
+    Ok(problem_count)
+}
+
+fn describe(still: &Still, width: f64, height: f64) -> Vec<String> {
+    let (snapshot, picture) = (&still.snapshot, still.picture(width, height));
+    let counters = snapshot.scene.counters.iter();
+    let counters = counters.map(|counter| {
+        [&counter.label, &counter.value, &counter.unit].map(|text| snapshot.text(text)).join(" ")
+    });
+    let nodes = snapshot.actors.iter().map(|actor| format!("{} ({})", actor.title(), actor.state.text));
+    let ids: std::collections::BTreeSet<&str> = picture.anchors.iter().map(|(id, _)| id.as_str()).collect();
+    let mut lines = vec![
+        format!("counters: {}", counters.collect::<Vec<_>>().join("; ")),
+        format!("nodes: {}", nodes.collect::<Vec<_>>().join("; ")),
+    ];
+    lines.extend(describe_board(snapshot));
+    lines.push(format!("subjects: {}", Vec::from_iter(ids).join(" ")));
+    if !picture.omitted.is_empty() {
+        lines.push(format!("shortened or left out: {}", picture.omitted.join("; ")));
+    }
+    lines
+}

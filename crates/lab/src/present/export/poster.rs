@@ -1,0 +1,69 @@
+//! Exports the stage as a self-contained SVG file, in the colors of the page's light theme.
+
+use std::fmt::Write as _;
+
+use netsplit_stage::poster::Poster;
+use netsplit_stage::svg::{escape, group};
+use netsplit_stage::{Color, InFlight, Options, Snapshot, describe_board};
+
+const TOKENS: &str = include_str!("../../../../../static/css/tokens.css");
+
+/// The usual size of the map and the board together, as `(width, height)`.
+pub const DEFAULT_SIZE: (f64, f64) = (1280.0, 520.0);
+
+/// Returns the value of a CSS custom property in the light theme. Programs other than browsers do not support
+/// custom properties, so the file must contain the values.
+fn light_theme_value(name: &str) -> &'static str {
+    // The light theme and the aliases come after the dark theme.
+    let declaration = TOKENS.rsplit_once(&format!("--{name}:")).map_or("", |(_, rest)| rest);
+    let value = declaration.split(';').next().unwrap_or_default().trim();
+    value.strip_prefix("var(--").map_or(value, |alias| light_theme_value(alias.trim_end_matches(')')))
+}
+
+/// Renders the map and the board, with a caption and the counters above them and the legend below.
+#[must_use]
+pub fn svg(
+    snapshot: &Snapshot,
+    options: &Options,
+    messages: &[InFlight],
+    title: &str,
+    caption: &str,
+) -> String {
+    let poster = Poster::new(snapshot, options, messages, caption);
+    let css_color = |color: Color| light_theme_value(color.token()).to_owned();
+    let nodes = snapshot.actors.iter().map(|actor| format!("{}: {}", actor.title(), actor.state.text));
+    let description: Vec<String> = nodes.chain(describe_board(snapshot)).collect();
+    let (width, height) = (options.width.ceil(), poster.height.ceil());
+    let mut out = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
+         role=\"img\" font-family=\"{}\">\n<title>{}</title>\n<desc>{}</desc>\n\
+         <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n",
+        escape(light_theme_value("font-ui")),
+        escape(title),
+        escape(&description.join(". ")),
+        css_color(Color::STAGE),
+    );
+    for (offset, shapes) in &poster.layers {
+        let _ = writeln!(
+            out,
+            "<g transform=\"translate({:.1} {:.1})\">{}</g>",
+            offset.x,
+            offset.y,
+            group(shapes, &css_color)
+        );
+    }
+    out + "</svg>\n"
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn aliases_resolve_to_the_light_theme() {
+        assert_eq!(
+            ["stage", "fault", "msg-client"].map(light_theme_value),
+            ["#ffffff", "#ab1f03", "#16191d"]
+        );
+    }
+}

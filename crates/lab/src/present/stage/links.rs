@@ -1,0 +1,56 @@
+//! Chooses the links that the map draws: those with a fault, and those that have recently carried a message.
+
+use netsplit_sim::small::Map;
+use netsplit_sim::trace::Kind;
+use netsplit_stage::{Link, LinkState, Snapshot, Status};
+
+use crate::i18n::labels;
+use crate::present::frame::Frame;
+use crate::run::experiment::Experiment;
+
+/// How long a link stays visible after its last message, and how many events are searched for one.
+const RECENT_NS: u64 = 400_000_000;
+const RECENT_EVENTS: usize = 600;
+const MAX_FAULTY_LINKS: usize = 60;
+/// In a larger cluster, messages are dots, and lines would only hide them.
+const MAX_NODES_WITH_TRAFFIC: usize = 60;
+/// More lines per node than this make a mesh. The least recently used ones are dropped.
+const MAX_LINKS_PER_NODE: f64 = 1.5;
+
+pub(super) fn links(experiment: &Experiment, frame: &Frame, snapshot: &Snapshot) -> Vec<Link> {
+    let mut links: Map<(u32, u32), LinkState> = Map::new();
+    let key = |a: u32, b: u32| (a.min(b), a.max(b));
+    for link in &frame.links {
+        if links.len() < MAX_FAULTY_LINKS {
+            let state =
+                if link.is_cut() { LinkState::Cut } else { LinkState::Degraded(labels::fault(&link.state)) };
+            links.get_or_insert_with(key(link.from, link.to), || state);
+        }
+    }
+    if snapshot.actors.len() <= MAX_NODES_WITH_TRAFFIC {
+        let limit = links.len() + (snapshot.actors.len() as f64 * MAX_LINKS_PER_NODE) as usize;
+        let since = frame.time.saturating_sub(RECENT_NS);
+        let records = experiment.simulation.core().trace.iter().rev().take(RECENT_EVENTS);
+        let records = records
+            .take_while(|record| record.time >= since)
+            .filter(|record| matches!(record.kind, Kind::Arrive | Kind::Lost));
+        let in_flight =
+            frame.messages.iter().map(|message| (message.from, message.to, message.lost || message.held));
+        for (from, to, is_lost) in
+            in_flight.chain(records.map(|record| (record.peer, record.node, record.kind == Kind::Lost)))
+        {
+            // The control plane talks to everyone, so it gets only the lines that the system declares.
+            let is_drawn =
+                |node: u32| snapshot.actor(node).is_some() && !snapshot.scene.control.contains(&node);
+            let is_crashed =
+                |node: u32| snapshot.actor(node).is_some_and(|actor| actor.status == Status::Crashed);
+            if links.len() < limit && from != to && is_drawn(from) && is_drawn(to) && !is_crashed(from) {
+                let is_lost = is_lost || is_crashed(to);
+                links.get_or_insert_with(key(from, to), || {
+                    if is_lost { LinkState::Losing } else { LinkState::Busy }
+                });
+            }
+        }
+    }
+    links.into_iter().map(|(ends, state)| Link { ends, state }).collect()
+}

@@ -1,0 +1,77 @@
+//! Prepares the stage's map and board: combines a system's scene with what the engine knows.
+//!
+//! [`Experiment::stage_snapshot`] is the input to `netsplit-stage`, which is re-exported as [`crate::stage`].
+
+mod actors;
+mod groups;
+mod links;
+
+use netsplit_protocols::parts::record::Hues;
+use netsplit_sim::scene::{BoardKind, DECIMAL_MARK, GROUP_MARK, SceneContext};
+use netsplit_stage::{InFlight, Partition, Snapshot};
+
+use crate::i18n::{labels, numbers, text};
+use crate::present::frame::Frame;
+use crate::run::experiment::Experiment;
+
+/// A still picture shows at most this many messages.
+const MAX_STILL_MESSAGES: usize = 40;
+
+impl Experiment {
+    /// Returns the map and the board at the cursor. `frame` must be up to date. `board` names one of the
+    /// system's boards, as in a story, and `subjects` are the ids in the spotlight.
+    #[must_use]
+    pub fn stage_snapshot(&self, frame: &Frame, board: Option<&str>, subjects: &[String]) -> Snapshot {
+        let mut context = SceneContext::new(self.simulation.core());
+        context.board = board.and_then(BoardKind::from_id);
+        context.subjects = subjects;
+        context.lost_writes = self.recorder.lost_writes_at(self.now());
+
+        let mut snapshot = Snapshot::default();
+        snapshot.scene = self.simulation.scene(&context);
+        snapshot.actors = actors::actors(frame, &snapshot.scene);
+        groups::complete(&mut snapshot, &self.scenario.topology.zones);
+        snapshot.links = links::links(self, frame, &snapshot);
+        let partition =
+            |frame: &crate::PartitionFrame| Partition { fault: frame.fault, sides: frame.sides.clone() };
+        snapshot.partitions = frame.partitions.iter().map(partition).collect();
+        snapshot.hues_are_shards = self.instance().algorithm().hues == Hues::Shards;
+        snapshot.translate = translate;
+        snapshot
+    }
+
+    /// Returns the messages of a frame that a still picture shows.
+    #[must_use]
+    pub fn still_messages(&self, frame: &Frame) -> Vec<InFlight> {
+        let algorithm = self.instance().algorithm();
+        let moving = frame.messages.iter().filter(|message| !message.lost && !message.held);
+        let in_flight = moving.filter_map(|message| {
+            let kind = algorithm.messages.get(usize::from(message.kind))?;
+            let elapsed = frame.time.saturating_sub(message.left) as f64;
+            let progress =
+                (elapsed / message.due.saturating_sub(message.left).max(1) as f64).clamp(0.05, 0.95);
+            Some(InFlight {
+                ends: (message.from, message.to),
+                progress,
+                kind: *kind,
+                name: labels::message(algorithm, kind),
+            })
+        });
+        in_flight.take(MAX_STILL_MESSAGES).collect()
+    }
+}
+
+/// Renders a text from a scene in the active language.
+fn translate(scene_text: &str) -> String {
+    let rendered = text::render_localized(scene_text.to_owned());
+    if rendered.is_ascii() {
+        return rendered;
+    }
+    let format = numbers::active_format();
+    let localize = |character: char| match character {
+        DECIMAL_MARK => format.point,
+        GROUP_MARK => format.group,
+        other => other,
+    };
+    rendered.chars().map(localize).collect()
+}
