@@ -36,7 +36,7 @@ const packed = async (/** @type {Response} */ response) => {
  */
 export async function make(run) {
   // Nothing of a scenario gets into the markup but these characters.
-  if (!/^#s=[\w.-]+$/.test(run)) throw new Error('this is no link');
+  if (!/^#s=[\w.-]+(&story=1)?$/.test(run)) throw new Error('this is no link');
   const { lang } = document.documentElement;
   const all = await files(new URL('./', import.meta.url), lang);
   const page = new DOMParser().parseFromString(await (/** @type {Response} */ (all.get('./'))).text(), 'text/html');

@@ -112,10 +112,10 @@ test('Back leads to the run before, whichever way the next one was opened, and t
 
 test('a story stays a story after a reload, and an embed keeps its run where a word is clicked', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash', { story: true });
-  await page.locator('.telling').waitFor();
+  await page.locator('.narration').waitFor();
   await page.reload();
   await ready(page);
-  await page.locator('.telling').waitFor();
+  await page.locator('.narration').waitFor();
   errors.none();
 
   const embed = await site.open('?embed=1&scenario=minority-leader&autoplay=0', { viewport: { width: 1000, height: 700 } });

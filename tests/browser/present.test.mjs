@@ -36,7 +36,7 @@ for (const theme of ['dark', 'light']) {
   test(`by the button: nothing below 24 px, glyphs 2.3 times as large, Escape ends it (${theme})`, async () => {
     const { page, errors } = await site.page({ ...PROJECTOR, colorScheme: theme });
     await measure(page);
-    await page.goto(`${site.server.url}?scenario=minority-leader&theme=${theme}`);
+    await page.goto(`${site.server.url}?scenario=minority-leader&story=0&theme=${theme}`);
     await page.getByRole('button', { name: 'For an audience' }).click();
     await page.locator('.app.presenting').waitFor();
     await page.waitForTimeout(500);

@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { shot, suite } from './support.mjs';
+import { linkTo } from './links.mjs';
+import { gallery, shot, suite } from './support.mjs';
 
 const site = suite();
 const STORY = { story: true };
@@ -11,10 +12,12 @@ const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch:
 const now = (page) => page.locator('[data-time]').first().getAttribute('data-time').then(Number);
 const reached = (page, time) => page.waitForFunction((time) => Number(document.querySelector('[data-time]').dataset.time) >= time, time, { timeout: 30_000 });
 const audit = async (page) => (await axe(page)).map((found) => found.id);
+/** A link to the story without its ending, so that its end card is the latency chart. */
+const withoutEnding = () => `?autoplay=0${linkTo({ ...gallery().find(({ id }) => id === 'leader-crash'), id: undefined, ending: undefined })}`;
 
 test('a story opens just before its first moment, which comes within five seconds', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', STORY);
-  await page.locator('.moments').getByText('Moment 1 of 5').waitFor();
+  await page.locator('.moments').getByText('5 moments').waitFor();
   const opens = await now(page);
   assert.ok(opens >= 3e9 && opens < 4e9, String(opens));
   const told = page.getByRole('region', { name: 'Story' });
@@ -27,15 +30,16 @@ test('a story opens just before its first moment, which comes within five second
   await page.keyboard.press('Space');
   await reached(page, 4e9);
   assert.ok(Date.now() - start < 8_000, `${Date.now() - start} ms on a busy machine`);
-  await page.locator('.pacing').filter({ hasText: /^Slower here: / }).waitFor();
+  await page.locator('.pacing').filter({ hasText: /^Time to read/ }).waitFor();
+  await told.getByRole('heading', { name: 'What just happened' }).waitFor();
   await shot(page, 'story-slow');
   errors.none();
 });
 
 test('one goes from moment to moment, and the end says what clients lived through', async () => {
-  const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', STORY);
+  const { page, errors } = await site.open(withoutEnding(), STORY);
   const next = page.getByRole('button', { name: 'Next moment' });
-  for (const at of [2, 3, 4, 5]) {
+  for (const at of [1, 2, 3, 4, 5]) {
     await next.focus();
     await page.keyboard.press('Enter');
     await page.locator('.moments').getByText(`Moment ${at} of 5`).waitFor();
@@ -53,7 +57,7 @@ test('one goes from moment to moment, and the end says what clients lived throug
   assert.deepEqual(await audit(page), []);
   await shot(page, 'story-end');
   await end.getByRole('button', { name: 'Watch again' }).click();
-  await page.locator('.moments').getByText('Moment 1 of 5').waitFor();
+  await page.locator('.moments').getByText('5 moments').waitFor();
   assert.equal(await end.count(), 0);
   errors.none();
 });
@@ -86,13 +90,13 @@ test('who sets the speed has it, and can give it back', async () => {
 });
 
 test('a phone has the sentence, the moments and the end as well', async () => {
-  const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', { ...STORY, ...PHONE, colorScheme: 'light' });
-  await page.locator('.moments').getByText('Moment 1 of 5').waitFor();
+  const { page, errors } = await site.open(withoutEnding(), { ...STORY, ...PHONE, colorScheme: 'light' });
+  await page.locator('.moments').getByText('5 moments').waitFor();
   await shot(page, 'story-phone');
   const next = page.getByRole('button', { name: 'Next moment' });
   const box = await next.boundingBox();
   assert.ok(box.width >= 44 && box.height >= 44, JSON.stringify(box));
-  for (let at = 2; at <= 5; at += 1) {
+  for (let at = 1; at <= 5; at += 1) {
     await next.tap();
     await page.locator('.moments').getByText(`Moment ${at} of 5`).waitFor();
   }
@@ -105,7 +109,7 @@ test('a phone has the sentence, the moments and the end as well', async () => {
 
 test('without motion the pace becomes steps', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', { ...STORY, reducedMotion: 'reduce' });
-  await page.locator('.moments').getByText('Moment 1 of 5').waitFor();
+  await page.locator('.moments').getByText('5 moments').waitFor();
   const seen = new Set([await now(page)]);
   await page.keyboard.press('Space');
   for (let look = 0; look < 30; look += 1) {

@@ -583,6 +583,7 @@ ending-lost = { $count ->
 
 pace-slow = Langsamer: { $why }
 pace-fast = Schneller: { $why }
+pace-reading = Zeit zum Lesen
 pace-by-hand = Von Hand
 pace-end = Das Ende
 pace-watched = in { $count ->
@@ -595,17 +596,24 @@ pace-runs = Auto
 pace-mine = Mein Tempo
 story-name = Geschichte
 story-ahead = Gleich passiert es
-story-past = Passiert bei { $time }
-story-then = Danach: { $what }
-story-unserved = Niemand bekommt eine Antwort seit
-story-waiting = { $count ->
-    [one] Eine Anfrage wartet.
-   *[other] { $count } Anfragen warten.
-}
+story-past = Was gerade passiert ist
+story-with-fix = Mit der Lösung
+story-original = Zurück zum Original
+story-continue = Fortsetzen
+story-unserved = Keine Antworten seit
+story-moments = { $count ->
+    [one] { $count } Moment
+   *[other] { $count } Momente
+ }
 story-moment = Moment { $number } von { $of }
 story-moment-at = Moment { $number }: { $what }, { $time }
 story-previous = Voriger Moment
 story-next = Nächster Moment
+ending-summary = Fazit
+ending-cause = Ursache
+ending-fix = Lösung
+ending-works = Warum es funktioniert
+ending-replay = Mit der Lösung wiederholen
 ending-name = Was die Clients erlebt haben
 ending-dots = Das haben die Clients erlebt: Jeder Punkt ist eine Anfrage, und je höher er liegt, desto länger hat sie gewartet.
 ending-crosses = Ein Kreuz bekam keine Antwort.

@@ -114,6 +114,7 @@ help-fork = Ab hier ein anderer Verlauf
 help-compare = Ein zweiter Lauf daneben
 sweep-title = Viele Seeds
 breaks-title = Haltepunkte
+help-moments = Voriger, nächster Moment einer Geschichte
 help-speed = Langsamer, schneller
 help-restart = Knoten neu starten
 help-pause = Knoten anhalten

@@ -583,6 +583,7 @@ ending-lost = { $count ->
 
 pace-slow = Slower here: { $why }
 pace-fast = Faster here: { $why }
+pace-reading = Time to read
 pace-by-hand = By hand
 pace-end = The end
 pace-watched = watched in { $count ->
@@ -595,17 +596,24 @@ pace-runs = Its own pace
 pace-mine = My pace
 story-name = Story
 story-ahead = About to happen
-story-past = Happened at { $time }
-story-then = Next: { $what }
-story-unserved = Nobody has been served for
-story-waiting = { $count ->
-    [one] One request waits.
-   *[other] { $count } requests wait.
-}
+story-past = What just happened
+story-with-fix = With the fix
+story-original = Back to the original
+story-continue = Continue
+story-unserved = No replies for
+story-moments = { $count ->
+    [one] { $count } moment
+   *[other] { $count } moments
+ }
 story-moment = Moment { $number } of { $of }
 story-moment-at = Moment { $number }: { $what }, { $time }
 story-previous = Previous moment
 story-next = Next moment
+ending-summary = Conclusion
+ending-cause = Cause
+ending-fix = Fix
+ending-works = Why it works
+ending-replay = Replay with the fix
 ending-name = What clients lived through
 ending-dots = This is what the clients lived through: each dot is a request, and its height is how long it waited.
 ending-crosses = A cross got no answer.

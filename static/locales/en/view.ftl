@@ -117,6 +117,7 @@ help-fork = Another course of events from here on
 help-compare = Another run beside this one
 sweep-title = Many seeds
 breaks-title = Breakpoints
+help-moments = Previous, next moment of a story
 help-speed = Slower, faster
 help-restart = Restart a node
 help-pause = Pause a node

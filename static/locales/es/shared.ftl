@@ -583,6 +583,7 @@ ending-lost = { $count ->
 
 pace-slow = Más lento: { $why }
 pace-fast = Más rápido: { $why }
+pace-reading = Tiempo para leer
 pace-by-hand = A mano
 pace-end = Fin
 pace-watched = se ve en { $count ->
@@ -595,17 +596,24 @@ pace-runs = Auto
 pace-mine = Mi ritmo
 story-name = Historia
 story-ahead = A punto de pasar
-story-past = Pasó a los { $time }
-story-then = Después: { $what }
-story-unserved = Nadie tiene servicio desde hace
-story-waiting = { $count ->
-    [one] Espera una petición.
-   *[other] Esperan { $count } peticiones.
-}
+story-past = Lo que acaba de pasar
+story-with-fix = Con la solución
+story-original = Volver al original
+story-continue = Continuar
+story-unserved = Sin respuestas desde hace
+story-moments = { $count ->
+    [one] { $count } momento
+   *[other] { $count } momentos
+ }
 story-moment = Momento { $number } de { $of }
 story-moment-at = Momento { $number }: { $what }, { $time }
 story-previous = Momento anterior
 story-next = Momento siguiente
+ending-summary = Conclusión
+ending-cause = Causa
+ending-fix = Solución
+ending-works = Por qué funciona
+ending-replay = Repetir con la solución
 ending-name = Lo que vivieron los clientes
 ending-dots = Esto es lo que vivieron los clientes: cada punto es una petición, y su altura es lo que esperó.
 ending-crosses = Una cruz se quedó sin respuesta.

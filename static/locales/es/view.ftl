@@ -117,6 +117,7 @@ help-fork = Otro curso de los hechos desde aquí
 help-compare = Otra ejecución al lado
 sweep-title = Muchas semillas
 breaks-title = Breakpoints
+help-moments = Momento anterior, siguiente de una historia
 help-speed = Más lento, más rápido
 help-restart = Reiniciar un nodo
 help-pause = Pausar un nodo

@@ -184,6 +184,8 @@ impl App {
             "ArrowRight" => PlaybackMsg::StepEvent(Direction::Forward).into(),
             "," => PlaybackMsg::JumpToLandmark(Direction::Backward).into(),
             "." => PlaybackMsg::JumpToLandmark(Direction::Forward).into(),
+            "PageUp" if self.ui.narrates(&self.run) => PlaybackMsg::JumpToMoment(Direction::Backward).into(),
+            "PageDown" if self.ui.narrates(&self.run) => PlaybackMsg::JumpToMoment(Direction::Forward).into(),
             "[" => PlaybackMsg::StepSpeed { faster: false }.into(),
             "]" => PlaybackMsg::StepSpeed { faster: true }.into(),
             "+" | "=" => StageMsg::Zoom(ZoomStep::In).into(),

@@ -16,6 +16,7 @@ use crate::sheets::model::SheetMsg;
 use crate::shell::model::ShellMsg;
 use crate::spacetime::model::DiagramMsg;
 use crate::stage::model::StageMsg;
+use crate::story::update::StoryMsg;
 use crate::sweep::model::SweepMsg;
 
 /// A message to the root component.
@@ -49,6 +50,7 @@ pub enum Msg {
     Sheets(SheetMsg),
     Sweep(SweepMsg),
     Lesson(LessonMsg),
+    Story(StoryMsg),
     /// Opens the gallery scenario with this id.
     OpenGalleryScenario(String),
     /// A change of mode, tab, dialog or selection.
@@ -102,5 +104,6 @@ impl_from_feature_msg! {
     Sheets: SheetMsg,
     Sweep: SweepMsg,
     Lesson: LessonMsg,
+    Story: StoryMsg,
     Shell: ShellMsg,
 }

@@ -52,7 +52,10 @@ impl App {
             return false;
         }
         let crowded = self.is_crowded();
+        let narrates = self.ui.narrates(&self.run);
         let Some(session) = self.run.session.as_mut() else { return false };
+        session.narration.is_visible = narrates;
+        let was_resting = session.is_resting();
         let was_busy = session.playback.playing || session.seek_target.is_some() || session.is_catching_up();
         self.run.last_cursor = session.now();
         // `None` keeps the link that was recorded earlier.
@@ -66,15 +69,17 @@ impl App {
         let budget_ms = if lagging { LAGGING_BUDGET_MS } else { BUDGET_MS * budget_scale };
         let panel_interval_ms = if lagging || crowded { SLOW_PANEL_INTERVAL_MS } else { PANEL_INTERVAL_MS };
         let moved = session.tick(elapsed_ms, budget_ms, browser::now_ms);
-        let playing = session.playback.playing;
+        let rest_changed = was_resting != session.is_resting();
         if let Some(message) = session.take_stop_message() {
             self.ui.alert = message;
         }
         self.report_breakpoint_hit();
-        // Borrow the session again, because the call above needed all of `self`.
+        let turn_offered = narrates && out_of_line(|| self.offer_turn());
+        // Borrow the session again, because the calls above needed all of `self`.
         let Some(session) = self.run.session.as_mut() else { return false };
+        let playing = session.playback.playing;
         let busy = playing || session.seek_target.is_some() || session.is_catching_up();
-        let just_settled = (was_busy && !busy) || session.checker_caught_up();
+        let just_settled = (was_busy && !busy) || session.checker_caught_up() || rest_changed || turn_offered;
         let mut nodes_are_current = true;
         if moved || self.needs_redraw {
             // In a large cluster, most frames update only the messages.

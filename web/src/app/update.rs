@@ -9,6 +9,7 @@ use crate::navigation::request;
 use crate::playback::model::PlaybackMsg;
 use crate::shell::model::Toast;
 use crate::stage::model::StageMsg;
+use crate::story::link::story_url;
 
 impl App {
     /// Handles a message, unless it must wait for a system to load or the lesson forbids it. Returns whether
@@ -103,12 +104,13 @@ impl App {
             Msg::Sheets(msg) => self.update_sheets(msg),
             Msg::Sweep(msg) => self.update_sweep(msg),
             Msg::Lesson(msg) => self.update_lesson(&msg),
+            Msg::Story(msg) => self.update_story(msg),
             Msg::OpenGalleryScenario(id) => {
                 // If the gallery page is open, closing it adds the history entry.
                 if self.ui.dialog.is_none() {
                     browser::push_run_url();
                 }
-                self.open_request(request::from_gallery(&id));
+                self.open_request(request::from_gallery(&id), &story_url(&id));
                 // On success, no dialog is left open.
                 if self.ui.dialog.is_none() {
                     browser::set_scenario_url(&id);

@@ -36,9 +36,9 @@ use crate::shell::view::{NotesLocation, phone_nav, scenario_notes, toast_view};
 use crate::spacetime::causes::causes_panel;
 use crate::spacetime::view::diagram_view;
 use crate::stage::view::{stage_toolbar, stage_view};
+use crate::story::caption::{narration, pause_note};
 use crate::story::ending::ending_card;
 use crate::story::timeline::story_timeline;
-use crate::story::view::narration;
 use crate::timeline::compact::compact_timeline;
 use crate::timeline::view::timeline_view;
 use crate::verdict::notices::operator_notices;
@@ -70,8 +70,8 @@ impl App {
             .class("time")
             .attr("aria-label", raw_message("share-transport"))
             .child(playback_controls(run, ui.mode, refs, dispatch))
-            .child(match (ui.mode, ui.compact) {
-                (Mode::Story, _) => out_of_line(|| story_timeline(run, ui, refs, dispatch)),
+            .child(match (ui.has_story_timeline(run), ui.compact) {
+                (true, _) => out_of_line(|| story_timeline(run, ui, refs, dispatch)),
                 (_, true) => compact_timeline(run, ui, refs, dispatch),
                 (_, false) => out_of_line(|| timeline_view(run, ui, &self.comparison, refs, dispatch)),
             })
@@ -170,6 +170,13 @@ impl App {
             .flatten();
         let welcome = ui.mode == Mode::Welcome;
         let story_mode = ui.mode == Mode::Story;
+        let narrates = ui.narrates(run);
+        let story_card = || ending_card(run, ui, dispatch).or_else(|| pause_note(run, dispatch));
+        let stages = el("div")
+            .class("stages")
+            .child(first_pane)
+            .child(second_pane)
+            .child(narrates.then(|| out_of_line(story_card)).flatten());
         el("main")
             .class("main")
             .child(ui.presenting.then(|| el("h1").class("sr").child(&run.scenario.title)))
@@ -177,10 +184,9 @@ impl App {
             .child(
                 (!welcome && !story_mode && ui.sheet.is_none()).then(|| operator_notices(run, ui, dispatch)),
             )
-            .child(story_mode.then(|| out_of_line(|| narration(run))))
-            .child(story_mode.then(|| out_of_line(|| ending_card(run, dispatch))).flatten())
+            .child(narrates.then(|| out_of_line(|| narration(run, dispatch))))
             .child((!welcome).then(|| out_of_line(|| stage_toolbar(run, ui, stage_state, dispatch))))
-            .child(el("div").class("stages").child(first_pane).child(second_pane))
+            .child(stages)
             .child(
                 results_below
                     .then(|| {
@@ -238,6 +244,7 @@ impl App {
             (mode == Mode::Welcome, "first"),
             (mode == Mode::Embed, "embed"),
             (mode == Mode::Story, "story"),
+            (ui.narrates(&self.run), "narrated"),
             (single_line, "oneline"),
             (mode != Mode::Welcome && (single_line || browser::media_matches(SHORT_VIEWPORT_QUERY)), "flat"),
             (!ui.options.show_controls, "bare"),

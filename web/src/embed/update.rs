@@ -15,6 +15,7 @@ use crate::browser::iframe::HostChannel;
 use crate::navigation::request::{LinkProblem, OpenRequest};
 use crate::run::session::document::LinkTarget;
 use crate::shell::mode::Mode;
+use crate::story::link::STORY_SUFFIX;
 use crate::{browser, embed};
 
 /// The minimum wall-clock interval between `moment` messages during playback.
@@ -171,7 +172,9 @@ impl App {
             host.channel.send(&protocol::encode_message("violation", fields));
         }
         host.violations = passed;
-        let height = embed::preferred_height(browser::viewport_size().0, self.ui.options.show_controls);
+        let options = &self.ui.options;
+        let has_captions = options.show_captions && !self.run.scenario.moments.is_empty();
+        let height = embed::preferred_height(browser::viewport_size().0, options.show_controls, has_captions);
         if (height - host.height).abs() >= 1.0 {
             host.height = height;
             host.channel.send(&protocol::encode_message("size", json!({ "height": height })));
@@ -184,7 +187,9 @@ impl App {
         // `.away` is the link's class in `embed_header`.
         let link = browser::document().query_selector(".away").ok().flatten();
         if let (Some(link), Some(_)) = (link, self.run.session.as_ref()) {
-            let _ = link.set_attribute("href", &(browser::base_url() + &self.share_link(LinkTarget::Cursor)));
+            let mode = if self.ui.narrates(&self.run) { STORY_SUFFIX } else { "" };
+            let _ = link
+                .set_attribute("href", &(browser::base_url() + &self.share_link(LinkTarget::Cursor) + mode));
         }
     }
 

@@ -80,6 +80,10 @@ impl App {
             Msg::Sheets(SheetMsg::Open(Some(Sheet::Cap(_)))) => {
                 self.run.session.as_ref().map_or_else(Vec::new, cap_systems)
             }
+            Msg::Story(msg) => {
+                let scenario = self.run.session.as_ref().and_then(|session| msg.scenario(session));
+                scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
+            }
             Msg::Compare(msg) => self.systems_for_comparison(msg),
             _ => Vec::new(),
         }

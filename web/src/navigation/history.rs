@@ -6,7 +6,6 @@ use crate::browser;
 use crate::pages::route::Route;
 use crate::run::session::document::LinkTarget;
 use crate::shell::mode::Mode;
-use crate::story::update::opens_story;
 
 /// The wall-clock time that restoring a cursor may take before the next frame is drawn.
 pub const SEEK_BUDGET_MS: f64 = 40.0;
@@ -47,9 +46,8 @@ impl App {
             browser::save_cursor();
             self.leave_welcome();
             self.history_id = saved.history_id;
-            // A saved run has a cursor, which would rule out story mode, so use the original URL.
-            self.choose_story_mode(opens_story(&request::from_url(&browser::url_suffix())));
             let scenario = self.enter_lesson(*scenario);
+            self.choose_story_mode(&saved.link, &scenario);
             self.open_paused(scenario);
             // A lesson resumes at its current step instead of the saved cursor.
             self.restore_cursor(saved.cursor.filter(|_| self.ui.lesson.is_none()));

@@ -91,8 +91,9 @@ impl App {
         self.on_run_changed();
     }
 
-    /// Opens the scenario from a URL, a pasted link or the gallery, or explains why it cannot be opened.
-    pub fn open_request(&mut self, request: OpenRequest) {
+    /// Opens the scenario from a URL, a pasted link or the gallery, or explains why it cannot be opened. The
+    /// parameters of `link` choose between story mode and the workbench.
+    pub fn open_request(&mut self, request: OpenRequest, link: &str) {
         match request {
             OpenRequest::Empty => {}
             // Remote scenarios are fetched only at startup.
@@ -102,7 +103,7 @@ impl App {
                 self.leave_welcome();
                 let scenario = self.enter_lesson(*scenario);
                 let start_paused = scenario.view.cursor.is_some() || self.ui.lesson.is_some();
-                self.choose_story_mode(!start_paused && !scenario.moments.is_empty());
+                self.choose_story_mode(link, &scenario);
                 if self.open_scenario(scenario, PlayState::playing_if(!start_paused)) {
                     self.set_dialog(None);
                     self.show_notes();

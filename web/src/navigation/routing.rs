@@ -51,7 +51,7 @@ impl App {
                 OpenRequest::Empty if browser::url_fragment().is_empty() && self.ui.options.allow_welcome => {
                     self.return_to_welcome()
                 }
-                other => self.open_request(other),
+                other => self.open_request(other, &suffix),
             }
             // Opening a scenario clears the URL. Put a gallery id back, unless an error dialog has opened.
             if let (UrlTarget::Gallery(id), None) = (url_params::target(&suffix), &self.ui.dialog) {

@@ -9,7 +9,7 @@ use crate::browser::iframe;
 use crate::language::update::WELCOME_HISTORY_PREFIX;
 use crate::lesson::update::resume_lesson;
 use crate::shell::mode::{Mode, UrlOptions, Visit};
-use crate::story::update::{opens_story, prefers_workbench};
+use crate::story::link::opens_as_story;
 use crate::welcome::scenarios;
 
 /// The `localStorage` key that is set once the visitor has used the workbench.
@@ -17,7 +17,8 @@ const VISITED_STORAGE_KEY: &str = "netsplit-known";
 
 /// Returns the scenario request from the URL or the history entry, and the mode to show it in.
 pub fn initial_request() -> (OpenRequest, Mode) {
-    let request = match request::from_url(&browser::requested_run()) {
+    let link = browser::requested_run();
+    let request = match request::from_url(&link) {
         OpenRequest::Remote(source) => remote::fetched_request(&source),
         other => other,
     };
@@ -30,12 +31,8 @@ pub fn initial_request() -> (OpenRequest, Mode) {
         opens_run: request != OpenRequest::Empty && !returns_to_welcome,
         is_returning: visited_before && !returns_to_welcome,
     });
-    // A saved run has a cursor, which would rule out story mode, so use the original URL.
-    let is_story = match browser::saved_run() {
-        Some(_) => opens_story(&request::from_url(&browser::url_suffix())),
-        None => opens_story(&request),
-    };
-    let story_mode = is_story && options.allows_story_mode(mode, prefers_workbench());
+    let story_mode = mode == Mode::Workbench
+        && matches!(&request, OpenRequest::Scenario(scenario) if opens_as_story(&link, scenario, &options));
     (request, if story_mode { Mode::Story } else { mode })
 }
 

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::PageMsg;
 use super::gallery_index::GalleryItem;
+use crate::story::link::story_url;
 use crate::widgets::icons::icon;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -47,7 +48,7 @@ pub fn Card(props: &Props) -> Html {
     });
     html! {
         <>
-            <a class="scene" href={format!("?scenario={}", entry.id)} data-scenario={entry.id}
+            <a class="scene" href={story_url(entry.id)} data-scenario={entry.id}
                 onclick={open_on_click(dispatch, entry.id)}>
                 <span class="frame">{for thumbnail.clone().map(Html::from_html_unchecked)}</span>
                 <b>{entry.title}</b>

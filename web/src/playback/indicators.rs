@@ -7,7 +7,6 @@ use web_sys::Element;
 use crate::app::App;
 use crate::browser;
 use crate::browser::CachedCanvas;
-use crate::shell::mode::Mode;
 use crate::stage::render::shapes::{polyline_path, rounded_rect_path};
 use crate::story::timeline;
 use crate::timeline::axis;
@@ -56,9 +55,8 @@ impl App {
         });
         let progress = (now as f64 / self.run.timeline_end.max(1) as f64).min(1.0);
         let axis::Gutters { left, right } = axis::gutters(self.ui.compact);
-        let lookahead = session.lookahead.as_ref().filter(|_| self.ui.mode == Mode::Story);
+        let lookahead = session.lookahead.as_ref().filter(|_| self.ui.has_story_timeline(&self.run));
         let (timeline_width, _) = self.ui.timeline_size;
-        // In story mode, the story's own timeline positions the playhead.
         let x = match lookahead {
             Some(lookahead) => timeline::playhead_x(lookahead, now, timeline_width),
             None => left + (timeline_width - left - right) * progress,

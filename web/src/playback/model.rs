@@ -203,7 +203,7 @@ pub enum PlaybackMsg {
     },
     /// Turns automatic speed on, or keeps the current speed fixed.
     SetAutoSpeed(bool),
-    /// Jumps to the story's next or previous moment.
+    /// Pauses at the story's next or previous moment.
     JumpToMoment(Direction),
     /// Starts or ends a playhead drag. The timeline does not rescale during one.
     SetScrubbing(bool),

@@ -149,7 +149,7 @@ impl Run {
         match session.send_command(command, node) {
             Err(error) => Effects::notice(error, 6000.0),
             Ok(_) if session.playback.playing => Effects::run_changed(),
-            // While paused, no reply arrives, so tell the user to resume playback.
+            // The command is scheduled for later, so tell the user to resume playback.
             Ok(_) => Effects { run_changed: true, ..Effects::undoable(translate("done-asked", &[]), 4000.0) },
         }
     }

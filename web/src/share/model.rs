@@ -16,6 +16,8 @@ pub struct ShareInfo {
     /// The URL that opens the run at its start.
     pub start_url: String,
     pub title: String,
+    /// Whether the run is a story, whose embed shows captions.
+    pub is_story: bool,
     /// A summary of the link's contents, as pairs of a label's message id and a description.
     pub contents: Vec<(&'static str, String)>,
 }
@@ -77,6 +79,8 @@ pub struct EmbedOptions {
     pub start_at_cursor: bool,
     /// Whether to show the playback controls.
     pub show_controls: bool,
+    /// Whether the embed needs room for a story's captions.
+    pub has_captions: bool,
     /// Whether readers can inject faults.
     pub editable: bool,
     /// The panel that readers can open, as a value of the `panels` URL parameter.
@@ -93,7 +97,7 @@ pub const EMBED_WIDTHS: [(&str, u32); 3] =
 
 impl EmbedOptions {
     /// Creates the default options, sized for a typical text column.
-    pub fn new(title: &str) -> Self {
+    pub fn new(title: &str, has_captions: bool) -> Self {
         let (_, width) = EMBED_WIDTHS[1];
         let mut options = Self {
             platform: Platform::Html,
@@ -103,6 +107,7 @@ impl EmbedOptions {
             autoplay: false,
             start_at_cursor: true,
             show_controls: true,
+            has_captions,
             editable: true,
             panel: "none",
             language: String::new(),
@@ -114,7 +119,8 @@ impl EmbedOptions {
 
     /// Sets the height that suits the current width and controls.
     pub fn fit_height(&mut self) {
-        self.height = embed::preferred_height(f64::from(self.width), self.show_controls) as u32;
+        self.height =
+            embed::preferred_height(f64::from(self.width), self.show_controls, self.has_captions) as u32;
     }
 
     /// Builds the iframe's URL by adding the options to `run_url`.
@@ -188,7 +194,7 @@ mod tests {
 
     #[test]
     fn url_contains_exactly_the_chosen_options() {
-        let mut embed = EmbedOptions::new("Two leaders");
+        let mut embed = EmbedOptions::new("Two leaders", false);
         assert_eq!(
             embed.url(RUN_URL),
             "https://example.org/netsplit/?embed=1&theme=light#s=1.abc-_.01234567"
@@ -210,7 +216,7 @@ mod tests {
 
     #[test]
     fn title_cannot_inject_markup() {
-        let mut embed = EmbedOptions::new("\"><script>alert(1)</script>\n\n``` & more");
+        let mut embed = EmbedOptions::new("\"><script>alert(1)</script>\n\n``` & more", false);
         for PlatformOption { platform, .. } in Platform::ALL {
             embed.platform = platform;
             let snippet = embed.snippet(RUN_URL);
@@ -226,7 +232,7 @@ mod tests {
 
     #[test]
     fn the_height_follows_the_width() {
-        let mut embed = EmbedOptions::new("");
+        let mut embed = EmbedOptions::new("", false);
         let before = embed.height;
         embed.width = 480;
         embed.fit_height();

@@ -7,14 +7,16 @@ use crate::app::App;
 use crate::browser;
 use crate::run::session::document::LinkTarget;
 use crate::setup::params;
+use crate::shell::mode::Mode;
 use crate::shell::model::{Dialog, ShellMsg};
+use crate::story::link::STORY_SUFFIX;
 use crate::util::format;
 
 impl App {
     /// Returns the URL fragment to share. During a lesson, it leads to the current step instead of the run.
     pub fn share_link(&self, target: LinkTarget) -> String {
         self.ui.lesson.as_ref().map_or_else(
-            || self.run_link(target),
+            || self.run_link(target) + if self.ui.mode == Mode::Story { STORY_SUFFIX } else { "" },
             |active_lesson| netsplit_lab::link(active_lesson.link_document()),
         )
     }
@@ -74,6 +76,7 @@ impl App {
             cursor_url: browser::base_url() + &cursor_link,
             start_url: browser::base_url() + &start_link,
             title: self.run.scenario.title.clone(),
+            is_story: !self.run.scenario.moments.is_empty(),
             contents,
         };
         browser::replace_run_url(&cursor_link);

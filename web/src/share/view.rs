@@ -86,9 +86,11 @@ pub enum ShareFormMsg {
 
 impl ShareForm {
     /// Creates the initial state, on the Link tab. `title` is the default title of an embed.
-    pub fn new(title: &str) -> Self {
-        let embed =
-            EmbedOptions { language: language::explicit_choice().to_owned(), ..EmbedOptions::new(title) };
+    pub fn new(title: &str, is_story: bool) -> Self {
+        let embed = EmbedOptions {
+            language: language::explicit_choice().to_owned(),
+            ..EmbedOptions::new(title, is_story)
+        };
         Self { tab: ShareTab::Link, embed }
     }
 

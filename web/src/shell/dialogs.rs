@@ -83,7 +83,7 @@ pub fn dialog_view(
 }
 
 /// The keyboard shortcuts, each as its keys (literal text or a message id) and the message id of its effect.
-const SHORTCUTS: [(&str, &str); 33] = [
+const SHORTCUTS: [(&str, &str); 34] = [
     ("key-space", "help-play"),
     ("key-undo", "button-undo"),
     ("key-redo", "button-redo"),
@@ -100,6 +100,7 @@ const SHORTCUTS: [(&str, &str); 33] = [
     ("N", "sweep-title"),
     ("B", "breaks-title"),
     ("[ ]", "help-speed"),
+    ("PgUp PgDn", "help-moments"),
     ("C", "tool-crash"),
     ("O", "tool-power-cut"),
     ("R", "help-restart"),

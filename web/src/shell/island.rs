@@ -77,16 +77,11 @@ impl Component for Island {
             IslandKind::FaultDialog(targets) => FaultForm::new(&ctx.props().catalog, targets),
             _ => FaultForm::default(),
         };
-        let title = match &ctx.props().kind {
-            IslandKind::ShareDialog(info) => &info.title,
-            _ => "",
+        let share_form = match &ctx.props().kind {
+            IslandKind::ShareDialog(info) => ShareForm::new(&info.title, info.is_story),
+            _ => ShareForm::new("", false),
         };
-        Self {
-            draft: None,
-            fault_form,
-            share_form: ShareForm::new(title),
-            autofocus_wrapper: NodeRef::default(),
-        }
+        Self { draft: None, fault_form, share_form, autofocus_wrapper: NodeRef::default() }
     }
 
     fn update(&mut self, _ctx: &Context<Self>, msg: IslandMsg) -> bool {

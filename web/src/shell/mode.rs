@@ -44,6 +44,8 @@ pub struct UrlOptions {
     pub allow_welcome: bool,
     /// `first=1`: show the welcome screen even to a returning visitor.
     pub force_welcome: bool,
+    /// `story=0` clears this, which hides the captions in an embed and in presentation mode. See also `story::link`.
+    pub show_captions: bool,
     /// `theme=light` or `theme=dark`. If unset, the saved choice, the host page or the system decides.
     pub light_theme: Option<bool>,
     /// `theme=auto`: follow the system instead of the host page.
@@ -81,6 +83,7 @@ impl UrlOptions {
             |name: &'static str, default: bool| one_of(name, &["0", "1"]).map_or(default, |index| index == 1);
         let embed = flag("embed", in_small_iframe);
         let allow_welcome = flag("first", true);
+        let show_captions = flag("story", true);
         let show_controls = flag("controls", true);
         let editable = flag("editable", true);
         let autoplay = flag("autoplay", !embed);
@@ -113,6 +116,7 @@ impl UrlOptions {
             embed,
             allow_welcome,
             force_welcome: parameter(url, "first").as_deref() == Some("1"),
+            show_captions,
             light_theme,
             system_theme,
             show_controls,
@@ -123,11 +127,6 @@ impl UrlOptions {
             auto_speed,
             invalid_params,
         }
-    }
-
-    /// Returns whether a story may open in story mode, given the `mode` that the page would otherwise use.
-    pub fn allows_story_mode(&self, mode: Mode, prefers_workbench: bool) -> bool {
-        mode == Mode::Workbench && self.allow_welcome && self.editable && !prefers_workbench
     }
 
     /// Chooses the mode in which the page starts.
@@ -180,18 +179,6 @@ mod tests {
         let auto = parse("?speed=auto");
         assert!(auto.auto_speed && auto.speed.is_none() && auto.invalid_params.is_empty());
         assert!(parse("#embed=1&theme=light").embed, "options also work in the fragment");
-    }
-
-    #[test]
-    fn story_mode_is_used_unless_the_user_or_the_url_rules_it_out() {
-        let is_story = |url: &str, prefers_workbench: bool| {
-            let options = parse(url);
-            options.allows_story_mode(options.initial_mode(RETURN_VISIT_BY_LINK), prefers_workbench)
-        };
-        assert!(is_story("?scenario=x", false) && !is_story("?scenario=x", true));
-        assert!(
-            !is_story("?first=0", false) && !is_story("?embed=1", false) && !is_story("?editable=0", false)
-        );
     }
 
     #[test]

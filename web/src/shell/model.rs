@@ -246,6 +246,18 @@ impl Ui {
         self.mode == Mode::Workbench && self.options.editable && !run.scenario.moments.is_empty()
     }
 
+    /// Returns whether the story's captions and end card are on screen.
+    pub fn narrates(&self, run: &Run) -> bool {
+        let has_room = self.lesson.is_none() && self.sheet.is_none() && !self.shows_diagram();
+        let wants_captions = (self.mode == Mode::Embed || self.presenting) && self.options.show_captions;
+        self.mode == Mode::Story || (wants_captions && has_room && !run.scenario.moments.is_empty())
+    }
+
+    /// Returns whether the timeline is the story's, whose axis is viewing time.
+    pub fn has_story_timeline(&self, run: &Run) -> bool {
+        self.mode != Mode::Workbench && self.narrates(run)
+    }
+
     pub fn is_drawer_open(&self, drawer: Drawer) -> bool {
         self.drawer == drawer
     }

@@ -2,6 +2,7 @@
 
 use netsplit_lab::i18n::text::translate;
 
+use super::mode::Mode;
 use super::model::{Dialog, Drawer, Selection, ShellMsg, Tab, Toast};
 use crate::app::App;
 use crate::app::msg::BrowserMsg;
@@ -60,7 +61,7 @@ impl App {
                 OpenRequest::Empty => {
                     self.show_toast(Toast::notice(translate("link-none", &[]), 4000.0));
                 }
-                other => self.open_request(other),
+                other => self.open_request(other, &text),
             },
             ShellMsg::ShowToast(text) => {
                 // Allow more time for longer texts.
@@ -71,8 +72,8 @@ impl App {
             ShellMsg::DismissToast => self.ui.toast = None,
             ShellMsg::RunWelcomeAction => self.run_welcome_action(),
             // On the welcome screen, `leave_welcome_if_needed` does the switch.
-            ShellMsg::OpenWorkbench => self.set_story_mode(false),
-            ShellMsg::EnterStoryMode => self.set_story_mode(true),
+            ShellMsg::OpenWorkbench => self.choose_mode(Mode::Workbench),
+            ShellMsg::EnterStoryMode => self.choose_mode(Mode::Story),
             ShellMsg::RefreshExternalLink => self.refresh_external_link(),
             // Focus the one node button that is in the tab order.
             ShellMsg::SkipToStage => drop(browser::focus(".nodes button:not([tabindex='-1'])")),

@@ -8,10 +8,8 @@ use std::rc::Rc;
 
 use netsplit_lab::check::client_impact::ClientImpact;
 use netsplit_lab::scenario::document::View;
-use netsplit_lab::scenario::{BreakpointSpec, Scenario};
+use netsplit_lab::scenario::{BreakpointSpec, Moment, Scenario};
 use netsplit_lab::teach::story::{self, MomentTime, PlaybackPlan};
-
-use crate::playback::model::Direction;
 
 /// The number of events to simulate between checks of the time budget.
 const EVENTS_PER_SLICE: u64 = 1_024;
@@ -21,12 +19,6 @@ const MAX_EVENTS: u64 = 1_000_000;
 const REPLAN_FACTOR: u64 = 2;
 /// The cap on one frame's duration, so that playback does not jump after the tab was hidden (ms).
 const LONGEST_FRAME_MS: f64 = 100.0;
-/// How long before a moment its narration appears and a jump to it lands (viewing seconds).
-const LEAD_IN_SECS: f64 = 2.0;
-/// Jumping backward skips a target that was passed less than this long ago (viewing seconds).
-const JUMP_BACK_GRACE_SECS: f64 = 1.0;
-/// Slack for rounding errors, so that a jump to a moment always shows its narration (viewing seconds).
-const LEAD_IN_TOLERANCE_SECS: f64 = 0.05;
 
 /// The goal that a lesson is waiting for: conditions that must hold together at or after `since` (ns).
 #[derive(Clone, Default, PartialEq)]
@@ -64,6 +56,8 @@ pub struct Lookahead {
     pub plan: Rc<PlaybackPlan>,
     /// The time of each of the scenario's moments.
     pub moment_times: Vec<MomentTime>,
+    /// The number of moments that the simulation had resolved when `plan` was built.
+    planned_moments: usize,
     /// How far the simulation had advanced when `plan` was built (ns).
     planned_until: u64,
     /// Whether the simulation has finished or reached its limit.
@@ -85,11 +79,15 @@ impl Lookahead {
         let simulation = story::Lookahead::new(&scenario)
             .ok()?
             .with_goal(wait_condition.since, &wait_condition.conditions);
+        let fixed_time = |moment: &Moment| {
+            let time = moment.at.filter(|time| *time <= scenario.duration);
+            time.map_or(MomentTime::Ahead, |time| MomentTime::At(time.nanos()))
+        };
         let (plan, moment_times) = match previous {
             Some(previous) if previous.moment_times.len() == scenario.moments.len() => {
                 (previous.plan, previous.moment_times)
             }
-            _ => (Rc::default(), simulation.moments().to_vec()),
+            _ => (Rc::default(), scenario.moments.iter().map(fixed_time).collect()),
         };
         Some(Self {
             simulation,
@@ -97,6 +95,7 @@ impl Lookahead {
             wait_condition: wait_condition.clone(),
             plan,
             moment_times,
+            planned_moments: 0,
             planned_until: 0,
             complete: false,
         })
@@ -114,6 +113,11 @@ impl Lookahead {
         while !done && clock() - start < budget_ms {
             done = self.simulation.advance(EVENTS_PER_SLICE);
         }
+        self.collect_results(done)
+    }
+
+    /// Updates the moment times and the plan from the simulation. Returns `true` if the plan was rebuilt.
+    fn collect_results(&mut self, mut done: bool) -> bool {
         // A finished simulation has no position, and counts as having covered all of time.
         let (simulated_until, events) = self.simulation.reached().unwrap_or((u64::MAX, 0));
         if events > MAX_EVENTS {
@@ -121,10 +125,8 @@ impl Lookahead {
             done = true;
         }
         let found_times = self.simulation.moments();
-        let has_new_times = found_times
-            .iter()
-            .zip(&self.moment_times)
-            .any(|(new, old)| *new != MomentTime::Ahead && new != old);
+        let resolved_count = found_times.iter().filter(|time| **time != MomentTime::Ahead).count();
+        let has_new_times = std::mem::replace(&mut self.planned_moments, resolved_count) != resolved_count;
         if has_new_times {
             // Keep the inherited time of each moment that the simulation has not reached yet.
             let merged = found_times.iter().zip(&self.moment_times);
@@ -150,8 +152,7 @@ impl Lookahead {
             && clock() - start < budget_ms
             && !self.simulation.advance(EVENTS_PER_SLICE)
         {}
-        // With no budget, this only updates the moment times and the plan.
-        self.advance(0.0, clock);
+        self.collect_results(self.complete);
         self.simulation.opening_time()
     }
 
@@ -173,7 +174,7 @@ impl Lookahead {
 
     /// Returns whether every moment has either occurred or is known not to occur.
     pub fn all_moments_resolved(&self) -> bool {
-        self.moment_times.iter().all(|time| *time != MomentTime::Ahead)
+        self.planned_moments == self.moment_times.len()
     }
 
     /// Returns the moments that occur, each as its index in the scenario and its time (ns).
@@ -181,50 +182,31 @@ impl Lookahead {
         self.moment_times.iter().enumerate().filter_map(|(index, time)| Some((index, time.at()?)))
     }
 
-    /// Returns the first moment after `now`, or the last moment if all have passed.
-    pub fn next_moment(&self, now: u64) -> Option<MomentCue> {
-        let next = self.moments().find(|(_, time)| *time > now).map(|(index, _)| MomentCue::upcoming(index));
-        next.or_else(|| self.moments().next_back().map(|(index, _)| MomentCue::passed(index)))
-    }
-
-    /// Returns the moment to narrate: the most recent one, until the next one's lead-in begins.
+    /// Returns the moment to narrate: the most recent one, or the first one until it occurs.
     pub fn current_moment(&self, now: u64) -> Option<MomentCue> {
-        let passed = self.moments().take_while(|(_, time)| *time <= now).last();
-        let is_imminent = |time: u64| {
-            passed.is_none() || self.plan.viewing_seconds(now, time) <= LEAD_IN_SECS + LEAD_IN_TOLERANCE_SECS
-        };
-        let next = self.moments().find(|(_, time)| *time > now).filter(|(_, time)| is_imminent(*time));
-        next.map(|(index, _)| MomentCue::upcoming(index))
-            .or(passed.map(|(index, _)| MomentCue::passed(index)))
+        let passed =
+            self.moments().rfind(|(_, time)| *time <= now).map(|(index, _)| MomentCue::passed(index));
+        passed.or_else(|| self.moments().next().map(|(index, _)| MomentCue::upcoming(index)))
     }
 
-    /// Returns the time to jump to for each moment (ns): the start of its lead-in, but not before the previous
-    /// moment.
-    pub fn seek_targets(&self) -> Vec<u64> {
-        let mut previous_time = 0;
-        let targets = self.moments().map(|(_, time)| {
-            let target = self.plan.time_before(time, LEAD_IN_SECS).max(previous_time);
-            previous_time = time;
-            target
-        });
-        targets.collect()
+    /// Returns the time of the last moment before `now` (ns).
+    pub fn moment_before(&self, now: u64) -> Option<u64> {
+        self.moments().map(|(_, time)| time).rfind(|time| *time < now)
     }
 
-    /// Returns the time to jump to for the next or previous moment (ns). After the last moment, that is `end`.
-    pub fn seek_target(&self, now: u64, direction: Direction, end: u64) -> u64 {
-        let targets = self.seek_targets();
-        if direction == Direction::Forward {
-            if now < self.start_time() {
-                return self.start_time();
-            }
-            // Skip an upcoming moment if its narration is already showing.
-            let in_lead_in = self.current_moment(now).is_some_and(|cue| cue.upcoming);
-            let passed_count = self.moments().filter(|(_, time)| *time <= now).count();
-            return targets.get(passed_count + usize::from(in_lead_in)).copied().unwrap_or(end);
+    /// Returns the time of the first known moment after `now` (ns).
+    pub fn moment_after(&self, now: u64) -> Option<u64> {
+        self.moments().map(|(_, time)| time).find(|time| *time > now)
+    }
+
+    /// Like [`Self::moment_after`], but first simulates until no unresolved moment can come earlier.
+    pub fn find_moment_after(&mut self, now: u64) -> Option<u64> {
+        let is_candidate = |time: &&MomentTime| **time == MomentTime::Ahead || time.at() > Some(now);
+        while self.moment_times.iter().find(is_candidate) == Some(&MomentTime::Ahead) && !self.complete {
+            let done = self.simulation.advance(EVENTS_PER_SLICE);
+            self.collect_results(done);
         }
-        let is_well_behind =
-            |target: &u64| *target < now && self.plan.viewing_seconds(*target, now) > JUMP_BACK_GRACE_SECS;
-        targets.into_iter().rev().find(is_well_behind).or_else(|| self.simulation.opening_time()).unwrap_or(0)
+        self.moment_after(now)
     }
 
     /// Returns the impact on clients, once the simulation has finished.
@@ -234,7 +216,8 @@ impl Lookahead {
 
     /// Returns the time at which the story starts (ns), or 0 if it is not known yet.
     pub fn start_time(&self) -> u64 {
-        self.simulation.opening_time().unwrap_or(0)
+        let fixed_start = || Some(story::opening_time(self.moment_times.first()?.at()?));
+        self.simulation.opening_time().or_else(fixed_start).unwrap_or(0)
     }
 
     /// Returns the fraction of the story's viewing time that has elapsed at `now`.
@@ -254,7 +237,6 @@ impl Lookahead {
 mod tests {
     use netsplit_lab::scenario::Duration;
 
-    use super::*;
     use crate::navigation::request::{OpenRequest, from_gallery};
     use crate::run::session::Session;
     use crate::run::session::document::LinkTarget;
@@ -345,49 +327,6 @@ mod tests {
         finish_seek(&mut session);
         session.sync_auto_speed();
         assert!(session.playback.speed < 0.03, "{}", session.playback.speed);
-    }
-
-    #[test]
-    fn jumps_visit_every_moment_in_both_directions() {
-        let mut session = open_story("leader-crash");
-        let lookahead = session.lookahead.as_ref().expect("a lookahead");
-        let moments: Vec<u64> = lookahead.moments().map(|(_, time)| time).collect();
-        let next = |session: &Session| {
-            session.lookahead.as_ref().and_then(|lookahead| lookahead.next_moment(session.now()))
-        };
-        assert_eq!(next(&session), Some(MomentCue::upcoming(0)));
-        for index in 1..moments.len() {
-            session.jump_to_moment(Direction::Forward);
-            finish_seek(&mut session);
-            assert_eq!(next(&session), Some(MomentCue::upcoming(index)), "{} of {moments:?}", session.now());
-        }
-        session.jump_to_moment(Direction::Forward);
-        finish_seek(&mut session);
-        assert!(session.finished() && next(&session) == Some(MomentCue::passed(moments.len() - 1)));
-        for index in (0..moments.len()).rev() {
-            session.jump_to_moment(Direction::Backward);
-            assert_eq!(next(&session), Some(MomentCue::upcoming(index)), "{} of {moments:?}", session.now());
-        }
-    }
-
-    #[test]
-    fn narration_matches_the_cursor() {
-        let session = open_story("leader-crash");
-        let lookahead = session.lookahead.as_ref().expect("a lookahead");
-        let moments: Vec<u64> = lookahead.moments().map(|(_, time)| time).collect();
-        assert_eq!(lookahead.current_moment(lookahead.start_time()), Some(MomentCue::upcoming(0)));
-        for (index, moment) in moments.iter().enumerate() {
-            let cue = lookahead.current_moment(*moment).expect("a moment");
-            let next_is_imminent = moments
-                .get(index + 1)
-                .is_some_and(|next| lookahead.plan.viewing_seconds(*moment, *next) < 2.0);
-            assert_eq!(
-                cue,
-                if next_is_imminent { MomentCue::upcoming(index + 1) } else { MomentCue::passed(index) },
-                "{moment}"
-            );
-        }
-        assert_eq!(lookahead.current_moment(u64::MAX), Some(MomentCue::passed(moments.len() - 1)));
     }
 
     #[test]

@@ -19,9 +19,10 @@ use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
+use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
 use crate::timeline::axis::{Axis, Gutters};
-use crate::timeline::scrub::{scrub_handlers_with, time_slider};
+use crate::timeline::scrub::{scrub_handlers_with, story_slider};
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{estimate_text_width, path, px, rect, svg_text};
@@ -29,10 +30,10 @@ use crate::widgets::svg::{estimate_text_width, path, px, rect, svg_text};
 /// The padding at the left and right (px).
 const PADDING: f64 = 16.0;
 /// The y coordinate of the bar's center (px).
-const CENTER_Y: f64 = 36.0;
-/// The height of the timeline with labels, and without them in a narrow window (px).
-const HEIGHT: f64 = 92.0;
-const NARROW_HEIGHT: f64 = 64.0;
+const CENTER_Y: f64 = 18.0;
+/// The height of the timeline with labels, and without them in a narrow window or an embed (px).
+const HEIGHT: f64 = 64.0;
+const NARROW_HEIGHT: f64 = 36.0;
 /// The thickness of the bar in normal, slow and slowest segments (px).
 const NORMAL_THICKNESS: f64 = 4.0;
 const SLOW_THICKNESS: f64 = 12.0;
@@ -67,13 +68,12 @@ pub fn story_timeline(run: &Run, ui: &Ui, refs: &Refs, dispatch: &Callback<Msg>)
     // Assume a wide window until the timeline has been measured.
     let measured_width = ui.timeline_size.0;
     let width = if measured_width > 10.0 { measured_width } else { 1200.0 };
-    let is_narrow = width < 600.0;
+    let is_narrow = width < 600.0 || ui.mode == Mode::Embed;
     let x = |time: u64| PADDING + (width - 2.0 * PADDING) * lookahead.progress_at(time);
     let now = session.now();
     let start_time = lookahead.start_time();
 
     let min_speed = lookahead.plan.segments().iter().map(|segment| segment.speed).fold(f64::MAX, f64::min);
-    let mut reason_row = LabelRow::default();
     let segment_bar = |segment: &Segment| {
         let thickness = match segment.slow {
             false => NORMAL_THICKNESS,
@@ -85,60 +85,55 @@ pub fn story_timeline(run: &Run, ui: &Ui, refs: &Refs, dispatch: &Callback<Msg>)
             rect(class, left, CENTER_Y - thickness / 2.0, (right - left - 1.5).max(0.5), px(thickness))
                 .attr("rx", "2")
         };
-        let is_current = (segment.from..segment.to).contains(&now);
-        let fits = right - left > estimate_text_width(&segment.why);
-        let reason = (fits && !is_narrow && reason_row.try_place(left, &segment.why)).then(|| {
-            svg_text(if is_current { "ax on" } else { "ax" }, px(left), "14".to_owned())
-                .child(segment.why.clone())
-        });
         fragment()
             .child(bar("spart", right))
             .child((now > segment.from).then(|| bar("spart on", x(now.min(segment.to)))))
-            .child(reason)
     };
     let segments: Vec<El> =
         lookahead.plan.segments().iter().filter(|segment| segment.to > start_time).map(segment_bar).collect();
 
     let mut label_row = LabelRow::default();
-    let moment_marker = |(position, (index, time)): (usize, (usize, u64))| {
+    let moment_marker = |(index, time): (usize, u64)| {
         let label = run.scenario.moments.get(index).map_or("", |moment| moment.label.as_str());
         let x = x(time);
-        let class = if time <= now { "smark on" } else { "smark" };
+        let class = match session.current_moment() {
+            _ if time > now => "smark",
+            Some(cue) if cue.index == index => "smark on current",
+            _ => "smark on",
+        };
         let left =
             (x - estimate_text_width(label) / 2.0).clamp(0.0, (width - estimate_text_width(label)).max(0.0));
         let caption = (!is_narrow && label_row.try_place(left, label)).then(|| {
             let caption_line = |y: &str| svg_text("ax", px(left), y.to_owned());
             fragment()
-                .child(caption_line("66").child(label.to_owned()))
-                .child(caption_line("82").child(format::time(time)))
+                .child(caption_line("44").child(label.to_owned()))
+                .child(caption_line("58").child(format::time(time)))
         });
         el("g")
             .class(class)
             .child(el("title").child(format!("{label}, {}", format::time(time))))
             .child(el("circle").attr("cx", px(x)).attr("cy", px(CENTER_Y)).attr("r", "9"))
-            .child(svg_text("", px(x), px(CENTER_Y + 4.0)).child((position + 1).to_string()))
+            .child(svg_text("", px(x), px(CENTER_Y + 4.0)).child((index + 1).to_string()))
             .child(caption)
     };
     let height = if is_narrow { NARROW_HEIGHT } else { HEIGHT };
-    let slider = time_slider(run, dispatch, session.duration())
+    let slider = story_slider(run, dispatch, session.duration())
         .attr("viewBox", format!("0 0 {width:.0} {height:.0}"))
         .attr("preserveAspectRatio", "none")
         .children(segments)
-        .children(lookahead.moments().enumerate().map(moment_marker));
+        .children(lookahead.moments().map(moment_marker));
 
-    // Scrubbing maps a fraction of the width to a time, and snaps to the lead-in of a nearby moment.
+    // Scrubbing maps a fraction of the width to a time, and snaps to a nearby moment.
     let plan = lookahead.plan.clone();
     let end_of_plan = u64::MAX;
     let total_secs = plan.viewing_seconds(start_time, end_of_plan);
-    let snap_points: Vec<(f64, u64)> = lookahead
-        .moments()
-        .map(|(_, time)| lookahead.progress_at(time))
-        .zip(lookahead.seek_targets())
-        .collect();
+    let snap_points: Vec<(f64, u64)> =
+        lookahead.moments().map(|(_, time)| (lookahead.progress_at(time), time)).collect();
     let snap_distance = MARKER_HIT_RADIUS / (width - 2.0 * PADDING);
     let time_at = Rc::new(move |share: f64| {
-        let snapped =
-            snap_points.iter().find(|(marker_share, _)| (share - marker_share).abs() < snap_distance);
+        let distance = |(marker_share, _): &&(f64, u64)| (share - marker_share).abs();
+        let nearest = snap_points.iter().min_by(|a, b| distance(a).total_cmp(&distance(b)));
+        let snapped = nearest.filter(|point| distance(point) < snap_distance);
         snapped.map_or_else(|| plan.time_after(start_time, share * total_secs), |(_, target)| *target)
     });
     let (on_down, on_move) =
@@ -160,24 +155,20 @@ pub fn story_timeline(run: &Run, ui: &Ui, refs: &Refs, dispatch: &Callback<Msg>)
 pub fn moment_markers(run: &Run, axis: &Axis) -> El {
     let Some((session, lookahead)) = session_and_lookahead(run) else { return fragment() };
     let now = session.now();
-    let marker = |(position, (index, time)): (usize, (usize, u64))| {
+    let marker = |(index, time): (usize, u64)| {
         let label = run.scenario.moments.get(index).map_or("", |moment| moment.label.as_str());
         let tooltip = translate(
             "story-moment-at",
-            &[
-                ("number", (position + 1).to_string()),
-                ("what", label.to_owned()),
-                ("time", format::time(time)),
-            ],
+            &[("number", (index + 1).to_string()), ("what", label.to_owned()), ("time", format::time(time))],
         );
         let x = axis.x(time);
         el("g")
             .class(if time <= now { "smark on" } else { "smark" })
             .child(el("title").child(tooltip))
             .child(path("", format!("M{:.1} 1.500h11v7l-5.500 5-5.500-5z", x - 5.5)))
-            .child(svg_text("", px(x), "9.5".to_owned()).child((position + 1).to_string()))
+            .child(svg_text("", px(x), "9.5".to_owned()).child((index + 1).to_string()))
     };
-    fragment().children(lookahead.moments().enumerate().map(marker))
+    fragment().children(lookahead.moments().map(marker))
 }
 
 /// Returns the x coordinate of the playhead on a story timeline of this width (px).

@@ -1,13 +1,12 @@
-//! The story's narration and its playback controls.
+//! The story's playback controls.
 //!
 //! A *moment* is a narrated point in the story. The *lookahead* is a hidden copy of the run that finds the
 //! time of each moment and plans the playback speed.
 
-use netsplit_lab::check::client_impact::format_wait;
-use netsplit_lab::i18n::text::translate;
+use netsplit_lab::i18n::text::{translate, translate_count};
 use yew::prelude::*;
 
-use super::lookahead::{Lookahead, MomentCue};
+use super::lookahead::Lookahead;
 use crate::app::msg::Msg;
 use crate::playback::model::{Direction, PlaybackMsg};
 use crate::run::model::Run;
@@ -22,58 +21,22 @@ pub(super) fn session_and_lookahead(run: &Run) -> Option<(&Session, &Lookahead)>
     Some((session, session.lookahead.as_ref()?))
 }
 
-/// Renders the current moment's text, a teaser for the next one, and the duration of an ongoing outage.
-pub fn narration(run: &Run) -> El {
-    let Some((session, lookahead)) = session_and_lookahead(run) else { return fragment() };
-    let now = session.now();
-    let Some(MomentCue { index, upcoming }) = lookahead.current_moment(now) else {
-        return fragment();
-    };
-    let text = run.scenario.moments.get(index).map_or("", |moment| moment.text.as_str());
-    let heading = if upcoming {
-        translate("story-ahead", &[])
-    } else {
-        let time = lookahead.moments().find(|(other, _)| *other == index).map_or(0, |(_, time)| time);
-        translate("story-past", &[("time", format::time(time))])
-    };
-    let next_moment = lookahead.moments().find(|(_, time)| *time > now).filter(|_| !upcoming);
-    let teaser = next_moment
-        .and_then(|(next_index, _)| run.scenario.moments.get(next_index))
-        .map(|next| el("p").class("then").child(translate("story-then", &[("what", next.label.clone())])));
-    let moment = el("div")
-        .class(if upcoming { "next ahead" } else { "next" })
-        .child(el("h2").child(heading))
-        .child(el("p").attr("role", "status").child(text.to_owned()))
-        .child(teaser);
-    let outage =
-        lookahead.ending().and_then(|impact| impact.outage).filter(|(from, to)| (*from..*to).contains(&now));
-    let outage_counter = outage.map(|(from, _)| {
-        let pending_count = run.panels.operations.open;
-        el("div")
-            .class("lived")
-            .child(el("h2").child(translate("story-unserved", &[])))
-            .child(el("b").child(format_wait(now - from)))
-            .child(el("p").child(translate("story-waiting", &[("count", pending_count.to_string())])))
-    });
-    el("section")
-        .class("telling")
-        .attr("aria-label", translate("story-name", &[]))
-        .child(moment)
-        .child(outage_counter)
-}
-
 /// Renders the playback speed and the reason for it. After the run, it shows the total viewing time.
 pub fn pace_label(run: &Run) -> El {
     let Some((session, lookahead)) = session_and_lookahead(run) else { return fragment() };
     let speed = if session.finished() {
         let end_of_plan = u64::MAX;
-        let seconds = lookahead.plan.viewing_seconds(lookahead.start_time(), end_of_plan).round();
+        let seconds =
+            lookahead.plan.viewing_seconds(lookahead.start_time(), end_of_plan) + session.reading_seconds();
         translate("pace-watched", &[("count", format!("{seconds:.0}"))])
+    } else if session.is_resting() {
+        String::new()
     } else {
         format::relative_speed(session.playback.speed)
     };
     let reason = match lookahead.plan.segment_at(session.now()) {
         _ if session.finished() => translate("pace-end", &[]),
+        _ if session.is_resting() => translate("pace-reading", &[]),
         _ if !session.playback.auto_speed => translate("pace-by-hand", &[]),
         Some(segment) if segment.why.is_empty() => String::new(),
         Some(segment) if segment.slow => translate("pace-slow", &[("why", segment.why.clone())]),
@@ -104,9 +67,8 @@ pub fn pace_toggle(run: &Run, dispatch: &Callback<Msg>) -> El {
 /// Renders "moment N of M" between buttons that jump to the previous and next moments.
 pub fn moment_stepper(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
     let (session, lookahead) = session_and_lookahead(run)?;
-    let current = lookahead.current_moment(session.now())?.index;
-    let total = lookahead.moments().count();
-    let number = lookahead.moments().take_while(|(index, _)| *index <= current).count();
+    let total = run.scenario.moments.len();
+    let cue = lookahead.current_moment(session.now())?;
     let button = |msg: PlaybackMsg, icon_id: &str, label_id: &str| {
         let label = translate(label_id, &[]);
         el("button")
@@ -116,7 +78,11 @@ pub fn moment_stepper(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
             .emit_on_click(dispatch, msg)
             .child(icon(icon_id, "i16"))
     };
-    let position = translate("story-moment", &[("number", number.to_string()), ("of", total.to_string())]);
+    let position = if cue.upcoming {
+        translate_count("story-moments", total as u64)
+    } else {
+        translate("story-moment", &[("number", (cue.index + 1).to_string()), ("of", total.to_string())])
+    };
     let row = el("span")
         .class("jump moments")
         .child(button(PlaybackMsg::JumpToMoment(Direction::Backward), "i-left", "story-previous"))

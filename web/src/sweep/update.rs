@@ -17,7 +17,7 @@ impl App {
     /// Handles a sweep message.
     pub fn update_sweep(&mut self, msg: SweepMsg) {
         if let SweepMsg::SweepGalleryScenario(id) = msg {
-            self.open_request(request::from_gallery(&id));
+            self.open_request(request::from_gallery(&id), "?story=0");
             // An open dialog means that the scenario failed to load.
             if self.ui.dialog.is_none() {
                 browser::set_scenario_url(&id);

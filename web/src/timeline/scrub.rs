@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::axis::{Gutters, gutters};
 use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
-use crate::playback::model::PlaybackMsg;
+use crate::playback::model::{Direction, PlaybackMsg};
 use crate::run::model::Run;
 use crate::shell::model::Ui;
 use crate::util::format;
@@ -82,6 +82,24 @@ pub fn scrub_handlers_with(
 
 /// Starts an SVG element that acts as an accessible slider over the run's time.
 pub fn time_slider(run: &Run, dispatch: &Callback<Msg>, duration: u64) -> El {
+    slider(run, duration).on_key_down(slider_keys(dispatch, duration))
+}
+
+/// Like [`time_slider`], but Page Down and Page Up step through the story's moments.
+pub fn story_slider(run: &Run, dispatch: &Callback<Msg>, duration: u64) -> El {
+    let (other_keys, dispatch) = (slider_keys(dispatch, duration), dispatch.clone());
+    slider(run, duration).on_key_down(Callback::from(move |event: KeyboardEvent| {
+        let direction = match event.key().as_str() {
+            "PageDown" => Direction::Forward,
+            "PageUp" => Direction::Backward,
+            _ => return other_keys.emit(event),
+        };
+        event.prevent_default();
+        dispatch.emit(PlaybackMsg::JumpToMoment(direction).into());
+    }))
+}
+
+fn slider(run: &Run, duration: u64) -> El {
     let now = run.panels.now;
     let seconds = |time: u64| format!("{:.3}", time as f64 / 1e9);
     let mut value_text =
@@ -97,7 +115,6 @@ pub fn time_slider(run: &Run, dispatch: &Callback<Msg>, duration: u64) -> El {
         .attr("aria-valuemax", seconds(duration))
         .attr("aria-valuenow", seconds(now))
         .attr("aria-valuetext", value_text)
-        .on_key_down(slider_keys(dispatch, duration))
 }
 
 fn slider_keys(dispatch: &Callback<Msg>, duration: u64) -> Callback<KeyboardEvent> {

@@ -82,7 +82,7 @@ impl App {
                 self.open_playing(scenario);
                 self.clear_run_url();
             }
-            other => self.open_request(other),
+            other => self.open_request(other, ""),
         }
     }
 

@@ -5,7 +5,6 @@
 
 use super::{EVENTS_PER_CHUNK, Session};
 use crate::playback::model::Direction;
-use crate::story::lookahead::Lookahead;
 
 /// A time budget that lets the simulation run until it reaches its target.
 const UNLIMITED_BUDGET_MS: f64 = f64::MAX;
@@ -24,10 +23,11 @@ impl Session {
             // The main run waits until the second run has caught up.
         } else if let Some(target) = self.seek_target {
             self.continue_seek(target, budget_ms * 2.0, &clock);
-        } else if self.playback.playing {
+        } else if self.playback.playing && !self.rest_at_moment(wall_ms) {
             self.play_frame(wall_ms, budget_ms, &clock);
         }
         self.pause_when_condition_met();
+        self.pause_at_awaited_reply();
         self.sync_second_run();
         self.run_checker(start_time, is_playing);
         self.viewed_until = self.viewed_until.max(self.now());
@@ -43,7 +43,9 @@ impl Session {
             let next_still = lookahead.map(|lookahead| lookahead.next_still_frame(start));
             if self.playback.step_due(wall_ms, next_still.is_some()) {
                 match next_still {
-                    Some(time) => self.advance_to(time, UNLIMITED_BUDGET_MS, clock),
+                    Some(time) => {
+                        self.advance_to(self.limit_to_next_moment(time), UNLIMITED_BUDGET_MS, clock)
+                    }
                     None => self.step_with_breakpoints(),
                 }
             }
@@ -51,6 +53,7 @@ impl Session {
             let auto_target = lookahead.and_then(|lookahead| lookahead.next_cursor(start, wall_ms));
             let end = self.duration();
             let target = auto_target.unwrap_or_else(|| self.playback.next_cursor(start, wall_ms, end));
+            let target = self.limit_to_next_moment(target);
             self.advance_to(target, budget_ms, clock);
             let achieved = self.now().saturating_sub(start);
             self.playback.record_frame(target.saturating_sub(start), achieved, wall_ms);
@@ -103,7 +106,9 @@ impl Session {
     /// Plays or pauses. At the end of the run, playback restarts from the beginning.
     pub fn toggle_play(&mut self) {
         if !self.playback.playing && self.branches.current().finished() {
-            self.seek(self.lookahead.as_ref().map_or(0, Lookahead::start_time));
+            self.rewind_story();
+        } else {
+            self.skip_rest();
         }
         self.cancel_seek();
         self.playback.set_playing(!self.playback.playing);

@@ -32,7 +32,7 @@ impl Session {
     }
 
     /// Parses a console command and has a client send it to `node`. Prefers a client that no partition
-    /// separates from that node.
+    /// separates from that node. A paused run plays until the reply arrives, unless the command is for later.
     ///
     /// # Errors
     /// Returns a translated message if the node, a client or a valid command is missing.
@@ -56,10 +56,14 @@ impl Session {
         let Some(client) = client else { return Err(translate("console-no-client", &[])) };
         let supported = command::supported_operations(self.branches.current().document());
         let operation = command::parse(line, node, &client.name, supported)?;
+        let is_immediate = operation.at.nanos() <= self.now();
         let index = self
             .apply_edit(|experiment| experiment.inject_operation(operation))
             .map_err(|problems| problems.to_string())?;
         self.reveal_edit();
+        if is_immediate && !self.playback.playing {
+            self.play_until_reply();
+        }
         Ok(index)
     }
 

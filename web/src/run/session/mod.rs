@@ -8,8 +8,8 @@
 //!   same branch.
 //! - `second_run` holds the run that is being compared. It follows the main run's cursor, each waits for the
 //!   other, and a violation in either pauses both.
-//! - `story` drives the lookahead, `panels` takes snapshots for the views, and `document` exports the run as
-//!   a scenario or a link.
+//! - `story` drives the lookahead, and `narration` follows a story's moments.
+//! - `panels` takes snapshots for the views, and `document` exports the run as a scenario or a link.
 //!
 //! The *cursor* is the simulated time on display, and the *frontier* is the latest time simulated so far.
 //! A *landmark* is a time worth jumping to, such as a fault or a violation. The *lookahead* is a copy of the
@@ -20,6 +20,7 @@ pub mod document;
 mod edit;
 #[cfg(test)]
 mod link_tests;
+mod narration;
 pub mod panels;
 pub mod second_run;
 mod stops;
@@ -35,6 +36,7 @@ use netsplit_lab::{
     Branches, CapAnalysis, CheckResult, Experiment, Finding, Frame, LegendEntry, LogEntry, WitnessContext,
 };
 
+use self::narration::Narration;
 use self::second_run::SecondRun;
 use crate::compare::difference::Difference;
 use crate::playback::model::Playback;
@@ -68,6 +70,9 @@ pub struct Session {
     pub playback: Playback,
     /// A copy of the run that simulates ahead of the cursor, created on demand.
     pub lookahead: Option<Lookahead>,
+    pub narration: Narration,
+    /// The story that this run replays with its fix.
+    pub original_story: Option<Box<Scenario>>,
     /// The system's message types.
     pub legend: Vec<LegendEntry>,
     /// The id and label of each timeline lane.
@@ -76,6 +81,10 @@ pub struct Session {
     reported_kinds: Vec<&'static str>,
     /// The explanation for the latest pause at a violation.
     stop_message: Option<String>,
+    /// The time of that pause and its explanation, which a story keeps showing.
+    pause_reason: Option<(u64, String)>,
+    /// If set, playback pauses at the first console reply after this time.
+    reply_awaited_since: Option<u64>,
     pub breakpoints: Vec<Breakpoint>,
     /// The index of the breakpoint that has just paused playback.
     hit_breakpoint: Option<usize>,
@@ -124,6 +133,10 @@ impl Session {
             new_branch_name: None,
             reported_kinds: Vec::new(),
             stop_message: None,
+            pause_reason: None,
+            reply_awaited_since: None,
+            narration: Narration::default(),
+            original_story: None,
             breakpoints: if breakpoint_specs.is_empty() {
                 Vec::new()
             } else {

@@ -1,4 +1,4 @@
-//! Pauses playback at violations, breakpoints and lesson goals.
+//! Pauses playback at violations, breakpoints, lesson goals and console replies.
 //!
 //! Only the first violation of each *finding id* pauses playback. That id names the violated invariant or
 //! the anomaly, and `reported_kinds` lists the ids seen so far. [`ViolationKind`] is coarser: it only tells
@@ -139,7 +139,31 @@ impl Session {
             self.stop_message =
                 description.map(|description| translate("stop-here", &[("what", description)]));
         }
+        self.pause_reason = self.stop_message.clone().map(|message| (reason.time, message));
         self.sync_second_run();
+    }
+
+    /// Returns why playback has paused, for as long as it stays at that violation.
+    pub fn pause_reason(&self) -> Option<&str> {
+        let (time, message) = self.pause_reason.as_ref()?;
+        (*time == self.now() && !self.playback.playing && !self.finished()).then_some(message)
+    }
+
+    /// Plays until the next console reply arrives.
+    pub(super) fn play_until_reply(&mut self) {
+        self.reply_awaited_since = Some(self.now());
+        self.playback.set_playing(true);
+    }
+
+    /// Pauses once the awaited console reply has arrived. Any other pause ends the wait too.
+    pub(super) fn pause_at_awaited_reply(&mut self) {
+        let Some(since) = self.reply_awaited_since else { return };
+        let has_reply =
+            self.console_replies().iter().any(|reply| since < reply.time && reply.time <= self.now());
+        if has_reply || !self.playback.playing {
+            self.playback.set_playing(false);
+            self.reply_awaited_since = None;
+        }
     }
 
     /// Arms the breakpoints during playback and disarms them otherwise, so that they never interrupt a seek.

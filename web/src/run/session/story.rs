@@ -4,7 +4,6 @@
 //! time, as measured by `clock`.
 
 use super::Session;
-use crate::playback::model::Direction;
 use crate::story::lookahead::Lookahead;
 
 impl Session {
@@ -44,17 +43,6 @@ impl Session {
             self.seek(start);
         }
         self.lookahead = lookahead;
-    }
-
-    /// Jumps to the story's next or previous moment, or, in either direction, to a landmark if no moment lies
-    /// ahead of the cursor.
-    pub fn jump_to_moment(&mut self, direction: Direction) {
-        let (now, end) = (self.seek_target.unwrap_or(self.now()), self.duration());
-        let story = self.lookahead.as_ref().filter(|lookahead| lookahead.next_moment(now).is_some());
-        match story.map(|lookahead| lookahead.seek_target(now, direction, end)) {
-            Some(time) => self.seek(time),
-            None => self.jump_to_landmark(direction),
-        }
     }
 
     /// Updates the displayed speed to the automatic speed at the cursor.

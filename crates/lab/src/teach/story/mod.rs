@@ -25,9 +25,10 @@ use crate::run::experiment::bookmark::default_opening_time;
 use goal::GoalWatch;
 use highlights::{Highlight, HighlightCollector};
 use moments::MomentSearch;
-use planner::{FoundMoment, PlanInput, opening_time};
+use planner::{FoundMoment, PlanInput};
 
 pub use moments::MomentTime;
+pub use planner::opening_time;
 pub use playback::{PlaybackPlan, Segment};
 pub use stills::{STAGE_SIZES, Still, stills};
 

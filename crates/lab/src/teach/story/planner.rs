@@ -94,7 +94,8 @@ pub(super) struct PlanInput<'a> {
 }
 
 /// The time at which a story opens, given the time of its first moment.
-pub(super) fn opening_time(first_moment: u64) -> u64 {
+#[must_use]
+pub fn opening_time(first_moment: u64) -> u64 {
     first_moment.saturating_sub(OPENING_LEAD)
 }
 

@@ -1,0 +1,65 @@
+//! The caption above the stage, and the note that explains why a story has paused.
+
+use netsplit_lab::check::client_impact::format_wait;
+use netsplit_lab::i18n::text::translate;
+use yew::prelude::*;
+
+use super::lookahead::MomentCue;
+use super::update::StoryMsg;
+use super::view::session_and_lookahead;
+use crate::app::msg::Msg;
+use crate::playback::model::PlaybackMsg;
+use crate::run::model::Run;
+use crate::widgets::dom::{El, el};
+
+/// Renders the current moment's caption, with the counters beside it. The block has a fixed height, so that
+/// the stage never moves.
+pub fn narration(run: &Run, dispatch: &Callback<Msg>) -> El {
+    let session = run.session.as_ref();
+    let cue = session.and_then(|session| session.current_moment());
+    let moment = cue.and_then(|MomentCue { index, .. }| run.scenario.moments.get(index));
+    let text = moment.map_or("", |moment| moment.text.as_str());
+    let upcoming = cue.is_none_or(|cue| cue.upcoming);
+    let is_replay = session.is_some_and(|session| session.original_story.is_some());
+
+    let heading_id = match (is_replay, upcoming) {
+        (true, _) => "story-with-fix",
+        (false, true) => "story-ahead",
+        (false, false) => "story-past",
+    };
+    let back_button = is_replay.then(|| {
+        let label = translate("story-original", &[]);
+        el("button").class("link").emit_on_click(dispatch, StoryMsg::BackToOriginal).child(label)
+    });
+    let heading = el("div").class("caption-head").child(el("h2").child(translate(heading_id, &[])));
+    // The style sheet chooses the font size from the caption's length.
+    let length = format!("--chars:{}", text.chars().count().max(1));
+    let caption = el("div")
+        .class(if upcoming { "caption ahead" } else { "caption" })
+        .child(heading.child(back_button))
+        .child(el("p").attr("role", "status").attr("data-css", length).child(text.to_owned()));
+    el("section")
+        .class("narration")
+        .attr("aria-label", translate("story-name", &[]))
+        .child(caption)
+        .child(el("div").class("counters").child(outage_counter(run)))
+}
+
+/// Renders how long the ongoing outage has lasted, if there is one.
+fn outage_counter(run: &Run) -> Option<El> {
+    let (session, lookahead) = session_and_lookahead(run)?;
+    let now = session.now();
+    let (from, _) = lookahead.ending()?.outage.filter(|(from, to)| (*from..*to).contains(&now))?;
+    let label = el("span").child(translate("story-unserved", &[]));
+    Some(el("div").class("counter outage-time").child(label).child(el("b").child(format_wait(now - from))))
+}
+
+/// Renders the violation at which playback has paused, with a button to continue.
+pub fn pause_note(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
+    let reason = run.session.as_ref()?.pause_reason()?;
+    let resume = el("button")
+        .class("btn solid")
+        .emit_on_click(dispatch, PlaybackMsg::TogglePlay)
+        .child(translate("story-continue", &[]));
+    Some(el("div").class("pause-note").child(el("p").child(reason.to_owned())).child(resume))
+}
