@@ -5,6 +5,8 @@ const pieces = (() => {
   const names = Object.keys(files);
   // What several of them need comes with any of them.
   const shared = '__SHARED__';
+  // The parts that draw each system's boards.
+  const boards = __BOARDS__;
   const there = new Set();
   const coming = new Map();
   let begin;
@@ -27,7 +29,7 @@ const pieces = (() => {
   const load = (name) => {
     if (ready(name)) return Promise.resolve(true);
     if (!coming.has(name)) {
-      const other = name === shared || load(shared);
+      const other = name === shared || Promise.all([shared, ...(boards[name] ?? [])].map(load));
       const part = Promise.all([compiled(name), first, other]).then(([module]) => { put(name, module); return true; });
       part.catch(() => coming.delete(name));
       coming.set(name, part);

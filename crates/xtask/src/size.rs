@@ -73,7 +73,10 @@ pub fn report() -> Result<Vec<String>> {
 
 fn measure_modules() -> Result<Vec<ModuleRow>> {
     let parts = find_parts()?;
-    let system_count = parts.keys().filter(|name| *name != SHARED_PART).count() as u64;
+    let system_count = parts
+        .keys()
+        .filter(|name| *name != SHARED_PART && !name.starts_with(split::BOARD_PART_PREFIX))
+        .count() as u64;
     let mut rows = vec![ModuleRow {
         name: "page".to_owned(),
         sizes: measure(&page::dist().join(format!("{PAGE_PACKAGE}_bg.wasm")))?,

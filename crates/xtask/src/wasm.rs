@@ -172,7 +172,9 @@ fn split_page(out_dir: &Path) -> Result {
     log(&format!("{PAGE_PACKAGE}: splitting the WebAssembly"));
     let io_error = |error: io::Error| format!("{}: {error}", out_dir.display());
     let module_path = out_dir.join(format!("{PAGE_PACKAGE}_bg.wasm"));
-    let output = split::split(&fs::read(&module_path).map_err(io_error)?, &gallery::default_system()?)?;
+    let board_needs = split::board_needs(&root().join("crates/protocols/systems"))?;
+    let output =
+        split::split(&fs::read(&module_path).map_err(io_error)?, &gallery::default_system()?, &board_needs)?;
 
     // Keep the unsplit module and the placement of its functions next to `out_dir`, for profiling and
     // debugging.
@@ -194,13 +196,13 @@ fn split_page(out_dir: &Path) -> Result {
     let bindings_path = out_dir.join(format!("{PAGE_PACKAGE}.js"));
     let bindings = fs::read_to_string(&bindings_path).map_err(io_error)?;
     let part_urls = format!("{{ {} }}", url_properties.join(", "));
-    fs::write(&bindings_path, add_part_loader(bindings, &part_urls)?).map_err(io_error)
+    fs::write(&bindings_path, add_part_loader(bindings, &part_urls, &board_needs)?).map_err(io_error)
 }
 
 /// Appends the part loader to wasm-bindgen's `bindings`, and patches them to call it.
 ///
 /// `part_urls` is a JavaScript object literal that maps part names to URLs, in the order of the part indices.
-fn add_part_loader(mut bindings: String, part_urls: &str) -> Result<String> {
+fn add_part_loader(mut bindings: String, part_urls: &str, board_needs: &split::BoardNeeds) -> Result<String> {
     // The loader defines the object `pieces`, which manages the parts. It adds an import to the main module,
     // and needs the module's exports.
     for (original, patched, expected_count) in [
@@ -214,6 +216,7 @@ fn add_part_loader(mut bindings: String, part_urls: &str) -> Result<String> {
         }
         bindings = bindings.replace(original, patched);
     }
-    let loader = read_web_file(PART_LOADER)?;
+    let loader =
+        read_web_file(PART_LOADER)?.replace("__BOARDS__", &serde_json::json!(board_needs).to_string());
     Ok(bindings + &loader.replace("__SHARED__", split::SHARED_PART).replace("__PARTS__", part_urls))
 }

@@ -68,6 +68,8 @@ pub(crate) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) {
         Board::Dataflow(_) => dataflow::draw,
         _ => return,
     };
+    // Keeping the call indirect lets the page download each of these modules with the first system that needs it.
+    let draw_content = std::hint::black_box(draw_content);
     (painter.may_dim, painter.dimmed) = (false, false);
     painter.panel(area, 10.0, Color::SURFACE, Color::HAIRLINE.stroke(1.0));
     let margin = if area.width < 600.0 { 8.0 } else { 14.0 };

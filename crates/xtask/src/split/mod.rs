@@ -5,6 +5,7 @@
 //! - The **main module**, with the memory, the tables, the globals, all data and the page's own functions.
 //! - One **part** per system, with the functions that only this system needs. A part is a module that
 //!   contains only code, and imports everything else from the main module.
+//! - One part per module that draws [`boards`]. It is loaded with the first system that needs it.
 //! - The **shared part**, with the functions that several systems need but the page does not. It is loaded
 //!   with the first system.
 //!
@@ -20,7 +21,7 @@
 //!
 //! # Code that stays in the main module
 //!
-//! - The default system, which plays on a first visit (see [`crate::gallery::default_system`]).
+//! - The default system, which plays on a first visit, and its board (see [`crate::gallery::default_system`]).
 //! - Each algorithm's function that lists its promises, because the page shows the promises of every system,
 //!   loaded or not. The array `netsplit_protocols::registry::PROMISE_FUNCTIONS` points to these functions,
 //!   and the page's `asked` export returns its address.
@@ -33,6 +34,7 @@
 //!
 //! Only release builds are split. Trunk and a plain `cargo xtask serve` produce a single module.
 
+mod boards;
 mod memory;
 mod module;
 mod plan;
@@ -41,6 +43,7 @@ mod write;
 
 use std::cmp::Reverse;
 
+pub use boards::{BOARD_PART_PREFIX, BoardNeeds, board_needs};
 use module::Module;
 pub use module::read_function_names;
 use plan::Plan;
@@ -60,20 +63,22 @@ pub struct Output {
 
 /// A module that is loaded on demand.
 pub struct Part {
-    /// The system's folder name, or [`SHARED_PART`].
+    /// A system's folder name, a board part's name, or [`SHARED_PART`].
     pub name: String,
     pub bytes: Vec<u8>,
 }
 
-/// Splits the module in `bytes`, keeping `default_system` in the main module.
+/// Splits the module in `bytes`, keeping `default_system` and its boards in the main module.
 ///
 /// The input must have a name section. The output modules have none.
-pub fn split(bytes: &[u8], default_system: &str) -> Result<Output> {
+pub fn split(bytes: &[u8], default_system: &str, needs: &BoardNeeds) -> Result<Output> {
     let module = Module::parse(bytes)?;
     if module.promise_functions.is_empty() {
         return Err("could not find `PROMISE_FUNCTIONS` through the module's `asked` export".into());
     }
-    let plan = Plan::new(&module, default_system);
+    let mut built_in = vec![default_system];
+    built_in.extend(needs.get(default_system).into_iter().flatten().map(String::as_str));
+    let plan = Plan::new(&module, &built_in);
     let writer = Writer::new(&module, &plan)?;
     let mut parts = Vec::new();
     for (index, name) in plan.part_names.iter().enumerate() {

@@ -5,7 +5,7 @@
 //! - Exports and imports are needed by the page. So are the functions that list each algorithm's promises.
 //! - A function in the function table can be called indirectly, so its callers are unknown. If its name
 //!   mentions exactly one system's crate, in its path or its generic arguments, it is assumed to be needed by
-//!   that system. Otherwise it is needed by the page.
+//!   that system. The same goes for the modules that draw boards. Otherwise it is needed by the page.
 //!
 //! A function that the page can reach stays in the main module. Of the rest, a function that only one system
 //! can reach goes into that system's part, and one that several can reach goes into the shared part.
@@ -15,6 +15,7 @@
 
 use wasmparser::ExternalKind;
 
+use super::boards::owning_board;
 use super::module::Module;
 
 /// The name of the part with the functions that several systems need.
@@ -34,20 +35,22 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// Places the functions of `module`, treating `default_system` as belonging to the page.
-    pub fn new(module: &Module, default_system: &str) -> Self {
+    /// Places the functions of `module`, treating the systems and boards in `built_in` as belonging to the page.
+    pub fn new(module: &Module, built_in: &[&str]) -> Self {
         let function_count = module.function_types.len();
 
-        // Create a part for each system that owns a function.
+        // Create a part for each system or board that owns a function.
         let mut part_names = vec![SHARED_PART.to_owned()];
         let mut owning_parts = vec![None; function_count];
         for function in module.defined_functions() {
-            if let Some(system) = owning_system(&module.names[function as usize])
-                && system != default_system
+            let name = &module.names[function as usize];
+            let owner = owning_system(name).map(str::to_owned).or_else(|| owning_board(name));
+            if let Some(owner) = owner
+                && !built_in.contains(&owner.as_str())
                 && !is_tiny_leaf(module, function)
             {
-                let part = part_names.iter().position(|name| name == system).unwrap_or_else(|| {
-                    part_names.push(system.to_owned());
+                let part = part_names.iter().position(|name| *name == owner).unwrap_or_else(|| {
+                    part_names.push(owner);
                     part_names.len() - 1
                 });
                 owning_parts[function as usize] = Some(part);
@@ -238,7 +241,7 @@ mod tests {
         ];
         let table_functions = [2, 3, 4, 9];
         let bytes = encode_module(&functions, &table_functions);
-        let plan = Plan::new(&Module::parse(&bytes).unwrap(), "load_balancing");
+        let plan = Plan::new(&Module::parse(&bytes).unwrap(), &["load_balancing"]);
         let modules: Vec<&str> = (0..10).map(|function| plan.module_name(function)).collect();
         let expected = ["page", "page", "raft", "etcd", "page", "raft", "shared", "page", "shared", "page"];
         assert_eq!(modules, expected);
