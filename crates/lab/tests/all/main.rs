@@ -28,6 +28,7 @@ mod playback;
 mod products;
 mod released;
 mod replay;
+mod scenes;
 mod seek;
 mod sweeps;
 mod verdict;
