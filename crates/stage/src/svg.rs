@@ -14,7 +14,8 @@ pub fn escape(text: &str) -> String {
 }
 
 /// Formats a number with at most one decimal.
-fn number(value: f64) -> String {
+#[must_use]
+pub fn coordinate(value: f64) -> String {
     let tenths = (value * 10.0).round() as i64;
     let sign = if tenths < 0 { "-" } else { "" };
     match (tenths.abs() / 10, tenths.abs() % 10) {
@@ -25,7 +26,8 @@ fn number(value: f64) -> String {
 
 fn write_rect(data: &mut String, area: Rect, radius: f64) {
     let r = radius.min(area.width / 2.0).min(area.height / 2.0);
-    let [x, y, w, h, r] = [area.x + r, area.y, area.width - r * 2.0, area.height - r * 2.0, r].map(number);
+    let [x, y, w, h, r] =
+        [area.x + r, area.y, area.width - r * 2.0, area.height - r * 2.0, r].map(coordinate);
     let corner = format!("a{r} {r} 0 0 1 ");
     let _ = write!(
         data,
@@ -35,7 +37,8 @@ fn write_rect(data: &mut String, area: Rect, radius: f64) {
 
 fn write_polyline(data: &mut String, points: &[Point]) {
     for (index, at) in points.iter().enumerate() {
-        let _ = write!(data, "{}{} {}", if index == 0 { 'M' } else { ' ' }, number(at.x), number(at.y));
+        let _ =
+            write!(data, "{}{} {}", if index == 0 { 'M' } else { ' ' }, coordinate(at.x), coordinate(at.y));
     }
     if points.len() > 2 && points.first() == points.last() {
         data.push('z');
@@ -58,16 +61,16 @@ pub fn path_data(figure: &Figure) -> String {
 #[must_use]
 pub fn attributes(shape: &Shape, css_color: &dyn Fn(Color) -> String) -> Vec<(&'static str, String)> {
     let mut attributes = vec![("fill", shape.fill.map_or("none".to_owned(), |fill| css_color(fill.color)))];
-    let percent = |opacity: f64| format!("{}%", number(opacity * 100.0));
+    let percent = |opacity: f64| format!("{}%", coordinate(opacity * 100.0));
     attributes.extend(
         shape.fill.filter(|fill| fill.opacity < 1.0).map(|fill| ("fill-opacity", percent(fill.opacity))),
     );
     if let Some(stroke) = shape.stroke {
         attributes
-            .extend([("stroke", css_color(stroke.paint.color)), ("stroke-width", number(stroke.width))]);
+            .extend([("stroke", css_color(stroke.paint.color)), ("stroke-width", coordinate(stroke.width))]);
         attributes
             .extend((stroke.paint.opacity < 1.0).then(|| ("stroke-opacity", percent(stroke.paint.opacity))));
-        attributes.extend(stroke.dash.map(|dash| ("stroke-dasharray", dash.map(number).join(" "))));
+        attributes.extend(stroke.dash.map(|dash| ("stroke-dasharray", dash.map(coordinate).join(" "))));
     }
     attributes
 }
@@ -81,7 +84,7 @@ pub fn group(shapes: &[Shape], css_color: &dyn Fn(Color) -> String) -> String {
             attributes(shape, css_color).iter().map(|(name, value)| format!(" {name}=\"{value}\"")).collect();
         let _ = match &shape.figure {
             Figure::Text(bounds, font, text) => {
-                let [x, y, size] = [bounds.center().x, font.baseline(*bounds), font.size].map(number);
+                let [x, y, size] = [bounds.center().x, font.baseline(*bounds), font.size].map(coordinate);
                 let weight = if font.bold { " font-weight=\"600\"" } else { "" };
                 write!(
                     out,
@@ -106,6 +109,6 @@ mod tests {
 
     #[test]
     fn numbers_are_short() {
-        assert_eq!([3.0, -0.26, 12.04, -0.01].map(number), ["3", "-0.3", "12", "0"]);
+        assert_eq!([3.0, -0.26, 12.04, -0.01].map(coordinate), ["3", "-0.3", "12", "0"]);
     }
 }

@@ -274,11 +274,8 @@ impl Lab {
             "csv" => text = export::metrics::csv(experiment),
             "prometheus" => text = export::metrics::prometheus(experiment),
             "svg" => {
-                text = export::svg::stage(
-                    &experiment.frame(),
-                    &experiment.instance().legend(),
-                    &experiment.document().title,
-                )
+                text = netsplit_lab::teach::story::Still::new(experiment, None)
+                    .svg(export::poster::DEFAULT_SIZE, &experiment.document().title)
             }
             _ => return Err(JsError::new("there is no such format")),
         }

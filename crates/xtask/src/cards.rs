@@ -17,8 +17,8 @@ use crate::workspace::{build_cli, target_dir};
 /// The name of the SVG file, in the site root and in the cache.
 pub const FILE_NAME: &str = "cards.svg";
 /// The fields of a scenario document that do not affect its thumbnail.
-const IGNORED_FIELDS: [&str; 9] =
-    ["title", "notes", "moments", "ending", "topics", "lesson", "expect", "compare", "view"];
+const IGNORED_FIELDS: [&str; 8] =
+    ["title", "notes", "ending", "topics", "lesson", "expect", "compare", "view"];
 
 /// Renders the thumbnails into `out_dir`, and updates the cache.
 pub fn render(out_dir: &Path, scenarios: &[Scenario]) -> Result {
@@ -83,7 +83,7 @@ mod tests {
     #[test]
     fn cache_key_ignores_descriptive_fields() {
         let key = |json: &str| cache_key(&[Scenario { id: "a".to_owned(), json: json.to_owned() }]);
-        assert_eq!(key(r#"{"title":"A","seed":1}"#), key(r#"{"seed":1,"moments":[{"at":"1s"}]}"#));
+        assert_eq!(key(r#"{"title":"A","seed":1}"#), key(r#"{"seed":1,"notes":"B"}"#));
         assert_ne!(key(r#"{"seed":1}"#), key(r#"{"seed":2}"#));
     }
 }

@@ -1,9 +1,9 @@
 //! `netsplit cards`: draws a thumbnail of every gallery scenario and lesson. The web app's build runs this command.
 
-use netsplit_lab::catalog::defaults::hues_are_shards;
+use netsplit_lab::gallery;
 use netsplit_lab::gallery::lessons;
-use netsplit_lab::present::export::card::{HEIGHT, WIDTH, card};
-use netsplit_lab::{Experiment, gallery};
+use netsplit_lab::present::export::card::{HEIGHT, WIDTH, thumbnail};
+use netsplit_lab::teach::story::representative_still;
 use rayon::prelude::*;
 
 use crate::{Failure, input, output};
@@ -17,11 +17,8 @@ pub(crate) fn run() -> Result<(), Failure> {
 
 fn draw_symbol(id: &str) -> Result<String, Failure> {
     let scenario = input::load_from_gallery(id)?;
-    let mut experiment =
-        Experiment::open(&scenario).map_err(|problems| Failure::invalid_scenario(id, &problems))?;
-    experiment.disable_snapshots();
-    let frame = experiment.seek_to_thumbnail();
-    let color_nodes_by_shard = hues_are_shards(&scenario);
-    let thumbnail = card(&frame, &experiment.instance().legend(), color_nodes_by_shard);
+    let still =
+        representative_still(&scenario).map_err(|problems| Failure::invalid_scenario(id, &problems))?;
+    let thumbnail = thumbnail(&still.snapshot, &still.messages);
     Ok(format!("<symbol id=\"{id}\" viewBox=\"0 0 {WIDTH} {HEIGHT}\">{thumbnail}</symbol>\n"))
 }

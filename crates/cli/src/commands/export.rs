@@ -4,6 +4,7 @@ use clap::{Args, ValueEnum};
 use netsplit_lab::Experiment;
 use netsplit_lab::present::{export, spacetime};
 use netsplit_lab::scenario::Duration;
+use netsplit_lab::teach::story::{Still, representative_still};
 
 use super::EVENTS_PER_BATCH;
 use crate::args::ScenarioArg;
@@ -42,7 +43,7 @@ enum Format {
     Prometheus,
     /// The space-time diagram.
     Svg,
-    /// An SVG snapshot of the nodes and messages at `--until`, or by default at a representative moment.
+    /// An SVG picture of the map and the board at `--until`, or by default at a story's decisive moment.
     Stage,
 }
 
@@ -52,9 +53,8 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
     let title = if scenario.title.is_empty() { "netsplit" } else { &scenario.title };
     // Without `--until`, the stage is drawn at the same representative moment as a gallery thumbnail.
     if args.format == Format::Stage && args.until.is_none() {
-        experiment.disable_snapshots();
-        let frame = experiment.seek_to_thumbnail();
-        return output::print(&export::svg::stage(&frame, &experiment.instance().legend(), title));
+        let still = representative_still(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+        return output::print(&still.svg(export::poster::DEFAULT_SIZE, title));
     }
 
     let from = args.from.map_or(0, Duration::nanos);
@@ -90,9 +90,7 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
             // The empty list selects no events to highlight.
             write(&export::svg::space_time(&diagram, &experiment.instance().legend(), title, &[]));
         }
-        Format::Stage => {
-            write(&export::svg::stage(&experiment.frame(), &experiment.instance().legend(), title))
-        }
+        Format::Stage => write(&Still::new(&experiment, None).svg(export::poster::DEFAULT_SIZE, title)),
     }
     result
 }

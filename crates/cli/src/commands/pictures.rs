@@ -53,7 +53,7 @@ fn draw_story(args: &PicturesArgs, scenario: &Scenario, prefix: &str) -> Result<
     let mut problem_count = 0;
     for (index, moment) in scenario.moments.iter().enumerate() {
         let name = format!("{prefix}{}", index + 1);
-        let still = stills.iter().find(|still| still.moment == index);
+        let still = stills.iter().find(|still| still.moment == Some(index));
         let time = still.map_or(String::new(), |still| format_time(still.time));
         let mut lines = vec![format!("{name:>5}  {time:>10}  {}", moment.label)];
         let problems = still.map_or(vec!["the moment never occurs".to_owned()], Still::problems);
@@ -66,7 +66,7 @@ fn draw_story(args: &PicturesArgs, scenario: &Scenario, prefix: &str) -> Result<
         if let (Some(folder), Some(still)) = (&args.out, still) {
             let path = folder.join(format!("{name}.svg"));
             fs::create_dir_all(folder)
-                .and_then(|()| fs::write(&path, still.svg(width, height, &scenario.title)))
+                .and_then(|()| fs::write(&path, still.svg((width, height), &scenario.title)))
                 .map_err(|error| Failure::BadInput(format!("{}: {error}", path.display())))?;
         }
     }

@@ -17,6 +17,6 @@ pub mod node_diff;
 pub mod report;
 pub mod share;
 pub mod spacetime;
-mod stage;
+pub(crate) mod stage;
 mod thumbnail;
 pub(crate) mod trace_window;

@@ -36,7 +36,7 @@ pub fn svg(
     let (width, height) = (options.width.ceil(), poster.height.ceil());
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
-         role=\"img\" font-family=\"{}\">\n<title>{}</title>\n<desc>{}</desc>\n\
+         role=\"img\" aria-labelledby=\"title desc\" font-family=\"{}\">\n<title id=\"title\">{}</title>\n<desc id=\"desc\">{}</desc>\n\
          <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n",
         escape(light_theme_value("font-ui")),
         escape(title),

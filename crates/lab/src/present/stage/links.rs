@@ -1,12 +1,11 @@
 //! Chooses the links that the map draws: those with a fault, and those that have recently carried a message.
 
 use netsplit_sim::small::Map;
-use netsplit_sim::trace::Kind;
+use netsplit_sim::trace::{Kind, Ring};
 use netsplit_stage::{Link, LinkState, Snapshot, Status};
 
 use crate::i18n::labels;
 use crate::present::frame::Frame;
-use crate::run::experiment::Experiment;
 
 /// How long a link stays visible after its last message, and how many events are searched for one.
 const RECENT_NS: u64 = 400_000_000;
@@ -17,7 +16,7 @@ const MAX_NODES_WITH_TRAFFIC: usize = 60;
 /// More lines per node than this make a mesh. The least recently used ones are dropped.
 const MAX_LINKS_PER_NODE: f64 = 1.5;
 
-pub(super) fn links(experiment: &Experiment, frame: &Frame, snapshot: &Snapshot) -> Vec<Link> {
+pub(super) fn links(frame: &Frame, trace: Option<&Ring>, snapshot: &Snapshot) -> Vec<Link> {
     let mut links: Map<(u32, u32), LinkState> = Map::new();
     let key = |a: u32, b: u32| (a.min(b), a.max(b));
     for link in &frame.links {
@@ -30,7 +29,7 @@ pub(super) fn links(experiment: &Experiment, frame: &Frame, snapshot: &Snapshot)
     if snapshot.actors.len() <= MAX_NODES_WITH_TRAFFIC {
         let limit = links.len() + (snapshot.actors.len() as f64 * MAX_LINKS_PER_NODE) as usize;
         let since = frame.time.saturating_sub(RECENT_NS);
-        let records = experiment.simulation.core().trace.iter().rev().take(RECENT_EVENTS);
+        let records = trace.into_iter().flat_map(|trace| trace.iter().rev()).take(RECENT_EVENTS);
         let records = records
             .take_while(|record| record.time >= since)
             .filter(|record| matches!(record.kind, Kind::Arrive | Kind::Lost));

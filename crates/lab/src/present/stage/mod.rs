@@ -7,11 +7,14 @@ mod groups;
 mod links;
 
 use netsplit_protocols::parts::record::Hues;
-use netsplit_sim::scene::{BoardKind, DECIMAL_MARK, GROUP_MARK, SceneContext};
+use netsplit_scenario::Zone;
+use netsplit_sim::declare::MessageKind;
+use netsplit_sim::scene::{BoardKind, DECIMAL_MARK, GROUP_MARK, Group, Scene, SceneContext};
+use netsplit_sim::trace::Ring;
 use netsplit_stage::{InFlight, Partition, Snapshot};
 
-use crate::i18n::{labels, numbers, text};
-use crate::present::frame::Frame;
+use crate::i18n::{numbers, text};
+use crate::present::frame::{Frame, GroupFrame, LegendEntry, PartitionFrame};
 use crate::run::experiment::Experiment;
 
 /// A still picture shows at most this many messages.
@@ -26,39 +29,50 @@ impl Experiment {
         context.board = board.and_then(BoardKind::from_id);
         context.subjects = subjects;
         context.lost_writes = self.recorder.lost_writes_at(self.now());
-
-        let mut snapshot = Snapshot::default();
-        snapshot.scene = self.simulation.scene(&context);
-        snapshot.actors = actors::actors(frame, &snapshot.scene);
-        groups::complete(&mut snapshot, &self.scenario.topology.zones);
-        snapshot.links = links::links(self, frame, &snapshot);
-        let partition =
-            |frame: &crate::PartitionFrame| Partition { fault: frame.fault, sides: frame.sides.clone() };
-        snapshot.partitions = frame.partitions.iter().map(partition).collect();
+        let scene = self.simulation.scene(&context);
+        let mut snapshot = snapshot(frame, scene, &self.scenario.topology.zones, Some(&context.core.trace));
         snapshot.hues_are_shards = self.instance().algorithm().hues == Hues::Shards;
-        snapshot.translate = translate;
         snapshot
     }
 
     /// Returns the messages of a frame that a still picture shows.
     #[must_use]
     pub fn still_messages(&self, frame: &Frame) -> Vec<InFlight> {
-        let algorithm = self.instance().algorithm();
-        let moving = frame.messages.iter().filter(|message| !message.lost && !message.held);
-        let in_flight = moving.filter_map(|message| {
-            let kind = algorithm.messages.get(usize::from(message.kind))?;
-            let elapsed = frame.time.saturating_sub(message.left) as f64;
-            let progress =
-                (elapsed / message.due.saturating_sub(message.left).max(1) as f64).clamp(0.05, 0.95);
-            Some(InFlight {
-                ends: (message.from, message.to),
-                progress,
-                kind: *kind,
-                name: labels::message(algorithm, kind),
-            })
-        });
-        in_flight.take(MAX_STILL_MESSAGES).collect()
+        still_messages(frame, &self.instance().legend())
     }
+}
+
+/// Returns a map without a board, from a frame alone.
+pub(crate) fn plain_snapshot(frame: &Frame) -> Snapshot {
+    let to_box =
+        |group: &GroupFrame| Group::boxed("", group.label.clone()).hue(group.hue).nodes(group.nodes.clone());
+    let mut scene = Scene::default();
+    scene.columns.push(Group::default().groups(frame.groups.iter().map(to_box)));
+    snapshot(frame, scene, &[], None)
+}
+
+fn snapshot(frame: &Frame, scene: Scene, zones: &[Zone], trace: Option<&Ring>) -> Snapshot {
+    let mut snapshot = Snapshot::default();
+    snapshot.actors = actors::actors(frame, &scene);
+    snapshot.scene = scene;
+    groups::complete(&mut snapshot, zones);
+    snapshot.links = links::links(frame, trace, &snapshot);
+    let partition = |frame: &PartitionFrame| Partition { fault: frame.fault, sides: frame.sides.clone() };
+    snapshot.partitions = frame.partitions.iter().map(partition).collect();
+    snapshot.translate = translate;
+    snapshot
+}
+
+pub(crate) fn still_messages(frame: &Frame, legend: &[LegendEntry]) -> Vec<InFlight> {
+    let moving = frame.messages.iter().filter(|message| !message.lost && !message.held);
+    let in_flight = moving.filter_map(|message| {
+        let entry = legend.get(usize::from(message.kind))?;
+        let elapsed = frame.time.saturating_sub(message.left) as f64;
+        let progress = (elapsed / message.due.saturating_sub(message.left).max(1) as f64).clamp(0.05, 0.95);
+        let kind = MessageKind { label: "", role: entry.role(), shape: entry.shape() };
+        Some(InFlight { ends: (message.from, message.to), progress, kind, name: entry.label.clone() })
+    });
+    in_flight.take(MAX_STILL_MESSAGES).collect()
 }
 
 /// Renders a text from a scene in the active language.

@@ -1,6 +1,6 @@
 //! The picture at each moment of a story, and the checks that it has to pass.
 
-use netsplit_scenario::{Problems, Scenario};
+use netsplit_scenario::{Moment, Problems, Scenario};
 use netsplit_stage::{Figure, InFlight, Options, Picture, Snapshot, Spotlight};
 
 use super::moments::MomentSearch;
@@ -18,16 +18,14 @@ pub const STAGE_SIZES: [(&str, f64, f64); 4] = [
     ("phone", 390.0, 440.0),
 ];
 
-/// The stage at one moment of a story.
+/// The stage at one instant, usually a moment of a story.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Still {
-    /// The moment's index in the scenario.
-    pub moment: usize,
+    /// The moment's index in the scenario, if the picture shows one.
+    pub moment: Option<usize>,
     /// The simulated time (ns).
     pub time: u64,
-    /// Whether this is the story's decisive moment.
-    pub is_decisive: bool,
     /// The moment's text.
     pub caption: String,
     /// The moment's spotlight.
@@ -43,38 +41,68 @@ pub struct Still {
 /// # Errors
 /// Returns all validation problems if the scenario is invalid.
 pub fn stills(scenario: &Scenario) -> Result<Vec<Still>, Problems> {
+    let mut experiment = open(scenario)?;
+    let still = |(index, time): (usize, u64)| {
+        while !experiment.advance(time, EVENT_BUDGET).done {}
+        Still::new(&experiment, Some(index))
+    };
+    Ok(moment_times(scenario)?.into_iter().map(still).collect())
+}
+
+/// Returns the stage at a story's decisive moment. For any other scenario, it picks a busy instant shortly after
+/// the first fault.
+///
+/// # Errors
+/// Returns all validation problems if the scenario is invalid.
+pub fn representative_still(scenario: &Scenario) -> Result<Still, Problems> {
+    let decisive = moment_times(scenario)?.into_iter().find(|(index, _)| scenario.spotlight(*index).decisive);
+    let time = match decisive {
+        Some((_, time)) => time,
+        None => open(scenario)?.seek_to_thumbnail().time,
+    };
+    let mut experiment = open(scenario)?;
+    while !experiment.advance(time, EVENT_BUDGET).done {}
+    Ok(Still::new(&experiment, decisive.map(|(index, _)| index)))
+}
+
+fn open(scenario: &Scenario) -> Result<Experiment, Problems> {
     let mut experiment = Experiment::open(scenario)?;
     experiment.disable_snapshots();
-    let mut search = MomentSearch::new(&experiment);
-    let mut stills = Vec::new();
-    for (index, moment) in scenario.moments.iter().enumerate() {
-        while search.times[index] == super::MomentTime::Ahead {
-            search.advance(&mut experiment, EVENT_BUDGET);
-        }
-        let Some(time) = search.times[index].at() else { continue };
-        // A condition can stop the run between two events of one instant. The picture shows all of them, but
-        // the search for the next moment has to continue from where it stopped.
-        let mut copy = moment.when.as_ref().map(|_| Experiment::open(scenario)).transpose()?;
-        if let Some(copy) = &mut copy {
-            copy.disable_snapshots();
-            while !copy.advance(time, EVENT_BUDGET).done {}
-        }
-        let shown = copy.as_ref().unwrap_or(&experiment);
-        let (frame, spotlight) = (shown.frame(), scenario.spotlight(index));
-        stills.push(Still {
-            moment: index,
-            time,
-            is_decisive: spotlight.decisive,
-            caption: moment.text.clone(),
-            snapshot: shown.stage_snapshot(&frame, spotlight.board.as_deref(), &spotlight.subjects),
-            messages: shown.still_messages(&frame),
-            spotlight: Spotlight { subjects: spotlight.subjects, callout: spotlight.callout },
-        });
+    Ok(experiment)
+}
+
+/// Returns the index and the time (ns) of each moment that occurs. Only a condition makes this simulate.
+fn moment_times(scenario: &Scenario) -> Result<Vec<(usize, u64)>, Problems> {
+    let within_run = |moment: &Moment| moment.at.filter(|at| *at <= scenario.duration).map(|at| at.0);
+    let mut times: Vec<Option<u64>> = scenario.moments.iter().map(within_run).collect();
+    if scenario.moments.iter().any(|moment| moment.when.is_some()) {
+        let mut experiment = open(scenario)?;
+        let mut search = MomentSearch::new(&experiment);
+        while !search.advance(&mut experiment, EVENT_BUDGET) {}
+        times = search.times.iter().map(|time| time.at()).collect();
     }
-    Ok(stills)
+    Ok(times.into_iter().enumerate().filter_map(|(index, time)| Some((index, time?))).collect())
 }
 
 impl Still {
+    /// Captures the stage at the cursor, with the caption and the spotlight of one of the scenario's moments.
+    #[must_use]
+    pub fn new(experiment: &Experiment, moment: Option<usize>) -> Self {
+        let (scenario, frame) = (experiment.document(), experiment.frame());
+        let spotlight = moment.map(|index| scenario.spotlight(index)).unwrap_or_default();
+        let board = spotlight.board.or_else(|| scenario.board());
+        Self {
+            moment,
+            time: frame.time,
+            caption: moment
+                .and_then(|index| scenario.moments.get(index))
+                .map_or_else(String::new, |moment| moment.text.clone()),
+            snapshot: experiment.stage_snapshot(&frame, board.as_deref(), &spotlight.subjects),
+            messages: experiment.still_messages(&frame),
+            spotlight: Spotlight { subjects: spotlight.subjects, callout: spotlight.callout },
+        }
+    }
+
     fn options(&self, width: f64, height: f64) -> Options {
         let mut options = Options::new(width, height);
         options.spotlight = self.spotlight.clone();
@@ -89,7 +117,7 @@ impl Still {
 
     /// Renders the moment as an SVG file, in which the map and the board have this size.
     #[must_use]
-    pub fn svg(&self, width: f64, height: f64, title: &str) -> String {
+    pub fn svg(&self, (width, height): (f64, f64), title: &str) -> String {
         poster::svg(&self.snapshot, &self.options(width, height), &self.messages, title, &self.caption)
     }
 
