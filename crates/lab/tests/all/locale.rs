@@ -52,6 +52,8 @@ fn no_message_is_missing() {
         ids.extend(roles);
         let phrases = source.match_indices("\"phrase-").map(|(quote, _)| &source[quote + 1..]);
         ids.extend(phrases.filter_map(|rest| rest.split('"').next()));
+        let scene_texts = source.match_indices("\"scene-").map(|(quote, _)| &source[quote + 1..]);
+        ids.extend(scene_texts.filter_map(|rest| rest.split('"').next()));
         missing.extend(ids.iter().filter(|id| !text::has_message(id)).map(|id| format!("{path}: {id}")));
     }
     assert!(missing.is_empty(), "in no locale:\n{}", missing.join("\n"));
