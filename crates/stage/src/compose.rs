@@ -35,7 +35,7 @@ pub(crate) fn compose(snapshot: &Snapshot, options: &Options, bounds: Rect) -> P
     }
     // Open a strip for the callout between the map and a board below it, or else at the bottom.
     let mut split = choose_split(snapshot, options, area.trim(0.0, 0.0, 0.0, CALLOUT_STRIP));
-    if let Some(board) = split.board.as_mut().filter(|board| board.y > area.y) {
+    if let Some(board) = split.board.as_mut().filter(|board| board.x <= area.x) {
         board.y += CALLOUT_STRIP;
     }
     draw(snapshot, options, bounds, split)
@@ -64,9 +64,10 @@ fn below(area: Rect, board_height: f64) -> Split {
     Split { map: area.trim(0.0, 0.0, 0.0, board_height + GAP), board: Some(board) }
 }
 
-fn beside(area: Rect, board_share: f64) -> Split {
+fn beside(area: Rect, board_share: f64, max_height: f64) -> Split {
     let width = (area.width * board_share).round();
-    let board = rect(area.right() - width, area.y, width, area.height);
+    let height = area.height.min(max_height);
+    let board = rect(area.right() - width, area.center().y - height / 2.0, width, height);
     Split { map: area.trim(0.0, 0.0, width + GAP * 2.0, 0.0), board: Some(board) }
 }
 
@@ -82,8 +83,9 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
     let heights = [needs.roomy_height, (needs.roomy_height + needs.min_height) / 2.0, needs.min_height];
     let mut candidates: Vec<Split> =
         heights.iter().map(|height| below(area, height.min(area.height * 0.62))).collect();
+    let max_height = if matches!(board, Board::Ring(_)) { area.height } else { needs.roomy_height * 1.6 };
     if area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE {
-        candidates.extend([0.6, 0.5, 0.42].map(|share| beside(area, share)));
+        candidates.extend([0.6, 0.5, 0.42].map(|share| beside(area, share, max_height)));
     }
     let is_wide = matches!(board, Board::Logs(_) | Board::KeySpace(_) | Board::Clocks(_) | Board::Queue(_));
     let cost = |split: &Split| {

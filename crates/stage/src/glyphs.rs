@@ -122,8 +122,8 @@ impl Painter<'_> {
 
     /// Fills rectangles in one style, and returns the color for text on them.
     pub fn cells(&mut self, cells: Vec<Rect>, color: Color, fill: Fill) -> Color {
-        let smallest_side = cells.iter().map(|cell| cell.width.min(cell.height)).fold(f64::MAX, f64::min);
-        let figure = Figure::Rects(cells.clone(), (smallest_side / 4.0).min(4.0));
+        let side = cells.iter().map(|cell| cell.width.min(cell.height)).fold(0.0, f64::max);
+        let figure = Figure::Rects(cells.clone(), (side / 4.0).min(4.0));
         match fill {
             Fill::Tinted => self.draw(figure, Some(color.at(0.18)), Some(color.stroke(1.0))),
             Fill::Faded => self.draw(figure, Some(color.at(0.3)), None),

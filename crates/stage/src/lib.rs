@@ -39,5 +39,5 @@ pub use legend::{LegendItem, SWATCH_SIZE, legend};
 pub use metrics::Font;
 pub use picture::{BoxPlace, NodePlace, Options, Picture, Spotlight};
 pub use route::Route;
-pub use shape::{Color, Figure, Paint, Shape, Stroke};
+pub use shape::{Align, Color, Figure, Paint, Shape, Stroke};
 pub use snapshot::{Actor, InFlight, Link, LinkState, Partition, Snapshot, Status};

@@ -5,6 +5,7 @@ use netsplit_sim::scene::Tone;
 use crate::geometry::{Point, Rect, rect};
 use crate::metrics::Font;
 use crate::picture::Spotlight;
+pub(crate) use crate::shape::Align;
 use crate::shape::{Color, Figure, Paint, Shape, Stroke};
 use crate::snapshot::Snapshot;
 
@@ -12,14 +13,6 @@ use crate::snapshot::Snapshot;
 const DIMMED_OPACITY: f64 = 0.5;
 /// The horizontal space that optional text keeps from its neighbors.
 const TEXT_CLEARANCE: f64 = 3.0;
-
-/// Which point of a text its position refers to. Vertically, it is always the middle.
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Align {
-    Left,
-    Center,
-    Right,
-}
 
 pub(crate) struct Painter<'a> {
     pub snapshot: &'a Snapshot,
@@ -145,7 +138,7 @@ impl<'a> Painter<'a> {
         if !text.is_empty() {
             // Dimmed text stays opaque, so that it remains readable.
             let color = if self.dimmed && color != Color::BAD { Color::FAINT } else { color };
-            let figure = Figure::Text(bounds, font, text.to_owned());
+            let figure = Figure::Text(bounds, font, align, text.to_owned());
             self.shapes.push(Shape { figure, fill: Some(color.into()), stroke: None });
             self.taken.push(bounds);
         }
@@ -203,7 +196,9 @@ impl<'a> Painter<'a> {
         if place.map_or("", |(_, shortened)| shortened) != text {
             self.omitted.push(text.to_owned());
         }
-        place.map(|(area, text)| self.text(area.center(), Align::Center, font, color, text))
+        let (area, text) = place?;
+        let (at, align) = places.iter().find(|(at, align)| text_bounds(*at, *align, font, text) == area)?;
+        Some(self.text(*at, *align, font, color, text))
     }
 
     /// Puts an opaque backing under each text, from shape number `first` on, that one of the `lines` crosses.

@@ -137,7 +137,7 @@ impl Picture {
         let texts: Vec<(Rect, &str)> = self
             .shapes()
             .filter_map(|shape| match &shape.figure {
-                Figure::Text(bounds, _, text) => Some((*bounds, text.as_str())),
+                Figure::Text(bounds, .., text) => Some((*bounds, text.as_str())),
                 _ => None,
             })
             .collect();
@@ -150,7 +150,9 @@ impl Picture {
             }
             let straddles = |area: Rect| area.overlaps(*bounds) && !area.encloses(*bounds);
             let cards = self.nodes.iter().filter(|node| !node.is_round).map(|node| node.body);
-            if cards.chain(self.board_area).chain(self.callout_area).any(straddles) {
+            // The callout is opaque, so it may lie across the board's edge.
+            let is_callout = self.callout_area.is_some_and(|area| area.encloses(*bounds));
+            if !is_callout && cards.chain(self.board_area).chain(self.callout_area).any(straddles) {
                 problems.push(format!("\"{text}\" crosses the edge of a card, the board or the callout"));
             }
         }

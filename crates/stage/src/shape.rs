@@ -116,9 +116,33 @@ pub enum Figure {
     Rects(Vec<Rect>, f64),
     /// Polylines. One that ends at its start is closed.
     Paths(Vec<Vec<Point>>),
-    /// One line of text, centered in a rectangle that it must not exceed. The rectangle is as wide as the
-    /// text's [estimated width](Font::width).
-    Text(Rect, Font, String),
+    /// One line of text, in a rectangle that it must not exceed. The rectangle is as wide as the text's
+    /// [estimated width](Font::width).
+    Text(Rect, Font, Align, String),
+}
+
+/// The horizontal alignment of text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Align {
+    /// The text starts at its position.
+    Left,
+    /// The text is centered on its position.
+    Center,
+    /// The text ends at its position.
+    Right,
+}
+
+impl Align {
+    /// Returns the position of text with these bounds, at half its height.
+    #[must_use]
+    pub fn position(self, bounds: Rect) -> Point {
+        let x = match self {
+            Self::Left => bounds.x,
+            Self::Center => bounds.center().x,
+            Self::Right => bounds.right(),
+        };
+        Point { x, ..bounds.center() }
+    }
 }
 
 /// A figure and its style. It is filled first, and then stroked.

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use crate::geometry::{Point, Rect};
-use crate::shape::{Color, Figure, Shape};
+use crate::shape::{Align, Color, Figure, Shape};
 
 /// Escapes text for an element or an attribute, and drops the characters that XML forbids.
 #[must_use]
@@ -78,17 +78,23 @@ pub fn attributes(shape: &Shape, css_color: &dyn Fn(Color) -> String) -> Vec<(&'
 /// Returns a group with one element per shape. Text inherits its font family.
 #[must_use]
 pub fn group(shapes: &[Shape], css_color: &dyn Fn(Color) -> String) -> String {
-    let mut out = String::from("<g stroke-linejoin=\"round\" text-anchor=\"middle\">");
+    let mut out = String::from("<g stroke-linejoin=\"round\">");
     for shape in shapes {
         let style: String =
             attributes(shape, css_color).iter().map(|(name, value)| format!(" {name}=\"{value}\"")).collect();
         let _ = match &shape.figure {
-            Figure::Text(bounds, font, text) => {
-                let [x, y, size] = [bounds.center().x, font.baseline(*bounds), font.size].map(coordinate);
+            Figure::Text(bounds, font, align, text) => {
+                let [x, y, size] =
+                    [align.position(*bounds).x, font.baseline(*bounds), font.size].map(coordinate);
+                let anchor = match align {
+                    Align::Left => "",
+                    Align::Center => " text-anchor=\"middle\"",
+                    Align::Right => " text-anchor=\"end\"",
+                };
                 let weight = if font.bold { " font-weight=\"600\"" } else { "" };
                 write!(
                     out,
-                    "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\"{weight}{style}>{}</text>",
+                    "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\"{weight}{anchor}{style}>{}</text>",
                     escape(text)
                 )
             }

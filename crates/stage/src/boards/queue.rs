@@ -12,8 +12,8 @@ pub(super) const HEADING_HEIGHT: f64 = 18.0;
 const MIN_TRAY_HEIGHT: f64 = 17.0;
 const NOTE_FONT: Font = regular(11.5);
 /// The distances between neighboring squares that are tried, in order. Below the last, squares are merged.
-const PITCHES: [f64; 5] = [17.0, 13.0, 10.0, 8.0, 6.0];
-const MAX_SQUARES_PER_TRAY: f64 = 1000.0;
+const PITCHES: [f64; 6] = [17.0, 13.0, 10.0, 8.0, 6.5, 5.0];
+const MAX_SQUARES_PER_TRAY: f64 = 1200.0;
 
 pub(super) fn needs(queue: &Queue) -> Needs {
     let trays = queue.phases.iter().map(|phase| phase.items.len()).max().unwrap_or(0) as f64;

@@ -58,7 +58,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
     };
     let axis = Axis { from: tracks.from, to: tracks.to.max(tracks.from.saturating_add(1)), unit, plot };
     // Key spaces leave room between their rows for the arrows of a transfer.
-    let gap = if unit == Unit::Keys { (row_height * 0.36).min(row_height - 14.0) } else { row_height * 0.16 };
+    let gap = if unit == Unit::Keys { (row_height * 0.4).min(row_height - 14.0) } else { row_height * 0.16 };
     let bar_height = (row_height - gap).min(MAX_BAR_HEIGHT);
     let row_area = |index: usize| {
         let order = visible.iter().position(|visible| *visible == index)?;

@@ -21,6 +21,7 @@ pub(super) fn draw<'a>(painter: &mut Painter<'a>, nodes: &[NodePlace]) -> Vec<(&
         let area = |node: &NodePlace| {
             let width = node.cell.width.min(node.body.width * MAX_WIDTH_RATIO);
             Rect::around(node.cell.center(), width, node.cell.height)
+                .trim(0.0, 0.0, 0.0, -2.0)
                 .grow(margin + if node.is_round { 0.0 } else { 2.0 })
         };
         let (members, others): (Vec<&NodePlace>, Vec<_>) =
@@ -55,7 +56,7 @@ pub(super) fn draw_labels(painter: &mut Painter<'_>, drawn: &[(&Outline, Vec<Poi
             .collect();
         netsplit_sim::small::sort_by_key(&mut spots, |spot| spot.y as u64);
         let mut places: Vec<(Point, Align)> = Vec::new();
-        places.extend(spots.first().map(|top| (top.offset(0.0, -7.0), Align::Center)));
+        places.extend(spots.first().map(|top| (top.offset(0.0, -8.0), Align::Center)));
         places.extend(spots.iter().map(|spot| (*spot, Align::Center)));
         places.extend(
             spots.iter().flat_map(|spot| {

@@ -25,7 +25,7 @@ pub fn thumbnail(snapshot: &Snapshot, messages: &[InFlight]) -> String {
     let in_flight = message_shapes(snapshot, &picture, &messages[..messages.len().min(MAX_MESSAGES)]);
     // Thumbnails are shared by all languages, so the only text is the nodes' names.
     let is_shown = |shape: &Shape| match &shape.figure {
-        Figure::Text(_, font, text) => {
+        Figure::Text(_, font, _, text) => {
             font.size > 11.0 && snapshot.actors.iter().any(|actor| actor.name == *text)
         }
         _ => true,

@@ -64,7 +64,8 @@ fn snapshot(frame: &Frame, scene: Scene, zones: &[Zone], trace: Option<&Ring>) -
 }
 
 pub(crate) fn still_messages(frame: &Frame, legend: &[LegendEntry]) -> Vec<InFlight> {
-    let moving = frame.messages.iter().filter(|message| !message.lost && !message.held);
+    let moving =
+        frame.messages.iter().filter(|message| !message.lost && !message.held && message.due > frame.time);
     let in_flight = moving.filter_map(|message| {
         let entry = legend.get(usize::from(message.kind))?;
         let elapsed = frame.time.saturating_sub(message.left) as f64;

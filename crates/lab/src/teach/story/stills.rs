@@ -139,7 +139,7 @@ impl Still {
                 missing.iter().map(|subject| format!("the subject \"{subject}\" is not in the picture")),
             );
             let drawn = picture.shapes().filter_map(|shape| match &shape.figure {
-                Figure::Text(_, _, text) => Some(text),
+                Figure::Text(.., text) => Some(text),
                 _ => None,
             });
             let is_raw =
