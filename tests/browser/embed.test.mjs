@@ -129,7 +129,7 @@ test('"Open in netsplit" opens the same run at the same moment', async () => {
   const other = await opens;
   await ready(other);
   assert.match(other.url(), /#s=1\./);
-  await other.getByRole('complementary', { name: 'Analysis' }).waitFor();
+  await other.locator('.app.story').waitFor();
   assert.equal(await now(other), moment);
   errors.none();
 });
