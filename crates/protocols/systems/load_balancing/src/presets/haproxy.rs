@@ -11,69 +11,73 @@ pub(super) const HAPROXY: &[PresetValue] = &[
     value(
         "check_interval",
         Value::Duration(2 * SECOND),
-        "inter: 2000 ms, once check is given, without which there are no checks; \
+        "inter: 2000 ms. Health checks run only on servers with the check option; \
          https://docs.haproxy.org/3.2/configuration.html#5.2-inter",
     ),
     value(
         "check_rise",
         Value::Int(2),
-        "rise: 2, once check is given; https://docs.haproxy.org/3.2/configuration.html#5.2-rise",
+        "rise: 2 if check is enabled; https://docs.haproxy.org/3.2/configuration.html#5.2-rise",
     ),
     value(
         "check_fall",
         Value::Int(3),
-        "fall: 3, once check is given; https://docs.haproxy.org/3.2/configuration.html#5.2-fall",
+        "fall: 3 if check is enabled; https://docs.haproxy.org/3.2/configuration.html#5.2-fall",
     ),
     value(
         "check_timeout",
         Value::Duration(2 * SECOND),
-        "timeout check: unless given, inter bounds the whole check; \
+        "timeout check: unset by default, so inter limits the whole check; \
          https://docs.haproxy.org/3.2/configuration.html#4.2-timeout%20check",
     ),
     value(
         "check_kind",
         Value::Choice("tcp"),
-        "check: a TCP connect, unless option httpchk is given; https://docs.haproxy.org/3.2/configuration.html#5.2-check",
+        "check: a TCP connect, unless option httpchk is set; \
+         https://docs.haproxy.org/3.2/configuration.html#5.2-check",
     ),
     value(
         "max_fails",
         Value::Int(0),
-        "observe: off by default; requests then do not mark a server; \
+        "observe: off by default, so failed requests do not mark a server as down; \
          https://docs.haproxy.org/3.2/configuration.html#5.2-observe",
     ),
     value(
         "outlier_errors",
         Value::Int(0),
-        "observe: off by default (with it, error-limit: 10 in a row count as a failed check); \
+        "observe: off by default. If enabled, 10 consecutive errors (error-limit) count as one failed \
+         check; \
          https://docs.haproxy.org/3.2/configuration.html#5.2-error-limit",
     ),
     value(
         "panic_threshold",
         Value::Int(0),
-        "not stated, no such setting; https://docs.haproxy.org/3.2/configuration.html",
+        "not stated; HAProxy has no such setting; https://docs.haproxy.org/3.2/configuration.html",
     ),
     value(
         "connect_timeout",
         Value::Duration(5 * SECOND),
-        "timeout connect: no default, infinite with a warning; 5 s as in the examples of section 2.10; \
+        "timeout connect: infinite by default, with a warning. This preset uses the 5 s from the examples \
+         in section 2.10; \
          https://docs.haproxy.org/3.2/configuration.html#4.2-timeout%20connect",
     ),
     value(
         "response_timeout",
         Value::Duration(50 * SECOND),
-        "timeout server: no default, infinite with a warning; 50 s as in the examples of section 2.10; \
+        "timeout server: infinite by default, with a warning. This preset uses the 50 s from the examples \
+         in section 2.10; \
          https://docs.haproxy.org/3.2/configuration.html#4.2-timeout%20server",
     ),
     value(
         "request_timeout",
         Value::Duration(0),
-        "not stated, no such setting; timeout server is of inactivity; \
+        "not stated; HAProxy has no such setting, and timeout server limits only inactivity; \
          https://docs.haproxy.org/3.2/configuration.html#4.2-timeout%20server",
     ),
     value(
         "retries",
         Value::Int(3),
-        "retries: the manual does not state it; CONN_RETRIES is 3; \
+        "retries: 3. The manual gives no default, so this is CONN_RETRIES from the source code; \
          https://github.com/haproxy/haproxy/blob/master/include/haproxy/defaults.h",
     ),
     value(
@@ -84,73 +88,79 @@ pub(super) const HAPROXY: &[PresetValue] = &[
     value(
         "retry_elsewhere",
         Value::Bool(false),
-        "option redispatch: unless given, the same server (given, round robin goes elsewhere at once, other rules with \
-         the last retry, src/stream.c); \
+        "option redispatch: off by default, so retries go to the same server. If enabled, round robin \
+         switches servers on the first retry, and other algorithms on the last (src/stream.c); \
          https://docs.haproxy.org/3.2/configuration.html#4.2-option%20redispatch",
     ),
     value(
         "retry_backoff",
         Value::Duration(0),
-        "not stated, no such setting; https://docs.haproxy.org/3.2/configuration.html#4.2-retries",
+        "not stated; HAProxy has no such setting; \
+         https://docs.haproxy.org/3.2/configuration.html#4.2-retries",
     ),
     value(
         "retry_pause",
         Value::Duration(SECOND),
-        "before a retry at the same server: the smaller of timeout connect and 1 s; \
+        "a retry on the same server waits for 1 s, or for timeout connect if that is shorter; \
          https://docs.haproxy.org/3.2/configuration.html#4.2-retries",
     ),
     value(
         "ranking",
         Value::Choice("haproxy"),
-        "balance leastconn: an idle server first, whatever its weight; \
+        "balance leastconn: prefers an idle server, regardless of its weight; \
          https://github.com/haproxy/haproxy/blob/master/src/lb_fwlc.c",
     ),
     value(
         "retry_open",
         Value::Int(0),
-        "not stated, no such setting; https://docs.haproxy.org/3.2/configuration.html#4.2-retries",
+        "not stated; HAProxy has no such setting; \
+         https://docs.haproxy.org/3.2/configuration.html#4.2-retries",
     ),
     value(
         "retry_budget",
         Value::Int(0),
-        "not stated, no such setting; https://docs.haproxy.org/3.2/configuration.html#4.2-retries",
+        "not stated; HAProxy has no such setting; \
+         https://docs.haproxy.org/3.2/configuration.html#4.2-retries",
     ),
     value(
         "maxconn",
         Value::Int(0),
-        "maxconn of server: 0, no limit; https://docs.haproxy.org/3.2/configuration.html#5.2-maxconn",
+        "maxconn (server): 0, meaning unlimited; \
+         https://docs.haproxy.org/3.2/configuration.html#5.2-maxconn",
     ),
     value(
         "queue_max",
         Value::Int(0),
-        "maxqueue of server: 0, no limit; https://docs.haproxy.org/3.2/configuration.html#5.2-maxqueue",
+        "maxqueue (server): 0, meaning unlimited; \
+         https://docs.haproxy.org/3.2/configuration.html#5.2-maxqueue",
     ),
     value(
         "queue_timeout",
         Value::Duration(5 * SECOND),
-        "timeout queue: unless given, timeout connect, here 5 s; \
+        "timeout queue: defaults to timeout connect, which is 5 s in this preset; \
          https://docs.haproxy.org/3.2/configuration.html#4.2-timeout%20queue",
     ),
     value(
         "max_open",
         Value::Int(0),
-        "maxconn of a frontend: 0, the process's limit of connections holds, which is not modelled; \
+        "maxconn (frontend): 0, so only the process-wide connection limit applies, which is not modeled; \
          https://docs.haproxy.org/3.2/configuration.html#4.2-maxconn",
     ),
     value(
         "slow_start",
         Value::Duration(0),
-        "slowstart: unless given, none; https://docs.haproxy.org/3.2/configuration.html#5.2-slowstart",
+        "slowstart: off by default; https://docs.haproxy.org/3.2/configuration.html#5.2-slowstart",
     ),
     value(
         "sticky",
         Value::Choice("off"),
-        "cookie: unless given, none; https://docs.haproxy.org/3.2/configuration.html#4.2-cookie",
+        "cookie: no persistence by default; https://docs.haproxy.org/3.2/configuration.html#4.2-cookie",
     ),
     value(
         "abandoned",
         Value::Choice("finish"),
-        "option abortonclose: off, abandoned requests are served (on since 3.3, says issue 811); \
+        "option abortonclose: off, so abandoned requests are still served. According to issue 811, it is on \
+         by default from 3.3; \
          https://docs.haproxy.org/3.2/configuration.html#4.2-option%20abortonclose",
     ),
 ];
