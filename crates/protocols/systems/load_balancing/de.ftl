@@ -322,3 +322,73 @@ kind-probe = Sonde
 kind-probe-answer = Antwort auf die Sonde
 kind-register = Anmeldung
 kind-view = Sicht
+
+scene-lb-clients = Clients
+scene-lb-front-tier = Front-Tier
+scene-lb-balancers = Load-Balancer
+scene-lb-pool = Backend-Pool
+scene-lb-backends = Backends
+scene-lb-router = Router
+scene-lb-balancer = Balancer
+scene-lb-backend = Backend
+scene-lb-database = Datenbank
+scene-lb-ejected = ausgeschlossen
+scene-lb-ejected-by = bei { $count } von { $total } gesperrt
+scene-lb-unanswered = { $count } ohne Antwort
+scene-lb-still-in-rotation = noch in Rotation
+scene-lb-failing = nur Fehler, { $count } pro Sekunde
+scene-lb-overloaded = überlastet, { $abandoned } von { $total } aufgegeben
+scene-lb-no-database = keine Datenbank
+scene-lb-draining = wird geleert
+scene-lb-full = Queue voll, { $count } warten
+scene-lb-cold = kalter Cache, { $count } in der Queue
+scene-lb-blocked = wartet auf db1, { $count } in der Queue
+scene-lb-queued = { $count } in der Queue
+scene-lb-slow-request = langsame Anfrage, { $time }
+scene-lb-serving = bearbeitet { $count }
+scene-lb-idle = frei
+scene-lb-panic = Panikmodus
+scene-lb-no-backend = kein Backend übrig
+scene-lb-parts = hat { $count } von { $total } Teilen
+scene-lb-open = { $count } offen
+scene-lb-moved-to = jetzt bei { $node }
+scene-lb-busy-client = sendet { $percent } %
+scene-lb-share-of-requests = { $percent } % der Anfragen
+scene-lb-percent = { $percent } %
+scene-lb-hedged-copy = zweite Kopie
+scene-lb-original = Original
+scene-lb-answered-per-second = Antworten/s
+scene-lb-clients-moved = Clients umgezogen
+scene-lb-in-rotation = In Rotation
+scene-lb-hedged-requests = Zweite Kopien
+scene-lb-longest-wait = Älteste Anfrage
+scene-lb-queues = Wo die Anfragen sind
+scene-lb-with-shares = mit ihrem Anteil am Traffic
+scene-lb-scale =
+    { $count ->
+        [one] ein Quadrat ist eine Anfrage
+       *[other] ein Quadrat sind { $count } Anfragen
+    }
+scene-lb-legend-serving = In Bearbeitung
+scene-lb-legend-queued = In der Queue
+scene-lb-legend-failed = Fehler oder aufgegeben
+scene-lb-legend-unanswered = Kommt nicht an
+scene-lb-views = Was jeder Balancer glaubt
+scene-lb-views-load = offene Anfragen pro Backend
+scene-lb-views-health = Zustand der Backends
+scene-lb-actual = Tatsächlich
+scene-lb-legend-actual = Tatsächliche Last
+scene-lb-legend-stale = Zahl viel zu niedrig
+scene-lb-legend-failures = Gezählte Fehler
+scene-lb-legend-ejected = Ausgeschlossen
+scene-lb-routing = Der Balancer jedes Clients
+scene-lb-scale-clients =
+    { $count ->
+        [one] eine Zelle ist ein Client
+       *[other] eine Zelle sind { $count } Clients
+    }
+scene-lb-before = Vorher
+scene-lb-now = Jetzt
+scene-lb-moved = Umgezogen
+scene-lb-legend-moved = Zu anderem Balancer umgezogen
+scene-lb-legend-dead-balancer = Balancer ausgefallen

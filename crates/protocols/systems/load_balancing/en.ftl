@@ -318,3 +318,74 @@ breach-lb-open = { $node } counts { $counted ->
         [one] { $counted } active request
        *[other] { $counted } active requests
     } at { $backend }, but the real number is { $under_way }
+
+# The map and the boards.
+scene-lb-clients = Clients
+scene-lb-front-tier = Front tier
+scene-lb-balancers = Load balancers
+scene-lb-pool = Backend pool
+scene-lb-backends = Backends
+scene-lb-router = Router
+scene-lb-balancer = Balancer
+scene-lb-backend = Backend
+scene-lb-database = Database
+scene-lb-ejected = ejected
+scene-lb-ejected-by = ejected by { $count } of { $total }
+scene-lb-unanswered = { $count } unanswered
+scene-lb-still-in-rotation = still in rotation
+scene-lb-failing = only errors, { $count } per second
+scene-lb-overloaded = overloaded, { $abandoned } of { $total } abandoned
+scene-lb-no-database = no database
+scene-lb-draining = draining
+scene-lb-full = queue full, { $count } queued
+scene-lb-cold = cold cache, { $count } queued
+scene-lb-blocked = waiting for db1, { $count } queued
+scene-lb-queued = { $count } queued
+scene-lb-slow-request = slow request, { $time }
+scene-lb-serving = serving { $count }
+scene-lb-idle = idle
+scene-lb-panic = panic mode
+scene-lb-no-backend = no backend left
+scene-lb-parts = has { $count } of { $total } parts
+scene-lb-open = { $count } in flight
+scene-lb-moved-to = moved to { $node }
+scene-lb-busy-client = sends { $percent }%
+scene-lb-share-of-requests = { $percent }% of requests
+scene-lb-percent = { $percent }%
+scene-lb-hedged-copy = hedged copy
+scene-lb-original = original
+scene-lb-answered-per-second = Answered per second
+scene-lb-clients-moved = Clients moved
+scene-lb-in-rotation = In rotation
+scene-lb-hedged-requests = Hedged requests
+scene-lb-longest-wait = Oldest open request
+scene-lb-queues = Where the requests are
+scene-lb-with-shares = with their share of the traffic
+scene-lb-scale =
+    { $count ->
+        [one] one square is one request
+       *[other] one square is { $count } requests
+    }
+scene-lb-legend-serving = Being served
+scene-lb-legend-queued = Queued
+scene-lb-legend-failed = Failed or abandoned
+scene-lb-legend-unanswered = Not getting through
+scene-lb-views = What each balancer believes
+scene-lb-views-load = active requests per backend
+scene-lb-views-health = health of each backend
+scene-lb-actual = Actual
+scene-lb-legend-actual = Actual load
+scene-lb-legend-stale = Count is far too low
+scene-lb-legend-failures = Failures counted
+scene-lb-legend-ejected = Ejected
+scene-lb-routing = Each client's balancer
+scene-lb-scale-clients =
+    { $count ->
+        [one] one cell is one client
+       *[other] one cell is { $count } clients
+    }
+scene-lb-before = Before
+scene-lb-now = Now
+scene-lb-moved = Moved
+scene-lb-legend-moved = Moved to another balancer
+scene-lb-legend-dead-balancer = Its balancer is down

@@ -325,3 +325,73 @@ kind-probe = Sondeo
 kind-probe-answer = Respuesta al sondeo
 kind-register = Registro
 kind-view = Vista
+
+scene-lb-clients = Clientes
+scene-lb-front-tier = Capa frontal
+scene-lb-balancers = Balanceadores
+scene-lb-pool = Pool de backends
+scene-lb-backends = Backends
+scene-lb-router = Router
+scene-lb-balancer = Balanceador
+scene-lb-backend = Backend
+scene-lb-database = Base de datos
+scene-lb-ejected = expulsado
+scene-lb-ejected-by = expulsado por { $count } de { $total }
+scene-lb-unanswered = { $count } sin respuesta
+scene-lb-still-in-rotation = aún en rotación
+scene-lb-failing = solo errores, { $count } por segundo
+scene-lb-overloaded = saturado, { $abandoned } de { $total } abandonadas
+scene-lb-no-database = sin base de datos
+scene-lb-draining = drenando
+scene-lb-full = cola llena, { $count } en cola
+scene-lb-cold = caché fría, { $count } en cola
+scene-lb-blocked = espera a db1, { $count } en cola
+scene-lb-queued = { $count } en cola
+scene-lb-slow-request = petición lenta, { $time }
+scene-lb-serving = atiende { $count }
+scene-lb-idle = libre
+scene-lb-panic = modo pánico
+scene-lb-no-backend = sin backends
+scene-lb-parts = { $count } de { $total } partes
+scene-lb-open = { $count } en curso
+scene-lb-moved-to = pasó a { $node }
+scene-lb-busy-client = envía el { $percent } %
+scene-lb-share-of-requests = { $percent } % del tráfico
+scene-lb-percent = { $percent } %
+scene-lb-hedged-copy = segunda copia
+scene-lb-original = original
+scene-lb-answered-per-second = Respuestas/s
+scene-lb-clients-moved = Clientes movidos
+scene-lb-in-rotation = En rotación
+scene-lb-hedged-requests = Segundas copias
+scene-lb-longest-wait = Mayor espera
+scene-lb-queues = Dónde están las peticiones
+scene-lb-with-shares = con su parte del tráfico
+scene-lb-scale =
+    { $count ->
+        [one] un cuadro es una petición
+       *[other] un cuadro son { $count } peticiones
+    }
+scene-lb-legend-serving = En servicio
+scene-lb-legend-queued = En cola
+scene-lb-legend-failed = Fallida o abandonada
+scene-lb-legend-unanswered = No llega
+scene-lb-views = Qué cree cada balanceador
+scene-lb-views-load = peticiones activas por backend
+scene-lb-views-health = salud de cada backend
+scene-lb-actual = Real
+scene-lb-legend-actual = Carga real
+scene-lb-legend-stale = Cifra muy baja
+scene-lb-legend-failures = Fallos contados
+scene-lb-legend-ejected = Expulsado
+scene-lb-routing = El balanceador de cada cliente
+scene-lb-scale-clients =
+    { $count ->
+        [one] una celda es un cliente
+       *[other] una celda son { $count } clientes
+    }
+scene-lb-before = Antes
+scene-lb-now = Ahora
+scene-lb-moved = Movidos
+scene-lb-legend-moved = Pasó a otro balanceador
+scene-lb-legend-dead-balancer = Balanceador caído

@@ -9,7 +9,9 @@ mod balancer;
 pub mod declare;
 mod message;
 pub mod params;
+mod rate;
 mod router;
+mod scene;
 mod tier;
 mod view;
 mod watch;
@@ -76,6 +78,7 @@ pub fn cluster_with(setup: &Setup, rule: Make, tells_idle: bool) -> Cluster<Host
         weights: (0..backends).map(|at| own(&backend_name(at)).weight).collect(),
         flows,
         first_client,
+        client_timeout: setup.workload.timeout,
     });
     let mut servers: Vec<(NodeMeta, Tier)> = Vec::new();
     for at in 0..fronts {

@@ -11,6 +11,7 @@ use std::sync::Arc;
 use netsplit_sim::NodeId;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Ctx, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -59,6 +60,8 @@ pub struct Router {
     pub(super) forwarded: u64,
     /// The total number of flows that have moved to another balancer.
     pub(super) moved: u64,
+    /// The balancer of each flow before the last change.
+    pub(super) previous_balancers: DisplayOnly<Arc<[Option<u32>]>>,
 }
 
 impl Router {
@@ -72,6 +75,7 @@ impl Router {
             probes: 0,
             forwarded: 0,
             moved: 0,
+            previous_balancers: DisplayOnly::default(),
         };
         router.refresh();
         router
@@ -91,6 +95,7 @@ impl Router {
         }
         let after = self.config.flows.iter().map(|flow| self.balancer(*flow));
         self.moved += before.iter().zip(after).filter(|(a, b)| a.is_some() && *a != b).count() as u64;
+        self.previous_balancers.0 = before.into();
         true
     }
 

@@ -1,12 +1,15 @@
 //! A server of this pattern is a balancer, a backend, a router or the database.
 
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::ClusterView;
 
 use super::backend::{Backend, BackendTimer};
 use super::balancer::{Balancer, BalancerTimer, view};
 use super::message::Wire;
 use super::router::{Router, RouterTimer};
+use super::scene;
 use super::watch::Watch;
+use netsplit_parts::client::Client;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::roles;
 
@@ -41,5 +44,9 @@ impl Overview for Tier {
         let backends = servers.iter().filter_map(|(_, server)| server.backend());
         let done = backends.filter(|backend| !backend.is_database()).map(Backend::done).sum();
         view::overview(&balancers, done, clients)
+    }
+
+    fn scene(servers: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        scene::build(servers, clients, context)
     }
 }

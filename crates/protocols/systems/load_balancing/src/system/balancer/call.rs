@@ -67,7 +67,7 @@ pub(super) enum Phase {
 pub(super) struct Gather {
     request: Request,
     /// The number of outstanding subrequests.
-    left: u32,
+    pub(super) left: u32,
     failed: Option<Cause>,
     /// Whether the client canceled the request.
     cancelled: bool,

@@ -11,6 +11,7 @@ mod outlier;
 mod passive;
 mod peers;
 mod probe;
+mod status;
 mod timeouts;
 pub(super) mod view;
 
@@ -26,6 +27,7 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 use super::super::rule::Rule;
 use super::message::{Hop, Wire};
 use super::params::{Abandoned, Balancing, Sticky, Tiers};
+use super::rate::Rate;
 use super::tier::{Tier, TierTimer};
 pub use call::Ledger;
 use call::{Call, End, Gather};
@@ -57,6 +59,8 @@ pub struct BalancerConfig {
     /// The hash of each client, in node order from `first_client`.
     pub flows: Arc<Vec<u64>>,
     pub first_client: u32,
+    /// How long clients wait for each attempt. Only the scene uses it, to tell which work is wasted.
+    pub client_timeout: Nanos,
 }
 
 /// A balancer's timers.
@@ -367,7 +371,7 @@ impl Role<Tier> for Balancer {
         let deadlines = [&self.connects, &self.responses, &self.hedges, &self.queued, &self.requests];
         let words = self.waiting.len() * 2 + self.heard.len() * 4 + self.stuck.len() + self.untried.len();
         // The rule's state is estimated as a fixed size per backend.
-        let each = size_of::<Peer>() + 16 + 1 + RULE;
+        let each = size_of::<Peer>() + size_of::<Rate>() + 16 + 1 + RULE;
         self.peers.all.len() * each
             + self.calls.heap()
             + self.gathers.heap()

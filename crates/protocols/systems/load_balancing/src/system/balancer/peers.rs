@@ -1,9 +1,11 @@
 //! A balancer's state for each backend, and the set of backends in rotation.
 
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 
 use super::super::super::rule::View;
 use super::super::params::Mistake;
+use super::super::rate::Rate;
 use super::BalancerConfig;
 use super::outlier::Outlier;
 use super::passive::Passive;
@@ -73,6 +75,8 @@ pub(super) struct Peers {
     until: Nanos,
     /// How often `usable` has been recomputed, and the time of the last recomputation.
     listed: (u64, Nanos),
+    /// The rate of attempts sent to each backend.
+    pub recent_attempts: DisplayOnly<Vec<Rate>>,
 }
 
 impl Peers {
@@ -104,6 +108,7 @@ impl Peers {
             moved: true,
             until: Nanos::MAX,
             listed: (0, 0),
+            recent_attempts: DisplayOnly(vec![Rate::default(); config.weights.len()]),
         }
     }
 
@@ -178,6 +183,7 @@ impl Peers {
         let peer = &mut self.all[at];
         peer.open += 1;
         peer.tries += 1;
+        self.recent_attempts.0[at].record(now);
         self.load[at] += 1;
         self.open += u64::from(self.in_use[at]);
         self.moved |= config.set.maxconn > 0 && peer.open >= config.set.maxconn;

@@ -2,6 +2,8 @@
 //! is full. It queries the database if there is one, and can be set to start returning errors. The database
 //! is itself modeled as a backend with no dependency.
 
+mod jobs;
+
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -10,13 +12,16 @@ use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Action, Ctx, NodeStatus, WorkId};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::{Nanos, SECOND, nanos_from_f64};
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::message::{Hop, Wire, Work};
 use super::params::{Abandoned, Check, Discipline, Working};
+use super::rate::Rate;
 use super::tier::{Tier, TierTimer};
 use super::view;
+pub(super) use jobs::Jobs;
 use netsplit_parts::client::Answer;
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
@@ -103,6 +108,7 @@ pub struct Backend {
     pub(super) errors: u64,
     pub(super) turned_away: u64,
     pub(super) stopped: u64,
+    recent_errors: DisplayOnly<Rate>,
 }
 
 impl Backend {
@@ -119,6 +125,7 @@ impl Backend {
             errors: 0,
             turned_away: 0,
             stopped: 0,
+            recent_errors: DisplayOnly::default(),
         }
     }
 
@@ -235,7 +242,7 @@ impl Backend {
     }
 
     /// The factor by which cold caches currently slow down a request.
-    fn coldness(&self, now: Nanos, life: u32) -> f64 {
+    pub(super) fn coldness(&self, now: Nanos, life: u32) -> f64 {
         let warm_up = self.config.set.warm_up;
         // The initial backends start with warm caches.
         if warm_up == 0 || now >= warm_up || (life == 0 && !self.config.registers) {
@@ -316,6 +323,7 @@ impl Backend {
                 self.served += 1;
             } else {
                 self.errors += 1;
+                self.recent_errors.0.record(ctx.elapsed());
             }
         }
         Self::answer(&running.job, answer, ctx);

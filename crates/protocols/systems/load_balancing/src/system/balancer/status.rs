@@ -1,0 +1,65 @@
+//! Read-only queries that the scene asks of a balancer. All times are the balancer's elapsed time.
+
+use netsplit_sim::time::{MILLISECOND, Nanos};
+
+use super::call::TICKETS;
+use super::{Balancer, BalancerConfig};
+
+/// A connection attempt that takes longer than this is shown as unanswered.
+const SLOW_CONNECT: Nanos = 300 * MILLISECOND;
+
+impl Balancer {
+    pub(in crate::system) fn config(&self) -> &BalancerConfig {
+        &self.config
+    }
+
+    pub(in crate::system) fn is_in_panic(&self) -> bool {
+        self.peers.panic
+    }
+
+    /// Returns, for each backend, whether a health check currently keeps it out of rotation.
+    pub(in crate::system) fn ejections(&self, now: Nanos) -> Vec<bool> {
+        let lone = self.peers.members().count() == 1;
+        let is_ejected =
+            |peer: &super::Peer| peer.member && !self.peers.panic && peer.is_out(now, lone, &self.config);
+        self.peers.all.iter().map(is_ejected).collect()
+    }
+
+    /// Returns the failures that passive health checks have counted for a backend.
+    pub(in crate::system) fn failures(&self, backend: usize) -> u32 {
+        self.peers.all[backend].passive.fails
+    }
+
+    /// Returns the attempts sent to a backend in the last second.
+    pub(in crate::system) fn recent_attempts(&self, backend: usize, now: Nanos) -> u64 {
+        self.peers.recent_attempts.0[backend].last_second(now)
+    }
+
+    /// Returns whether both the balancer and the client are still waiting for this attempt.
+    pub(in crate::system) fn awaits(&self, ticket: u64, now: Nanos) -> bool {
+        self.calls.get(ticket >> TICKETS).is_some_and(|call| {
+            call.live().any(|live| live.ticket == ticket)
+                && now.saturating_sub(call.began) < self.config.client_timeout
+        })
+    }
+
+    /// Iterates over the backend of each attempt that is stuck connecting.
+    pub(in crate::system) fn stalled_connections(&self, now: Nanos) -> impl Iterator<Item = u32> {
+        let attempts = self.calls.iter().flat_map(|(_, call)| call.live());
+        attempts.filter(move |live| !live.sent && now >= live.began + SLOW_CONNECT).map(|live| live.backend)
+    }
+
+    /// Finds a request with two copies in flight, and returns the backends of the original and of the copy.
+    pub(in crate::system) fn hedged_request(&self) -> Option<(u32, u32)> {
+        self.calls.iter().find_map(|(_, call)| match call.live {
+            [Some(a), Some(b)] if a.ticket < b.ticket => Some((a.backend, b.backend)),
+            [Some(a), Some(b)] => Some((b.backend, a.backend)),
+            _ => None,
+        })
+    }
+
+    /// Returns the outstanding subrequests of the fanned-out request that is closest to completion.
+    pub(in crate::system) fn missing_parts(&self) -> Option<u32> {
+        self.gathers.iter().map(|(_, gather)| gather.left).min()
+    }
+}

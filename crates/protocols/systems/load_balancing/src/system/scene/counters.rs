@@ -1,0 +1,48 @@
+//! The headline numbers. Which ones appear depends only on the settings.
+
+use netsplit_sim::scene::{Counter, Tone, duration};
+use netsplit_sim::text;
+use netsplit_sim::time::SECOND;
+
+use super::pool::Pool;
+use crate::system::params::Hedge;
+
+pub(super) fn all(pool: &Pool<'_>) -> Vec<Counter> {
+    let tally = &pool.context.core.tally;
+    let (answered, failed) = tally.last_second(pool.context.now());
+    let tone = if failed > answered { Tone::Bad } else { Tone::Normal };
+    vec![
+        Counter::count(text!("scene-lb-answered-per-second"), answered).tone(tone),
+        Counter::problem(text!("scene-requests-failed"), tally.failed, Tone::Bad),
+        for_settings(pool),
+    ]
+}
+
+/// Returns the counter for the feature that the run uses.
+fn for_settings(pool: &Pool<'_>) -> Counter {
+    let settings = &pool.config.set;
+    if !pool.routers.is_empty() {
+        let moved = pool.router().map_or(0, |router| router.moved);
+        Counter::problem(text!("scene-lb-clients-moved"), moved, Tone::Warning)
+    } else if settings.check_interval > 0
+        || settings.max_fails > 0
+        || settings.outlier_errors > 0
+        || settings.outlier_success > 0
+    {
+        let in_rotation =
+            pool.present().filter(|backend| !pool.is_ejected(backend) && !backend.server.draining);
+        Counter::part(
+            text!("scene-lb-in-rotation"),
+            in_rotation.count() as u64,
+            pool.present().count() as u64,
+        )
+    } else if settings.hedge != Hedge::Off {
+        let hedges = pool.balancers.iter().map(|(_, balancer)| balancer.ledger().hedges).sum();
+        Counter::count(text!("scene-lb-hedged-requests"), hedges)
+    } else {
+        let oldest = pool.context.core.tally.open_start_times().min();
+        let wait = oldest.map_or(0, |start| pool.context.now().saturating_sub(start));
+        let tone = if wait >= SECOND / 2 { Tone::Warning } else { Tone::Normal };
+        Counter::new(text!("scene-lb-longest-wait"), duration(wait)).tone(tone)
+    }
+}
