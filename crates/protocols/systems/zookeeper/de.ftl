@@ -140,3 +140,46 @@ kind-session-reply = Sitzungsantwort
 kind-session-request = Sitzungsanfrage
 kind-watch-event = Ereignis des Watch
 zk-exits-disk-full = beendet sich, weil es nicht auf die volle Platte schreiben kann; sein Supervisor startet es in 5 s neu
+
+scene-zk-ensemble = Ensemble
+scene-zk-contenders = Bewerber um das Lock
+scene-zk-epoch = Epoche
+scene-zk-leaders = Leader
+scene-zk-in-sync = Server synchron
+scene-zk-holders = Lock-Inhaber
+scene-zk-acquisitions = Lock vergeben
+scene-zk-wakeups = Clients geweckt
+scene-zk-looking = wählt, stimmt für { $node }
+scene-zk-syncing = synchronisiert
+scene-zk-deposed = alter Leader, Epoche { $epoch }
+scene-zk-no-quorum = kein Quorum
+scene-zk-leader = Leader, Epoche { $epoch }
+scene-zk-leader-silent = ohne Leader
+scene-zk-follower = Follower
+scene-zk-expired-holder = glaubt das Lock zu halten
+scene-zk-holds = hält das Lock
+scene-zk-expired = Session abgelaufen
+scene-zk-connecting = verbindet sich
+scene-zk-releasing = gibt das Lock frei
+scene-zk-woken = geweckt
+scene-zk-woken-in-vain = umsonst geweckt
+scene-zk-watching = beobachtet { $node }
+scene-zk-queuing = stellt sich an
+scene-zk-stale-read = las veraltet: { $key } = { $value }
+scene-zk-logs = Transaktionslogs
+scene-zk-scale =
+    { $count ->
+        [one] eine Zelle ist eine Transaktion, gefärbt nach Epoche
+       *[other] eine Zelle sind { $count } Transaktionen
+    }
+scene-zk-proposed = Nur vorgeschlagen
+scene-zk-in-snapshot = Im Snapshot
+scene-zk-legend-discarded = Verworfen
+scene-zk-stale = hat noch { $key } = { $value }
+scene-zk-discarded = verworfen: { $changes }
+scene-zk-only-on = nur auf { $node }
+scene-zk-lock = Wer das Lock hält
+scene-zk-expiry = Session läuft ab
+scene-zk-legend-holds = Hält das Lock
+scene-zk-legend-expired = Session abgelaufen
+scene-zk-legend-wakeup = Von Watch geweckt

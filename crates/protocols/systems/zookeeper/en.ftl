@@ -133,3 +133,47 @@ zk-breach-served = { $node } answered a client from an older state than the clie
 chart-zk-sessions = Sessions
 members-zookeeper = ZooKeeper supports dynamic reconfiguration, but this model keeps its initial ensemble.
 zk-exits-disk-full = exits because it cannot write to the full disk; its supervisor restarts it in 5 s
+
+# The map and the boards.
+scene-zk-ensemble = Ensemble
+scene-zk-contenders = Clients that want the lock
+scene-zk-epoch = Epoch
+scene-zk-leaders = Leaders
+scene-zk-in-sync = Servers in sync
+scene-zk-holders = Lock holders
+scene-zk-acquisitions = Times acquired
+scene-zk-wakeups = Clients woken
+scene-zk-looking = electing, votes for { $node }
+scene-zk-syncing = synchronizing
+scene-zk-deposed = old leader, epoch { $epoch }
+scene-zk-no-quorum = no quorum
+scene-zk-leader = leader, epoch { $epoch }
+scene-zk-leader-silent = lost its leader
+scene-zk-follower = follower
+scene-zk-expired-holder = thinks it holds the lock
+scene-zk-holds = holds the lock
+scene-zk-expired = session expired
+scene-zk-connecting = connecting
+scene-zk-releasing = releasing the lock
+scene-zk-woken = woken up
+scene-zk-woken-in-vain = woken in vain
+scene-zk-watching = watching { $node }
+scene-zk-queuing = joining the queue
+scene-zk-stale-read = stale read: { $key } = { $value }
+scene-zk-logs = Transaction logs
+scene-zk-scale =
+    { $count ->
+        [one] one cell is one transaction, colored by epoch
+       *[other] one cell is { $count } transactions
+    }
+scene-zk-proposed = Only proposed
+scene-zk-in-snapshot = In a snapshot
+scene-zk-legend-discarded = Discarded
+scene-zk-stale = still has { $key } = { $value }
+scene-zk-discarded = discarded: { $changes }
+scene-zk-only-on = only on { $node }
+scene-zk-lock = Who holds the lock
+scene-zk-expiry = Session expires
+scene-zk-legend-holds = Holds the lock
+scene-zk-legend-expired = Session has expired
+scene-zk-legend-wakeup = Woken by a watch

@@ -140,3 +140,46 @@ kind-session-reply = Respuesta de sesión
 kind-session-request = Petición de sesión
 kind-watch-event = Evento del watch
 zk-exits-disk-full = termina porque no puede escribir en el disco lleno; su supervisor lo reinicia en 5 s
+
+scene-zk-ensemble = Ensemble
+scene-zk-contenders = Aspirantes al lock
+scene-zk-epoch = Época
+scene-zk-leaders = Líderes
+scene-zk-in-sync = Servidores al día
+scene-zk-holders = Dueños del lock
+scene-zk-acquisitions = Veces obtenido
+scene-zk-wakeups = Clientes avisados
+scene-zk-looking = en elección, vota a { $node }
+scene-zk-syncing = sincronizando
+scene-zk-deposed = líder antiguo, época { $epoch }
+scene-zk-no-quorum = sin quórum
+scene-zk-leader = líder, época { $epoch }
+scene-zk-leader-silent = no oye al líder
+scene-zk-follower = seguidor
+scene-zk-expired-holder = cree tener el lock
+scene-zk-holds = tiene el lock
+scene-zk-expired = sesión expirada
+scene-zk-connecting = conectando
+scene-zk-releasing = libera el lock
+scene-zk-woken = despertado
+scene-zk-woken-in-vain = avisado en vano
+scene-zk-watching = observa a { $node }
+scene-zk-queuing = entra en la cola
+scene-zk-stale-read = leyó { $key } = { $value } (obsoleto)
+scene-zk-logs = Logs de transacciones
+scene-zk-scale =
+    { $count ->
+        [one] una celda es una transacción, con el color de su época
+       *[other] una celda son { $count } transacciones
+    }
+scene-zk-proposed = Solo propuesta
+scene-zk-in-snapshot = En un snapshot
+scene-zk-legend-discarded = Descartada
+scene-zk-stale = aún tiene { $key } = { $value }
+scene-zk-discarded = descartado: { $changes }
+scene-zk-only-on = solo en { $node }
+scene-zk-lock = Quién tiene el lock
+scene-zk-expiry = La sesión expira
+scene-zk-legend-holds = Tiene el lock
+scene-zk-legend-expired = Sesión expirada
+scene-zk-legend-wakeup = Avisado por un watch

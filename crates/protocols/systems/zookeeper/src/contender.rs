@@ -15,11 +15,13 @@ use netsplit_sim::NodeId;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::Context;
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::disk::Write;
 use super::message::Zk;
+use super::recent::LockEvents;
 use super::server::Timer;
 use super::talk::{Ask, Talk};
 use super::tree::Path;
@@ -99,6 +101,7 @@ pub struct Contender {
     /// Whether a server has ever replied with a lower zxid than the client had seen.
     pub regressed: bool,
     holding: u64,
+    pub(super) recent: DisplayOnly<LockEvents>,
 }
 
 impl Contender {
@@ -125,6 +128,7 @@ impl Contender {
             expired: 0,
             regressed: false,
             holding: 0,
+            recent: DisplayOnly::default(),
         }
     }
 
@@ -153,6 +157,7 @@ impl Contender {
 
     /// Records the current lock state in the operation history. Called after every event.
     pub(super) fn tell(&mut self, ctx: &mut Ctx<'_>) {
+        self.recent.0.record_belief(self.holds, self.session, ctx.elapsed());
         let hold = match self.step {
             _ if self.holds => LockState::Has,
             Step::Leaving => LockState::Returns,
@@ -264,6 +269,7 @@ impl Contender {
             Talk::Event(path, zxid) if self.connected => {
                 self.heard = ctx.elapsed();
                 self.events += 1;
+                self.recent.0.record_wakeup(ctx.elapsed());
                 self.zxid = self.zxid.max(zxid);
                 self.watches = None;
                 if self.step == Step::Waiting {

@@ -111,6 +111,7 @@ impl Server {
             Zab::Trunc(zxid) => self.truncate(zxid, ctx),
             Zab::Snap(tree) => {
                 self.snapshots += 1;
+                self.remember_log(ctx.elapsed());
                 let zxid = tree.zxid;
                 ctx.note(|| Text::new("zk-snapshot").with("count", counter(zxid)).with("epoch", epoch(zxid)));
                 self.truncated += (self.log.len() - self.place(zxid)) as u64;
@@ -182,6 +183,7 @@ impl Server {
         self.truncated += gone;
         let leader = self.following.leader;
         ctx.notable(|| Text::new("zk-truncates").with("count", gone).with("leader", leader));
+        self.remember_log(ctx.elapsed());
         self.log.truncate(keep);
         self.save_log(keep, Arc::new([]), ctx);
     }

@@ -1,14 +1,16 @@
 //! The node types other than workload clients.
 
 use netsplit_sim::node::{Action, NodeId, NodeStatus};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData};
 
 use super::contender::Contender;
 use super::disk::Disk;
 use super::message::Zk;
 use super::server::{Server, Timer, ZkCtx};
-use super::view;
 use super::watch::Watch;
+use super::{scene, view};
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::roles;
@@ -66,6 +68,10 @@ impl Role<Member> for Contender {
 impl Overview for Member {
     fn overview(members: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         view::cluster(members, up)
+    }
+
+    fn scene(members: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        scene::build(members, clients, context)
     }
 
     fn data(members: &[(usize, &Self)], up: &[bool]) -> StoredData {

@@ -221,7 +221,11 @@ impl Server {
             } else {
                 self.clients.regressed |= item.seen > self.tree.zxid;
                 let value = match item.want {
-                    Want::Read(key) => self.tree.get(key),
+                    Want::Read(key) => {
+                        let read = self.access(key, ctx.elapsed());
+                        self.recent.0.reads.insert(client.0, read);
+                        self.tree.get(key)
+                    }
                     Want::Compared => Some(item.answer),
                     _ => None,
                 };
@@ -270,6 +274,9 @@ impl Server {
             }
         }
         match txn.change {
+            Change::Set(key, _) | Change::SetIf(key, ..) => {
+                self.recent.0.write = Some(self.access(key, ctx.elapsed()))
+            }
             Change::Open if self.established() => {
                 self.leading.sessions.insert(txn.zxid, 0);
                 self.touch(txn.zxid, ctx.elapsed());

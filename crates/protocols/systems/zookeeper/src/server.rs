@@ -5,6 +5,7 @@ use std::sync::Arc;
 use netsplit_sim::NodeId;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Context, NodeStatus, TimerId};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -15,6 +16,7 @@ use super::follower::Following;
 use super::leader::Leading;
 use super::message::{Role, Txn, Vote, Zab, Zk};
 use super::params::Config;
+use super::recent::ServerEvents;
 use super::serve::Clients;
 use super::tree::Tree;
 use super::view;
@@ -92,6 +94,7 @@ pub struct Server {
     pub truncated: u64,
     /// The number of snapshots received in this incarnation.
     pub snapshots: u64,
+    pub(super) recent: DisplayOnly<ServerEvents>,
 }
 
 impl Server {
@@ -125,6 +128,7 @@ impl Server {
             pending: Pending::default(),
             truncated: 0,
             snapshots: 0,
+            recent: DisplayOnly::default(),
         }
     }
 

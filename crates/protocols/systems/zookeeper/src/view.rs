@@ -39,7 +39,7 @@ measures! {
 /// How many recent log entries a node shows.
 const CELLS: usize = 8;
 
-fn zxid(zxid: u64) -> String {
+pub(super) fn zxid(zxid: u64) -> String {
     format!("{}.{}", epoch(zxid), counter(zxid))
 }
 
