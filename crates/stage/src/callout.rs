@@ -10,12 +10,13 @@ const PADDING: f64 = 10.0;
 const POINTER_LENGTH: f64 = 7.0;
 /// The spacing of the positions that are tried.
 const SEARCH_STEP: Point = point(12.0, 3.0);
-/// The cost of wrapping the text, and of a leader line that crosses text or data, as a distance.
+/// The cost of wrapping the text, and of crossing text, data or an important line, as a distance.
 const WRAP_COST: f64 = 30.0;
 const CROSSING_COST: f64 = 25.0;
 
-/// Draws the callout and returns its bounds. Returns `None` if there is no text, no subject or no space.
-pub(crate) fn draw(painter: &mut Painter<'_>, picture: &Picture) -> Option<Rect> {
+/// Draws the callout and returns its bounds. Returns `None` if there is no text, no subject, or no space
+/// within a distance of about `max_cost`.
+pub(crate) fn draw(painter: &mut Painter<'_>, picture: &Picture, max_cost: f64) -> Option<Rect> {
     let spotlight = painter.spotlight;
     let subject = spotlight.subjects.first().filter(|_| !spotlight.callout.is_empty())?;
     // If several elements have the id, the first one is the target.
@@ -35,7 +36,7 @@ pub(crate) fn draw(painter: &mut Painter<'_>, picture: &Picture) -> Option<Rect>
             best = Some((cost + extra_cost, area, lines));
         }
     }
-    let (_, area, lines) = best?;
+    let (_, area, lines) = best.filter(|(cost, ..)| *cost <= max_cost)?;
 
     painter.dimmed = false;
     let (base, tip) = pointer(area, target);
@@ -87,6 +88,8 @@ fn closest_free_area(
             }
             let crosses = |taken: &&Rect| !taken.overlaps(target) && taken.is_crossed_by(base, tip);
             cost += painter.taken.iter().filter(crosses).count() as f64 * CROSSING_COST;
+            let covers = |[from, to]: &&[Point; 2]| area.is_crossed_by(*from, *to);
+            cost += painter.key_lines.iter().filter(covers).count().min(2) as f64 * CROSSING_COST;
             if is_better(cost) {
                 best = Some((cost, area));
             }

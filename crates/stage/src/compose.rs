@@ -16,6 +16,8 @@ const MIN_MAP_HEIGHT: f64 = 90.0;
 const MIN_WIDTH_FOR_SIDE_BY_SIDE: f64 = 640.0;
 /// The height of the strip that is kept free for a callout that fits nowhere else.
 const CALLOUT_STRIP: f64 = 34.0;
+/// A callout that would be farther from its subject gets that strip.
+const MAX_CALLOUT_DISTANCE: f64 = 190.0;
 
 /// The areas of the map and of the board.
 #[derive(Clone, Copy)]
@@ -27,7 +29,8 @@ struct Split {
 pub(crate) fn compose(snapshot: &Snapshot, options: &Options, bounds: Rect) -> Picture {
     let margin = if bounds.width < 600.0 { 6.0 } else { 12.0 };
     let area = bounds.trim(margin, 2.0, margin, 2.0);
-    let picture = draw(snapshot, options, bounds, choose_split(snapshot, options, area));
+    let picture =
+        draw(snapshot, options, bounds, choose_split(snapshot, options, area), MAX_CALLOUT_DISTANCE);
     let first_subject = options.spotlight.subjects.first();
     let has_target = picture.anchors.iter().any(|(id, _)| Some(id) == first_subject);
     if picture.callout_area.is_some() || options.spotlight.callout.is_empty() || !has_target {
@@ -38,10 +41,16 @@ pub(crate) fn compose(snapshot: &Snapshot, options: &Options, bounds: Rect) -> P
     if let Some(board) = split.board.as_mut().filter(|board| board.x <= area.x) {
         board.y += CALLOUT_STRIP;
     }
-    draw(snapshot, options, bounds, split)
+    draw(snapshot, options, bounds, split, f64::MAX)
 }
 
-fn draw(snapshot: &Snapshot, options: &Options, bounds: Rect, split: Split) -> Picture {
+fn draw(
+    snapshot: &Snapshot,
+    options: &Options,
+    bounds: Rect,
+    split: Split,
+    max_callout_distance: f64,
+) -> Picture {
     let mut picture = Picture { bounds, map_area: split.map, board_area: split.board, ..Picture::default() };
     let mut painter = Painter::new(snapshot, &options.spotlight);
     if options.blank_map {
@@ -54,7 +63,7 @@ fn draw(snapshot: &Snapshot, options: &Options, bounds: Rect, split: Split) -> P
         boards::draw(&mut painter, board, area);
     }
     picture.board = std::mem::take(&mut painter.shapes);
-    picture.callout_area = callout::draw(&mut painter, &picture);
+    picture.callout_area = callout::draw(&mut painter, &picture, max_callout_distance);
     Picture { callout: painter.shapes, anchors: painter.anchors, omitted: painter.omitted, ..picture }
 }
 

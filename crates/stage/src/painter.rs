@@ -20,6 +20,8 @@ pub(crate) struct Painter<'a> {
     pub shapes: Vec<Shape>,
     /// The areas that text and data cover. Optional text and the callout avoid them.
     pub taken: Vec<Rect>,
+    /// The lines that matter. The callout prefers not to cover them.
+    pub key_lines: Vec<[Point; 2]>,
     /// The elements that have an id, and where they are.
     pub anchors: Vec<(String, Rect)>,
     /// The texts that were shortened or left out.
@@ -57,6 +59,7 @@ impl<'a> Painter<'a> {
             spotlight,
             shapes: Vec::new(),
             taken: Vec::new(),
+            key_lines: Vec::new(),
             anchors: Vec::new(),
             omitted: Vec::new(),
             dimmed: false,
@@ -202,13 +205,14 @@ impl<'a> Painter<'a> {
     }
 
     /// Puts an opaque backing under each text, from shape number `first` on, that one of the `lines` crosses.
-    pub fn back_crossed_text(&mut self, first: usize, lines: &[Vec<Point>]) {
+    /// Lines pass behind the `covers`, so text on those needs none.
+    pub fn back_crossed_text(&mut self, first: usize, lines: &[Vec<Point>], covers: &[Rect]) {
         for shape in self.shapes.split_off(first) {
             if let Figure::Text(bounds, ..) = shape.figure {
                 let area = bounds.grow(1.5);
                 let is_crossed =
                     lines.iter().flat_map(|line| line.windows(2)).any(|s| area.is_crossed_by(s[0], s[1]));
-                if is_crossed {
+                if is_crossed && !covers.iter().any(|cover| cover.contains(bounds.center())) {
                     let figure = Figure::Rects(vec![area], 3.0);
                     self.shapes.push(Shape { figure, fill: Some(Color::SURFACE.into()), stroke: None });
                 }

@@ -26,6 +26,7 @@ impl Route {
         }
         let (a, b) = (from.body.center(), to.body.center());
         let straight = Self { start: exit(from, b), control: None, end: exit(to, a) };
+        let upright = Self { start: vertical_exit(from, b), control: None, end: vertical_exit(to, a) };
         let others = || nodes.iter().filter(|node| node.id != from.id && node.id != to.id);
         let is_clear = |route: &Self| {
             let points = route.points();
@@ -40,7 +41,11 @@ impl Route {
             let control = a.mix(b, 0.5).step(a.direction(b), 0.0, detour * 2.0);
             Self { start: exit(from, control), control: Some(control), end: exit(to, control) }
         };
-        [straight].into_iter().chain(DETOURS.into_iter().map(curve)).find(is_clear).unwrap_or(straight)
+        [straight, upright]
+            .into_iter()
+            .chain(DETOURS.into_iter().map(curve))
+            .find(is_clear)
+            .unwrap_or(straight)
     }
 
     /// Returns the position at a `fraction` of the route, from 0 to 1.
@@ -77,6 +82,15 @@ fn exit(node: &NodePlace, target: Point) -> Point {
     if is_beside || (body.y..=body.bottom()).contains(&target.y) {
         point(body.nearest(target).x, center.y)
     } else {
-        point(center.x, body.nearest(target).y)
+        vertical_exit(node, target)
     }
+}
+
+/// Like [`exit`], but a route leaves a card through its top or bottom if it can. That suits cards in a row.
+fn vertical_exit(node: &NodePlace, target: Point) -> Point {
+    let body = node.body.grow(NODE_GAP);
+    if node.is_round || (body.y..=body.bottom()).contains(&target.y) {
+        return exit(node, target);
+    }
+    point(body.center().x, body.nearest(target).y)
 }

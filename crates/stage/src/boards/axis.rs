@@ -53,8 +53,11 @@ impl Axis {
             painter.placed(strip, &[(point(strip.x, label_y), Align::Left)], font, Color::FAINT, &name);
         }
         let ticks = if tracks.ticks.is_empty() { self.round_ticks() } else { tracks.ticks.clone() };
+        // A system's own labels name entries, so they go below the middle of a cell.
+        let names_cells = self.unit == Unit::Entries && !tracks.ticks.is_empty();
+        let shift = if names_cells { self.unit_width() / 2.0 } else { 0.0 };
         for (position, label) in ticks.iter().filter(|(position, _)| self.shows(*position)) {
-            let (x, label) = (self.x(*position), painter.translate(label));
+            let (x, label) = (self.x(*position) + shift, painter.translate(label));
             let places = [Align::Center, Align::Right].map(|align| (point(x, label_y), align));
             if let Some((area, _)) = painter.find_place(strip, &places, font, &label) {
                 painter.line(vec![point(x, y), point(x, y + 3.0)], stroke);

@@ -166,9 +166,16 @@ fn draw_tray(painter: &mut Painter<'_>, placed: &PlacedTray<'_>, pitch: f64, per
         used = end;
     }
     let (color, note) = (tone_color(tray.note.tone, Color::MUTED), painter.translate(&tray.note.text));
-    let area = if used == 0 { frame.trim(3.0, 0.0, 3.0, 0.0) } else { placed.note };
-    let (x, align) = if used == 0 { (area.center().x, Align::Center) } else { (area.right(), Align::Right) };
-    painter.fitted(point(x, area.center().y), align, area.width, NOTE_FONT, color, &note);
+    let filled = (0..used).map(square).reduce(Rect::union);
+    let (area, align) = match filled {
+        None => (frame.trim(3.0, 0.0, 3.0, 0.0), Align::Center),
+        Some(_) if placed.note.x > squares.x => (placed.note.trim(6.0, 0.0, 0.0, 0.0), Align::Right),
+        Some(_) => (placed.note, Align::Left),
+    };
+    painter.fitted(align.position(area), align, area.width, NOTE_FONT, color, &note);
     painter.taken.push(frame);
-    painter.anchor(&tray.header.id, frame);
+    painter.anchor(
+        &tray.header.id,
+        filled.map_or(frame, |filled| Rect { width: filled.right() - frame.x, ..frame }),
+    );
 }

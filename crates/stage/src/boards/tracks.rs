@@ -93,7 +93,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
     for (index, area) in visible.iter().filter_map(|index| Some((*index, row_area(*index)?))) {
         rows.draw_labels(painter, &tracks.rows[index], area);
     }
-    painter.back_crossed_text(first_label, &lines);
+    painter.back_crossed_text(first_label, &lines, &[]);
     if axis_height > 0.0 {
         axis.draw_ticks(painter, tracks, below);
     }

@@ -57,6 +57,9 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_node
         let touches_subject = bright_nodes.contains(&flow.from) || bright_nodes.contains(&flow.to);
         painter.focus(touches_subject || painter.is_subject(&flow.id));
         draw_flow(painter, flow, &route);
+        if !painter.dimmed {
+            painter.key_lines.extend(route.points().windows(2).map(|pair| [pair[0], pair[1]]));
+        }
         painter.anchor(&flow.id, Rect::around(route.point_at(0.5), 10.0, 10.0));
         let color =
             tone_color(flow.tone, if flow.kind == FlowKind::Pipe { Color::INK } else { Color::FAINT });

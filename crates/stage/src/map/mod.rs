@@ -60,6 +60,7 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     let lines = lines::draw(painter, picture, &bright_nodes);
     let boundaries = partition::draw(painter, options, picture, body_area);
     let mut strokes: Vec<_> = lines.iter().map(|line| line.route.points()).collect();
+    painter.key_lines.extend(boundaries.iter().flatten());
     strokes.extend(boundaries.iter().flatten().map(|segment| segment.to_vec()));
     strokes.extend(outlines.iter().map(|(_, hull)| hull.clone()));
 
@@ -80,5 +81,6 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     outlines::draw_labels(painter, &outlines, area);
     partition::draw_labels(painter, &boundaries, picture, body_area);
     lines::draw_labels(painter, &lines, area);
-    painter.back_crossed_text(first_foreground_shape, &strokes);
+    let bodies: Vec<Rect> = layout.nodes.iter().map(|node| node.body).collect();
+    painter.back_crossed_text(first_foreground_shape, &strokes, &bodies);
 }

@@ -26,7 +26,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, 
         draw_card(painter, actor, place.body);
     }
     painter.taken.push(place.body);
-    painter.anchor(&actor.name, place.body);
+    // A callout must not point at the empty corner of a circle's bounding box.
+    painter.anchor(&actor.name, place.body.grow(if place.is_round { place.body.width * -0.1 } else { 0.0 }));
 }
 
 /// Draws a node's background and outline, and returns its color.

@@ -10,6 +10,8 @@ use crate::geometry::Rect;
 use crate::metrics::bold;
 use crate::snapshot::Snapshot;
 
+/// A narrower map prefers to flow downward.
+const PHONE_WIDTH: f64 = 420.0;
 /// A wider map always flows from left to right.
 const MAX_WIDTH_FOR_DOWNWARD_FLOW: f64 = 560.0;
 /// The attempts in order, as `(index in LEVELS, keeps the preferred arrangements, detail lost)`.
@@ -73,12 +75,16 @@ fn circle_size(count: usize, (width, height): (f64, f64), max_height: f64) -> (f
 }
 
 pub(super) fn choose(snapshot: &Snapshot, area: Rect) -> Plan<'_> {
-    let directions: &[bool] =
-        if area.width < MAX_WIDTH_FOR_DOWNWARD_FLOW { &[true, false] } else { &[false] };
+    let directions: &[bool] = match area.width {
+        ..PHONE_WIDTH => &[true, false],
+        ..MAX_WIDTH_FOR_DOWNWARD_FLOW => &[false, true],
+        _ => &[false],
+    };
     let attempt = |density: Density, keeps_arrangements: bool, lost_detail: f64| {
         directions.iter().find_map(|&flows_down| {
             let columns = Planner { snapshot, density, keeps_arrangements, flows_down }.columns(area)?;
-            Some(Plan { density, flows_down, columns, lost_detail })
+            let penalty = if flows_down && area.width >= PHONE_WIDTH { 1.5 } else { 0.0 };
+            Some(Plan { density, flows_down, columns, lost_detail: lost_detail + penalty })
         })
     };
     let attempts = if snapshot.actors.len() <= MAX_NAMED_NODES { &ATTEMPTS[..] } else { &[] };
