@@ -38,3 +38,17 @@ phrase-follows = folgt { $leader }
 phrase-asks = wartet auf Antworten
 phrase-was-answered = wartet auf Koordinator
 phrase-follows-nobody = kein Koordinator
+
+# Texts on the map and the board.
+scene-bully-board = Wer ist Koordinator?
+scene-bully-seen-by = Laut
+scene-bully-coordinator = Koordinator
+scene-bully-follows = folgt { $node }
+scene-bully-electing = hält eine Wahl ab
+scene-bully-outranked = wurde überboten
+scene-bully-unreachable = hört { $node } nicht
+scene-bully-coordinators = Koordinatoren
+scene-bully-agreeing = Folgen höchster ID
+scene-bully-legend-coordinator = Ist Koordinator
+scene-bully-legend-follower = Folgt diesem Knoten
+scene-bully-legend-challenged = Election gesendet

@@ -35,3 +35,17 @@ phrase-follows-nobody = no coordinator
 phrase-follows = follows { $leader }
 phrase-asks = awaiting answers
 phrase-was-answered = awaiting coordinator
+
+# Texts on the map and the board.
+scene-bully-board = Who is the coordinator?
+scene-bully-seen-by = According to
+scene-bully-coordinator = coordinator
+scene-bully-follows = follows { $node }
+scene-bully-electing = holds an election
+scene-bully-outranked = was outranked
+scene-bully-unreachable = cannot hear { $node }
+scene-bully-coordinators = Coordinators
+scene-bully-agreeing = Follow highest ID
+scene-bully-legend-coordinator = Is the coordinator
+scene-bully-legend-follower = Follows this node
+scene-bully-legend-challenged = Election sent

@@ -38,3 +38,17 @@ phrase-follows = sigue a { $leader }
 phrase-asks = espera respuestas
 phrase-was-answered = espera al coordinador
 phrase-follows-nobody = sin coordinador
+
+# Texts on the map and the board.
+scene-bully-board = ¿Quién es el coordinador?
+scene-bully-seen-by = Según
+scene-bully-coordinator = coordinador
+scene-bully-follows = sigue a { $node }
+scene-bully-electing = convoca elección
+scene-bully-outranked = ha sido superado
+scene-bully-unreachable = no oye a { $node }
+scene-bully-coordinators = Coordinadores
+scene-bully-agreeing = Siguen al mayor ID
+scene-bully-legend-coordinator = Es el coordinador
+scene-bully-legend-follower = Sigue a este nodo
+scene-bully-legend-challenged = Election enviado

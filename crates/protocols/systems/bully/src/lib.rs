@@ -8,6 +8,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod message;
+mod scene;
 mod server;
 mod watch;
 

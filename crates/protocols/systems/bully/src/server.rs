@@ -5,13 +5,14 @@ use std::sync::Arc;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus, TimerId};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, Text, localized};
 
 use super::message::Bully;
 use super::watch::names;
-use super::{Config, Mistake};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use super::{Config, Mistake, scene};
+use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::measures;
@@ -43,7 +44,7 @@ pub enum Phase {
 #[derive(Clone, Debug)]
 pub struct Server {
     config: Arc<Config>,
-    me: NodeId,
+    pub(super) me: NodeId,
     count: u32,
     /// The node that this one regards as coordinator, which may be itself.
     pub coordinator: Option<NodeId>,
@@ -290,6 +291,10 @@ impl Node for Server {
 }
 
 impl Overview for Server {
+    fn scene(servers: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        scene::build(servers, context)
+    }
+
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let mut view = ClusterView::default();
         let live = servers.iter().filter(|(at, _)| up[*at]);
