@@ -45,3 +45,18 @@ kind-here = Hier
 phrase-number = ID { $number }
 phrase-node-number = { $node }, ID { $number }
 ring-warning-retry = Ein Knoten beginnt seine Wahl nach { $retry } neu, aber eine Nachricht braucht etwa { $lap } um den Ring. Wahlen kommen deshalb kaum zu Ende.
+
+# Texts on the map and the board.
+scene-ring-box = Ring
+scene-ring-id = ID { $id }
+scene-ring-board = Gesendete IDs der letzten Wahl
+scene-ring-board-scale = eine Zelle ist eine Nachricht
+scene-ring-sent-by = Gesendet von
+scene-ring-coordinator = Koordinator
+scene-ring-follows = folgt { $node }
+scene-ring-electing = wählt
+scene-ring-no-coordinator = kein Koordinator
+scene-ring-coordinators = Koordinatoren
+scene-ring-messages = Election-Nachrichten
+scene-ring-legend-sent = ID weitergegeben
+scene-ring-legend-elected = ID des Koordinators

@@ -42,3 +42,18 @@ members-ring = The order of the ring is fixed at the start, so no node can join 
 phrase-number = ID { $number }
 phrase-node-number = { $node }, ID { $number }
 ring-warning-retry = A node restarts its election after { $retry }, but a message needs about { $lap } to go around the ring, so elections rarely finish.
+
+# Texts on the map and the board.
+scene-ring-box = Ring
+scene-ring-id = ID { $id }
+scene-ring-board = IDs sent in the latest election
+scene-ring-board-scale = one cell is one message
+scene-ring-sent-by = Sent by
+scene-ring-coordinator = coordinator
+scene-ring-follows = follows { $node }
+scene-ring-electing = electing
+scene-ring-no-coordinator = no coordinator
+scene-ring-coordinators = Coordinators
+scene-ring-messages = Election messages
+scene-ring-legend-sent = ID sent to the next node
+scene-ring-legend-elected = ID of the coordinator

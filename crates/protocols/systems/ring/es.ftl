@@ -45,3 +45,18 @@ kind-here = Aquí
 phrase-number = ID { $number }
 phrase-node-number = { $node }, ID { $number }
 ring-warning-retry = Un nodo reinicia su elección tras { $retry }, pero un mensaje tarda unos { $lap } en recorrer el anillo, así que las elecciones casi nunca terminan.
+
+# Texts on the map and the board.
+scene-ring-box = Anillo
+scene-ring-id = ID { $id }
+scene-ring-board = ID enviados en la última elección
+scene-ring-board-scale = una celda es un mensaje
+scene-ring-sent-by = Enviado por
+scene-ring-coordinator = coordinador
+scene-ring-follows = sigue a { $node }
+scene-ring-electing = en elección
+scene-ring-no-coordinator = sin coordinador
+scene-ring-coordinators = Coordinadores
+scene-ring-messages = Mensajes Election
+scene-ring-legend-sent = ID enviado al siguiente
+scene-ring-legend-elected = ID del coordinador

@@ -10,6 +10,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod message;
+mod scene;
 mod server;
 mod view;
 mod watch;

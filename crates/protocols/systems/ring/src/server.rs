@@ -5,12 +5,14 @@ use std::sync::Arc;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus, TimerId};
+use netsplit_sim::scene::{DisplayOnly, Scene, SceneContext};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, NodeView, Text};
 
 use super::message::{Ring, Token};
+use super::scene::{self, SentIds};
 use super::{Config, Mistake, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 
 /// A node's timers.
@@ -54,6 +56,7 @@ pub struct Server {
     retry: Option<TimerId>,
     /// When the node started waiting for a result (local elapsed time, ns).
     pub(super) armed: Nanos,
+    pub(super) sent_ids: DisplayOnly<SentIds>,
 }
 
 impl Server {
@@ -76,6 +79,7 @@ impl Server {
             jobs: 0,
             retry: None,
             armed: 0,
+            sent_ids: DisplayOnly::default(),
         }
     }
 
@@ -128,6 +132,9 @@ impl Server {
             return ctx.note(|| Text::new("ring-drops").with("node", token.owner));
         }
         self.sent[kind] += 1;
+        if let Ring::Election(_) = message {
+            self.sent_ids.0.add(token.number);
+        }
         ctx.send(self.along(self.ahead), Envelope::Server(message));
     }
 
@@ -141,6 +148,7 @@ impl Server {
             ctx.cancel(timer);
         }
         self.armed = ctx.elapsed();
+        self.sent_ids = DisplayOnly::default();
         self.retry = Some(ctx.set_timer(self.config.retry, Timer::Retry));
     }
 
@@ -347,6 +355,10 @@ impl Node for Server {
 }
 
 impl Overview for Server {
+    fn scene(servers: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        scene::build(servers, context)
+    }
+
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         view::cluster(servers, up)
     }
