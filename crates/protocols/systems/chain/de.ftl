@@ -59,3 +59,40 @@ kind-request-passed-on = Anfrage weitergegeben
 kind-resume = Weiter
 kind-version = Version
 kind-version-query = Frage nach der Version
+
+# Texts on the map and the board.
+scene-chain-master = Master
+scene-chain-box = Kette
+scene-chain-direction = vom Head zum Tail
+scene-chain-head = Head
+scene-chain-middle = Mitte
+scene-chain-tail = Tail
+scene-chain-only = Head und Tail
+scene-chain-joining = tritt bei
+scene-chain-removed = nicht in der Kette
+scene-chain-length = Aktive Server
+scene-chain-logs = Schreibzugriffe pro Server
+scene-chain-axis = Nummer
+scene-chain-scale =
+    { $count ->
+        [one] eine Zelle ist ein Schreibzugriff
+       *[other] eine Zelle sind { $count } Schreibzugriffe
+    }
+scene-chain-in-flight = noch nicht beim Tail
+scene-chain-no-snapshot = wartet auf einen Snapshot
+scene-chain-skipped = { $count } kamen nie an
+scene-chain-committed = Committet
+scene-chain-pending = Nicht committet
+scene-chain-legend-pending = Wartet auf den Tail
+scene-chain-legend-missing = Nicht erhalten
+scene-chain-versions = Versionen pro Server
+scene-chain-unset = kein Wert
+scene-chain-clean = clean
+scene-chain-dirty = dirty
+scene-chain-query = welche Version?
+scene-chain-asks = fragt den Tail
+scene-chain-answered = beantwortet: { $count }
+scene-chain-reads = Lesezugriffe
+scene-chain-queries = Versionsabfragen
+scene-chain-legend-clean = Clean: committet
+scene-chain-legend-dirty = Dirty: wartet auf den Tail

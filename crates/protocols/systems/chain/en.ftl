@@ -52,3 +52,40 @@ invariant-chain-kept = committed writes on every disk
 breach-chain-history = { $node } and { $other } have committed different histories up to write { $number }
 breach-chain-kept = { $node } committed write { $number }, but { $other } does not have it on disk
 members-chain = A restarted server rejoins at the end of the chain automatically, but new servers cannot be added.
+
+# Texts on the map and the board.
+scene-chain-master = Master
+scene-chain-box = Chain
+scene-chain-direction = writes flow from head to tail
+scene-chain-head = head
+scene-chain-middle = middle
+scene-chain-tail = tail
+scene-chain-only = head and tail
+scene-chain-joining = joining
+scene-chain-removed = out of the chain
+scene-chain-length = Working servers
+scene-chain-logs = Writes on each server
+scene-chain-axis = Write number
+scene-chain-scale =
+    { $count ->
+        [one] one cell is one write
+       *[other] one cell is { $count } writes
+    }
+scene-chain-in-flight = not at the tail yet
+scene-chain-no-snapshot = waiting for a snapshot
+scene-chain-skipped = { $count } never arrived
+scene-chain-committed = Committed writes
+scene-chain-pending = Uncommitted
+scene-chain-legend-pending = Waiting for the tail
+scene-chain-legend-missing = Not received
+scene-chain-versions = Versions on each server
+scene-chain-unset = no value
+scene-chain-clean = clean
+scene-chain-dirty = dirty
+scene-chain-query = which version?
+scene-chain-asks = asks the tail
+scene-chain-answered = reads answered: { $count }
+scene-chain-reads = Reads answered
+scene-chain-queries = Version queries
+scene-chain-legend-clean = Clean: committed
+scene-chain-legend-dirty = Dirty: waiting for the tail

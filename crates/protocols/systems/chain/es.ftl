@@ -59,3 +59,40 @@ kind-request-passed-on = Petición pasada
 kind-resume = Reanudar
 kind-version = Versión
 kind-version-query = Consulta de versión
+
+# Texts on the map and the board.
+scene-chain-master = Master
+scene-chain-box = Cadena
+scene-chain-direction = de la cabeza a la cola
+scene-chain-head = cabeza
+scene-chain-middle = intermedio
+scene-chain-tail = cola
+scene-chain-only = cabeza y cola
+scene-chain-joining = uniéndose
+scene-chain-removed = fuera de la cadena
+scene-chain-length = Servidores activos
+scene-chain-logs = Escrituras en cada servidor
+scene-chain-axis = Número
+scene-chain-scale =
+    { $count ->
+        [one] una celda es una escritura
+       *[other] una celda son { $count } escrituras
+    }
+scene-chain-in-flight = aún no están en la cola
+scene-chain-no-snapshot = espera un snapshot
+scene-chain-skipped = { $count } nunca llegaron
+scene-chain-committed = Confirmadas
+scene-chain-pending = Sin confirmar
+scene-chain-legend-pending = Espera a la cola
+scene-chain-legend-missing = No recibida
+scene-chain-versions = Versiones en cada servidor
+scene-chain-unset = sin valor
+scene-chain-clean = limpia
+scene-chain-dirty = sucia
+scene-chain-query = ¿qué versión?
+scene-chain-asks = consulta a la cola
+scene-chain-answered = lecturas: { $count }
+scene-chain-reads = Lecturas atendidas
+scene-chain-queries = Consultas de versión
+scene-chain-legend-clean = Limpia: confirmada
+scene-chain-legend-dirty = Sucia: espera a la cola

@@ -16,6 +16,7 @@ mod link;
 mod master;
 mod message;
 mod reads;
+mod scene;
 mod server;
 mod state;
 mod view;

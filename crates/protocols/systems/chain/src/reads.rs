@@ -70,7 +70,8 @@ impl Server {
     }
 
     /// Answers a read with the key's value as of write `version`.
-    fn answer(&self, request: &Request, version: u64, ctx: &mut Ctx<'_, Member>) {
+    fn answer(&mut self, request: &Request, version: u64, ctx: &mut Ctx<'_, Member>) {
+        self.reads_answered.0 += 1;
         Self::reply(request, Answer::Ok(self.value(request.operation.key, version)), ctx);
     }
 
@@ -99,10 +100,10 @@ impl Server {
         }
         let asked =
             |read: &Waiting| (read.request.client, read.request.operation.number) == (client, operation);
-        for read in self.waiting.iter().filter(|read| asked(read)) {
+        let answered: Vec<Waiting> = self.waiting.extract_if(.., |read| asked(read)).collect();
+        for read in answered {
             self.answer(&read.request, version.max(self.clean), ctx);
         }
-        self.waiting.retain(|read| !asked(read));
     }
 
     /// Retries the reads that have waited at least `least` ns. After the master's failure timeout, the client

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -58,6 +59,9 @@ pub struct Server {
     /// When the read lease expires (elapsed ns).
     pub(super) right: Nanos,
     pub(super) disk: Durable<(u64, u64), Write>,
+    pub(super) reads_answered: DisplayOnly<u64>,
+    /// The last range of writes that a planted bug made this server skip.
+    pub(super) skipped: DisplayOnly<Option<(u64, u64)>>,
 }
 
 impl Server {
@@ -83,6 +87,8 @@ impl Server {
             waiting: Vec::new(),
             asked: 0,
             disk: Durable::default(),
+            reads_answered: DisplayOnly(0),
+            skipped: DisplayOnly(None),
         }
     }
 
@@ -207,6 +213,9 @@ impl Server {
                 if update.number == last + 1
                     || update.number > last && self.config.broken == Mistake::NoResend
                 {
+                    if update.number > last + 1 {
+                        self.skipped.0 = Some((last, update.number - 1));
+                    }
                     self.apply(&update, ctx);
                 } else if update.number > last {
                     // An update was lost. Report the position again with the next heartbeat.

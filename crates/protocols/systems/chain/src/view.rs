@@ -1,9 +1,11 @@
 //! How the nodes are displayed, and the cluster's metrics.
 
 use netsplit_sim::node::NodeId;
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
-use super::{Master, Member, Server};
+use super::{Master, Member, Server, scene};
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -91,6 +93,10 @@ impl Overview for Member {
         }
         view.values = measured.values();
         view
+    }
+
+    fn scene(nodes: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        scene::build(nodes, context)
     }
 
     /// The committed data, as each server in the chain sees it.
