@@ -219,8 +219,108 @@ phrase-processed = { $number } verarbeitet
 phrase-joins = kommt dazu
 phrase-not-known-yet = noch nicht bekannt
 phrase-consumer-position = bei { $next }, geholt bis { $fetched }
+phrase-kafka-results = { $number } Ergebnisse
 phrase-nobody-reads = niemand liest
 phrase-consumer-reads = { $consumer } liest { $partitions }
 phrase-partition-epoch = { $partition }: { $leader }, Epoche { $epoch }
 phrase-leaderless-isr = kein Leader, ISR { $isr }
 phrase-leaderless-partition-epoch = { $partition }: kein Leader, Epoche { $epoch }
+
+# Texts on the map and the board.
+scene-kafka-broker = Broker
+scene-kafka-brokers = Broker
+scene-kafka-controller = Controller
+scene-kafka-producer = Producer
+scene-kafka-consumer = Consumer
+scene-kafka-reader = Leser
+scene-kafka-active = aktiv
+scene-kafka-candidate = Kandidat
+scene-kafka-partition = Partition { $number }
+scene-kafka-partitions =
+    { $count ->
+        [one] eine Partition
+       *[other] { $count } Partitionen
+    }
+scene-kafka-replicas =
+    { $count ->
+        [one] ein Replikat
+       *[other] { $count } Replikate
+    }
+scene-kafka-isr = In-Sync-Replikate (ISR)
+scene-kafka-leader = Leader
+scene-kafka-follower = Follower
+scene-kafka-stale-leader = hält sich für Leader
+scene-kafka-out-of-isr = nicht im ISR
+scene-kafka-still-in-isr = noch im ISR
+scene-kafka-restarted = neu gestartet
+scene-kafka-no-replica = kein Replikat
+scene-kafka-fenced = ausgesperrt
+scene-kafka-leads = Leader von { $count }
+scene-kafka-acked = { $count } bestätigt
+scene-kafka-awaits-acks = wartet auf Acks
+scene-kafka-group = Consumer Group
+scene-kafka-rebalancing = Rebalancing
+scene-kafka-no-coordinator = kein Koordinator
+scene-kafka-records-read = { $count } gelesen
+scene-kafka-not-joined = noch kein Mitglied
+scene-kafka-expelled = ausgeschlossen
+scene-kafka-busy =
+    { $count ->
+        [one] verarbeitet 1 Record
+       *[other] verarbeitet { $count } Records
+    }
+scene-kafka-joining = wartet auf Zuteilung
+scene-kafka-standby = keine Partition
+scene-kafka-reads = liest { $partitions }
+scene-kafka-duplicates-read = { $count } Duplikate
+scene-kafka-reader-blocked = blockiert
+scene-kafka-results-read = { $count } Ergebnisse
+scene-kafka-log = Log von Partition { $number }
+scene-kafka-offset = Offset
+scene-kafka-scale =
+    { $count ->
+        [one] eine Zelle ist ein Record
+       *[other] eine Zelle sind { $count } Records
+    }
+scene-kafka-high-watermark = High Watermark
+scene-kafka-only-on = nur auf { $broker }
+scene-kafka-not-on-disk = noch auf keiner Platte
+scene-kafka-empty-disk = Platte verloren, Log ist leer
+scene-kafka-ends-at = Log endet bei Offset { $offset }
+scene-kafka-diverged = weicht ab
+scene-kafka-truncated = { $count } verworfen
+scene-kafka-lost-row = Verloren
+scene-kafka-lost-note = { $count } Records
+scene-kafka-acknowledged = Bestätigt
+scene-kafka-in-sync = Replikate im ISR
+scene-kafka-single-copy = Nur auf einem Broker
+scene-kafka-lost = Bestätigt, verloren
+scene-kafka-legend-disk = Auf der Platte
+scene-kafka-legend-cache = Im Page Cache
+scene-kafka-legend-epoch = Neue Farbe: neuer Leader
+scene-kafka-progress = Was die Gruppe verarbeitet hat
+scene-kafka-no-consumer = kein Consumer
+scene-kafka-waiting = { $count } warten
+scene-kafka-committed-offset = Committeter Offset
+scene-kafka-twice-note = { $count } doppelt verarbeitet
+scene-kafka-reads-here = { $consumer } liest hier
+scene-kafka-skipped-note = { $count } ausgelassen
+scene-kafka-assigned = Gelesene Partitionen
+scene-kafka-lag = Consumer Lag
+scene-kafka-twice = Doppelt verarbeitet
+scene-kafka-skipped = Nie verarbeitet
+scene-kafka-legend-committed = Verarbeitet und committet
+scene-kafka-legend-processed = Verarbeitet, nicht committet
+scene-kafka-legend-in-progress = In Arbeit
+scene-kafka-legend-waiting = Wartet
+scene-kafka-results = Ergebnis-Topic
+scene-kafka-stable-offset = Last Stable Offset
+scene-kafka-held-note = { $count } zurückgehalten
+scene-kafka-left-open = Transaktion von { $consumer } offen
+scene-kafka-aborted = abgebrochen: Transaktion von { $consumer }
+scene-kafka-results-total = Ergebnisse gelesen
+scene-kafka-held-back = Zurückgehalten
+scene-kafka-duplicates = Duplikate
+scene-kafka-legend-readable = Lesbar
+scene-kafka-legend-held-back = Hinter offener Transaktion
+scene-kafka-legend-aborted = Abgebrochene Transaktion

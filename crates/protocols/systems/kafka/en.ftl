@@ -193,7 +193,107 @@ phrase-processed = { $number } processed
 phrase-joins = joins
 phrase-not-known-yet = not known yet
 phrase-consumer-position = at { $next }, fetched to { $fetched }
+phrase-kafka-results = { $number } results
 phrase-nobody-reads = nobody reads
 phrase-consumer-reads = { $consumer } reads { $partitions }
 phrase-partition-epoch = { $partition }: { $leader }, epoch { $epoch }
 phrase-leaderless-partition-epoch = { $partition }: no leader, epoch { $epoch }
+
+# Texts on the map and the board.
+scene-kafka-broker = Broker
+scene-kafka-brokers = Brokers
+scene-kafka-controller = Controller
+scene-kafka-producer = Producer
+scene-kafka-consumer = Consumer
+scene-kafka-reader = Reader
+scene-kafka-active = active
+scene-kafka-candidate = candidate
+scene-kafka-partition = Partition { $number }
+scene-kafka-partitions =
+    { $count ->
+        [one] one partition
+       *[other] { $count } partitions
+    }
+scene-kafka-replicas =
+    { $count ->
+        [one] one replica
+       *[other] { $count } replicas
+    }
+scene-kafka-isr = In-sync replicas (ISR)
+scene-kafka-leader = leader
+scene-kafka-follower = follower
+scene-kafka-stale-leader = thinks it leads
+scene-kafka-out-of-isr = out of the ISR
+scene-kafka-still-in-isr = still in the ISR
+scene-kafka-restarted = restarted
+scene-kafka-no-replica = no replica
+scene-kafka-fenced = fenced
+scene-kafka-leads = leader of { $count }
+scene-kafka-acked = { $count } acknowledged
+scene-kafka-awaits-acks = waiting for acks
+scene-kafka-group = Consumer group
+scene-kafka-rebalancing = rebalancing
+scene-kafka-no-coordinator = no coordinator
+scene-kafka-records-read = { $count } records read
+scene-kafka-not-joined = not in the group yet
+scene-kafka-expelled = out of the group
+scene-kafka-busy =
+    { $count ->
+        [one] busy with one record
+       *[other] busy with { $count } records
+    }
+scene-kafka-joining = awaits partitions
+scene-kafka-standby = no partition
+scene-kafka-reads = reads { $partitions }
+scene-kafka-duplicates-read = { $count } duplicates
+scene-kafka-reader-blocked = blocked
+scene-kafka-results-read = { $count } results read
+scene-kafka-log = Log of partition { $number }
+scene-kafka-offset = Offset
+scene-kafka-scale =
+    { $count ->
+        [one] one cell is one record
+       *[other] one cell is { $count } records
+    }
+scene-kafka-high-watermark = High watermark
+scene-kafka-only-on = only on { $broker }
+scene-kafka-not-on-disk = not on any disk yet
+scene-kafka-empty-disk = disk lost, log is empty
+scene-kafka-ends-at = log ends at offset { $offset }
+scene-kafka-diverged = diverged
+scene-kafka-truncated = { $count } truncated
+scene-kafka-lost-row = Lost
+scene-kafka-lost-note = { $count } records
+scene-kafka-acknowledged = Acknowledged
+scene-kafka-in-sync = Replicas in sync
+scene-kafka-single-copy = On one broker only
+scene-kafka-lost = Acknowledged, lost
+scene-kafka-legend-disk = On disk
+scene-kafka-legend-cache = In the page cache
+scene-kafka-legend-epoch = New color: new leader
+scene-kafka-progress = What the group has processed
+scene-kafka-no-consumer = no consumer
+scene-kafka-waiting = { $count } waiting
+scene-kafka-committed-offset = Committed offset
+scene-kafka-twice-note = { $count } processed twice
+scene-kafka-reads-here = { $consumer } reads here
+scene-kafka-skipped-note = { $count } skipped
+scene-kafka-assigned = Partitions being read
+scene-kafka-lag = Consumer lag
+scene-kafka-twice = Processed twice
+scene-kafka-skipped = Never processed
+scene-kafka-legend-committed = Processed and committed
+scene-kafka-legend-processed = Processed, not committed
+scene-kafka-legend-in-progress = In progress
+scene-kafka-legend-waiting = Waiting
+scene-kafka-results = Results topic
+scene-kafka-stable-offset = Last stable offset
+scene-kafka-held-note = { $count } held back
+scene-kafka-left-open = { $consumer }'s transaction is open
+scene-kafka-aborted = aborted: { $consumer }'s transaction
+scene-kafka-results-total = Results read
+scene-kafka-held-back = Held back
+scene-kafka-duplicates = Duplicates
+scene-kafka-legend-readable = Readable
+scene-kafka-legend-held-back = Behind an open transaction
+scene-kafka-legend-aborted = Aborted transaction

@@ -219,8 +219,108 @@ phrase-processed = { $number } procesados
 phrase-joins = se une
 phrase-not-known-yet = aún no se sabe
 phrase-consumer-position = en { $next }, recibido hasta { $fetched }
+phrase-kafka-results = { $number } resultados
 phrase-nobody-reads = nadie lee
 phrase-consumer-reads = { $consumer } lee { $partitions }
 phrase-partition-epoch = { $partition }: { $leader }, época { $epoch }
 phrase-leaderless-isr = sin líder, ISR { $isr }
 phrase-leaderless-partition-epoch = { $partition }: sin líder, época { $epoch }
+
+# Texts on the map and the board.
+scene-kafka-broker = Broker
+scene-kafka-brokers = Brokers
+scene-kafka-controller = Controlador
+scene-kafka-producer = Productor
+scene-kafka-consumer = Consumidor
+scene-kafka-reader = Lector
+scene-kafka-active = activo
+scene-kafka-candidate = candidato
+scene-kafka-partition = Partición { $number }
+scene-kafka-partitions =
+    { $count ->
+        [one] una partición
+       *[other] { $count } particiones
+    }
+scene-kafka-replicas =
+    { $count ->
+        [one] una réplica
+       *[other] { $count } réplicas
+    }
+scene-kafka-isr = Réplicas en sincronía (ISR)
+scene-kafka-leader = líder
+scene-kafka-follower = seguidor
+scene-kafka-stale-leader = se cree líder
+scene-kafka-out-of-isr = fuera del ISR
+scene-kafka-still-in-isr = aún en el ISR
+scene-kafka-restarted = reiniciado
+scene-kafka-no-replica = sin réplica
+scene-kafka-fenced = excluido
+scene-kafka-leads = líder de { $count }
+scene-kafka-acked = { $count } confirmados
+scene-kafka-awaits-acks = espera los acks
+scene-kafka-group = Grupo de consumidores
+scene-kafka-rebalancing = reequilibrando
+scene-kafka-no-coordinator = sin coordinador
+scene-kafka-records-read = { $count } leídos
+scene-kafka-not-joined = aún fuera del grupo
+scene-kafka-expelled = expulsado del grupo
+scene-kafka-busy =
+    { $count ->
+        [one] procesa un registro
+       *[other] procesa { $count } registros
+    }
+scene-kafka-joining = espera particiones
+scene-kafka-standby = sin partición
+scene-kafka-reads = lee { $partitions }
+scene-kafka-duplicates-read = { $count } duplicados
+scene-kafka-reader-blocked = bloqueado
+scene-kafka-results-read = { $count } resultados
+scene-kafka-log = Log de la partición { $number }
+scene-kafka-offset = Offset
+scene-kafka-scale =
+    { $count ->
+        [one] una celda es un registro
+       *[other] una celda son { $count } registros
+    }
+scene-kafka-high-watermark = High watermark
+scene-kafka-only-on = solo en { $broker }
+scene-kafka-not-on-disk = aún en ningún disco
+scene-kafka-empty-disk = disco perdido, log vacío
+scene-kafka-ends-at = el log acaba en el offset { $offset }
+scene-kafka-diverged = diverge
+scene-kafka-truncated = { $count } truncados
+scene-kafka-lost-row = Perdidos
+scene-kafka-lost-note = { $count } registros
+scene-kafka-acknowledged = Confirmados
+scene-kafka-in-sync = Réplicas en el ISR
+scene-kafka-single-copy = En un solo broker
+scene-kafka-lost = Confirmados perdidos
+scene-kafka-legend-disk = En disco
+scene-kafka-legend-cache = En la page cache
+scene-kafka-legend-epoch = Otro color: otro líder
+scene-kafka-progress = Lo que ha procesado el grupo
+scene-kafka-no-consumer = sin consumidor
+scene-kafka-waiting = { $count } en espera
+scene-kafka-committed-offset = Offset confirmado
+scene-kafka-twice-note = { $count } procesados dos veces
+scene-kafka-reads-here = { $consumer } lee aquí
+scene-kafka-skipped-note = { $count } omitidos
+scene-kafka-assigned = Particiones atendidas
+scene-kafka-lag = Lag del grupo
+scene-kafka-twice = Procesados dos veces
+scene-kafka-skipped = Nunca procesados
+scene-kafka-legend-committed = Procesado y confirmado
+scene-kafka-legend-processed = Procesado, sin confirmar
+scene-kafka-legend-in-progress = En curso
+scene-kafka-legend-waiting = En espera
+scene-kafka-results = Topic de resultados
+scene-kafka-stable-offset = Último offset estable
+scene-kafka-held-note = { $count } retenidos
+scene-kafka-left-open = transacción de { $consumer } abierta
+scene-kafka-aborted = abortada: transacción de { $consumer }
+scene-kafka-results-total = Resultados leídos
+scene-kafka-held-back = Retenidos
+scene-kafka-duplicates = Duplicados
+scene-kafka-legend-readable = Legible
+scene-kafka-legend-held-back = Tras una transacción abierta
+scene-kafka-legend-aborted = Transacción abortada

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Detail, NodeView};
@@ -19,6 +20,7 @@ use super::log::Log;
 use super::message::Kafka;
 use super::metadata::{Entry, Image};
 use super::quorum::{RETRY, SILENCE};
+use super::scene::ReplicaHistory;
 use super::storage::CHECKPOINT;
 use super::verify::Held;
 use super::{Member, Plan, Timer, first_request_number, say, view};
@@ -41,6 +43,7 @@ pub struct Replica {
     pub lead: Option<Box<Lead>>,
     /// The end of the fetch backoff (ns of elapsed time).
     pub(super) rests: Nanos,
+    pub(super) history: DisplayOnly<ReplicaHistory>,
 }
 
 /// A broker.
@@ -235,7 +238,8 @@ impl Role<Member> for Broker {
             let saved = disk.highs.iter().find(|(known, _)| known == partition);
             let mut log = log.clone();
             log.high = saved.map_or(0, |(_, high)| *high).min(log.end());
-            self.replicas.insert(*partition, Replica { log, ..Replica::default() });
+            let history = DisplayOnly(ReplicaHistory { flushed: log.end(), truncated: 0 });
+            self.replicas.insert(*partition, Replica { log, history, ..Replica::default() });
         }
         true
     }

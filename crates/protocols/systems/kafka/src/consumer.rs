@@ -116,6 +116,11 @@ impl Consumer {
         }
     }
 
+    /// How long the consumer needs for one record.
+    pub(super) fn processing_time(&self) -> Nanos {
+        self.own.processing
+    }
+
     pub(super) fn number(&mut self) -> u64 {
         self.numbers += 1;
         self.numbers

@@ -47,6 +47,7 @@ mod producer;
 mod quorum;
 mod raft_thread;
 mod reader;
+mod scene;
 mod seat;
 mod stable;
 mod storage;

@@ -183,6 +183,11 @@ impl Log {
         }
     }
 
+    /// A producer's state, if it has written to this log.
+    pub(super) fn producer(&self, id: u64) -> Option<&Seen> {
+        self.producers.get(&id)
+    }
+
     /// Discards the producers' sequence numbers, for a planted bug.
     pub fn forget(&mut self) {
         self.producers.clear();

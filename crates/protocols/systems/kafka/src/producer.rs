@@ -13,7 +13,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Body, Detail, Item, NodeView, Text};
 
 use super::known::Known;
-use super::log::Batch;
+use super::log::{Batch, Log};
 use super::message::{Code, Kafka, Pile};
 use super::{Acks, Member, Plan, REQUEST, Timer, first_request_number, say};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
@@ -85,7 +85,7 @@ struct Flight {
 pub struct Producer {
     plan: Arc<Plan>,
     id: u64,
-    known: Known,
+    pub(super) known: Known,
     lines: Vec<Line>,
     flights: Map<u64, Flight>,
     numbers: u64,
@@ -114,6 +114,13 @@ impl Producer {
             acknowledged: 0,
             plan,
         }
+    }
+
+    /// The number of this producer's records that are in a partition's log but not acknowledged yet.
+    pub(super) fn unacknowledged_in(&self, partition: u32, log: &Log) -> u64 {
+        let line = &self.lines[partition as usize];
+        let stored = log.producer(self.id).filter(|stored| stored.life == line.life);
+        stored.map_or(0, |stored| stored.next.saturating_sub(line.acked).into())
     }
 
     fn call(&mut self, request: &Request, ctx: &mut Ctx<'_, Member>) {

@@ -64,7 +64,10 @@ impl Broker {
         let Some(replica) = self.replicas.get_mut(&partition).filter(|replica| to < replica.log.end()) else {
             return;
         };
+        let (old_end, history) = (replica.log.end(), &mut replica.history.0);
         replica.log.truncate(to);
+        history.truncated = old_end - replica.log.end();
+        history.flushed = history.flushed.min(replica.log.end());
         let truncated = Box::new(replica.log.clone());
         self.write(Write::Log(partition, truncated), ctx);
     }
@@ -82,7 +85,10 @@ impl Broker {
     }
 
     /// The operating system flushes the page cache.
-    pub(super) fn write_back(&self, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn write_back(&mut self, ctx: &mut Ctx<'_, Member>) {
+        for (_, replica) in self.replicas.iter_mut() {
+            replica.history.0.flushed = replica.log.end();
+        }
         ctx.sync(WRITE_BACK);
         ctx.set_timer(self.plan.config.write_back, Timer::WriteBack);
     }

@@ -1,6 +1,7 @@
 //! How Kafka's nodes are displayed, and the cluster-wide metrics.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small;
 use netsplit_sim::view::{
     Body, Cell, ClusterView, Detail, IntervalStyle, Item, KeyLocation, KeyRange, Mark, NodeView, ServerShare,
@@ -11,8 +12,10 @@ use super::group::Stage;
 use super::seat::Place;
 use super::watch::newest;
 use super::{
-    Broker, Consumer, Controller, Image, Isolation, Log, Member, Phase, Plan, Reader, State, names, strip,
+    Broker, Consumer, Controller, Image, Isolation, Log, Member, Phase, Plan, Reader, State, names, scene,
+    strip,
 };
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::keyhash::kafka_murmur2;
@@ -226,33 +229,33 @@ pub(super) fn reader(me: &Reader, look: &NodeStatus, detail: Detail) -> NodeView
     if detail == Detail::Dot || !look.up {
         return view;
     }
-    view.caption = format!("{} results", me.got);
+    view.caption = localized("phrase-kafka-results", &[("number", &me.got)]);
     view.items.push(Item::Fact("kafka-results", me.got.to_string()));
     view.items.push(Item::Fact("kafka-results-again", me.again.to_string()));
     view
 }
 
 /// All nodes, with the newest metadata that any of them has.
-struct Seen<'a> {
-    nodes: &'a [(usize, &'a Member)],
+pub(super) struct Seen<'a> {
+    pub nodes: &'a [(usize, &'a Member)],
     up: &'a [bool],
-    image: &'a Image,
-    plan: &'a Plan,
+    pub image: &'a Image,
+    pub plan: &'a Plan,
 }
 
 impl<'a> Seen<'a> {
-    fn new(nodes: &'a [(usize, &'a Member)], up: &'a [bool]) -> Option<Self> {
+    pub fn new(nodes: &'a [(usize, &'a Member)], up: &'a [bool]) -> Option<Self> {
         let image = newest(nodes.iter().map(|(_, member)| *member))?;
         let plan = &nodes.iter().find_map(|(_, member)| member.broker())?.plan;
         Some(Self { nodes, up, image, plan })
     }
 
-    fn brokers(&self) -> impl Iterator<Item = &'a Broker> {
+    pub fn brokers(&self) -> impl Iterator<Item = &'a Broker> {
         self.nodes.iter().filter_map(|(_, member)| member.broker())
     }
 
     /// Whether a partition has a running leader.
-    fn led(&self, partition: u32) -> bool {
+    pub fn led(&self, partition: u32) -> bool {
         self.brokers().any(|broker| self.stands(broker, partition))
     }
 
@@ -262,7 +265,7 @@ impl<'a> Seen<'a> {
     }
 
     /// A partition's authoritative log: the leader's, or else the most up-to-date replica's.
-    fn log(&self, partition: u32) -> Option<&'a Log> {
+    pub fn log(&self, partition: u32) -> Option<&'a Log> {
         let stands = |broker: &&Broker| self.stands(broker, partition);
         let of = |broker: &'a Broker| broker.replicas.get(&partition).map(|replica| &replica.log);
         let all = || self.brokers().filter_map(of).max_by_key(|log| (log.last_epoch(), log.end()));
@@ -270,7 +273,7 @@ impl<'a> Seen<'a> {
     }
 
     /// The running group coordinator with the highest leader epoch.
-    fn coordinator(&self) -> Option<&'a Broker> {
+    pub fn coordinator(&self) -> Option<&'a Broker> {
         let offsets = self.plan.offsets();
         let leads = |broker: &&Broker| self.up[broker.me as usize] && broker.leads(offsets);
         let epoch = |broker: &&Broker| broker.replicas.get(&offsets).map(|replica| replica.epoch);
@@ -297,10 +300,10 @@ impl<'a> Seen<'a> {
             [(consumer, partitions)] => {
                 localized("phrase-consumer-reads", &[("consumer", &consumer), ("partitions", &partitions)])
             }
-            // A list has no message, so it appears in English.
+            // Messages cannot be nested, so a list uses no words.
             _ => readers
                 .iter()
-                .map(|(consumer, partitions)| format!("{consumer} reads {partitions}"))
+                .map(|(consumer, partitions)| format!("{consumer}: {partitions}"))
                 .collect::<Vec<_>>()
                 .join("; "),
         };
@@ -405,6 +408,10 @@ impl Overview for Member {
             })
             .collect();
         view
+    }
+
+    fn scene(nodes: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        scene::build(nodes, clients, context)
     }
 
     fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {

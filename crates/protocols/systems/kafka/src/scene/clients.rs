@@ -1,0 +1,115 @@
+//! The producers, consumers and readers on the map.
+
+use netsplit_parts::client::Client;
+use netsplit_sim::scene::{Flow, Group, NodeLabel, Note, Scene, Tone, count};
+use netsplit_sim::text;
+use netsplit_sim::time::SECOND;
+
+use super::Snapshot;
+use crate::group::Stage;
+use crate::seat::Place;
+use crate::{Acks, Consumer, Phase, Reader, Sharing};
+
+/// More partitions than this are counted instead of listed.
+const MAX_LISTED: usize = 3;
+
+pub(super) fn draw_producers(snapshot: &Snapshot<'_>, clients: &[(usize, &Client)], scene: &mut Scene) {
+    let config = &snapshot.seen.plan.config;
+    let acks = match config.acks {
+        Acks::All => "all",
+        Acks::Leader => "1",
+        Acks::None => "0",
+    };
+    for (index, client) in clients {
+        let Some(producer) = snapshot.seen.nodes.get(*index).and_then(|(_, member)| member.producer()) else {
+            continue;
+        };
+        let node = *index as u32;
+        let activity = client.activity(snapshot.context.status(node).elapsed);
+        let state = match activity.tone {
+            Tone::Good => {
+                Note::new(text!("scene-kafka-acked", count = count(producer.acknowledged)), Tone::Good)
+            }
+            Tone::Waiting => Note::new(text!("scene-kafka-awaits-acks"), Tone::Waiting),
+            _ => activity,
+        };
+        scene.labels.push(NodeLabel::new(node, text!("scene-kafka-producer")).state(state));
+        if let Some(leader) = producer.known.leader(0).filter(|_| config.partitions == 1) {
+            scene.flows.push(Flow::new(node, leader).label(format!("acks={acks}")));
+        }
+    }
+}
+
+pub(super) fn draw_consumers(snapshot: &Snapshot<'_>, scene: &mut Scene) {
+    let config = &snapshot.seen.plan.config;
+    for (node, consumer) in snapshot.consumers() {
+        let label = NodeLabel::new(node, text!("scene-kafka-consumer")).card(true);
+        scene.labels.push(label.state(consumer_state(snapshot, consumer)).hue(snapshot.consumer_hue(node)));
+        if let Some(leader) =
+            consumer.known.leader(0).filter(|_| config.partitions == 1 && !consumer.lines.is_empty())
+        {
+            scene.flows.push(Flow::new(leader, node));
+        }
+    }
+    let group = match config.sharing {
+        Sharing::Assigned => Group::default(),
+        _ => Group::boxed("group", text!("scene-kafka-group")).note(group_state(snapshot)),
+    };
+    if config.consumers > 0 {
+        scene.columns.push(group.nodes(snapshot.consumers().map(|(node, _)| node)));
+    }
+
+    let mut readers = Group::default().column();
+    for (node, member) in snapshot.seen.nodes {
+        let Some(reader) = member.reader() else { continue };
+        readers.nodes.push(*node as u32);
+        let label = NodeLabel::new(*node as u32, text!("scene-kafka-reader")).card(true);
+        scene.labels.push(label.state(reader_state(snapshot, reader)));
+    }
+    if config.readers > 0 {
+        scene.columns.push(readers);
+    }
+}
+
+fn group_state(snapshot: &Snapshot<'_>) -> Note {
+    match snapshot.seen.coordinator().map(|broker| broker.group.stage) {
+        Some(Stage::Prepares | Stage::Completes) => {
+            Note::new(text!("scene-kafka-rebalancing"), Tone::Warning)
+        }
+        Some(Stage::Empty | Stage::Stable) => Note::default(),
+        None => Note::new(text!("scene-kafka-no-coordinator"), Tone::Warning),
+    }
+}
+
+fn consumer_state(snapshot: &Snapshot<'_>, consumer: &Consumer) -> Note {
+    let Some(seat) = &consumer.seat else {
+        let processed: u64 = consumer.done.values().flatten().map(|(from, to)| to - from).sum();
+        return Note::new(text!("scene-kafka-records-read", count = count(processed)), Tone::Good);
+    };
+    let records: u64 = consumer.batch.iter().map(|(_, from, to)| to - from).sum();
+    let is_busy =
+        consumer.phase == Phase::Works && records.saturating_mul(consumer.processing_time()) >= SECOND;
+    match (seat.place, consumer.lines.len()) {
+        (Place::Out, _) if seat.generation == 0 => text!("scene-kafka-not-joined").into(),
+        (Place::Out, _) => Note::new(text!("scene-kafka-expelled"), Tone::Bad),
+        _ if is_busy => Note::new(text!("scene-kafka-busy", count = records), Tone::Warning),
+        (Place::Joins, 0) => Note::new(text!("scene-kafka-joining"), Tone::Waiting),
+        (_, 0) => text!("scene-kafka-standby").into(),
+        (_, 1..=MAX_LISTED) => {
+            let names: Vec<String> =
+                consumer.lines.keys().map(|number| snapshot.seen.plan.name(*number)).collect();
+            Note::new(text!("scene-kafka-reads", partitions = names.join(" ")), Tone::Good)
+        }
+        (_, assigned) => Note::new(text!("scene-kafka-partitions", count = assigned), Tone::Good),
+    }
+}
+
+fn reader_state(snapshot: &Snapshot<'_>, reader: &Reader) -> Note {
+    if reader.again > 0 {
+        Note::new(text!("scene-kafka-duplicates-read", count = count(reader.again)), Tone::Bad)
+    } else if super::results::is_blocked(snapshot, reader) {
+        Note::new(text!("scene-kafka-reader-blocked"), Tone::Waiting)
+    } else {
+        Note::new(text!("scene-kafka-results-read", count = count(reader.got)), Tone::Good)
+    }
+}

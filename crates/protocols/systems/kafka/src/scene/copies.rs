@@ -1,0 +1,62 @@
+//! Compares the replicas' logs, to find records that have a single copy or none.
+
+use super::Snapshot;
+use crate::{Acks, Log};
+
+/// Returns the offset up to which two logs hold the same records.
+pub(super) fn common_prefix(one: &Log, other: &Log) -> u64 {
+    let shared_end = |(epoch, _): &(u32, u64)| {
+        let (found, end) = other.end_of(*epoch);
+        (found == Some(*epoch)).then(|| end.min(one.end_of(*epoch).1))
+    };
+    one.epochs().iter().rev().find_map(shared_end).unwrap_or(0)
+}
+
+impl<'a> Snapshot<'a> {
+    /// Returns a partition's logs with their brokers. A broker that has lost its disk may have none.
+    pub(super) fn logs(&self, partition: u32) -> impl Iterator<Item = (u32, &'a Log)> {
+        let log = move |node: &u32| Some((*node, &self.broker(*node)?.replicas.get(&partition)?.log));
+        self.partition(partition).replicas.iter().filter_map(log)
+    }
+
+    /// Returns the longest range of offsets that only one broker has, as `(broker, from, to)`.
+    pub(super) fn single_copy(&self, partition: u32) -> Option<(u32, u64, u64)> {
+        let exclusive = |(node, log): (u32, &Log)| {
+            let others = self.logs(partition).filter(|(other, _)| *other != node);
+            (node, others.map(|(_, other)| common_prefix(log, other)).max().unwrap_or(0), log.end())
+        };
+        self.logs(partition).map(exclusive).max_by_key(|(_, from, to)| to.saturating_sub(*from))
+    }
+
+    /// Returns the longest range of offsets that a replica has but the authoritative log does not.
+    pub(super) fn diverged(&self, partition: u32) -> Option<(u64, u64)> {
+        let authority = self.seen.log(partition)?;
+        let ranges = self.logs(partition).map(|(_, log)| (common_prefix(log, authority), log.end()));
+        ranges.filter(|(from, to)| from < to).max_by_key(|(from, to)| to - from)
+    }
+
+    pub(super) fn acknowledged(&self) -> u64 {
+        self.seen.nodes.iter().filter_map(|(_, member)| member.producer()).map(|it| it.acknowledged).sum()
+    }
+
+    /// Returns a lower bound for the number of acknowledged records that no broker has.
+    pub(super) fn lost(&self) -> u64 {
+        let partitions = 0..self.seen.plan.offsets();
+        let stored = |partition: u32| {
+            self.seen.log(partition).map_or(0, Log::end)
+                + self.diverged(partition).map_or(0, |(from, to)| to - from)
+        };
+        let missing = self.acknowledged().saturating_sub(partitions.clone().map(stored).sum());
+        // With acks=0, a record counts as acknowledged while it is still on its way.
+        if missing == 0 || self.seen.plan.config.acks == Acks::None {
+            return 0;
+        }
+        // Stored records that await their acknowledgment must not hide lost ones.
+        let unacknowledged = |(partition, log): (u32, &Log)| -> u64 {
+            let producers = self.seen.nodes.iter().filter_map(|(_, member)| member.producer());
+            producers.map(|producer| producer.unacknowledged_in(partition, log)).sum()
+        };
+        let logs = partitions.filter_map(|partition| Some((partition, self.seen.log(partition)?)));
+        missing + logs.map(unacknowledged).sum::<u64>()
+    }
+}

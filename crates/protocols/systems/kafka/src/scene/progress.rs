@@ -1,0 +1,189 @@
+//! The board that shows how far a consumer group has come in each partition.
+
+use netsplit_sim::scene::{
+    Board, Bracket, Chip, Counter, Fill, Header, Marker, Note, Scene, Span, Tone, Track, Tracks, count,
+};
+use netsplit_sim::{small, text};
+
+use super::{FIRST_HUE, MAX_ROWS, Snapshot, axis};
+use crate::seat::Place;
+use crate::{Consumer, Log};
+
+/// The axis shows a backlog up to this multiple of what has been processed, and cuts off the rest.
+const MAX_BACKLOG: u64 = 2;
+/// With a single partition, this many consumers get a row of their own.
+const MAX_CONSUMER_ROWS: usize = 4;
+
+/// The group's progress in one partition.
+struct Progress {
+    partition: u32,
+    /// The first offset that the group has taken, and the offset after the last one.
+    first: u64,
+    reached: u64,
+    committed: u64,
+    end: u64,
+    /// The running consumer to which the partition is assigned.
+    owner: Option<u32>,
+    /// The ranges that were processed twice, and those that were passed over.
+    twice: Vec<(u64, u64)>,
+    skipped: Vec<(u64, u64)>,
+}
+
+pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
+    let all: Vec<Progress> =
+        (0..snapshot.seen.plan.offsets()).map(|number| Progress::of(snapshot, number)).collect();
+    let listed = &all[..all.len().min(MAX_ROWS as usize)];
+    let first = listed.iter().map(|it| it.first).min().unwrap_or(0);
+    let reached = listed.iter().map(|it| it.reached).max().unwrap_or(0);
+    let end = listed.iter().map(|it| it.end).max().unwrap_or(0);
+    let (from, to) = axis(first, end.min(reached + MAX_BACKLOG * (reached - first).max(100)));
+    let mut board = Tracks::new(text!("scene-kafka-progress"), from, to)
+        .axis(text!("scene-kafka-offset"))
+        .scale("scene-kafka-scale");
+    match listed {
+        [only] => only.draw_by_consumer(snapshot, &mut board),
+        _ => board.rows = listed.iter().map(|progress| progress.row(snapshot)).collect(),
+    }
+    if let Some((from, to)) = listed.iter().find_map(|progress| progress.twice.last()) {
+        let note = Note::new(text!("scene-kafka-twice-note", count = count(to - from)), Tone::Bad);
+        board.brackets.push(Bracket::new("twice", *from, *to, note));
+    }
+    scene.board = Some(Board::Logs(board));
+    scene.legend = vec![
+        Chip::new(text!("scene-kafka-legend-committed")).hue(FIRST_HUE),
+        Chip::new(text!("scene-kafka-legend-processed")).hue(FIRST_HUE).fill(Fill::Tinted),
+        Chip::new(text!("scene-kafka-legend-in-progress")).hue(FIRST_HUE).fill(Fill::Hatched),
+        Chip::new(text!("scene-kafka-legend-waiting")).fill(Fill::Pending),
+    ];
+    scene.counters = counters(&all);
+}
+
+fn processed(consumer: &Consumer, partition: u32) -> impl Iterator<Item = (u64, u64)> {
+    consumer.done.get(&partition).into_iter().flatten().copied()
+}
+
+fn in_progress(consumer: &Consumer, partition: u32) -> impl Iterator<Item = (u64, u64)> {
+    consumer.batch.iter().filter(move |(of, ..)| *of == partition).map(|(_, from, to)| (*from, *to))
+}
+
+fn total(ranges: &[(u64, u64)]) -> u64 {
+    ranges.iter().map(|(from, to)| to - from).sum()
+}
+
+impl Progress {
+    fn of(snapshot: &Snapshot<'_>, partition: u32) -> Self {
+        let consumers = snapshot.consumers();
+        let mut done: Vec<(u64, u64)> =
+            consumers.clone().flat_map(|(_, it)| processed(it, partition)).collect();
+        small::sort_by_key(&mut done, |range| range.0);
+        let taken =
+            || done.iter().copied().chain(consumers.clone().flat_map(|(_, it)| in_progress(it, partition)));
+        let first = taken().map(|(from, _)| from).min().unwrap_or(0);
+        let reached = taken().map(|(_, to)| to).max().unwrap_or(0);
+        let committed =
+            snapshot.seen.coordinator().and_then(|broker| broker.offsets.get(&partition).copied());
+        let is_member =
+            |consumer: &Consumer| consumer.seat.as_ref().is_some_and(|seat| seat.place != Place::Out);
+        let owner = consumers.clone().find(|(_, it)| it.lines.contains_key(&partition) && is_member(it));
+
+        let (mut twice, mut skipped) = (Vec::new(), Vec::new());
+        let mut covered = done.first().map_or(0, |(from, _)| *from);
+        for (from, to) in done.iter().copied() {
+            twice.extend((from < covered).then_some((from, to.min(covered))));
+            skipped.extend((from > covered && committed >= Some(from)).then_some((covered, from)));
+            covered = covered.max(to);
+        }
+        let (committed, end) = (committed.unwrap_or(first), snapshot.seen.log(partition).map_or(0, Log::end));
+        Self { partition, first, reached, committed, end, owner: owner.map(|(node, _)| node), twice, skipped }
+    }
+
+    fn lag(&self) -> u64 {
+        self.end.saturating_sub(self.committed)
+    }
+
+    fn header(&self, snapshot: &Snapshot<'_>) -> Header {
+        let header = Header::new(text!("scene-kafka-partition", number = self.partition));
+        let header = header.id(snapshot.seen.plan.name(self.partition));
+        match self.owner {
+            Some(node) => header.note(snapshot.context.name(node).to_owned()),
+            None => header.note(Note::new(text!("scene-kafka-no-consumer"), Tone::Warning)),
+        }
+    }
+
+    /// Returns the bar for the records that no consumer has taken yet.
+    fn backlog(&self) -> Span {
+        let waiting = self.end.saturating_sub(self.reached);
+        let bar = Span::bar(self.reached, self.end).fill(Fill::Pending);
+        // A consumer that keeps up is always a few records behind.
+        let bar =
+            if waiting >= 20 { bar.label(text!("scene-kafka-waiting", count = count(waiting))) } else { bar };
+        if self.owner.is_some() { bar.id("lag") } else { bar.id("unread").tone(Tone::Warning) }
+    }
+
+    /// Adds what one consumer has processed and is processing.
+    fn push_work(&self, row: &mut Track, consumer: &Consumer, hue: u32) {
+        for (from, to) in processed(consumer, self.partition) {
+            row.push(Span::cells(from, to.min(self.committed)).hue(hue));
+            row.push(Span::cells(from.max(self.committed), to).id("uncommitted").hue(hue).fill(Fill::Tinted));
+        }
+        for (from, to) in in_progress(consumer, self.partition) {
+            row.push(Span::bar(from, to).id("in-progress").hue(hue).fill(Fill::Hatched));
+        }
+    }
+
+    fn push_skipped(&self, row: &mut Track) {
+        for (from, to) in &self.skipped {
+            row.push(Span::bar(*from, *to).id("skipped").fill(Fill::Lost));
+            row.note =
+                Note::new(text!("scene-kafka-skipped-note", count = count(total(&self.skipped))), Tone::Bad);
+        }
+    }
+
+    /// Draws the partition as one row, in the colors of its consumers.
+    fn row(&self, snapshot: &Snapshot<'_>) -> Track {
+        let mut row = Track::new(self.header(snapshot));
+        for (node, consumer) in snapshot.consumers() {
+            self.push_work(&mut row, consumer, snapshot.consumer_hue(node));
+        }
+        row.push(self.backlog());
+        for (from, to) in &self.twice {
+            row.push(Span::bar(*from, *to).tone(Tone::Bad));
+        }
+        self.push_skipped(&mut row);
+        row
+    }
+
+    /// Draws the only partition, with a row for each consumer below it.
+    fn draw_by_consumer(&self, snapshot: &Snapshot<'_>, board: &mut Tracks) {
+        let mut log =
+            Track::new(self.header(snapshot)).with(Span::cells(self.first, self.reached).fill(Fill::Faded));
+        log.push(self.backlog());
+        self.push_skipped(&mut log);
+        board.rows.push(log);
+        for (node, consumer) in snapshot.consumers().take(MAX_CONSUMER_ROWS) {
+            let mut row = Track::new(Header::node(node));
+            self.push_work(&mut row, consumer, snapshot.consumer_hue(node));
+            board.rows.push(row);
+        }
+        board
+            .markers
+            .push(Marker::line(self.committed, text!("scene-kafka-committed-offset")).id("committed-offset"));
+    }
+}
+
+fn counters(all: &[Progress]) -> Vec<Counter> {
+    let assigned = all.iter().filter(|progress| progress.owner.is_some()).count() as u64;
+    let mistakes = match all.iter().map(|progress| total(&progress.skipped)).sum() {
+        0 => Counter::problem(
+            text!("scene-kafka-twice"),
+            all.iter().map(|it| total(&it.twice)).sum(),
+            Tone::Bad,
+        ),
+        skipped => Counter::problem(text!("scene-kafka-skipped"), skipped, Tone::Bad),
+    };
+    vec![
+        Counter::part(text!("scene-kafka-assigned"), assigned, all.len() as u64),
+        Counter::count(text!("scene-kafka-lag"), all.iter().map(Progress::lag).sum()),
+        mistakes,
+    ]
+}
