@@ -165,3 +165,83 @@ phrase-consumer-prefetch = { $unacked } von { $limit } bei { $broker }
 phrase-not-connected = nicht verbunden
 phrase-silent = stumm
 phrase-unreachable-consumer = { $unacked } von { $limit } bei { $broker }, unerreichbar
+
+# Texts on the map and the board.
+scene-rabbitmq-broker = Broker
+scene-rabbitmq-publisher = Publisher
+scene-rabbitmq-consumer = Consumer
+scene-rabbitmq-consumers = Consumer
+scene-rabbitmq-quorum = Quorum Queue
+scene-rabbitmq-classic = Classic Queue
+scene-rabbitmq-replicas =
+    { $count ->
+        [one] ein Replikat
+       *[other] { $count } Replikate
+    }
+scene-rabbitmq-persistent = eine Kopie, auf Platte
+scene-rabbitmq-transient = nur im Speicher
+scene-rabbitmq-leader = Leader
+scene-rabbitmq-follower = Follower
+scene-rabbitmq-candidate = Kandidat
+scene-rabbitmq-no-majority = ohne Mehrheit
+scene-rabbitmq-host = hält die Queue
+scene-rabbitmq-forwards = leitet an { $broker } weiter
+scene-rabbitmq-gave-up = hat { $broker } aufgegeben
+scene-rabbitmq-self-paused = pausiert sich
+scene-rabbitmq-memory-alarm = Speicheralarm
+scene-rabbitmq-disk-alarm = Plattenalarm
+scene-rabbitmq-disk-alarm-free = Plattenalarm, { $free } MB frei
+scene-rabbitmq-free = { $free } MB frei
+scene-rabbitmq-blocked = blockiert
+scene-rabbitmq-rejected = teils abgelehnt
+scene-rabbitmq-confirmed = { $count } bestätigt
+scene-rabbitmq-awaits-confirm = wartet auf Confirm
+scene-rabbitmq-acks-blocked = Verbindung blockiert
+scene-rabbitmq-acks-unread = Acks bleiben ungelesen
+scene-rabbitmq-crashed-on = Absturz bei #{ $message }
+scene-rabbitmq-not-subscribed = nicht angemeldet
+scene-rabbitmq-timed-out = zu langsam für #{ $message }
+scene-rabbitmq-backlog = Arbeit für { $time }
+scene-rabbitmq-working = arbeitet an #{ $message }
+scene-rabbitmq-idle = untätig, nichts erhalten
+scene-rabbitmq-processed = { $count } verarbeitet
+scene-rabbitmq-no-deliveries = keine Zustellung
+scene-rabbitmq-board = Wo die Nachrichten sind
+scene-rabbitmq-scale =
+    { $count ->
+        [one] ein Quadrat ist eine Nachricht
+       *[other] ein Quadrat sind { $count } Nachrichten
+    }
+scene-rabbitmq-unconfirmed = Unbestätigt
+scene-rabbitmq-ready = Bereit
+scene-rabbitmq-delivered = Zugestellt, noch ohne Ack
+scene-rabbitmq-acknowledged = Mit Ack
+scene-rabbitmq-empty = leer
+scene-rabbitmq-unavailable = nicht verfügbar
+scene-rabbitmq-failures =
+    { $count ->
+        [one] einmal gescheitert
+       *[other] { $count }-mal gescheitert
+    }
+scene-rabbitmq-delivered-again = #{ $message } erneut zugestellt
+scene-rabbitmq-holds = hält { $count }, braucht je { $time }
+scene-rabbitmq-holds-nothing = hält nichts, braucht { $time } pro Nachricht
+scene-rabbitmq-lost = { $count } verloren
+scene-rabbitmq-dropped = { $count } verworfen
+scene-rabbitmq-dead-lettered = { $count } Dead Letters
+scene-rabbitmq-ready-total = Bereit in der Queue
+scene-rabbitmq-held-by = Bei { $consumer }
+scene-rabbitmq-failed-total = Senden gescheitert
+scene-rabbitmq-left = Aus der Queue entfernt
+scene-rabbitmq-done = { $count } mit Ack
+scene-rabbitmq-lost-total = Verloren
+scene-rabbitmq-blocked-total = Blockierte Verbindungen
+scene-rabbitmq-duplicates = Duplikate
+scene-rabbitmq-redelivered = Erneut zugestellt
+scene-rabbitmq-legend-message = Nachricht
+scene-rabbitmq-legend-requeued = Zurückgelegte Nachricht
+scene-rabbitmq-log = Raft-Log der Queue
+scene-rabbitmq-index = Index
+scene-rabbitmq-cannot-commit = kann nicht committen
+scene-rabbitmq-legend-publish = Gesendete Nachricht
+scene-rabbitmq-legend-other = Ack oder anderer Befehl

@@ -159,3 +159,83 @@ phrase-unreachable-consumer = { $unacked } of { $limit } at { $broker }, unreach
 phrase-consumer-prefetch = { $unacked } of { $limit } at { $broker }
 phrase-not-connected = not connected
 phrase-silent = silent
+
+# Texts on the map and the board.
+scene-rabbitmq-broker = Broker
+scene-rabbitmq-publisher = Publisher
+scene-rabbitmq-consumer = Consumer
+scene-rabbitmq-consumers = Consumers
+scene-rabbitmq-quorum = Quorum queue
+scene-rabbitmq-classic = Classic queue
+scene-rabbitmq-replicas =
+    { $count ->
+        [one] one replica
+       *[other] { $count } replicas
+    }
+scene-rabbitmq-persistent = one copy, on disk
+scene-rabbitmq-transient = in memory only
+scene-rabbitmq-leader = leader
+scene-rabbitmq-follower = follower
+scene-rabbitmq-candidate = candidate
+scene-rabbitmq-no-majority = has no majority
+scene-rabbitmq-host = holds the queue
+scene-rabbitmq-forwards = forwards to { $broker }
+scene-rabbitmq-gave-up = gave up on { $broker }
+scene-rabbitmq-self-paused = paused itself
+scene-rabbitmq-memory-alarm = memory alarm
+scene-rabbitmq-disk-alarm = disk alarm
+scene-rabbitmq-disk-alarm-free = disk alarm, { $free } MB free
+scene-rabbitmq-free = { $free } MB free
+scene-rabbitmq-blocked = blocked
+scene-rabbitmq-rejected = some are rejected
+scene-rabbitmq-confirmed = { $count } confirmed
+scene-rabbitmq-awaits-confirm = awaits a confirm
+scene-rabbitmq-acks-blocked = connection blocked
+scene-rabbitmq-acks-unread = acks are not read
+scene-rabbitmq-crashed-on = crashed on #{ $message }
+scene-rabbitmq-not-subscribed = not subscribed
+scene-rabbitmq-timed-out = too slow for #{ $message }
+scene-rabbitmq-backlog = { $time } of work piled up
+scene-rabbitmq-working = working on #{ $message }
+scene-rabbitmq-idle = idle, has received nothing
+scene-rabbitmq-processed = { $count } processed
+scene-rabbitmq-no-deliveries = no deliveries
+scene-rabbitmq-board = Where the messages are
+scene-rabbitmq-scale =
+    { $count ->
+        [one] one square is one message
+       *[other] one square is { $count } messages
+    }
+scene-rabbitmq-unconfirmed = Unconfirmed
+scene-rabbitmq-ready = Ready
+scene-rabbitmq-delivered = Delivered, not yet acknowledged
+scene-rabbitmq-acknowledged = Acknowledged
+scene-rabbitmq-empty = empty
+scene-rabbitmq-unavailable = unavailable
+scene-rabbitmq-failures =
+    { $count ->
+        [one] failed once
+       *[other] failed { $count } times
+    }
+scene-rabbitmq-delivered-again = #{ $message } delivered again
+scene-rabbitmq-holds = holds { $count }, needs { $time } for each
+scene-rabbitmq-holds-nothing = holds nothing, needs { $time } per message
+scene-rabbitmq-lost = { $count } lost
+scene-rabbitmq-dropped = { $count } dropped
+scene-rabbitmq-dead-lettered = { $count } dead-lettered
+scene-rabbitmq-ready-total = Ready in the queue
+scene-rabbitmq-held-by = Held by { $consumer }
+scene-rabbitmq-failed-total = Failed publishes
+scene-rabbitmq-left = Left the queue
+scene-rabbitmq-done = { $count } acknowledged
+scene-rabbitmq-lost-total = Messages lost
+scene-rabbitmq-blocked-total = Blocked connections
+scene-rabbitmq-duplicates = Duplicates
+scene-rabbitmq-redelivered = Redeliveries
+scene-rabbitmq-legend-message = Message
+scene-rabbitmq-legend-requeued = Requeued message
+scene-rabbitmq-log = Raft log of the queue
+scene-rabbitmq-index = Index
+scene-rabbitmq-cannot-commit = cannot commit
+scene-rabbitmq-legend-publish = Published message
+scene-rabbitmq-legend-other = Ack or other command

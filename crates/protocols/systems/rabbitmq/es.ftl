@@ -165,3 +165,83 @@ phrase-consumer-prefetch = { $unacked } de { $limit } en { $broker }
 phrase-not-connected = sin conexión
 phrase-silent = callado
 phrase-unreachable-consumer = { $unacked } de { $limit } en { $broker }, inalcanzable
+
+# Texts on the map and the board.
+scene-rabbitmq-broker = Broker
+scene-rabbitmq-publisher = Publicador
+scene-rabbitmq-consumer = Consumidor
+scene-rabbitmq-consumers = Consumidores
+scene-rabbitmq-quorum = Cola de quórum
+scene-rabbitmq-classic = Cola clásica
+scene-rabbitmq-replicas =
+    { $count ->
+        [one] una réplica
+       *[other] { $count } réplicas
+    }
+scene-rabbitmq-persistent = una copia, en disco
+scene-rabbitmq-transient = solo en memoria
+scene-rabbitmq-leader = líder
+scene-rabbitmq-follower = seguidor
+scene-rabbitmq-candidate = candidato
+scene-rabbitmq-no-majority = sin mayoría
+scene-rabbitmq-host = aloja la cola
+scene-rabbitmq-forwards = reenvía a { $broker }
+scene-rabbitmq-gave-up = da por perdido a { $broker }
+scene-rabbitmq-self-paused = se ha pausado
+scene-rabbitmq-memory-alarm = alarma de memoria
+scene-rabbitmq-disk-alarm = alarma de disco
+scene-rabbitmq-disk-alarm-free = alarma de disco, { $free } MB libres
+scene-rabbitmq-free = { $free } MB libres
+scene-rabbitmq-blocked = bloqueado
+scene-rabbitmq-rejected = algunos se rechazan
+scene-rabbitmq-confirmed = { $count } confirmados
+scene-rabbitmq-awaits-confirm = espera confirmación
+scene-rabbitmq-acks-blocked = conexión bloqueada
+scene-rabbitmq-acks-unread = los acks no se leen
+scene-rabbitmq-crashed-on = cayó con el #{ $message }
+scene-rabbitmq-not-subscribed = sin suscripción
+scene-rabbitmq-timed-out = tarde para el #{ $message }
+scene-rabbitmq-backlog = { $time } de trabajo
+scene-rabbitmq-working = procesa el #{ $message }
+scene-rabbitmq-idle = inactivo, sin entregas
+scene-rabbitmq-processed = { $count } procesados
+scene-rabbitmq-no-deliveries = sin entregas
+scene-rabbitmq-board = Dónde están los mensajes
+scene-rabbitmq-scale =
+    { $count ->
+        [one] un cuadro es un mensaje
+       *[other] un cuadro son { $count } mensajes
+    }
+scene-rabbitmq-unconfirmed = Sin confirmar
+scene-rabbitmq-ready = Listos
+scene-rabbitmq-delivered = Entregados, aún sin ack
+scene-rabbitmq-acknowledged = Con ack
+scene-rabbitmq-empty = vacía
+scene-rabbitmq-unavailable = no disponible
+scene-rabbitmq-failures =
+    { $count ->
+        [one] un fallo
+       *[other] { $count } fallos
+    }
+scene-rabbitmq-delivered-again = #{ $message } entregado otra vez
+scene-rabbitmq-holds = tiene { $count }, tarda { $time } en cada uno
+scene-rabbitmq-holds-nothing = no tiene nada, tarda { $time } por mensaje
+scene-rabbitmq-lost = { $count } perdidos
+scene-rabbitmq-dropped = { $count } descartados
+scene-rabbitmq-dead-lettered = { $count } dead letters
+scene-rabbitmq-ready-total = Listos en la cola
+scene-rabbitmq-held-by = En manos de { $consumer }
+scene-rabbitmq-failed-total = Envíos fallidos
+scene-rabbitmq-left = Fuera de la cola
+scene-rabbitmq-done = { $count } con ack
+scene-rabbitmq-lost-total = Mensajes perdidos
+scene-rabbitmq-blocked-total = Conexiones bloqueadas
+scene-rabbitmq-duplicates = Duplicados
+scene-rabbitmq-redelivered = Reentregas
+scene-rabbitmq-legend-message = Mensaje
+scene-rabbitmq-legend-requeued = Mensaje reencolado
+scene-rabbitmq-log = Log Raft de la cola
+scene-rabbitmq-index = Índice
+scene-rabbitmq-cannot-commit = no puede confirmar
+scene-rabbitmq-legend-publish = Mensaje publicado
+scene-rabbitmq-legend-other = Ack u otro comando

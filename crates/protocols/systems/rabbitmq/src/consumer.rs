@@ -10,6 +10,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -57,6 +58,8 @@ pub struct Consumer {
     pub got: bool,
     /// The number of messages processed since this process started.
     pub processed: u64,
+    /// The message that crashed the consumer, until it subscribes again.
+    pub(super) crashed_on: DisplayOnly<Option<u64>>,
 }
 
 impl Consumer {
@@ -73,6 +76,7 @@ impl Consumer {
             work: None,
             got: false,
             processed: 0,
+            crashed_on: DisplayOnly(None),
             plan,
         }
     }
@@ -97,6 +101,11 @@ impl Consumer {
         works || self.held.iter().any(|message| message.place == place)
     }
 
+    /// How long the consumer needs for one message.
+    pub(super) fn processing_time(&self) -> Nanos {
+        self.own.processing
+    }
+
     fn say(&self, talk: Talk, ctx: &mut Ctx<'_, Member>) {
         ctx.send(NodeId(self.broker), say(Rabbit::Talk(talk)));
     }
@@ -106,6 +115,7 @@ impl Consumer {
             return;
         }
         self.opened += 1;
+        self.crashed_on.0 = None;
         let life = u64::from(ctx.incarnation() & 0xff);
         let session = u64::from(ctx.me().0) << 32 | life << 24 | self.opened;
         self.session = Some(session);
@@ -162,6 +172,7 @@ impl Consumer {
 
     /// Simulates a crash on the poison message: closes the connection, and reconnects later.
     fn crash(&mut self, place: u64, ctx: &mut Ctx<'_, Member>) {
+        self.crashed_on.0 = Some(place);
         let lost = (self.leftovers.len() + self.held.len()) as u64;
         ctx.notable(|| Text::new("rabbitmq-crashes").with("place", place).with("count", lost));
         if let Some(session) = self.session {

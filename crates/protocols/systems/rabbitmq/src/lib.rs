@@ -34,6 +34,7 @@ mod order;
 mod params;
 mod remedy;
 mod room;
+mod scene;
 mod view;
 mod watch;
 

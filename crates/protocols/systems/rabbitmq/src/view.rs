@@ -1,13 +1,15 @@
 //! How brokers and consumers are displayed, and the cluster-wide metrics.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::broker::node_of;
 use super::fifo::{Counts, Fifo, Message};
 use super::order::Order;
 use super::room::Full;
-use super::{Broker, Consumer, DEAD, MAIN, Member, Queue, remedy};
+use super::{Broker, Consumer, DEAD, MAIN, Member, Queue, remedy, scene};
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -236,6 +238,10 @@ impl Overview for Member {
         };
         view.values = measured.values();
         view
+    }
+
+    fn scene(nodes: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        scene::build(nodes, clients, context)
     }
 
     /// Every message in the most up-to-date log among the running brokers, plus those that consumers
