@@ -270,3 +270,89 @@ phrase-about-the-cluster = Cluster-Metadaten
 phrase-not-reachable = nicht erreichbar
 phrase-oplog-progress = { $applied } angewandt, { $durable } auf der Platte
 phrase-key-deleted = { $key } gelöscht
+
+# The map and the board.
+scene-mongodb-replica-set = Replica Set
+scene-mongodb-primary = Primary
+scene-mongodb-secondary = Secondary
+scene-mongodb-arbiter = Arbiter
+scene-mongodb-votes-only = stimmt nur ab
+scene-mongodb-term = Amtszeit { $term }
+scene-mongodb-old-primary = alter Primary, Amtszeit { $term }
+scene-mongodb-not-writable = noch keine Writes
+scene-mongodb-rolling-back = Rollback läuft
+scene-mongodb-initial-sync = Initial Sync
+scene-mongodb-recovering = RECOVERING
+scene-mongodb-candidate = bittet um Stimmen
+scene-mongodb-no-primary = sieht keinen Primary
+scene-mongodb-syncs = kopiert von { $source }
+scene-mongodb-no-source = keine Sync-Quelle
+scene-mongodb-dirty-read = Dirty Read: { $key } = { $value }
+scene-mongodb-primaries = Primaries
+scene-mongodb-uncommitted = Ohne Mehrheit
+scene-mongodb-oplogs = Das Oplog jedes Mitglieds
+scene-mongodb-commit-point = Commit-Punkt
+scene-mongodb-dropped = nicht mehr im Oplog
+scene-mongodb-diverged = abgezweigt
+scene-mongodb-behind =
+    { $count ->
+        [one] { $count } Eintrag fehlt
+       *[other] { $count } Einträge fehlen
+    }
+scene-mongodb-rolled-back = Rollback auf { $node }
+scene-mongodb-lost-writes =
+    { $count ->
+        [one] { $count } bestätigter Write
+       *[other] { $count } bestätigte Writes
+    }
+scene-mongodb-lost-read = { $key } = { $value } wurde gelesen
+scene-mongodb-lost-nothing = nie bestätigt
+scene-mongodb-read-on = auf { $node } schon gelesen
+scene-mongodb-acknowledged-by = { $count } von { $node } ohne Mehrheit bestätigt
+scene-mongodb-gap = fehlt { $node } und steht in keinem Oplog
+scene-mongodb-legend-committed = Committet, Farbe nach Amtszeit
+scene-mongodb-legend-missing = Nicht kopiert
+scene-mongodb-legend-rolled-back = Zurückgerollt
+scene-mongodb-router = Router
+scene-mongodb-config-server = Config-Server
+scene-mongodb-table = Routing-Tabelle v{ $version }
+scene-mongodb-cached-table = Tabelle v{ $version }
+scene-mongodb-stale-table = alte Tabelle v{ $version }
+scene-mongodb-no-table = noch keine Tabelle
+scene-mongodb-shard = Shard { $shard }
+scene-mongodb-donor = Quelle
+scene-mongodb-recipient = Ziel
+scene-mongodb-insert-share = { $percent } % der Inserts
+scene-mongodb-migration = Migration { $keys }
+scene-mongodb-waits-for = wartet auf Shard { $shard }
+scene-mongodb-ranges = Bereiche
+scene-mongodb-copied = Dokumente kopiert
+scene-mongodb-busiest = Meistbelasteter Shard
+scene-mongodb-of-inserts = der Inserts
+scene-mongodb-stale-routers = Veraltete Router
+scene-mongodb-writes-rolled-back = Writes verworfen
+scene-mongodb-key-space = Schlüsselraum
+scene-mongodb-scale =
+    { $count ->
+        [one] eine Zelle ist ein Dokument
+       *[other] eine Zelle sind { $count } Dokumente
+    }
+scene-mongodb-hash-order = nach Hash sortiert
+scene-mongodb-owner = Besitzer
+scene-mongodb-on-record = Config-Server
+scene-mongodb-cache = Cache
+scene-mongodb-still-shard = { $keys } noch auf Shard { $shard }
+scene-mongodb-table-one-owner = Routing-Tabelle: alles gehört Shard { $shard }
+scene-mongodb-routes-to = routet zu Shard { $shard }
+scene-mongodb-member = Mitglied
+scene-mongodb-pending-write = { $key } wartet auf Mehrheit
+scene-mongodb-stale-owner = veraltet: Shard { $shard }
+scene-mongodb-on-shard = Auf Shard { $shard }
+scene-mongodb-newest = neueste Dokumente
+scene-mongodb-copying = wird kopiert
+scene-mongodb-critical-section = Writes warten auf den Commit
+scene-mongodb-interrupted = Kopie unterbrochen
+scene-mongodb-aborted = Migration abgebrochen, Kopien gelöscht
+scene-mongodb-legend-document = Dokument
+scene-mongodb-legend-not-copied = Noch nicht kopiert
+scene-mongodb-legend-orphan = Verwaist, wird gelöscht

@@ -256,3 +256,89 @@ phrase-about-the-cluster = cluster metadata
 phrase-key-deleted = { $key } deleted
 phrase-not-reachable = not reachable
 phrase-oplog-progress = { $applied } applied, { $durable } on disk
+
+# The map and the board.
+scene-mongodb-replica-set = Replica set
+scene-mongodb-primary = Primary
+scene-mongodb-secondary = Secondary
+scene-mongodb-arbiter = Arbiter
+scene-mongodb-votes-only = only votes
+scene-mongodb-term = term { $term }
+scene-mongodb-old-primary = old primary, term { $term }
+scene-mongodb-not-writable = no writes yet
+scene-mongodb-rolling-back = rolling back
+scene-mongodb-initial-sync = initial sync
+scene-mongodb-recovering = RECOVERING
+scene-mongodb-candidate = asking for votes
+scene-mongodb-no-primary = sees no primary
+scene-mongodb-syncs = syncs from { $source }
+scene-mongodb-no-source = no sync source
+scene-mongodb-dirty-read = dirty read: { $key } = { $value }
+scene-mongodb-primaries = Primaries
+scene-mongodb-uncommitted = Not on a majority
+scene-mongodb-oplogs = Each member's oplog
+scene-mongodb-commit-point = Majority commit point
+scene-mongodb-dropped = no longer in the oplog
+scene-mongodb-diverged = diverged
+scene-mongodb-behind =
+    { $count ->
+        [one] { $count } entry behind
+       *[other] { $count } entries behind
+    }
+scene-mongodb-rolled-back = Rolled back on { $node }
+scene-mongodb-lost-writes =
+    { $count ->
+        [one] { $count } acknowledged write
+       *[other] { $count } acknowledged writes
+    }
+scene-mongodb-lost-read = { $key } = { $value } had been read
+scene-mongodb-lost-nothing = never acknowledged
+scene-mongodb-read-on = already read at { $node }
+scene-mongodb-acknowledged-by = { $count } acknowledged by { $node } without a majority
+scene-mongodb-gap = { $node } needs these and no oplog has them
+scene-mongodb-legend-committed = Committed, colored by term
+scene-mongodb-legend-missing = Not fetched
+scene-mongodb-legend-rolled-back = Rolled back
+scene-mongodb-router = Router
+scene-mongodb-config-server = Config server
+scene-mongodb-table = routing table v{ $version }
+scene-mongodb-cached-table = cached table v{ $version }
+scene-mongodb-stale-table = stale table v{ $version }
+scene-mongodb-no-table = no table yet
+scene-mongodb-shard = Shard { $shard }
+scene-mongodb-donor = donor
+scene-mongodb-recipient = recipient
+scene-mongodb-insert-share = { $percent }% of inserts
+scene-mongodb-migration = Migration { $keys }
+scene-mongodb-waits-for = waiting for shard { $shard }
+scene-mongodb-ranges = Ranges
+scene-mongodb-copied = Documents copied
+scene-mongodb-busiest = Busiest shard
+scene-mongodb-of-inserts = of inserts
+scene-mongodb-stale-routers = Stale routers
+scene-mongodb-writes-rolled-back = Writes rolled back
+scene-mongodb-key-space = Key space
+scene-mongodb-scale =
+    { $count ->
+        [one] one cell is one document
+       *[other] one cell is { $count } documents
+    }
+scene-mongodb-hash-order = ordered by hash
+scene-mongodb-owner = Owner
+scene-mongodb-on-record = config servers
+scene-mongodb-cache = cache
+scene-mongodb-still-shard = { $keys } still on shard { $shard }
+scene-mongodb-table-one-owner = routing table: shard { $shard } owns every range
+scene-mongodb-routes-to = routes to shard { $shard }
+scene-mongodb-member = Member
+scene-mongodb-pending-write = { $key } awaits a majority
+scene-mongodb-stale-owner = stale: shard { $shard }
+scene-mongodb-on-shard = On shard { $shard }
+scene-mongodb-newest = newest documents
+scene-mongodb-copying = copying
+scene-mongodb-critical-section = writes blocked for the commit
+scene-mongodb-interrupted = copy interrupted
+scene-mongodb-aborted = migration aborted, copies deleted
+scene-mongodb-legend-document = Document
+scene-mongodb-legend-not-copied = Not copied yet
+scene-mongodb-legend-orphan = Orphan, to be deleted

@@ -273,3 +273,89 @@ phrase-about-the-cluster = metadatos del clúster
 phrase-not-reachable = inalcanzable
 phrase-oplog-progress = { $applied } aplicadas, { $durable } en disco
 phrase-key-deleted = { $key } borrada
+
+# The map and the board.
+scene-mongodb-replica-set = Replica set
+scene-mongodb-primary = Primario
+scene-mongodb-secondary = Secund.
+scene-mongodb-arbiter = Árbitro
+scene-mongodb-votes-only = solo vota
+scene-mongodb-term = mandato { $term }
+scene-mongodb-old-primary = primario antiguo, mandato { $term }
+scene-mongodb-not-writable = aún sin escrituras
+scene-mongodb-rolling-back = en rollback
+scene-mongodb-initial-sync = initial sync
+scene-mongodb-recovering = RECOVERING
+scene-mongodb-candidate = pide votos
+scene-mongodb-no-primary = no ve un primario
+scene-mongodb-syncs = copia de { $source }
+scene-mongodb-no-source = sin origen de copia
+scene-mongodb-dirty-read = lectura sucia: { $key } = { $value }
+scene-mongodb-primaries = Primarios
+scene-mongodb-uncommitted = Sin mayoría
+scene-mongodb-oplogs = El oplog de cada miembro
+scene-mongodb-commit-point = Punto de commit
+scene-mongodb-dropped = ya no está en el oplog
+scene-mongodb-diverged = divergente
+scene-mongodb-behind =
+    { $count ->
+        [one] falta { $count } entrada
+       *[other] faltan { $count } entradas
+    }
+scene-mongodb-rolled-back = Rollback en { $node }
+scene-mongodb-lost-writes =
+    { $count ->
+        [one] { $count } escritura confirmada
+       *[other] { $count } escrituras confirmadas
+    }
+scene-mongodb-lost-read = { $key } = { $value } ya se había leído
+scene-mongodb-lost-nothing = nunca confirmadas
+scene-mongodb-read-on = ya leído en { $node }
+scene-mongodb-acknowledged-by = { $node } confirmó { $count } sin mayoría
+scene-mongodb-gap = { $node } las necesita y ningún oplog las tiene
+scene-mongodb-legend-committed = Con commit, color por mandato
+scene-mongodb-legend-missing = Sin copiar
+scene-mongodb-legend-rolled-back = Revertida
+scene-mongodb-router = Router
+scene-mongodb-config-server = Config server
+scene-mongodb-table = tabla de rutas v{ $version }
+scene-mongodb-cached-table = tabla v{ $version } en caché
+scene-mongodb-stale-table = tabla obsoleta v{ $version }
+scene-mongodb-no-table = aún sin tabla
+scene-mongodb-shard = Shard { $shard }
+scene-mongodb-donor = donante
+scene-mongodb-recipient = receptor
+scene-mongodb-insert-share = { $percent } % de inserts
+scene-mongodb-migration = Migración { $keys }
+scene-mongodb-waits-for = espera al shard { $shard }
+scene-mongodb-ranges = Rangos
+scene-mongodb-copied = Documentos copiados
+scene-mongodb-busiest = Shard más cargado
+scene-mongodb-of-inserts = de inserts
+scene-mongodb-stale-routers = Routers obsoletos
+scene-mongodb-writes-rolled-back = Escrituras revertidas
+scene-mongodb-key-space = Espacio de claves
+scene-mongodb-scale =
+    { $count ->
+        [one] una celda es un documento
+       *[other] una celda son { $count } documentos
+    }
+scene-mongodb-hash-order = ordenado por hash
+scene-mongodb-owner = Dueño
+scene-mongodb-on-record = config servers
+scene-mongodb-cache = caché
+scene-mongodb-still-shard = { $keys } aún en el shard { $shard }
+scene-mongodb-table-one-owner = tabla de rutas: todo es del shard { $shard }
+scene-mongodb-routes-to = enruta al shard { $shard }
+scene-mongodb-member = Miembro
+scene-mongodb-pending-write = { $key } espera mayoría
+scene-mongodb-stale-owner = obsoleto: shard { $shard }
+scene-mongodb-on-shard = En el shard { $shard }
+scene-mongodb-newest = documentos más nuevos
+scene-mongodb-copying = copiando
+scene-mongodb-critical-section = escrituras en espera del commit
+scene-mongodb-interrupted = copia interrumpida
+scene-mongodb-aborted = migración abortada, copias borradas
+scene-mongodb-legend-document = Documento
+scene-mongodb-legend-not-copied = Aún sin copiar
+scene-mongodb-legend-orphan = Huérfano, se borrará

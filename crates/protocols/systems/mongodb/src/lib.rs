@@ -36,6 +36,7 @@ mod oplog;
 mod params;
 mod report;
 mod rollback;
+mod scene;
 mod serve;
 mod server;
 mod set;

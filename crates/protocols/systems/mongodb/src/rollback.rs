@@ -9,6 +9,7 @@ use super::disk::{Snapshot, Write};
 use super::fetch::Step;
 use super::message::{Mongo, State};
 use super::oplog::{Op, OpTime, Oplog};
+use super::scene::Rollback;
 use super::server::{Effect, Server, ServerCtx, Undone};
 use netsplit_parts::names;
 use netsplit_parts::store::Store;
@@ -98,6 +99,7 @@ impl Server {
             });
         }
         self.rolled_back += last - common.at;
+        self.last_rollback.0 = Some(Rollback { at: ctx.elapsed(), positions: common.at..last });
         self.oplog.cut(common.at);
         self.rollbacks += 1;
         self.journal_buffer.push(Write::Cut(common.at));

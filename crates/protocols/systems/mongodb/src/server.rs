@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus};
+use netsplit_sim::scene::{DisplayOnly, Scene, SceneContext};
 use netsplit_sim::small::Set;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData, Text};
@@ -17,11 +18,12 @@ use super::message::{Mongo, State};
 use super::oplog::{Entry, Noop, Op, OpTime, Oplog};
 use super::params::Config;
 use super::report::Reporter;
+use super::scene::Rollback;
 use super::serve::Wait;
 use super::set::{ReplicaSet, Seat};
 use super::source::Cursor;
 use super::view;
-use netsplit_parts::client::ClientMessage;
+use netsplit_parts::client::{Client, ClientMessage};
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::store::Store;
@@ -158,6 +160,7 @@ pub struct Server {
     pub(super) cursors: Vec<Cursor>,
     pub(super) fetcher: Fetcher,
     pub(super) reporter: Reporter,
+    pub(super) last_rollback: DisplayOnly<Option<Rollback>>,
 }
 
 impl Server {
@@ -214,6 +217,7 @@ impl Server {
             cursors: Vec::new(),
             fetcher: Fetcher::default(),
             reporter: Reporter::default(),
+            last_rollback: DisplayOnly(None),
         }
     }
 
@@ -540,6 +544,10 @@ impl Server {
 impl Overview for Server {
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         view::cluster(servers, up)
+    }
+
+    fn scene(servers: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        super::scene::build(servers, clients, context)
     }
 
     fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {

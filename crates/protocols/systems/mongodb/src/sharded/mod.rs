@@ -28,6 +28,7 @@ mod member;
 mod message;
 mod recipient;
 mod router;
+mod scene;
 mod shard;
 mod view;
 mod watch;

@@ -84,6 +84,7 @@ impl Shard {
         ];
         let written = put(&mut self.server, &notes, ctx);
         self.receipt = Some(Receipt { it, stage: Stage::Noting, taken: 0, reply: None, written });
+        (self.last_donor.0, self.last_abort.0) = (Some(from), None);
         self.turns += 1;
         self.say_after(written, from, number, Told::Done);
         self.steps.push((written, Then::Copied));
@@ -209,6 +210,7 @@ impl Shard {
             return;
         }
         self.receipt = None;
+        self.last_abort.0 = Some((it, ctx.elapsed()));
         self.sweep(&it, Note::Pending, ctx);
         let time = put(&mut self.server, &[(Move::key(id, Note::Gets), None)], ctx);
         self.say_after(time, from, number, Told::Done);

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Function;
 use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -13,7 +14,7 @@ use super::super::disk::Disk;
 use super::super::oplog::{Op, OpTime};
 use super::super::server::Server;
 use super::calls::Calls;
-use super::chart::{Chart, OWN, Place, Version};
+use super::chart::{Chart, Move, OWN, Place, Version};
 use super::donor::Donation;
 use super::member::serve;
 use super::message::{Ask, Sharded, Told};
@@ -77,6 +78,10 @@ pub struct Shard {
     pub(super) turns: u64,
     /// The range whose orphans the latest event deleted.
     pub(super) deleted: Option<(Place, Place)>,
+    /// The node that began the last incoming migration.
+    pub(super) last_donor: DisplayOnly<Option<NodeId>>,
+    /// The last incoming migration that was aborted, and when (elapsed ns).
+    pub(super) last_abort: DisplayOnly<Option<(Move, Nanos)>>,
 }
 
 impl Shard {
@@ -101,6 +106,8 @@ impl Shard {
             stale: 0,
             turns: 0,
             deleted: None,
+            last_donor: DisplayOnly(None),
+            last_abort: DisplayOnly(None),
         }
     }
 

@@ -1,6 +1,7 @@
 //! How the nodes are displayed, the cluster's metrics, and the lookup of a key's location.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::{
     Body, ClusterView, Detail, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, Remedy,
     ServerShare, StoredData, Text, localized,
@@ -9,6 +10,7 @@ use netsplit_sim::view::{
 use super::chart::{Chart, END, Place};
 use super::donor::Phase;
 use super::{Catalogue, Member, Plan, Router, Shard, ShardKey};
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -188,6 +190,10 @@ impl Overview for Member {
         let ranges = chart.0.len() as f64;
         view.values = Measured { ranges, moved: moved as f64, stale: stale as f64 }.values();
         view
+    }
+
+    fn scene(nodes: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        super::scene::build(nodes, clients, context)
     }
 
     fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {

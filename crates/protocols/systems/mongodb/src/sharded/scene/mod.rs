@@ -1,0 +1,78 @@
+//! The stage of a sharded cluster: routers, one box per shard and the config servers, with the key space on
+//! the board.
+//!
+//! Besides nodes, stories can spotlight these ids:
+//!
+//! - `shard-1`, `shard-2` and so on: a shard's box and its row.
+//! - `owners`: the routing table on the config servers.
+//! - `range`: the range that is migrating or whose migration was just aborted, in that table and on its donor.
+//! - `migration`: the pipe from the donor to the recipient.
+//! - `copies`: the recipient's part of that range.
+//! - `orphans`: documents on a shard that no longer owns them.
+//! - `stale-range`: a range that a router's cached table assigns to the wrong shard.
+//! - `newest`: the latest documents, if keys increase monotonically.
+
+mod key_space;
+mod map;
+mod snapshot;
+
+use netsplit_sim::scene::{Board, Counter, Scene, SceneContext, Tone, count};
+use netsplit_sim::text;
+
+use super::Member;
+use netsplit_parts::client::Client;
+use snapshot::Snapshot;
+
+/// Builds the scene.
+pub(super) fn build(
+    nodes: &[(usize, &Member)],
+    clients: &[(usize, &Client)],
+    context: &SceneContext<'_>,
+) -> Scene {
+    let mut scene = Scene::default();
+    let Some(snapshot) = Snapshot::new(nodes, context) else { return scene };
+    map::draw(&snapshot, clients, &mut scene);
+    scene.board = Some(Board::KeySpace(key_space::board(&snapshot)));
+    scene.legend = key_space::legend();
+    scene.counters = vec![progress(&snapshot), pressure(&snapshot, clients), rolled_back(&snapshot)];
+    scene
+}
+
+/// The progress of the current migration, or else the number of ranges.
+fn progress(snapshot: &Snapshot<'_>) -> Counter {
+    let Some(migration) = snapshot.migrations.iter().find(|migration| migration.is_open()) else {
+        return Counter::count(text!("scene-mongodb-ranges"), snapshot.table.0.len() as u64);
+    };
+    let (copied, total) = snapshot.progress(&migration.range);
+    Counter::count(text!("scene-mongodb-copied"), copied).unit(text!("scene-of", total = count(total)))
+}
+
+/// The busiest shard's share of new documents if keys increase, or else the requests that are held up.
+fn pressure(snapshot: &Snapshot<'_>, clients: &[(usize, &Client)]) -> Counter {
+    if let Some(percent) = snapshot.insert_shares.iter().copied().max() {
+        let tone = if snapshot.is_hot(percent) { Tone::Warning } else { Tone::Good };
+        let counter = Counter::new(text!("scene-mongodb-busiest"), format!("{percent}%"));
+        return counter.unit(text!("scene-mongodb-of-inserts")).tone(tone);
+    }
+    let waiting = clients.iter().filter(|(_, client)| snapshot.awaited_shard(client).is_some());
+    let waiting = waiting.map(|(_, client)| client.in_flight() as u64).sum();
+    Counter::problem(text!("scene-requests-waiting"), waiting, Tone::Warning)
+}
+
+/// Acknowledged writes that shards have rolled back. Shards with one member cannot, so they count stale routers.
+fn rolled_back(snapshot: &Snapshot<'_>) -> Counter {
+    if snapshot.plan.config.members == 1 {
+        let stale = snapshot.routers.iter().filter(|(_, router)| snapshot.is_stale(router)).count();
+        return Counter::problem(text!("scene-mongodb-stale-routers"), stale as u64, Tone::Warning);
+    }
+    let lost = snapshot.shards.iter().flat_map(|shard| &shard.members.all).map(|server| server.lost).sum();
+    Counter::problem(text!("scene-mongodb-writes-rolled-back"), lost, Tone::Bad)
+}
+
+fn shard_id(shard: u8) -> String {
+    format!("shard-{}", shard + 1)
+}
+
+fn shard_hue(shard: u8) -> u32 {
+    u32::from(shard) + 1
+}
