@@ -183,3 +183,56 @@ kind-replicate = Replikation
 kind-who-leads- = Wer führt?
 
 phrase-no-longer-waits = keine (asynchron)
+
+# The map and the board.
+scene-sl-leader = Leader
+scene-sl-follower = Follower
+scene-sl-asynchronous = asynchrone Replikation
+scene-sl-synchronous = synchrone Replikation
+scene-sl-semi-synchronous = semisynchrone Replikation
+scene-sl-epoch = Epoche { $epoch }
+scene-sl-old-leader = alter Leader, Epoche { $epoch }
+scene-sl-fell-back = jetzt asynchron
+scene-sl-polling = startet Failover
+scene-sl-no-leader = kennt keinen Leader
+scene-sl-no-heartbeat = kein Heartbeat
+scene-sl-follows = folgt { $leader }
+scene-sl-must-confirm =
+    { $count ->
+        [one] { $count } muss bestätigen
+       *[other] { $count } müssen bestätigen
+    }
+scene-sl-stale-read = veraltet: { $key } = { $value }
+scene-sl-dirty-read = Dirty Read: { $key } = { $value }
+scene-sl-lag = Rückstand
+scene-sl-writes-waiting = Wartende Writes
+scene-sl-leaders = Leader
+scene-sl-uncopied = Bestätigt, ohne Kopie
+scene-sl-logs = Das Log jedes Servers
+scene-sl-scale =
+    { $count ->
+        [one] eine Zelle ist ein Write
+       *[other] eine Zelle sind { $count } Writes
+    }
+scene-sl-writes =
+    { $count ->
+        [one] { $count } Write
+       *[other] { $count } Writes
+    }
+scene-sl-behind =
+    { $count ->
+        [one] { $count } Write fehlt
+       *[other] { $count } Writes fehlen
+    }
+scene-sl-diverged = { $count } nicht auf { $leader }
+scene-sl-discarded-by = Von { $node } verworfen
+scene-sl-only-on = { $count } bestätigt, nur auf { $node }
+scene-sl-unconfirmed =
+    { $count ->
+        [one] { $count } wartet auf Follower
+       *[other] { $count } warten auf Follower
+    }
+scene-sl-legend-write = Write, Farbe nach Epoche
+scene-sl-legend-waiting = Noch nicht bestätigt
+scene-sl-legend-missing = Nicht erhalten
+scene-sl-legend-discarded = Verworfen

@@ -179,3 +179,48 @@ members-async-primary-backup = The set of servers is fixed, so none can join dur
 members-sync-primary-backup = The set of servers is fixed, so none can join during a run.
 
 phrase-no-longer-waits = none (asynchronous)
+
+# The map and the board.
+scene-sl-leader = Leader
+scene-sl-follower = Follower
+scene-sl-asynchronous = asynchronous replication
+scene-sl-synchronous = synchronous replication
+scene-sl-semi-synchronous = semi-synchronous replication
+scene-sl-epoch = epoch { $epoch }
+scene-sl-old-leader = old leader, epoch { $epoch }
+scene-sl-fell-back = now asynchronous
+scene-sl-polling = starting failover
+scene-sl-no-leader = knows no leader
+scene-sl-no-heartbeat = no heartbeat
+scene-sl-follows = follows { $leader }
+scene-sl-must-confirm = { $count } must confirm
+scene-sl-stale-read = stale read: { $key } = { $value }
+scene-sl-dirty-read = dirty read: { $key } = { $value }
+scene-sl-lag = Replication lag
+scene-sl-writes-waiting = Writes waiting
+scene-sl-leaders = Leaders
+scene-sl-uncopied = Acked, not copied
+scene-sl-logs = Each server's log
+scene-sl-scale =
+    { $count ->
+        [one] one cell is one write
+       *[other] one cell is { $count } writes
+    }
+scene-sl-writes =
+    { $count ->
+        [one] { $count } write
+       *[other] { $count } writes
+    }
+scene-sl-behind =
+    { $count ->
+        [one] { $count } write behind
+       *[other] { $count } writes behind
+    }
+scene-sl-diverged = { $count } not on { $leader }
+scene-sl-discarded-by = Dropped by { $node }
+scene-sl-only-on = { $count } acknowledged, only on { $node }
+scene-sl-unconfirmed = { $count } waiting for followers
+scene-sl-legend-write = Write, colored by epoch
+scene-sl-legend-waiting = Not acknowledged yet
+scene-sl-legend-missing = Not received
+scene-sl-legend-discarded = Dropped

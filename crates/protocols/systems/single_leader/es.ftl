@@ -183,3 +183,56 @@ kind-replicate = Replicación
 kind-who-leads- = ¿Quién lidera?
 
 phrase-no-longer-waits = ninguna (asíncrona)
+
+# The map and the board.
+scene-sl-leader = Líder
+scene-sl-follower = Seguidor
+scene-sl-asynchronous = replicación asíncrona
+scene-sl-synchronous = replicación síncrona
+scene-sl-semi-synchronous = replicación semisíncrona
+scene-sl-epoch = época { $epoch }
+scene-sl-old-leader = líder antiguo, época { $epoch }
+scene-sl-fell-back = ahora asíncrono
+scene-sl-polling = inicia el failover
+scene-sl-no-leader = no conoce líder
+scene-sl-no-heartbeat = sin heartbeat
+scene-sl-follows = sigue a { $leader }
+scene-sl-must-confirm =
+    { $count ->
+        [one] { $count } debe confirmar
+       *[other] { $count } deben confirmar
+    }
+scene-sl-stale-read = obsoleto: { $key } = { $value }
+scene-sl-dirty-read = lectura sucia: { $key } = { $value }
+scene-sl-lag = Retraso de réplica
+scene-sl-writes-waiting = Escrituras en espera
+scene-sl-leaders = Líderes
+scene-sl-uncopied = Confirmadas sin copia
+scene-sl-logs = El log de cada servidor
+scene-sl-scale =
+    { $count ->
+        [one] una celda es una escritura
+       *[other] una celda son { $count } escrituras
+    }
+scene-sl-writes =
+    { $count ->
+        [one] { $count } escritura
+       *[other] { $count } escrituras
+    }
+scene-sl-behind =
+    { $count ->
+        [one] falta { $count } escritura
+       *[other] faltan { $count } escrituras
+    }
+scene-sl-diverged = { $count } sin copia en { $leader }
+scene-sl-discarded-by = Descartes de { $node }
+scene-sl-only-on =
+    { $count ->
+        [one] { $count } confirmada, solo en { $node }
+       *[other] { $count } confirmadas, solo en { $node }
+    }
+scene-sl-unconfirmed = { $count } en espera de seguidores
+scene-sl-legend-write = Escritura, color por época
+scene-sl-legend-waiting = Aún sin confirmar
+scene-sl-legend-missing = No recibida
+scene-sl-legend-discarded = Descartada

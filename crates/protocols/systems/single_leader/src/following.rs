@@ -123,6 +123,8 @@ impl Server {
             let until = if request.patience == 0 { Nanos::MAX } else { ctx.elapsed() + request.patience };
             return self.readers.push((request, until));
         }
+        let unapplied = (self.applied < index).then_some((request.client, request.operation.number));
+        self.stale_read.0 = unapplied.or(self.stale_read.0);
         self.answer_read(&request, ctx);
     }
 

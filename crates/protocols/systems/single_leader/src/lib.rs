@@ -24,6 +24,7 @@ mod leading;
 mod message;
 mod presets;
 mod rules;
+mod scene;
 mod server;
 mod view;
 mod wal;

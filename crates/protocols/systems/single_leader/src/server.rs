@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -11,6 +12,7 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 use super::failover::Poll;
 use super::message::{Copy, Disk, Entry};
 use super::rules::Rules;
+use super::scene::Discarded;
 use super::{Commit, Confirm, Fencing, view};
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
@@ -113,6 +115,10 @@ pub struct Server {
     pub(super) given_up: Option<(Nanos, u64, u64)>,
     /// The number of writes that this server discarded after a client had read them.
     pub vanished: u64,
+    /// The entries that were last dropped from the log.
+    pub(super) discarded: DisplayOnly<Option<Discarded>>,
+    /// The last read that came before its client's own write was applied: the client and the operation's number.
+    pub(super) stale_read: DisplayOnly<Option<(NodeId, u64)>>,
 }
 
 impl Server {
@@ -150,6 +156,8 @@ impl Server {
             lost: 0,
             given_up: None,
             vanished: 0,
+            discarded: DisplayOnly(None),
+            stale_read: DisplayOnly(None),
         }
     }
 
@@ -264,6 +272,10 @@ impl Server {
                         .with("number", entry.operation.number + 1)
                 });
             }
+        }
+        if let Some(first) = self.log.get(keep as usize).copied() {
+            let positions = keep..self.log.len() as u64;
+            self.discarded.0 = Some(Discarded { at: ctx.elapsed(), positions, first });
         }
         self.log.truncate(keep as usize);
         if keep < self.applied {

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use netsplit_sim::node::NodeStatus;
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::SECOND;
 use netsplit_sim::view::{
@@ -11,6 +12,7 @@ use netsplit_sim::view::{
 
 use super::Successor;
 use super::server::Server;
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -138,6 +140,10 @@ impl Overview for Server {
         view.values = Measured { primaries, lag, lost_writes: lost as f64 }.values();
         view.remedy = remedy(servers, up);
         view
+    }
+
+    fn scene(servers: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        super::scene::build(servers, clients, context)
     }
 
     fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {

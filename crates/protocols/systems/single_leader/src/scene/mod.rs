@@ -1,0 +1,144 @@
+//! The stage: the leader and its followers, with their logs on the board.
+//!
+//! Besides nodes, stories can spotlight these ids:
+//!
+//! - `cluster`: the box around the servers.
+//! - `synchronous`: the followers that the leader waits for.
+//! - `replication`: the lines from a leader to its followers.
+//! - `uncopied`: acknowledged writes that no follower has confirmed.
+//! - `waiting`: writes that the leader has not acknowledged yet.
+//! - `missing`: writes that a follower has not received.
+//! - `discarded`: writes that a server has dropped from its log.
+
+mod logs;
+mod map;
+
+use std::cmp::Reverse;
+use std::ops::Range;
+
+use netsplit_sim::scene::{Board, Counter, Scene, SceneContext, Tone};
+use netsplit_sim::text;
+use netsplit_sim::time::Nanos;
+
+use super::Reads;
+use super::message::Entry;
+use super::server::Server;
+use netsplit_parts::client::Client;
+
+/// The entries that a server last dropped from its log.
+#[derive(Clone, Debug)]
+pub(super) struct Discarded {
+    /// When they were dropped (elapsed ns).
+    pub(super) at: Nanos,
+    /// Their positions, counted from 0.
+    pub(super) positions: Range<u64>,
+    /// The first of them.
+    pub(super) first: Entry,
+}
+
+/// The state that the map, the board and the counters are drawn from.
+struct Snapshot<'a> {
+    servers: Vec<&'a Server>,
+    /// The server whose log will prevail: the newest leader, even if it is down.
+    newest: &'a Server,
+    context: &'a SceneContext<'a>,
+}
+
+impl Snapshot<'_> {
+    fn is_leader(&self, server: &Server) -> bool {
+        server.leads() && self.context.is_up(server.me.0)
+    }
+
+    fn leaders(&self) -> impl Iterator<Item = &Server> {
+        self.servers.iter().copied().filter(|server| self.is_leader(server))
+    }
+
+    fn name(&self, server: &Server) -> &str {
+        self.context.name(server.me.0)
+    }
+
+    /// The number of the newest leader's entries that a server lacks.
+    fn lag(&self, server: &Server) -> u64 {
+        self.newest.log.len() as u64 - common_prefix(server, self.newest)
+    }
+}
+
+/// Builds the scene.
+pub(super) fn build(
+    servers: &[(usize, &Server)],
+    clients: &[(usize, &Client)],
+    context: &SceneContext<'_>,
+) -> Scene {
+    let mut scene = Scene::default();
+    let servers: Vec<&Server> = servers.iter().map(|(_, server)| *server).collect();
+    let newest = servers.iter().copied().max_by_key(|server| {
+        let standing = server.standing();
+        (server.epoch, server.led.then_some(Reverse(server.me)), standing.last, standing.length)
+    });
+    let Some(newest) = newest else { return scene };
+    let snapshot = Snapshot { servers, newest, context };
+    map::draw(&snapshot, clients, &mut scene);
+    scene.board = Some(Board::Logs(logs::board(&snapshot)));
+    scene.legend = logs::legend(&snapshot);
+    scene.counters = counters(&snapshot);
+    scene
+}
+
+fn counters(snapshot: &Snapshot<'_>) -> Vec<Counter> {
+    let first = if snapshot.newest.rules.reads != Reads::Leader {
+        let lag = snapshot.servers.iter().map(|server| snapshot.lag(server)).max().unwrap_or(0);
+        Counter::problem(text!("scene-sl-lag"), lag, Tone::Warning)
+    } else if snapshot.newest.needed() > 0 {
+        let waiting = snapshot.leaders().map(|leader| leader.waiting.len() as u64).sum();
+        Counter::problem(text!("scene-sl-writes-waiting"), waiting, Tone::Waiting)
+    } else {
+        let leaders = snapshot.leaders().count() as u64;
+        let tone = if leaders == 1 { Tone::Normal } else { Tone::Warning };
+        Counter::count(text!("scene-sl-leaders"), leaders).tone(tone)
+    };
+    let uncopied = snapshot.leaders().map(uncopied).map(|range| range.end - range.start).sum();
+    vec![
+        first,
+        Counter::problem(text!("scene-sl-uncopied"), uncopied, Tone::Warning),
+        Counter::problem(text!("scene-writes-lost"), lost_writes(snapshot), Tone::Bad),
+    ]
+}
+
+/// The acknowledged writes that have been discarded. The history also knows of those whose leader has crashed,
+/// but counts writes that are still in a diverged log, so it is used only once all logs agree.
+fn lost_writes(snapshot: &Snapshot<'_>) -> u64 {
+    let discarded: u64 = snapshot.servers.iter().map(|server| server.lost).sum();
+    let has_diverged = |server: &&Server| common_prefix(server, snapshot.newest) < server.log.len() as u64;
+    if snapshot.servers.iter().any(has_diverged) {
+        discarded
+    } else {
+        discarded.max(snapshot.context.lost_writes)
+    }
+}
+
+/// The number of entries in a server's log that are not waiting to be acknowledged.
+fn acknowledged(server: &Server) -> u64 {
+    server.waiting.keys().next().map_or(server.log.len() as u64, |index| index - 1)
+}
+
+/// The positions of a leader's acknowledged writes that no follower has confirmed.
+fn uncopied(leader: &Server) -> Range<u64> {
+    let end = acknowledged(leader);
+    let copied = leader.followers.values().map(|follower| follower.stored).fold(leader.inherited, u64::max);
+    copied.min(end)..end
+}
+
+/// The number of entries at the start of both logs that are equal.
+fn common_prefix(one: &Server, other: &Server) -> u64 {
+    let shorter = one.log.len().min(other.log.len()) as u64;
+    first_mismatch(0..shorter, |at| one.log.get(at as usize) == other.log.get(at as usize))
+}
+
+/// Finds the first position that does not match by binary search, or the end of the range if all do.
+fn first_mismatch(mut range: Range<u64>, matches: impl Fn(u64) -> bool) -> u64 {
+    while !range.is_empty() {
+        let middle = range.start.midpoint(range.end);
+        range = if matches(middle) { middle + 1..range.end } else { range.start..middle };
+    }
+    range.start
+}
