@@ -23,7 +23,7 @@ use netsplit_parts::host::Envelope;
 
 /// A transaction's progress.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum Phase {
+pub(super) enum Phase {
     /// Waiting for votes from these participants.
     Voting(Vec<NodeId>),
     /// Aborted by wait-die, and retried once this other transaction has finished.
@@ -34,11 +34,11 @@ enum Phase {
 
 /// A transaction whose client is waiting.
 #[derive(Clone, Debug, Hash)]
-struct Open {
-    txn: Txn,
+pub(super) struct Open {
+    pub(super) txn: Txn,
     request: Request,
-    task: Task,
-    phase: Phase,
+    pub(super) task: Task,
+    pub(super) phase: Phase,
     /// The older transaction that last forced it to abort.
     obstacle: Option<Txn>,
     /// The balances read so far.
@@ -53,10 +53,10 @@ pub struct Coordinator {
     /// The number of transactions started since the last restart.
     count: u32,
     /// Active transactions, by age.
-    open: Map<(u32, u32), Open>,
+    pub(super) open: Map<(u32, u32), Open>,
     /// For each commit, the participants that have not acknowledged it.
     missing: Map<Txn, Vec<NodeId>>,
-    books: Books,
+    pub(super) books: Books,
     durable: Durable<Txn, Record>,
 }
 
@@ -102,7 +102,7 @@ impl Coordinator {
     }
 
     /// The active transaction, if `txn` is its current attempt.
-    fn under_way(&self, txn: Txn) -> Option<&Open> {
+    pub(super) fn under_way(&self, txn: Txn) -> Option<&Open> {
         self.open.get(&txn.age()).filter(|open| open.txn == txn)
     }
 

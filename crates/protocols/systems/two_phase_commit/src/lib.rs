@@ -12,6 +12,7 @@ mod books;
 mod coordinator;
 mod message;
 mod participant;
+mod scene;
 mod server;
 mod watch;
 

@@ -9,12 +9,14 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::node::{NodeId, NodeStatus, Storage};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Body, Detail, Item, Mark, NodeView, Text, localized};
 
 use super::books::{Books, Prepared, Record};
 use super::message::{COORDINATOR, Refusal, Task, TwoPhase, Txn, owner};
+use super::scene::Recent;
 use super::server::{Context, Server, Timer, names};
 use super::{Config, Mistake};
 use netsplit_parts::client::{Answer, ClientMessage, Reply};
@@ -30,17 +32,18 @@ pub struct Participant {
     me: NodeId,
     participants: u32,
     /// The number of accounts in the workload, across all participants.
-    accounts: u64,
+    pub(super) accounts: u64,
     /// Its balances and prepared transactions.
     pub books: Books,
     /// Transactions that wait for locks.
-    waiting: Map<Txn, Task>,
+    pub(super) waiting: Map<Txn, Task>,
     /// In-doubt transactions: it voted yes, and has had to ask for the outcome.
     pub doubt: Set<Txn>,
     durable: Durable<(NodeId, TwoPhase), Record>,
     /// The last commit that it could not carry out, because it had aborted the transaction (true) or has no
     /// record of it.
     pub torn: Option<(Txn, bool)>,
+    pub(super) recent: DisplayOnly<Recent>,
 }
 
 impl Participant {
@@ -55,6 +58,7 @@ impl Participant {
             doubt: Set::new(),
             durable: Durable::default(),
             torn: None,
+            recent: DisplayOnly::default(),
         }
     }
 
@@ -64,7 +68,7 @@ impl Participant {
         self.waiting.len()
     }
 
-    fn has(&self, account: u64) -> bool {
+    pub(super) fn has(&self, account: u64) -> bool {
         owner(account, self.participants) == self.me
     }
 
@@ -94,6 +98,9 @@ impl Participant {
     }
 
     fn prepare(&mut self, txn: Txn, task: Task, ctx: &mut Context<'_>) {
+        if task != Task::Balances {
+            self.recent.0.transfer = Some((txn, task));
+        }
         if self.books.ended.contains_key(&txn) {
             return Self::refuse(txn, Refusal::Ended, ctx);
         }
@@ -128,6 +135,9 @@ impl Participant {
             Task::Balances => seen = self.all(),
         }
         self.write(Record::Prepared(txn, Prepared { task, after }), ctx);
+        if task != Task::Balances {
+            self.recent.0.prepared = Some((txn, ctx.elapsed()));
+        }
         let yes = TwoPhase::Yes(txn, seen);
         if self.config.broken == Mistake::Early {
             ctx.send(COORDINATOR, Envelope::Server(yes));
@@ -187,6 +197,9 @@ impl Participant {
         let Some(task) = self.books.prepared.get(&txn).map(|prepared| prepared.task) else { return };
         if self.config.broken == Mistake::Alone {
             ctx.notable(|| Text::new("two-phase-alone").with("txn", txn.name()));
+            if task != Task::Balances {
+                self.recent.0.aborted_alone = Some((txn, task));
+            }
             return self.end(txn, false, ctx);
         }
         if self.doubt.add(txn) {

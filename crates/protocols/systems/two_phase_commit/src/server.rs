@@ -1,6 +1,7 @@
 //! One node type for both roles, and the cluster's metrics.
 
 use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::ClusterView;
 
 use super::books::Books;
@@ -8,6 +9,7 @@ use super::coordinator::Coordinator;
 use super::message::{TwoPhase, Txn};
 use super::participant::Participant;
 use super::watch::Watch;
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::{measures, roles};
@@ -47,6 +49,10 @@ measures! {
 }
 
 impl Overview for Server {
+    fn scene(servers: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        super::scene::build(servers, clients, context)
+    }
+
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let (mut view, mut measured) = (ClusterView::default(), Measured::default());
         let live = servers.iter().filter(|(at, _)| up[*at]);
