@@ -91,3 +91,27 @@ phrase-suspect-phi = verdächtig, Phi { $phi }
 phrase-suspect-incarnation-phi = verdächtig, Inkarnation { $incarnation }, Phi { $phi }
 phrase-dead-phi = tot, Phi { $phi }
 phrase-dead-incarnation-phi = tot, Inkarnation { $incarnation }, Phi { $phi }
+
+# The map and the board.
+scene-membership-members = Mitglieder
+scene-membership-member = Mitglied
+scene-membership-declared-dead = für tot erklärt
+scene-membership-suspected-by = von { $accusers } verdächtigt
+scene-membership-accuses = erklärt { $count } für tot
+scene-membership-dead-for = laut { $accuser } tot
+scene-membership-indirect-ack = indirektes Ack von { $target }
+scene-membership-backs-off = Timeouts ×{ $factor }
+scene-membership-ping = Ping
+scene-membership-ping-ack = Ping und Ack
+scene-membership-no-ack = kein Ack
+scene-membership-ping-req = Ping-Req
+scene-membership-undetected = Abstürze unerkannt
+scene-membership-false-suspects = Falsch verdächtigt
+scene-membership-false-deaths = Falsch für tot erklärt
+scene-membership-views = Was jedes Mitglied glaubt
+scene-membership-seen-by = Sicht von
+scene-membership-alive = Lebt
+scene-membership-suspect = Verdächtigt
+scene-membership-dead = Für tot erklärt
+scene-membership-suspects = verdächtigt { $names }
+scene-membership-marks-dead = hält { $names } für tot

@@ -88,3 +88,27 @@ phrase-suspects = { $number } suspect
 phrase-false-positive = live member declared dead
 phrase-undetected-failure = undetected failure
 phrase-accurate-views = views are accurate
+
+# The map and the board.
+scene-membership-members = Members
+scene-membership-member = Member
+scene-membership-declared-dead = declared dead
+scene-membership-suspected-by = suspected by { $accusers }
+scene-membership-accuses = declares { $count } dead
+scene-membership-dead-for = { $accuser } says: dead
+scene-membership-indirect-ack = relayed ack from { $target }
+scene-membership-backs-off = timeouts ×{ $factor }
+scene-membership-ping = ping
+scene-membership-ping-ack = ping and ack
+scene-membership-no-ack = no ack
+scene-membership-ping-req = ping-req
+scene-membership-undetected = Crashes undetected
+scene-membership-false-suspects = Wrongly suspected
+scene-membership-false-deaths = Wrongly declared dead
+scene-membership-views = What each member believes
+scene-membership-seen-by = Seen by
+scene-membership-alive = Alive
+scene-membership-suspect = Suspected
+scene-membership-dead = Declared dead
+scene-membership-suspects = suspects { $names }
+scene-membership-marks-dead = lists { $names } as dead

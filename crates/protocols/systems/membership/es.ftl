@@ -91,3 +91,27 @@ phrase-suspect-phi = sospechoso, phi { $phi }
 phrase-suspect-incarnation-phi = sospechoso, encarnación { $incarnation }, phi { $phi }
 phrase-dead-phi = muerto, phi { $phi }
 phrase-dead-incarnation-phi = muerto, encarnación { $incarnation }, phi { $phi }
+
+# The map and the board.
+scene-membership-members = Miembros
+scene-membership-member = Miembro
+scene-membership-declared-dead = dado por muerto
+scene-membership-suspected-by = sospechoso para { $accusers }
+scene-membership-accuses = da a { $count } por muertos
+scene-membership-dead-for = muerto según { $accuser }
+scene-membership-indirect-ack = ack indirecto de { $target }
+scene-membership-backs-off = timeouts ×{ $factor }
+scene-membership-ping = ping
+scene-membership-ping-ack = ping y ack
+scene-membership-no-ack = sin ack
+scene-membership-ping-req = ping-req
+scene-membership-undetected = Caídas sin detectar
+scene-membership-false-suspects = Sospechas falsas
+scene-membership-false-deaths = Muertes falsas
+scene-membership-views = Lo que cree cada miembro
+scene-membership-seen-by = Visto por
+scene-membership-alive = Vivo
+scene-membership-suspect = Sospechoso
+scene-membership-dead = Dado por muerto
+scene-membership-suspects = sospecha de { $names }
+scene-membership-marks-dead = da de baja a { $names }

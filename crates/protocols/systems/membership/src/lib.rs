@@ -18,6 +18,7 @@ mod health;
 mod member;
 mod message;
 mod news;
+mod scene;
 mod view;
 mod watch;
 

@@ -7,6 +7,7 @@ use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
 use netsplit_sim::math;
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus};
+use netsplit_sim::scene::{DisplayOnly, Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, NodeView, Text};
@@ -40,12 +41,12 @@ pub struct Opinion {
 
 /// The probe of the current period.
 #[derive(Clone, Copy, Debug)]
-struct Probe {
-    target: u32,
+pub(super) struct Probe {
+    pub(super) target: u32,
     number: u64,
-    answered: bool,
+    pub(super) answered: bool,
     /// The number of indirect probes requested. The next field counts the nacks received.
-    asked: u32,
+    pub(super) asked: u32,
     heard: u32,
 }
 
@@ -67,12 +68,14 @@ pub enum Timer {
 /// A member of the group.
 #[derive(Clone, Debug)]
 pub struct Member {
-    config: Arc<Config>,
-    me: u32,
+    pub(super) config: Arc<Config>,
+    pub(super) me: u32,
     pub(super) opinions: Vec<Opinion>,
     pub(super) news: News,
     pub(super) health: Health,
-    probe: Option<Probe>,
+    pub(super) probe: Option<Probe>,
+    /// The members that were asked to help with the current probe.
+    pub(super) helpers: DisplayOnly<Vec<u32>>,
     number: u64,
     /// Indirect pings in progress, by sequence number: the requester and its own sequence number.
     helping: Map<u64, (NodeId, u64)>,
@@ -97,6 +100,7 @@ impl Member {
             news: News::default(),
             health: Health::default(),
             probe: None,
+            helpers: DisplayOnly::default(),
             number: 0,
             helping: Map::new(),
             round: Vec::new(),
@@ -278,6 +282,7 @@ impl Member {
                 self.find(probe.target, state, ctx);
             }
         }
+        self.helpers.0.clear();
         self.number += 1;
         let number = self.number;
         if let Some(target) = self.next(ctx) {
@@ -290,7 +295,7 @@ impl Member {
         }
     }
 
-    fn factor(&self) -> u64 {
+    pub(super) fn factor(&self) -> u64 {
         if self.config.lifeguard { self.health.factor() } else { 1 }
     }
 
@@ -309,6 +314,7 @@ impl Member {
             }
             let word = ctx.draw(HELPER, draw::join(number, u64::from(which)));
             let helper = all.swap_remove(draw::below(word, all.len() as u32) as usize);
+            self.helpers.0.push(helper);
             let riders = self.riders(helper);
             self.say(helper, Gossip::PingReq(number, probe.target, riders), ctx);
             if let Some(probe) = &mut self.probe {
@@ -511,5 +517,9 @@ impl Node for Member {
 
     fn overview(nodes: &[Self], up: &[bool]) -> ClusterView {
         view::overview(nodes, up)
+    }
+
+    fn scene(nodes: &[Self], context: &SceneContext<'_>) -> Scene {
+        super::scene::build(nodes, context)
     }
 }
