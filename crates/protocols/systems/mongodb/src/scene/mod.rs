@@ -75,11 +75,11 @@ fn counters(members: &Members<'_>) -> Vec<Counter> {
 }
 
 /// The acknowledged writes that have been rolled back. The history also knows of those whose primary has crashed,
-/// but counts writes that are still in a diverged oplog, so it is used only once all oplogs agree.
+/// but counts writes that are still in a diverged oplog, so it is used only once the running members agree.
 fn lost_writes(members: &Members<'_>) -> u64 {
     let rolled_back: u64 = members.all.iter().map(|server| server.lost).sum();
     let has_diverged = |server: &Server| common_point(server, members.newest) < server.oplog.last().at;
-    if members.with_data().any(has_diverged) {
+    if members.with_data().filter(|server| members.context.is_up(server.me.0)).any(has_diverged) {
         rolled_back
     } else {
         rolled_back.max(members.context.lost_writes)

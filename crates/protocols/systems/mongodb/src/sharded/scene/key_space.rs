@@ -107,7 +107,7 @@ fn shard_row(snapshot: &Snapshot<'_>, shard: &ShardSet<'_>) -> Track {
         row.push(match (incoming, shard.has(*key)) {
             (Some(migration), true) => cell.id("copies").hue(shard_hue(migration.range.donor)),
             (Some(migration), false) if migration.is_open() => {
-                cell.id("copies").hue(shard_hue(migration.range.donor)).fill(Fill::Pending)
+                cell.id("not-copied").hue(shard_hue(migration.range.donor)).fill(Fill::Pending)
             }
             (Some(_), false) => cell.id("copies").fill(Fill::Missing),
             (None, true) if !owns => cell.id("orphans").fill(Fill::Faded),

@@ -7,7 +7,7 @@
 //! - `owners`: the routing table on the config servers.
 //! - `range`: the range that is migrating or whose migration was just aborted, in that table and on its donor.
 //! - `migration`: the pipe from the donor to the recipient.
-//! - `copies`: the recipient's part of that range.
+//! - `copies` and `not-copied`: the documents of that range that the recipient has, and those that it still needs.
 //! - `orphans`: documents on a shard that no longer owns them.
 //! - `stale-range`: a range that a router's cached table assigns to the wrong shard.
 //! - `newest`: the latest documents, if keys increase monotonically.

@@ -15,7 +15,7 @@ use netsplit_parts::names::format_key;
 /// How long an aborted migration stays on the board.
 const ABORTED_FOR: Nanos = 2 * SECOND;
 /// The number of documents that count as the newest.
-pub(super) const NEWEST: usize = 40;
+pub(super) const NEWEST: usize = 50;
 
 /// One shard.
 pub(super) struct ShardSet<'a> {
