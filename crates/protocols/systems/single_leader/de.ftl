@@ -207,7 +207,7 @@ scene-sl-dirty-read = Dirty Read: { $key } = { $value }
 scene-sl-lag = Rückstand
 scene-sl-writes-waiting = Wartende Writes
 scene-sl-leaders = Leader
-scene-sl-uncopied = Bestätigt, ohne Kopie
+scene-sl-uncopied = Nur beim Leader
 scene-sl-logs = Das Log jedes Servers
 scene-sl-scale =
     { $count ->

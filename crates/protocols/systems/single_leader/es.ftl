@@ -205,9 +205,9 @@ scene-sl-must-confirm =
 scene-sl-stale-read = obsoleto: { $key } = { $value }
 scene-sl-dirty-read = lectura sucia: { $key } = { $value }
 scene-sl-lag = Retraso de réplica
-scene-sl-writes-waiting = Escrituras en espera
+scene-sl-writes-waiting = En espera
 scene-sl-leaders = Líderes
-scene-sl-uncopied = Confirmadas sin copia
+scene-sl-uncopied = Solo en el líder
 scene-sl-logs = El log de cada servidor
 scene-sl-scale =
     { $count ->

@@ -80,7 +80,7 @@ fn synchronous_followers(snapshot: &Snapshot<'_>) -> Option<Outline> {
             .take(leader.needed())
             .collect()
     } else {
-        let follows = |node: &u32| snapshot.servers.get(*node as usize).is_some_and(|server| !server.leads());
+        let follows = |node: &u32| snapshot.servers.get(*node as usize).is_some_and(|server| !server.led);
         followers.map(|(node, _)| *node).filter(follows).collect()
     };
     Some(Outline::new("synchronous", text!("scene-sl-must-confirm", count = leader.needed()), nodes))

@@ -105,11 +105,11 @@ fn counters(snapshot: &Snapshot<'_>) -> Vec<Counter> {
 }
 
 /// The acknowledged writes that have been discarded. The history also knows of those whose leader has crashed,
-/// but counts writes that are still in a diverged log, so it is used only once all logs agree.
+/// but counts writes that are still in a diverged log, so it is used only once the running servers agree.
 fn lost_writes(snapshot: &Snapshot<'_>) -> u64 {
     let discarded: u64 = snapshot.servers.iter().map(|server| server.lost).sum();
     let has_diverged = |server: &&Server| common_prefix(server, snapshot.newest) < server.log.len() as u64;
-    if snapshot.servers.iter().any(has_diverged) {
+    if snapshot.servers.iter().filter(|server| snapshot.context.is_up(server.me.0)).any(has_diverged) {
         discarded
     } else {
         discarded.max(snapshot.context.lost_writes)
