@@ -19,8 +19,10 @@ const CROSSING_COST: f64 = 25.0;
 pub(crate) fn draw(painter: &mut Painter<'_>, picture: &Picture, max_cost: f64) -> Option<Rect> {
     let spotlight = painter.spotlight;
     let subject = spotlight.subjects.first().filter(|_| !spotlight.callout.is_empty())?;
-    // If several elements have the id, the first one is the target.
-    let target = painter.anchors.iter().find(|(id, _)| id == subject)?.1;
+    // If several elements have the id, the target is the first one together with its immediate neighbors.
+    let areas = painter.anchors.iter().filter(|(id, _)| id == subject).map(|(_, area)| *area);
+    let target =
+        areas.reduce(|run, next| if run.grow(5.0).overlaps(next) { run.union(next) } else { run })?;
     let font = bold(if picture.bounds.width < 800.0 { 12.0 } else { 14.0 });
     let line_height = font.size + 3.0;
     let full_width = font.width(&spotlight.callout);

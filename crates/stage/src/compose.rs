@@ -16,8 +16,8 @@ const MIN_MAP_HEIGHT: f64 = 90.0;
 const MIN_WIDTH_FOR_SIDE_BY_SIDE: f64 = 640.0;
 /// The height of the strip that is kept free for a callout that fits nowhere else.
 const CALLOUT_STRIP: f64 = 34.0;
-/// A callout that would be farther from its subject gets that strip.
-const MAX_CALLOUT_DISTANCE: f64 = 190.0;
+/// A callout gets that strip if it would be farther from its subject than this fraction of the picture's width.
+const CALLOUT_REACH: f64 = 0.16;
 
 /// The areas of the map and of the board.
 #[derive(Clone, Copy)]
@@ -29,8 +29,13 @@ struct Split {
 pub(crate) fn compose(snapshot: &Snapshot, options: &Options, bounds: Rect) -> Picture {
     let margin = if bounds.width < 600.0 { 6.0 } else { 12.0 };
     let area = bounds.trim(margin, 2.0, margin, 2.0);
-    let picture =
-        draw(snapshot, options, bounds, choose_split(snapshot, options, area), MAX_CALLOUT_DISTANCE);
+    let picture = draw(
+        snapshot,
+        options,
+        bounds,
+        choose_split(snapshot, options, area),
+        (bounds.width * CALLOUT_REACH).max(80.0),
+    );
     let first_subject = options.spotlight.subjects.first();
     let has_target = picture.anchors.iter().any(|(id, _)| Some(id) == first_subject);
     if picture.callout_area.is_some() || options.spotlight.callout.is_empty() || !has_target {

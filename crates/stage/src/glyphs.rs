@@ -177,12 +177,15 @@ impl Painter<'_> {
         if shown.unwrap_or_default() != label {
             self.omitted.push(label.clone());
         }
-        if has_detail && label_width + detail_width + CHIP_PADDING * 2.0 <= area.width {
+        let can_stack = detail_width <= room && area.height >= font.size + 18.0;
+        // The letters of a text all have their detail below them, however narrow they are.
+        let is_letter = label.chars().count() == 1 && area.height > area.width * 0.8;
+        if has_detail && !is_letter && label_width + detail_width + CHIP_PADDING * 2.0 <= area.width {
             let left = center.x - (label_width + CHIP_PADDING + detail_width) / 2.0;
             self.cell_text(point(left + label_width / 2.0, center.y), font, color, chip.fill, &label);
             let at = point(left + label_width + CHIP_PADDING + detail_width / 2.0, center.y);
             self.cell_text(at, CHIP_DETAIL_FONT, detail_color, chip.fill, &detail);
-        } else if has_detail && detail_width <= room && area.height >= font.size + 18.0 {
+        } else if has_detail && can_stack {
             self.cell_text(center.offset(0.0, -7.0), font, color, chip.fill, &label);
             let at = center.offset(0.0, font.size / 2.0 + 1.0);
             self.cell_text(at, CHIP_DETAIL_FONT, detail_color, chip.fill, &detail);

@@ -57,7 +57,16 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
         let placed = place_trays(painter, phase, body);
         hidden += phase.items.len() - placed.len();
         painter.dimmed = false;
-        headers::draw_phase(painter, &phase.header, Rect { height: HEADING_HEIGHT - 3.0, ..column });
+        headers::draw_phase(
+            painter,
+            &phase.header,
+            rect(
+                column.x,
+                column.y,
+                (column.width + gap - 5.0).min(area.right() - column.x),
+                HEADING_HEIGHT - 3.0,
+            ),
+        );
         if index > 0 {
             let y = body.center().y;
             painter.arrow(

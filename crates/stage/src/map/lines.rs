@@ -29,6 +29,10 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_node
         let is_fault = matches!(link.state, LinkState::Cut | LinkState::Degraded(_));
         let is_declared = snapshot.scene.flows.iter().any(|flow| link.joins(flow.from, flow.to));
         let Some(route) = picture.route(from, to).filter(|_| is_fault || !is_declared) else { continue };
+        let is_unrelated = !bright_nodes.contains(&from) && !bright_nodes.contains(&to);
+        if painter.may_dim && is_unrelated && link.state == LinkState::Busy {
+            continue;
+        }
         painter.focus(is_fault || bright_nodes.contains(&from) && bright_nodes.contains(&to));
         let stroke = match link.state {
             LinkState::Cut => Color::BAD.stroke(1.3).dotted(),

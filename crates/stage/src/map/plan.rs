@@ -136,6 +136,8 @@ impl<'a> Planner<'a> {
             _ if self.keeps_arrangements && is_circle && count <= 12 => vec![Form::Circle],
             Arrangement::Row if self.keeps_arrangements => vec![Form::Grid(count)],
             Arrangement::Column if self.keeps_arrangements && !self.flows_down => vec![Form::Grid(1)],
+            // A crowd is a square, so that neighbors in a grid topology are neighbors on the map.
+            _ if count > MAX_NAMED_NODES => vec![Form::Grid((count - 1).isqrt() + 1)],
             // Equal cells are best packed as tightly across the flow as they fit.
             _ if group.groups.is_empty() && count > 24 => vec![self.tightest_grid(group, inner_breadth)?],
             _ => (1..=count).map(Form::Grid).collect(),

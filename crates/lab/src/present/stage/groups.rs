@@ -45,7 +45,7 @@ fn prune(groups: &mut Vec<Group>, keep: &mut dyn FnMut(&u32) -> bool) {
     groups.retain(|group| !group.nodes.is_empty() || !group.groups.is_empty());
 }
 
-/// Gives a flat group that spans several zones one box per zone, and moves each zone's `clients` into its box.
+/// Gives a flat group one box per zone if it spans several or makes up a whole one, and moves each zone's `clients` into its box.
 fn divide_by_zone(
     group: &mut Group,
     zones: &[Zone],
@@ -53,7 +53,10 @@ fn divide_by_zone(
     clients: &mut Vec<u32>,
 ) {
     let spans_zones = group.nodes.windows(2).any(|pair| zone_of(pair[0]) != zone_of(pair[1]));
-    if !spans_zones || !group.groups.is_empty() || !group.stripes.is_empty() {
+    let is_whole_zone = |zone: &Zone| zone.nodes.len() == group.nodes.len();
+    let is_one_zone =
+        group.nodes.first().and_then(|node| zone_of(*node)).is_some_and(|index| is_whole_zone(&zones[index]));
+    if !(spans_zones || is_one_zone) || !group.groups.is_empty() || !group.stripes.is_empty() {
         return;
     }
     for (index, zone) in zones.iter().enumerate() {
