@@ -102,3 +102,49 @@ phrase-letter = { $site }, Änderung { $update }
 phrase-either-value = { $first } oder { $second }
 phrase-empty = leer
 phrase-elements = { $number } Elemente
+
+# The stage.
+scene-crdt-site = Standort { $number }
+scene-crdt-editor = Editor
+scene-crdt-up-to-date = aktuell
+scene-crdt-missing =
+    { $count ->
+        [one] 1 Update fehlt
+       *[other] { $count } Updates fehlen
+    }
+scene-crdt-diverged = divergiert
+scene-crdt-title-counter = Der Zähler auf jedem Replikat
+scene-crdt-title-register = Das Register auf jedem Replikat
+scene-crdt-title-set = Die Menge auf jedem Replikat
+scene-crdt-title-text = Der Text auf jedem Replikat
+scene-crdt-over-time = im Zeitverlauf
+scene-crdt-keys = { $shown } von { $total } Schlüsseln
+scene-crdt-edited = { $time }: geändert
+scene-crdt-merged = { $time }: Merge
+scene-crdt-restarted = { $time }: Neustart
+scene-crdt-offline = Offline
+scene-crdt-empty = leer
+scene-crdt-insert-first = { $letter } am Anfang einfügen
+scene-crdt-insert-after = { $letter } nach { $previous } einfügen
+scene-crdt-add = { $value } hinzufügen
+scene-crdt-remove = { $value } entfernen
+scene-crdt-added = { $value } hinzugefügt
+scene-crdt-removed = { $value } entfernt
+scene-crdt-typed = { $value } getippt
+scene-crdt-erased = Zeichen gelöscht
+scene-crdt-read = { $key } gelesen
+scene-crdt-nothing-left = nichts mehr da
+scene-crdt-updates = Updates
+scene-crdt-unmerged = Noch ohne Merge
+scene-crdt-agreeing = Gleiche Replikate
+scene-crdt-traffic = Gesendete Daten
+scene-crdt-messages = Größe der letzten Nachricht je Replikat
+scene-crdt-bytes = Bytes
+scene-crdt-full-state = ganzer Zustand: { $size }
+scene-crdt-delta = Delta: { $size }
+scene-crdt-operations = Operationen: { $size }
+scene-crdt-one-update = Ein Update
+scene-crdt-legend-message = Replikationsnachricht
+scene-crdt-legend-edit = Update von { $node }
+scene-crdt-legend-older = Schon auf allen Replikaten
+scene-crdt-value-at = { $key } auf { $node }

@@ -97,3 +97,49 @@ phrase-letter = { $site }, update { $update }
 phrase-either-value = { $first } or { $second }
 phrase-empty = empty
 phrase-elements = { $number } items
+
+# The stage.
+scene-crdt-site = Site { $number }
+scene-crdt-editor = Editor
+scene-crdt-up-to-date = up to date
+scene-crdt-missing =
+    { $count ->
+        [one] lacks 1 update
+       *[other] lacks { $count } updates
+    }
+scene-crdt-diverged = diverged
+scene-crdt-title-counter = The counter at each replica
+scene-crdt-title-register = The register at each replica
+scene-crdt-title-set = The set at each replica
+scene-crdt-title-text = The text at each replica
+scene-crdt-over-time = over time
+scene-crdt-keys = { $shown } of { $total } keys
+scene-crdt-edited = { $time }: edited
+scene-crdt-merged = { $time }: merged
+scene-crdt-restarted = { $time }: restarted
+scene-crdt-offline = Offline
+scene-crdt-empty = empty
+scene-crdt-insert-first = insert { $letter } at the start
+scene-crdt-insert-after = insert { $letter } after { $previous }
+scene-crdt-add = add { $value }
+scene-crdt-remove = remove { $value }
+scene-crdt-added = added { $value }
+scene-crdt-removed = removed { $value }
+scene-crdt-typed = typed { $value }
+scene-crdt-erased = deleted a letter
+scene-crdt-read = read { $key }
+scene-crdt-nothing-left = nothing left
+scene-crdt-updates = Updates made
+scene-crdt-unmerged = Not merged yet
+scene-crdt-agreeing = Replicas that agree
+scene-crdt-traffic = Data sent
+scene-crdt-messages = Size of each replica's latest message
+scene-crdt-bytes = Bytes
+scene-crdt-full-state = full state: { $size }
+scene-crdt-delta = delta: { $size }
+scene-crdt-operations = operations: { $size }
+scene-crdt-one-update = One update
+scene-crdt-legend-message = Replication message
+scene-crdt-legend-edit = Update made at { $node }
+scene-crdt-legend-older = Already on all replicas
+scene-crdt-value-at = { $key } at { $node }

@@ -102,3 +102,49 @@ phrase-letter = { $site }, cambio { $update }
 phrase-either-value = { $first } o { $second }
 phrase-empty = vacío
 phrase-elements = { $number } elementos
+
+# The stage.
+scene-crdt-site = Sitio { $number }
+scene-crdt-editor = Editor
+scene-crdt-up-to-date = al día
+scene-crdt-missing =
+    { $count ->
+        [one] falta 1 cambio
+       *[other] faltan { $count } cambios
+    }
+scene-crdt-diverged = divergente
+scene-crdt-title-counter = El contador en cada réplica
+scene-crdt-title-register = El registro en cada réplica
+scene-crdt-title-set = El conjunto en cada réplica
+scene-crdt-title-text = El texto en cada réplica
+scene-crdt-over-time = a lo largo del tiempo
+scene-crdt-keys = { $shown } de { $total } claves
+scene-crdt-edited = { $time }: editado
+scene-crdt-merged = { $time }: fusionado
+scene-crdt-restarted = { $time }: reinicio
+scene-crdt-offline = Sin red
+scene-crdt-empty = vacío
+scene-crdt-insert-first = insertar { $letter } al inicio
+scene-crdt-insert-after = insertar { $letter } tras { $previous }
+scene-crdt-add = añadir { $value }
+scene-crdt-remove = quitar { $value }
+scene-crdt-added = añadió { $value }
+scene-crdt-removed = quitó { $value }
+scene-crdt-typed = escribió { $value }
+scene-crdt-erased = borró una letra
+scene-crdt-read = leyó { $key }
+scene-crdt-nothing-left = no queda nada
+scene-crdt-updates = Cambios hechos
+scene-crdt-unmerged = Sin fusionar
+scene-crdt-agreeing = Réplicas iguales
+scene-crdt-traffic = Datos enviados
+scene-crdt-messages = Tamaño del último mensaje de cada réplica
+scene-crdt-bytes = Bytes
+scene-crdt-full-state = estado completo: { $size }
+scene-crdt-delta = delta: { $size }
+scene-crdt-operations = operaciones: { $size }
+scene-crdt-one-update = Un cambio
+scene-crdt-legend-message = Mensaje de replicación
+scene-crdt-legend-edit = Cambio hecho en { $node }
+scene-crdt-legend-older = Ya en todas las réplicas
+scene-crdt-value-at = { $key } en { $node }

@@ -19,6 +19,11 @@ impl Counter {
         whole(up).saturating_sub(whole(down))
     }
 
+    /// One site's total increments and decrements.
+    pub(crate) fn totals(&self, site: u32) -> (u64, u64) {
+        self.0[site as usize]
+    }
+
     /// The value of the counter.
     #[must_use]
     pub fn value(&self) -> i64 {

@@ -7,11 +7,13 @@ use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Cause, Function, Operation};
 use netsplit_sim::node::{Ctx, Message as _, Node, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::cast::Cast;
 use super::deltas::Deltas;
+use super::history::{History, Source};
 use super::kept::{Kept, Write};
 use super::message::Gossip;
 use super::settings::{By, Config, Data, Kind, Mistake, Rules};
@@ -76,6 +78,9 @@ pub struct Replica {
     pub acknowledged: u64,
     /// The effects of the latest event.
     pub happened: Happened,
+    pub(super) history: DisplayOnly<History>,
+    /// The size of the latest message that carried a state, a delta or operations.
+    pub(super) last_message_bytes: DisplayOnly<u32>,
 }
 
 impl Replica {
@@ -94,6 +99,8 @@ impl Replica {
             sent: 0,
             acknowledged: 0,
             happened: Happened::default(),
+            history: DisplayOnly::default(),
+            last_message_bytes: DisplayOnly::default(),
         }
     }
 
@@ -304,7 +311,15 @@ impl Replica {
 
     fn send(&mut self, to: NodeId, message: Gossip, ctx: &mut Ctx<'_, Self>) {
         self.sent += u64::from(message.bytes());
+        if !matches!(message, Gossip::Ack(_) | Gossip::Got(_)) {
+            self.last_message_bytes.0 = message.bytes();
+        }
         ctx.send(to, Envelope::Server(message));
+    }
+
+    /// Adds the current state to the history that the stage shows.
+    fn record(&mut self, source: Source, ctx: &Ctx<'_, Self>) {
+        self.history.0.record(&self.kept.state, source, ctx.elapsed());
     }
 
     /// Sends each peer the local updates that are due.
@@ -326,6 +341,7 @@ impl Node for Replica {
 
     fn start(&mut self, disk: &Kept, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
+        self.record(Source::Disk, ctx);
         self.deltas = Deltas::since(self.kept.count);
         self.cast = Cast::since(self.own());
         self.spread(ctx);
@@ -346,6 +362,13 @@ impl Node for Replica {
             Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
             Envelope::Server(message) => self.gossip(from, message, ctx),
+        }
+        if !self.happened.made.is_empty() {
+            self.record(Source::Edit, ctx);
+        } else if self.happened.news {
+            self.record(Source::Merge(from.0), ctx);
+        } else if !self.happened.changed.is_empty() {
+            self.record(Source::Remerge(from.0), ctx);
         }
     }
 

@@ -51,6 +51,9 @@ pub struct Update {
 }
 
 impl Update {
+    /// The size of an update that replaces no entries.
+    pub(crate) const BASE_BYTES: u32 = 88;
+
     /// Whether `seen` includes all of the update's causal dependencies.
     #[must_use]
     pub fn may_follow(&self, seen: &Vector) -> bool {
@@ -68,6 +71,6 @@ impl Update {
     pub fn bytes(&self) -> u32 {
         let names =
             if let Effect::Put(_, names) | Effect::Take(_, names) = &self.effect { names.len() } else { 0 };
-        88 + 16 * names as u32
+        Self::BASE_BYTES + 16 * names as u32
     }
 }

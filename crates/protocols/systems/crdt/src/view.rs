@@ -1,6 +1,7 @@
 //! Replica views and cluster-wide metrics.
 
 use netsplit_sim::node::NodeStatus;
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::{
     Body, Cell, ClusterView, Detail, Item, NodeView, StoredData as Held, TreeRow, localized,
@@ -13,6 +14,7 @@ use super::settings::{By, Data};
 use super::state::Object;
 use super::text::Letter;
 use super::value::Value;
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -208,6 +210,10 @@ fn full(me: &Replica, look: &NodeStatus, view: &mut NodeView) {
 }
 
 impl Overview for Replica {
+    fn scene(servers: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::scene(servers, clients, context)
+    }
+
     fn overview(replicas: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
         let (mut keys, mut union) = (Set::new(), [0; SITES]);
         for (_, replica) in replicas {
