@@ -51,3 +51,35 @@ members-multi-leader = Die Standorte stehen von Anfang an fest, daher kann spät
 
 phrase-site-version = { $value } von { $site } bei { $time } ms
 phrase-sites-differ = Standorte weichen ab
+
+# The stage.
+scene-multi-leader-site = Standort { $number }
+scene-multi-leader-leader = Leader
+scene-multi-leader-up-to-date = aktuell
+scene-multi-leader-behind =
+    { $count ->
+        [one] 1 Write fehlt
+       *[other] { $count } Writes fehlen
+    }
+scene-multi-leader-diverged = divergiert
+scene-multi-leader-accepted = Writes angenommen
+scene-multi-leader-agreeing = Gleiche Standorte
+scene-multi-leader-versions = Was jeder Leader speichert
+scene-multi-leader-last-writer = der höhere Zeitstempel gewinnt
+scene-multi-leader-precedence = die höhere Standortnummer gewinnt
+scene-multi-leader-merge = mit Versionsvektoren
+scene-multi-leader-timestamp = bei { $time }
+scene-multi-leader-no-value = kein Wert
+scene-multi-leader-dropped = Write von { $client } verworfen
+scene-multi-leader-siblings = Konflikt, Versionen behalten
+scene-multi-leader-written-at = Geschrieben auf { $node }
+scene-multi-leader-applied = Angewendete Writes je Leader
+scene-multi-leader-scale =
+    { $count ->
+        [one] eine Zelle ist ein Write
+       *[other] eine Zelle sind { $count } Writes
+    }
+scene-multi-leader-legend-dropped = Im Konflikt verworfen
+scene-multi-leader-legend-applied = Angewendet
+scene-multi-leader-legend-missing = Noch nicht empfangen
+scene-multi-leader-client-lost = bestätigter Write verloren

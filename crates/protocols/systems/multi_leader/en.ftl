@@ -51,3 +51,35 @@ members-multi-leader = The set of sites is fixed from the start, so none can joi
 
 phrase-site-version = { $value } from { $site } at { $time } ms
 phrase-sites-differ = sites differ
+
+# The stage.
+scene-multi-leader-site = Site { $number }
+scene-multi-leader-leader = Leader
+scene-multi-leader-up-to-date = up to date
+scene-multi-leader-behind =
+    { $count ->
+        [one] 1 write behind
+       *[other] { $count } writes behind
+    }
+scene-multi-leader-diverged = diverged
+scene-multi-leader-accepted = Writes accepted
+scene-multi-leader-agreeing = Sites that agree
+scene-multi-leader-versions = What each leader stores
+scene-multi-leader-last-writer = the higher timestamp wins
+scene-multi-leader-precedence = the higher site number wins
+scene-multi-leader-merge = with version vectors
+scene-multi-leader-timestamp = at { $time }
+scene-multi-leader-no-value = no value
+scene-multi-leader-dropped = dropped { $client }'s write
+scene-multi-leader-siblings = conflict, versions kept
+scene-multi-leader-written-at = Written at { $node }
+scene-multi-leader-applied = Writes that each leader has applied
+scene-multi-leader-scale =
+    { $count ->
+        [one] one cell is one write
+       *[other] one cell is { $count } writes
+    }
+scene-multi-leader-legend-dropped = Dropped in a conflict
+scene-multi-leader-legend-applied = Applied
+scene-multi-leader-legend-missing = Not received yet
+scene-multi-leader-client-lost = confirmed write lost

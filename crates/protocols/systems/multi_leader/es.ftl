@@ -51,3 +51,35 @@ members-multi-leader = El conjunto de sitios es fijo desde el inicio, así que n
 
 phrase-site-version = { $value } de { $site } a los { $time } ms
 phrase-sites-differ = los sitios difieren
+
+# The stage.
+scene-multi-leader-site = Sitio { $number }
+scene-multi-leader-leader = Líder
+scene-multi-leader-up-to-date = al día
+scene-multi-leader-behind =
+    { $count ->
+        [one] falta 1 escritura
+       *[other] faltan { $count } escrituras
+    }
+scene-multi-leader-diverged = divergente
+scene-multi-leader-accepted = Escrituras aceptadas
+scene-multi-leader-agreeing = Sitios iguales
+scene-multi-leader-versions = Qué guarda cada líder
+scene-multi-leader-last-writer = gana la marca de tiempo mayor
+scene-multi-leader-precedence = gana el sitio de número mayor
+scene-multi-leader-merge = con vectores de versiones
+scene-multi-leader-timestamp = a los { $time }
+scene-multi-leader-no-value = sin valor
+scene-multi-leader-dropped = descartó lo de { $client }
+scene-multi-leader-siblings = conflicto, versiones guardadas
+scene-multi-leader-written-at = Escrito en { $node }
+scene-multi-leader-applied = Escrituras aplicadas por cada líder
+scene-multi-leader-scale =
+    { $count ->
+        [one] una celda es una escritura
+       *[other] una celda son { $count } escrituras
+    }
+scene-multi-leader-legend-dropped = Descartada en un conflicto
+scene-multi-leader-legend-applied = Aplicada
+scene-multi-leader-legend-missing = Aún no recibida
+scene-multi-leader-client-lost = escritura perdida

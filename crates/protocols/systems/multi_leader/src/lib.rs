@@ -23,6 +23,7 @@
 
 mod aliases;
 mod channel;
+mod scene;
 mod site;
 mod state;
 mod view;

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -67,7 +68,7 @@ enum Then {
 pub struct Site {
     pub(super) config: Arc<Config>,
     me: NodeId,
-    sites: u32,
+    pub(super) sites: u32,
     /// The in-memory copy of the durable state.
     pub state: State,
     disk: Durable<Then, Write>,
@@ -79,6 +80,8 @@ pub struct Site {
     pub undone: u64,
     /// The number of changes applied a second time.
     pub twice: u64,
+    /// The loser and the winner of the latest conflict that dropped a write.
+    pub(super) last_conflict: DisplayOnly<Option<(Change, Change)>>,
 }
 
 impl Site {
@@ -95,6 +98,7 @@ impl Site {
             dropped: 0,
             undone: 0,
             twice: 0,
+            last_conflict: DisplayOnly::default(),
         }
     }
 
@@ -113,6 +117,9 @@ impl Site {
         self.undone += u64::from(effect.undone);
         let Some(change) = write.change else { return };
         let shown = self.state.shown(change.key).map_or(change.site, |shown| shown.site);
+        if let Some(lost) = effect.dropped {
+            self.last_conflict.0 = self.state.shown(change.key).map(|winner| (lost, *winner));
+        }
         match effect.dropped {
             // Report a lost write only once, at the site that accepted it.
             Some(lost) if lost.site == self.me.0 => {

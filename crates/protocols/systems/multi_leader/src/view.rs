@@ -1,12 +1,14 @@
 //! Site views and cluster-wide metrics.
 
 use netsplit_sim::node::NodeStatus;
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, StoredData, localized};
 
 use super::site::Site;
 use super::state::Change;
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -66,6 +68,10 @@ pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
 }
 
 impl Overview for Site {
+    fn scene(servers: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::scene(servers, clients, context)
+    }
+
     fn overview(servers: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
         let mut keys: Map<u64, (u64, bool, usize, bool)> = Map::new();
         for (_, site) in servers {
