@@ -27,3 +27,28 @@ lww-lost-here = verworfene Writes
 invariant-newer-stays = Last-Writer-Wins-Regel
 breach-lww-newer = { $node } überschreibt eine Version von Schlüssel { $key } mit einer, die einen niedrigeren Zeitstempel hat
 members-anti-entropy-lww = Jedes Replikat hat eine feste Liste von Peers, daher kann später keines beitreten.
+
+# The stage.
+scene-anti-entropy-replicas = Replikate
+scene-anti-entropy-up-to-date = aktuell
+scene-anti-entropy-stale-keys =
+    { $count ->
+        [one] 1 Schlüssel veraltet
+       *[other] { $count } Schlüssel veraltet
+    }
+scene-anti-entropy-repair =
+    { $count ->
+        [one] repariert 1 Schlüssel
+       *[other] repariert { $count } Schlüssel
+    }
+scene-anti-entropy-title = Was jedes Replikat speichert
+scene-anti-entropy-subtitle = der höhere Zeitstempel gewinnt
+scene-anti-entropy-timestamp = bei { $time }
+scene-anti-entropy-no-value = kein Wert
+scene-anti-entropy-lost = { $value } ist verloren
+scene-anti-entropy-current = Aktuelle Replikate
+scene-anti-entropy-divergent = Abweichende Schlüssel
+scene-anti-entropy-legend-highest = Höchster Zeitstempel
+scene-anti-entropy-legend-stale = Veraltet
+scene-anti-entropy-legend-lost = Bestätigt, dann verloren
+scene-anti-entropy-recently-lost = Zuletzt verloren

@@ -27,3 +27,28 @@ lww-lost-here = writes discarded
 invariant-newer-stays = last-writer-wins rule
 breach-lww-newer = { $node } overwrites a version of key { $key } with one that has a lower timestamp
 members-anti-entropy-lww = Each replica has a fixed list of peers, so none can join later.
+
+# The stage.
+scene-anti-entropy-replicas = Replicas
+scene-anti-entropy-up-to-date = up to date
+scene-anti-entropy-stale-keys =
+    { $count ->
+        [one] 1 stale key
+       *[other] { $count } stale keys
+    }
+scene-anti-entropy-repair =
+    { $count ->
+        [one] repairs 1 key
+       *[other] repairs { $count } keys
+    }
+scene-anti-entropy-title = What each replica stores
+scene-anti-entropy-subtitle = the higher timestamp wins
+scene-anti-entropy-timestamp = at { $time }
+scene-anti-entropy-no-value = no value
+scene-anti-entropy-lost = { $value } is lost
+scene-anti-entropy-current = Replicas up to date
+scene-anti-entropy-divergent = Keys that differ
+scene-anti-entropy-legend-highest = Highest timestamp
+scene-anti-entropy-legend-stale = Stale
+scene-anti-entropy-legend-lost = Acknowledged, then lost
+scene-anti-entropy-recently-lost = Recent writes lost

@@ -27,3 +27,28 @@ lww-lost-here = escrituras descartadas
 invariant-newer-stays = regla de la última escritura
 breach-lww-newer = { $node } sobrescribe una versión de la clave { $key } con otra de marca de tiempo menor
 members-anti-entropy-lww = Cada réplica tiene una lista fija de pares, así que ninguna puede unirse después.
+
+# The stage.
+scene-anti-entropy-replicas = Réplicas
+scene-anti-entropy-up-to-date = al día
+scene-anti-entropy-stale-keys =
+    { $count ->
+        [one] 1 clave obsoleta
+       *[other] { $count } obsoletas
+    }
+scene-anti-entropy-repair =
+    { $count ->
+        [one] repara 1 clave
+       *[other] repara { $count } claves
+    }
+scene-anti-entropy-title = Qué guarda cada réplica
+scene-anti-entropy-subtitle = gana la marca de tiempo mayor
+scene-anti-entropy-timestamp = a los { $time }
+scene-anti-entropy-no-value = sin valor
+scene-anti-entropy-lost = { $value } se ha perdido
+scene-anti-entropy-current = Réplicas al día
+scene-anti-entropy-divergent = Claves distintas
+scene-anti-entropy-legend-highest = Marca de tiempo mayor
+scene-anti-entropy-legend-stale = Obsoleto
+scene-anti-entropy-legend-lost = Confirmado y perdido
+scene-anti-entropy-recently-lost = Pérdidas recientes

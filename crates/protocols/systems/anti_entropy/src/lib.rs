@@ -8,6 +8,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod protocol;
+mod scene;
 mod view;
 mod watch;
 

@@ -6,10 +6,12 @@ use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus, Storage};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Detail, NodeView, Text};
 
+use super::scene::Trail;
 use super::{Config, Mistake, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
@@ -97,6 +99,7 @@ pub struct Replica {
     pub(super) discarded: u64,
     /// The keys that the latest message overwrote, with their previous versions.
     pub(super) replaced: Vec<(u64, Version)>,
+    pub(super) trail: DisplayOnly<Trail>,
 }
 
 impl Replica {
@@ -110,6 +113,7 @@ impl Replica {
             waiting: Map::new(),
             discarded: 0,
             replaced: Vec::new(),
+            trail: DisplayOnly::default(),
         }
     }
 
@@ -150,6 +154,8 @@ impl Replica {
             Function::Write => {
                 let version = Version { time: ctx.clock(), node: ctx.me().0 };
                 let item = Held { version, value: op.value };
+                let previous = self.items.get(&op.key).map(|kept| kept.version);
+                self.trail.0.writes.insert(op.key, (item, previous));
                 if !self.merge(op.key, item, ctx) {
                     self.discarded += 1;
                     let kept = self.items.get(&op.key).map_or(0, |kept| kept.version.time);
@@ -189,6 +195,7 @@ impl Replica {
             Gossip::Repair(items, wishes) => {
                 let taken = items.iter().filter(|(key, item)| self.merge(*key, *item, ctx)).count() as u64;
                 if taken > 0 {
+                    self.trail.0.repair = Some((from.0, taken, ctx.elapsed()));
                     self.ticket += 1;
                     ctx.sync(self.ticket);
                     ctx.note(|| Text::new("anti-entropy-repaired").with("count", taken).with("peer", from));

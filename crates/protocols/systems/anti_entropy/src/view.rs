@@ -1,11 +1,13 @@
 //! Replica views and cluster-wide metrics.
 
 use netsplit_sim::node::NodeStatus;
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData, localized};
 
 use super::protocol::{Replica, Version};
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -75,6 +77,10 @@ pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
 }
 
 impl Overview for Replica {
+    fn scene(servers: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::scene(servers, clients, context)
+    }
+
     fn overview(servers: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
         let mut keys: Map<u64, (Version, bool, usize)> = Map::new();
         for (_, server) in servers {

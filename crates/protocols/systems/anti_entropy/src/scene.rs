@@ -1,0 +1,186 @@
+//! The scene: the replicas in one box, and a board with the version of each key that they store.
+//!
+//! Ids for spotlights: `replicas` (the box), `repair` (the latest repair), `held-n1` (a replica's versions that
+//! have the highest timestamp), `stale` (all other versions), `lost` (a lost write) and a key's name (its column).
+
+use netsplit_parts::client::Client;
+use netsplit_parts::names::{format_key, format_value, is_name};
+use netsplit_sim::scene::{
+    Board, Chip, Column, Counter, Fill, Flow, Group, Header, NodeLabel, Note, Row, Scene, SceneContext,
+    Table, Tone, time,
+};
+use netsplit_sim::small::Map;
+use netsplit_sim::text;
+use netsplit_sim::time::{Nanos, SECOND};
+
+use crate::protocol::{Held, Replica, Version};
+
+/// The maximum number of keys on the board.
+const MAX_KEYS: usize = 20;
+/// With more keys than this, the board omits timestamps and lost writes.
+const MAX_DETAILED_KEYS: usize = 4;
+/// How long the arrow for a repair stays on the map.
+const REPAIR_VISIBLE_FOR: Nanos = SECOND / 2;
+const CURRENT_HUE: u32 = 2;
+
+/// What a replica remembers for the scene.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Trail {
+    /// The latest client write to each key, with the version that the replica stored before it.
+    pub writes: Map<u64, (Held, Option<Version>)>,
+    /// The peer that last repaired this replica, the number of keys, and the elapsed time.
+    pub repair: Option<(u32, u64, Nanos)>,
+}
+
+struct Replicas<'a> {
+    all: Vec<&'a Replica>,
+    /// The highest version of each key at any replica.
+    highest: Map<u64, Version>,
+    context: &'a SceneContext<'a>,
+}
+
+pub(crate) fn scene(
+    servers: &[(usize, &Replica)],
+    clients: &[(usize, &Client)],
+    context: &SceneContext<'_>,
+) -> Scene {
+    let replicas = Replicas::new(servers, context);
+    let mut scene = Scene::default();
+    scene.columns.push(boxes(servers.len(), clients));
+    for (node, replica) in (0..).zip(&replicas.all) {
+        let state = replicas.state(replica);
+        let hue = if state.tone == Tone::Normal { CURRENT_HUE } else { 0 };
+        scene.labels.push(NodeLabel::new(node, text!("scene-kind-replica")).state(state).hue(hue));
+    }
+    scene.flows.extend(replicas.latest_repair());
+    scene.board = Some(Board::Versions(replicas.table()));
+    scene.counters = replicas.counters();
+    scene.legend = vec![
+        Chip::new(text!("scene-anti-entropy-legend-highest")).hue(CURRENT_HUE),
+        Chip::new(text!("scene-anti-entropy-legend-stale")).fill(Fill::Tinted).tone(Tone::Warning),
+        Chip::new(text!("scene-anti-entropy-legend-lost")).fill(Fill::Lost),
+    ];
+    scene
+}
+
+/// Arranges the replicas in a circle. If each has its own client, they form a row below their clients instead, so
+/// that a partition is a straight line.
+fn boxes(count: usize, clients: &[(usize, &Client)]) -> Group {
+    let replicas = Group::boxed("replicas", text!("scene-anti-entropy-replicas")).nodes(0..count as u32);
+    if clients.len() != count || !(4..=6).contains(&count) {
+        return replicas.circle();
+    }
+    let clients = Group::default().nodes(clients.iter().map(|(node, _)| *node as u32));
+    Group::default().groups([clients.row(), replicas.row()]).column()
+}
+
+impl<'a> Replicas<'a> {
+    fn new(servers: &[(usize, &'a Replica)], context: &'a SceneContext<'a>) -> Self {
+        let mut highest: Map<u64, Version> = Map::new();
+        for (key, held) in servers.iter().flat_map(|(_, replica)| replica.items.iter()) {
+            let version = highest.get_or_insert_with(*key, || held.version);
+            *version = held.version.max(*version);
+        }
+        Self { all: servers.iter().map(|(_, replica)| *replica).collect(), highest, context }
+    }
+
+    fn is_current(&self, replica: &Replica, key: u64) -> bool {
+        replica.items.get(&key).map(|held| &held.version) == self.highest.get(&key)
+    }
+
+    fn stale_keys(&self, replica: &Replica) -> usize {
+        self.highest.keys().filter(|key| !self.is_current(replica, **key)).count()
+    }
+
+    fn state(&self, replica: &Replica) -> Note {
+        match self.stale_keys(replica) {
+            0 => text!("scene-anti-entropy-up-to-date").into(),
+            count => Note::new(text!("scene-anti-entropy-stale-keys", count = count), Tone::Warning),
+        }
+    }
+
+    fn latest_repair(&self) -> Option<Flow> {
+        let repairs = (0..).zip(&self.all).filter_map(|(node, replica)| {
+            let (peer, count, at) = replica.trail.0.repair?;
+            Some((self.context.status(node).elapsed.saturating_sub(at), peer, node, count))
+        });
+        let (_, peer, node, count) = repairs.min().filter(|(age, ..)| *age < REPAIR_VISIBLE_FOR)?;
+        let label = text!("scene-anti-entropy-repair", count = count);
+        Some(Flow::new(peer, node).id("repair").label(label).hue(CURRENT_HUE))
+    }
+
+    /// Returns a replica's latest write to a key, if it lost to an earlier write or to one that had not seen it.
+    fn lost_write(&self, replica: &Replica, key: u64) -> Option<Held> {
+        let (write, previous) = *replica.trail.0.writes.get(&key)?;
+        let version = Some(write.version);
+        let is_concurrent_winner = |other: &&Replica| {
+            let theirs = other.trail.0.writes.get(&key);
+            theirs.is_some_and(|(held, previous)| held.version > write.version && *previous < version)
+        };
+        let is_replaced = replica.items.get(&key)?.version > write.version;
+        (is_replaced && (previous > version || self.all.iter().any(is_concurrent_winner))).then_some(write)
+    }
+
+    fn table(&self) -> Table {
+        let (named, numbered): (Vec<u64>, Vec<u64>) = self.highest.keys().partition(|key| is_name(**key));
+        let keys: Vec<u64> = named.into_iter().chain(numbered).take(MAX_KEYS).collect();
+        let is_detailed = keys.len() <= MAX_DETAILED_KEYS;
+        let column = |key: &u64| Column::new(Header::new(format_key(*key)).id(format_key(*key)));
+        let mut table = Table::new(text!("scene-anti-entropy-title"), keys.iter().map(column).collect())
+            .subtitle(text!("scene-anti-entropy-subtitle"));
+        for (node, replica) in (0..).zip(&self.all) {
+            let cells = keys.iter().map(|key| self.cell(node, *key, is_detailed));
+            let lost = keys.iter().filter(|_| is_detailed).find_map(|key| self.lost_write(replica, *key));
+            let note = lost.map_or_else(
+                || self.state(replica),
+                |held| {
+                    Note::new(text!("scene-anti-entropy-lost", value = format_value(held.value)), Tone::Bad)
+                },
+            );
+            table.rows.push(Row::new(Header::node(node), cells.collect()).note(note));
+        }
+        table
+    }
+
+    fn cell(&self, node: u32, key: u64, is_detailed: bool) -> Vec<Chip> {
+        let replica = self.all[node as usize];
+        let chip = |held: &Held| {
+            let detail =
+                is_detailed.then(|| text!("scene-anti-entropy-timestamp", time = time(held.version.time)));
+            Chip::new(format_value(held.value)).detail(detail.unwrap_or_default())
+        };
+        let stored = match replica.items.get(&key) {
+            Some(held) if self.is_current(replica, key) => {
+                chip(held).hue(CURRENT_HUE).id(format!("held-{}", self.context.name(node)))
+            }
+            Some(held) => chip(held).fill(Fill::Tinted).tone(Tone::Warning).id("stale"),
+            None if is_detailed => {
+                Chip::new(text!("scene-anti-entropy-no-value")).fill(Fill::Missing).id("stale")
+            }
+            None => Chip::new("").fill(Fill::Missing).id("stale"),
+        };
+        let lost = is_detailed.then(|| self.lost_write(replica, key)).flatten();
+        std::iter::once(stored).chain(lost.map(|held| chip(&held).fill(Fill::Lost).id("lost"))).collect()
+    }
+
+    fn counters(&self) -> Vec<Counter> {
+        let current = self.all.iter().filter(|replica| self.stale_keys(replica) == 0).count();
+        let differs = |key: &&u64| self.all.iter().any(|replica| !self.is_current(replica, **key));
+        let divergent = self.highest.keys().filter(differs).count();
+        let mut counters = vec![
+            Counter::part(text!("scene-anti-entropy-current"), current as u64, self.all.len() as u64),
+            Counter::problem(text!("scene-anti-entropy-divergent"), divergent as u64, Tone::Warning),
+        ];
+        if self.highest.len() <= MAX_DETAILED_KEYS {
+            let losers =
+                |key: &u64| self.all.iter().filter_map(|replica| self.lost_write(replica, *key)).count();
+            let lost: usize = self.highest.keys().map(losers).sum();
+            counters.push(Counter::problem(
+                text!("scene-anti-entropy-recently-lost"),
+                lost as u64,
+                Tone::Bad,
+            ));
+        }
+        counters
+    }
+}
