@@ -16,6 +16,7 @@ mod items;
 mod message;
 mod near;
 mod rumor;
+mod scene;
 mod site;
 mod view;
 mod watch;

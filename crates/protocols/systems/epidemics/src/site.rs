@@ -6,6 +6,7 @@ use netsplit_sim::digest;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus, Storage};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -14,6 +15,7 @@ use super::items::{Item, Items};
 use super::message::{Epidemic, Heard, Held, Rumor, Version};
 use super::near::Near;
 use super::rumor::Hot;
+use super::scene::Trail;
 use super::{Config, Mistake, Repair, Way, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
@@ -54,7 +56,7 @@ pub enum Timer {
 /// A site.
 #[derive(Clone, Debug)]
 pub struct Site {
-    config: Arc<Config>,
+    pub(super) config: Arc<Config>,
     near: Near,
     sites: u32,
     phase: Nanos,
@@ -73,6 +75,7 @@ pub struct Site {
     pub(super) taken: Vec<(u64, Held)>,
     /// The keys for which the latest event brought a version older than a dormant death certificate.
     pub(super) met: Vec<u64>,
+    pub(super) trail: DisplayOnly<Trail>,
 }
 
 impl Site {
@@ -92,6 +95,7 @@ impl Site {
             waiting: Map::new(),
             taken: Vec::new(),
             met: Vec::new(),
+            trail: DisplayOnly::default(),
         }
     }
 
@@ -451,10 +455,14 @@ impl Node for Site {
     fn receive(&mut self, from: NodeId, message: Self::Message, ctx: &mut Ctx<'_, Self>) {
         self.taken.clear();
         self.met.clear();
+        let is_repair = matches!(message, Envelope::Server(Epidemic::Repair(..)));
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
             Envelope::Server(message) => self.gossip(from, &message, ctx),
+        }
+        if !self.taken.is_empty() {
+            self.trail.0.record(&self.taken, from.0, is_repair, ctx.elapsed());
         }
     }
 

@@ -1,12 +1,14 @@
 //! Site views, and metrics for the spread of the newest update.
 
 use netsplit_sim::node::NodeStatus;
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::view::{Body, ClusterView, Detail, Dot, Item as Shown, NodeView, StoredData, localized};
 
 use super::items::Item;
 use super::message::Held;
 use super::site::Site;
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -25,7 +27,7 @@ measures! {
 }
 
 /// The hue of a site that has data.
-const KNOWS: u32 = 5;
+pub(crate) const KNOWS: u32 = 5;
 
 fn value(held: &Held) -> String {
     held.value.map_or_else(|| localized("phrase-deleted", &[]), names::format_value)
@@ -82,6 +84,10 @@ pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
 }
 
 impl Overview for Site {
+    fn scene(servers: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::scene(servers, context)
+    }
+
     fn overview(servers: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
         // Count the sites that have and spread the newest update in one pass, because there may be thousands.
         let (mut newest, mut told, mut spreading, mut sent) = (None, 0, 0, 0);
