@@ -62,3 +62,36 @@ breach-quorum-read = { $node } hat eine ältere Version von { $key } gelesen, al
 
 phrase-write-acks = { $received } von { $needed } Acks
 phrase-tagged-value = { $value }, Tag { $tag } von { $client }
+
+# The stage.
+scene-quorum-replicas = Replikate
+scene-quorum-fallbacks = Ersatzserver
+scene-quorum-fallback = Ersatz
+scene-quorum-hint = Hint für { $node }
+scene-quorum-stale = veraltet
+scene-quorum-fresh = aktuell
+scene-quorum-no-value = kein Wert
+scene-quorum-client-stale = veraltet: { $key } = { $value }
+scene-quorum-read-quorum = Lesequorum
+scene-quorum-write-quorum = Schreibquorum
+scene-quorum-current = Aktuelle Replikate
+scene-quorum-latest-read = Letzter Read
+scene-quorum-missed-writes = Eigener Write verpasst
+scene-quorum-title = Letzte Operationen auf { $key }
+scene-quorum-stored = Gespeichert
+scene-quorum-writes = { $client } schreibt { $value }
+scene-quorum-reads = { $client } liest
+scene-quorum-reads-value = { $client } liest { $value }
+scene-quorum-done = Fertig
+scene-quorum-in-progress = Läuft
+scene-quorum-no-quorum = Kein Quorum
+scene-quorum-lost-write = Verloren
+scene-quorum-stale-read = Veraltet
+scene-quorum-no-response = keine Antwort
+scene-quorum-tag = Tag { $tag }
+scene-quorum-legend-response = Antwort im Quorum
+scene-quorum-legend-waiting = Noch keine Antwort
+scene-quorum-legend-stored = Gespeicherte Version
+scene-quorum-latest-write = Letzter Write
+scene-quorum-lost = verloren
+scene-quorum-saved = gespeichert

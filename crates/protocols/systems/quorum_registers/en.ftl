@@ -62,3 +62,36 @@ breach-quorum-read = { $node } read an older version of { $key } than an earlier
 
 phrase-write-acks = { $received } of { $needed } acks
 phrase-tagged-value = { $value }, tag { $tag } by { $client }
+
+# The stage.
+scene-quorum-replicas = Replicas
+scene-quorum-fallbacks = Fallback servers
+scene-quorum-fallback = Fallback
+scene-quorum-hint = hint for { $node }
+scene-quorum-stale = stale
+scene-quorum-fresh = fresh
+scene-quorum-no-value = no value
+scene-quorum-client-stale = stale read: { $key } = { $value }
+scene-quorum-read-quorum = Read quorum
+scene-quorum-write-quorum = Write quorum
+scene-quorum-current = Replicas up to date
+scene-quorum-latest-read = Latest read
+scene-quorum-missed-writes = Own write missed
+scene-quorum-title = Latest operations on { $key }
+scene-quorum-stored = Stored now
+scene-quorum-writes = { $client } writes { $value }
+scene-quorum-reads = { $client } reads
+scene-quorum-reads-value = { $client } reads { $value }
+scene-quorum-done = Completed
+scene-quorum-in-progress = In progress
+scene-quorum-no-quorum = No quorum
+scene-quorum-lost-write = Lost write
+scene-quorum-stale-read = Stale read
+scene-quorum-no-response = no reply
+scene-quorum-tag = tag { $tag }
+scene-quorum-legend-response = Response in the quorum
+scene-quorum-legend-waiting = No reply yet
+scene-quorum-legend-stored = Stored version
+scene-quorum-latest-write = Latest write
+scene-quorum-lost = lost
+scene-quorum-saved = stored

@@ -62,3 +62,36 @@ breach-quorum-read = { $node } leyó una versión de { $key } más antigua que l
 
 phrase-write-acks = { $received } de { $needed } acks
 phrase-tagged-value = { $value }, etiqueta { $tag } de { $client }
+
+# The stage.
+scene-quorum-replicas = Réplicas
+scene-quorum-fallbacks = Servidores sustitutos
+scene-quorum-fallback = Sustituto
+scene-quorum-hint = hint para { $node }
+scene-quorum-stale = obsoleta
+scene-quorum-fresh = al día
+scene-quorum-no-value = sin valor
+scene-quorum-client-stale = obsoleto: { $key } = { $value }
+scene-quorum-read-quorum = Quórum de lectura
+scene-quorum-write-quorum = Quórum de escritura
+scene-quorum-current = Réplicas al día
+scene-quorum-latest-read = Última lectura
+scene-quorum-missed-writes = Escritura propia no vista
+scene-quorum-title = Últimas operaciones sobre { $key }
+scene-quorum-stored = Guardado
+scene-quorum-writes = { $client } escribe { $value }
+scene-quorum-reads = { $client } lee
+scene-quorum-reads-value = { $client } lee { $value }
+scene-quorum-done = Completada
+scene-quorum-in-progress = En curso
+scene-quorum-no-quorum = Sin quórum
+scene-quorum-lost-write = Perdida
+scene-quorum-stale-read = Obsoleta
+scene-quorum-no-response = sin respuesta
+scene-quorum-tag = tag { $tag }
+scene-quorum-legend-response = Respuesta del quórum
+scene-quorum-legend-waiting = Aún sin respuesta
+scene-quorum-legend-stored = Versión guardada
+scene-quorum-latest-write = Última escritura
+scene-quorum-lost = perdida
+scene-quorum-saved = guardada

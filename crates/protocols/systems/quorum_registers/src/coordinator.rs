@@ -5,10 +5,12 @@ use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::message::{Held, Quorum, Tag, Update};
+use super::scene::{Progress, Record};
 use super::server::{Server, Timer};
 use super::{Ask, Mistake, Tags};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
@@ -38,6 +40,7 @@ pub struct Open {
     best: Option<Held>,
     /// The client's deadline (ns of elapsed time).
     until: Nanos,
+    progress: DisplayOnly<Progress>,
 }
 
 impl Open {
@@ -45,6 +48,26 @@ impl Open {
         let nodes = self.asked.iter().chain(&self.heard).map(|node| u64::from(node.0));
         let versions = digest::hashed(&(self.tells, self.best));
         Digest::new().add(digest::hashed(&self.request)).add(versions).add(self.until).all(nodes).end()
+    }
+
+    /// Describes the operation for the scene, given the coordinator's elapsed time.
+    pub(super) fn record(&self, elapsed: Nanos) -> Record {
+        let operation = self.request.operation;
+        let responses = match self.tells {
+            _ if operation.function == Function::Read => self.progress.0.responses.clone(),
+            Some(held) => self.heard.iter().map(|node| (node.0, Some(held))).collect(),
+            None => Vec::new(),
+        };
+        Record {
+            client: self.request.client.0,
+            operation,
+            began: self.progress.0.began,
+            ended: None,
+            has_timed_out: elapsed >= self.until,
+            version: self.tells.or(self.best),
+            responses,
+            asked: self.asked.iter().map(|node| node.0).collect(),
+        }
     }
 
     pub(super) fn heap(&self) -> usize {
@@ -100,6 +123,7 @@ impl Server {
             heard: Vec::new(),
             best: None,
             until,
+            progress: DisplayOnly(Progress { began: now, responses: Vec::new() }),
         };
         let time = match (self.config.tags, self.config.broken) {
             (Tags::Clock, _) => Some(ctx.clock()),
@@ -168,6 +192,7 @@ impl Server {
         let Some(open) = self.open.get_mut(&step).filter(|open| !open.heard.contains(&from)) else { return };
         let (first, before) = (open.heard.is_empty(), open.best);
         open.best = before.max(held);
+        open.progress.0.responses.push((from.0, held));
         let (key, best) = (open.request.operation.key, open.best);
         self.highest = self.highest.max(best.map_or(0, |best| best.tag.time));
         if let Some(best) = best.filter(|_| !first && before != held) {
@@ -203,6 +228,7 @@ impl Server {
         let tag = held.unwrap_or_default().tag;
         let wrote = asked.function == Function::Write;
         self.done = Some(Done { operation: open.operation, key: asked.key, tag, wrote });
+        self.completed.0.push(Record { ended: Some(ctx.elapsed()), ..open.record(0) });
         let before = open.request.session;
         if wrote {
             return reply(&open.request, Answer::Ok(None), session(tag, asked.key), ctx);

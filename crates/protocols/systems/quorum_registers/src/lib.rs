@@ -15,6 +15,7 @@
 mod coordinator;
 mod copies;
 mod message;
+mod scene;
 mod server;
 mod view;
 mod watch;

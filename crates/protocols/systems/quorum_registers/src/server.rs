@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus, Storage};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -13,6 +14,7 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 use super::coordinator::{Done, Open};
 use super::copies::{Change, Copies};
 use super::message::{Quorum, Update};
+use super::scene::RecordLog;
 use super::{Config, Watch, view};
 use netsplit_parts::client::ClientMessage;
 use netsplit_parts::durable::Durable;
@@ -60,6 +62,7 @@ pub struct Server {
     pub(super) done: Option<Done>,
     /// The number of first reads after a client's own write, and how many of them missed that write.
     pub checked: (u64, u64),
+    pub(super) completed: DisplayOnly<RecordLog>,
 }
 
 impl Server {
@@ -82,6 +85,7 @@ impl Server {
             begun: None,
             done: None,
             checked: (0, 0),
+            completed: DisplayOnly::default(),
         }
     }
 

@@ -1,12 +1,14 @@
 //! Views of a single server, and of the data on all servers.
 
 use netsplit_sim::node::NodeStatus;
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::{self, Map};
 use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData, localized};
 
 use super::coordinator::Open;
 use super::message::{Held, Tag};
 use super::server::Server;
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -25,7 +27,7 @@ measures! {
 }
 
 /// A color that is the same for equal values on all servers.
-fn hue(held: &Held) -> u32 {
+pub(crate) fn hue(held: &Held) -> u32 {
     (held.value % 89) as u32 + 1
 }
 
@@ -101,6 +103,10 @@ fn homes<'a>(
 }
 
 impl Overview for Server {
+    fn scene(servers: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::scene(servers, clients, context)
+    }
+
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let (mut checked, mut missed, mut hints) = (0, 0, 0);
         let mut newest: Map<u64, Tag> = Map::new();
