@@ -70,3 +70,10 @@ raft-promise-linearizable-local = Ein abgesetzter Leader kann beim Lesen einen a
 sessions = Sessions
 raft-promise-live-fixed-timeout = Ohne zufällige Wahl-Timeouts können sich Pattwahlen endlos wiederholen.
 raft-warning-batch = Der Leader sammelt Befehle { $batch } lang, aber Clients warten nur { $timeout }. Viele Anfragen laufen deshalb in den Timeout.
+
+scene-raft-timers = Election-Timer
+scene-raft-timers-subtitle = jeder Heartbeat startet sie neu
+scene-raft-timeout = Timeout von { $duration }
+scene-raft-now = jetzt
+scene-raft-lease = Lease des Leaders
+scene-raft-legend-timer = Wartet auf einen Heartbeat

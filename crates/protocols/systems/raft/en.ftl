@@ -70,3 +70,10 @@ raft-promise-linearizable-local = A deposed leader may answer a read with a stal
 sessions = sessions
 raft-promise-live-fixed-timeout = Without randomized election timeouts, split votes can repeat forever.
 raft-warning-batch = The leader collects commands for { $batch }, but clients wait only { $timeout }, so requests often time out.
+
+scene-raft-timers = Election timers
+scene-raft-timers-subtitle = each heartbeat restarts them
+scene-raft-timeout = timeout of { $duration }
+scene-raft-now = now
+scene-raft-lease = Leader lease
+scene-raft-legend-timer = Waiting for a heartbeat

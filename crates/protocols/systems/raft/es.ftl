@@ -70,3 +70,10 @@ raft-promise-linearizable-local = Un líder depuesto puede responder a una lectu
 sessions = sesiones
 raft-promise-live-fixed-timeout = Sin timeouts de elección aleatorios, los empates pueden repetirse indefinidamente.
 raft-warning-batch = El líder acumula comandos durante { $batch }, pero los clientes solo esperan { $timeout }, así que muchas peticiones agotan el timeout.
+
+scene-raft-timers = Temporizadores de elección
+scene-raft-timers-subtitle = cada heartbeat los reinicia
+scene-raft-timeout = timeout de { $duration }
+scene-raft-now = ahora
+scene-raft-lease = Lease del líder
+scene-raft-legend-timer = Espera un heartbeat

@@ -28,6 +28,7 @@ mod persistence;
 mod reads;
 mod replica;
 mod replication;
+pub mod scene;
 mod snapshot;
 pub mod views;
 

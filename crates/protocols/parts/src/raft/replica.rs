@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Context, NodeId, TimerId};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
@@ -22,6 +23,7 @@ use super::message::{Disk, LastLeader, Raft, Snapshot, Write};
 use super::persistence::Effect;
 use super::reads::PendingRead;
 use super::replication::AppendResult;
+use super::scene::Truncation;
 use super::snapshot::PartialSnapshot;
 
 /// The bit position of the group number in a sync ticket. The lower bits count the group's syncs.
@@ -126,6 +128,7 @@ pub struct Replica {
     pub stable: u64,
     /// The number of conflicting entries discarded since the node started.
     pub truncated: u64,
+    pub(super) last_truncation: DisplayOnly<Option<Truncation>>,
     pub(super) incoming_snapshot: Option<PartialSnapshot>,
     /// The number of snapshots installed from leaders since the node started.
     pub installed: u64,
@@ -223,6 +226,7 @@ impl Replica {
             progress: Map::new(),
             stable: 0,
             truncated: 0,
+            last_truncation: DisplayOnly::default(),
             incoming_snapshot: None,
             installed: 0,
             in_doubt: false,

@@ -15,6 +15,7 @@ use super::config::PlantedBug;
 use super::message::{Append, Entry, Payload, Raft};
 use super::persistence::Effect;
 use super::replica::{LOG_CLEAN, Progress, RaftCtx, Replica, Role, Timer};
+use super::scene::Truncation;
 
 /// A follower's reply to AppendEntries.
 pub(super) enum AppendResult {
@@ -263,6 +264,8 @@ impl Replica {
         let discarded = self.log.last_index() - keep;
         if discarded > 0 {
             self.truncated += discarded;
+            let (last, first) = (self.log.last_index(), self.log.get(keep + 1).copied());
+            self.last_truncation.0 = Some(Truncation { keep, last, at: ctx.elapsed(), first });
             ctx.note(|| Text::new("raft-truncates").with("count", discarded).with("leader", from));
         }
         self.mark_log_changed(keep);

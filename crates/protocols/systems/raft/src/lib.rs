@@ -5,6 +5,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod params;
+mod scene;
 mod server;
 mod view;
 mod watch;

@@ -6,13 +6,15 @@ use netsplit_sim::NodeId;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Action, Ctx, Node, NodeStatus};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData};
 
 use super::{Config, Reads, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
+use netsplit_parts::raft::scene::RecentAccesses;
 use netsplit_parts::raft::{
     Command, Disk, Members, Payload, PlantedBug, Raft, RaftConfig, RaftCtx, Replica, Role, Timer,
 };
@@ -45,6 +47,7 @@ pub struct Server {
     replies: Map<u64, Request>,
     reads: Map<u64, Request>,
     read: u64,
+    pub(super) accesses: RecentAccesses,
     /// The round-robin counter for [`Self::insider`].
     turn: u32,
     /// The number of events handled.
@@ -72,10 +75,15 @@ impl Server {
             replies: Map::new(),
             reads: Map::new(),
             read: 0,
+            accesses: RecentAccesses::default(),
             turn: 0,
             events: 0,
             deeds: Vec::new(),
         }
+    }
+
+    pub(super) fn longest_timeout(&self) -> Nanos {
+        self.config.election_max.max(self.config.election_min)
     }
 
     fn begin(&mut self) {
@@ -129,6 +137,9 @@ impl Server {
         let applied = self.store.apply(command.client.0, &operation);
         if let Applied::Fresh(_) = applied {
             self.deeds.push(Deed::Applied(self.applied, command.client, operation.number));
+            if operation.function != Function::Read && applied != Applied::Fresh(Some(0)) {
+                self.accesses.record_write(operation.key, self.applied, ctx.clock());
+            }
         }
         let Some(request) = self.replies.remove(&self.applied) else { return };
         if operation.function == Function::Read {
@@ -143,6 +154,7 @@ impl Server {
     fn answer_read(&mut self, request: &Request, ctx: &mut ServerCtx<'_>) {
         let operation = request.operation;
         self.deeds.push(Deed::Answered(self.applied, request.client, operation.number, operation.key));
+        self.accesses.record_read(request, self.applied, ctx.clock());
         reply(request, Answer::Ok(self.store.get(operation.key)), ctx);
     }
 
@@ -279,6 +291,10 @@ impl Node for Server {
 impl Overview for Server {
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         view::cluster(servers, up)
+    }
+
+    fn scene(servers: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(servers, clients, context)
     }
 
     fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {

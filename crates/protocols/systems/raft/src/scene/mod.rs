@@ -1,0 +1,51 @@
+//! Raft's picture: the cluster, and a board with either the logs or the timers.
+//!
+//! Stories can spotlight these ids:
+//!
+//! - On the map: `cluster`, `voters`, `old-voters`, `votes` and `stale-read`.
+//! - On the logs: `commit-index`, `committed`, `uncommitted`, `conflict`, `truncated`, `missing`, `snapshot`,
+//!   and `write-x` for the writes to a named key `x`.
+//! - On the clocks: `timers`, `first-timeout` and `lease`.
+
+mod timers;
+
+use netsplit_sim::history::{Function, Outcome};
+use netsplit_sim::scene::{Board, BoardKind, NodeLabel, Note, Scene, SceneContext, Tone};
+use netsplit_sim::text;
+
+use crate::server::Server;
+use netsplit_parts::client::Client;
+use netsplit_parts::names::format_key;
+use netsplit_parts::raft::scene::{RaftScene, log_legend, mark_stale_reads};
+
+pub(crate) fn build(
+    servers: &[(usize, &Server)],
+    clients: &[(usize, &Client)],
+    context: &SceneContext<'_>,
+) -> Scene {
+    let group = RaftScene::new(servers.iter().map(|(_, server)| &server.replica), context);
+    let mut scene = group.map(&text!("scene-kind-server"));
+    scene.counters = vec![group.leaders_counter(), group.term_counter(), group.contact_counter()];
+    if context.wants(BoardKind::Clocks) {
+        scene.board = Some(Board::Clocks(timers::board(servers, context)));
+        scene.legend = timers::legend();
+    } else {
+        scene.board = Some(Board::Logs(group.log_board()));
+        scene.legend = log_legend();
+    }
+    let accesses: Vec<_> = servers.iter().map(|(node, server)| (*node as u32, &server.accesses)).collect();
+    mark_stale_reads(&mut scene, &accesses, clients, context);
+    for (node, client) in clients.iter().map(|(node, client)| (*node as u32, client)) {
+        if let Some(state) = lost_write(client, &group).filter(|_| scene.label_of(node).is_none()) {
+            scene.labels.push(NodeLabel::new(node, String::new()).state(state));
+        }
+    }
+    scene
+}
+
+/// Describes a read that found nothing because the leader's log lacks the write.
+fn lost_write(client: &Client, group: &RaftScene<'_>) -> Option<Note> {
+    let (operation, Outcome::Ok(None)) = client.latest_result()? else { return None };
+    let is_lost = operation.function == Function::Read && group.has_orphaned_write(operation.key);
+    is_lost.then(|| Note::new(text!("scene-client-read-nothing", key = format_key(operation.key)), Tone::Bad))
+}
