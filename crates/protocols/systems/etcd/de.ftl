@@ -102,3 +102,44 @@ etcd-request-timed-out = antwortet { $client } mit „request timed out“
 etcd-exits-disk-full = beendet sich, weil es sein Log nicht auf die volle Platte schreiben kann; systemd startet es in 10 s neu
 etcd-warning-heartbeat = etcd startet nur, wenn der Wahl-Timeout ({ $election }) mindestens das Fünffache des Heartbeat-Intervalls ({ $heartbeat }) beträgt.
 kind-peer-connection = Verbindungsaufbau zum Peer
+
+scene-etcd-member = Member
+scene-etcd-watcher = Watcher
+scene-etcd-contender = Lock-Client
+scene-etcd-revision = Revision
+scene-etcd-holders = Lock-Inhaber
+scene-etcd-fsync = hängt im fsync
+scene-etcd-keep-alive = Keep-alive
+scene-etcd-watch = Watch-Events
+scene-etcd-holds = hält den Lock
+scene-etcd-lease-lost = Lease verloren
+scene-etcd-releasing = gibt den Lock frei
+scene-etcd-missed = { $count } Revisionen verpasst
+scene-etcd-stuck = steht bei Revision { $revision }
+scene-etcd-seen = bei Revision { $revision }
+scene-etcd-history = Historie des Stores
+scene-etcd-scale =
+    { $count ->
+        [one] eine Zelle ist eine Revision
+       *[other] eine Zelle sind { $count } Revisionen
+    }
+scene-etcd-offline = offline
+scene-etcd-current = Revision { $revision }
+scene-etcd-compacted = kompaktiert
+scene-etcd-read-waits = Lesen wartet auf Leader
+scene-etcd-stale = veraltet
+scene-etcd-behind = { $count } Revisionen zurück
+scene-etcd-legend-applied = Angewendet
+scene-etcd-legend-pending = Vorgeschlagen
+scene-etcd-legend-gap = Nie zugestellt
+scene-etcd-leases = Wer den Lock hält
+scene-etcd-leader = etcd-Leader
+scene-etcd-now = jetzt
+scene-etcd-tenure = Lock, Revision { $revision }
+scene-etcd-unaware = glaubt, den Lock zu halten
+scene-etcd-gave-up = Lease abgelaufen
+scene-etcd-lease = Lease von { $node }
+scene-etcd-abandoned = verwaiste Lease von { $node }
+scene-etcd-legend-held = Hält den Lock
+scene-etcd-legend-left = Restzeit der Lease
+scene-etcd-legend-expired = Lease ist abgelaufen

@@ -94,3 +94,44 @@ members-etcd = etcd supports membership changes, but this model keeps its initia
 etcd-request-timed-out = answers { $client } with "request timed out"
 etcd-exits-disk-full = exits because it cannot write its log to the full disk; systemd restarts it in 10 s
 etcd-warning-heartbeat = etcd refuses to start unless the election timeout ({ $election }) is at least five times the heartbeat interval ({ $heartbeat }).
+
+scene-etcd-member = Member
+scene-etcd-watcher = Watcher
+scene-etcd-contender = Lock client
+scene-etcd-revision = Revision
+scene-etcd-holders = Lock holders
+scene-etcd-fsync = stuck in fsync
+scene-etcd-keep-alive = keep-alive
+scene-etcd-watch = watch events
+scene-etcd-holds = holds the lock
+scene-etcd-lease-lost = lease lost
+scene-etcd-releasing = releasing the lock
+scene-etcd-missed = missed { $count } revisions
+scene-etcd-stuck = stuck at revision { $revision }
+scene-etcd-seen = at revision { $revision }
+scene-etcd-history = History of the store
+scene-etcd-scale =
+    { $count ->
+        [one] one cell is one revision
+       *[other] one cell is { $count } revisions
+    }
+scene-etcd-offline = offline
+scene-etcd-current = Revision { $revision }
+scene-etcd-compacted = compacted
+scene-etcd-read-waits = read waits for a leader
+scene-etcd-stale = stale
+scene-etcd-behind = { $count } revisions behind
+scene-etcd-legend-applied = Applied
+scene-etcd-legend-pending = Proposed
+scene-etcd-legend-gap = Never delivered
+scene-etcd-leases = Who holds the lock
+scene-etcd-leader = etcd leader
+scene-etcd-now = now
+scene-etcd-tenure = lock, revision { $revision }
+scene-etcd-unaware = thinks it holds the lock
+scene-etcd-gave-up = lease expired
+scene-etcd-lease = { $node }’s lease
+scene-etcd-abandoned = { $node }’s abandoned lease
+scene-etcd-legend-held = Holds the lock
+scene-etcd-legend-left = Time left on the lease
+scene-etcd-legend-expired = Lease has expired

@@ -102,3 +102,44 @@ etcd-request-timed-out = responde a { $client } con «request timed out»
 etcd-exits-disk-full = termina porque no puede escribir su log en el disco lleno; systemd lo reinicia en 10 s
 etcd-warning-heartbeat = etcd solo arranca si el timeout de elección ({ $election }) es al menos cinco veces el intervalo de heartbeats ({ $heartbeat }).
 kind-peer-connection = Conexión entre miembros
+
+scene-etcd-member = Miembro
+scene-etcd-watcher = Watcher
+scene-etcd-contender = Cliente de lock
+scene-etcd-revision = Revisión
+scene-etcd-holders = Titulares del lock
+scene-etcd-fsync = atascado en fsync
+scene-etcd-keep-alive = keep-alive
+scene-etcd-watch = eventos del watch
+scene-etcd-holds = tiene el lock
+scene-etcd-lease-lost = lease perdido
+scene-etcd-releasing = liberando el lock
+scene-etcd-missed = perdió { $count } revisiones
+scene-etcd-stuck = parado en revisión { $revision }
+scene-etcd-seen = en la revisión { $revision }
+scene-etcd-history = Historial del almacén
+scene-etcd-scale =
+    { $count ->
+        [one] una celda es una revisión
+       *[other] una celda son { $count } revisiones
+    }
+scene-etcd-offline = fuera de servicio
+scene-etcd-current = Revisión { $revision }
+scene-etcd-compacted = compactado
+scene-etcd-read-waits = la lectura espera al líder
+scene-etcd-stale = obsoleto
+scene-etcd-behind = { $count } revisiones por detrás
+scene-etcd-legend-applied = Aplicada
+scene-etcd-legend-pending = Propuesta
+scene-etcd-legend-gap = Nunca entregada
+scene-etcd-leases = Quién tiene el lock
+scene-etcd-leader = Líder de etcd
+scene-etcd-now = ahora
+scene-etcd-tenure = lock, revisión { $revision }
+scene-etcd-unaware = cree tener el lock
+scene-etcd-gave-up = lease caducado
+scene-etcd-lease = lease de { $node }
+scene-etcd-abandoned = lease abandonado de { $node }
+scene-etcd-legend-held = Tiene el lock
+scene-etcd-legend-left = Tiempo restante del lease
+scene-etcd-legend-expired = Lease caducado

@@ -12,6 +12,7 @@ mod lessor;
 mod member;
 mod message;
 mod params;
+mod scene;
 mod serve;
 mod server;
 mod session;

@@ -2,6 +2,7 @@
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Action, NodeId, NodeStatus};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData};
 
@@ -14,7 +15,7 @@ use super::store::Kind;
 use super::turns::Input;
 use super::view;
 use super::watch::Watch;
-use netsplit_parts::client::ClientMessage;
+use netsplit_parts::client::{Client, ClientMessage};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::raft::Disk;
@@ -188,6 +189,10 @@ impl Role<Member> for Session {
 impl Overview for Member {
     fn overview(members: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         view::cluster(members, up)
+    }
+
+    fn scene(members: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(members, clients, context)
     }
 
     fn data(members: &[(usize, &Self)], up: &[bool]) -> StoredData {

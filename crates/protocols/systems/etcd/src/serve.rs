@@ -109,6 +109,7 @@ impl Server {
             let (client, number) = (request.client, request.operation.number);
             self.deeds.push(Deed::Answered(client, number, self.store.revision));
         }
+        self.accesses.record_read(request, self.applied, ctx.clock());
         reply(request, Answer::Ok(self.store.get(request.operation.key)), ctx);
     }
 

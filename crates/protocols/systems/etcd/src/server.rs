@@ -29,6 +29,7 @@ use super::store::{Event, Kind, LOCK, Store};
 use super::turns::{Input, Turns};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
+use netsplit_parts::raft::scene::RecentAccesses;
 use netsplit_parts::raft::{self, Command, Members, Payload, RaftCtx, Replica, Role, Write};
 
 /// How often a member checks leases, unanswered reads and timeouts. etcd's lessor interval and
@@ -92,6 +93,7 @@ pub struct Server {
     pub(super) active_peers: ActivePeers,
     pub(super) turns: Turns,
     pub(super) reads: Reads,
+    pub(super) accesses: RecentAccesses,
     pub(super) watchers: Vec<Watcher>,
     /// The revision up to which watchers have been notified.
     pub(super) notified: u64,
@@ -136,6 +138,7 @@ impl Server {
             active_peers: ActivePeers::new(),
             turns: Turns::default(),
             reads: Reads::default(),
+            accesses: RecentAccesses::default(),
             watchers: Vec::new(),
             notified: 0,
             lessor: Lessor::default(),
@@ -285,6 +288,9 @@ impl Server {
         let done = self.store.apply(self.applied, command, unchecked);
         self.fresh.extend(self.store.since(before + 1));
         let kind = Kind::of(command);
+        if kind == Kind::Client && self.store.revision > before {
+            self.accesses.record_write(command.operation.key, self.applied, ctx.clock());
+        }
         match kind {
             Kind::Grant => self.granted(self.applied, ctx),
             Kind::Revoke | Kind::Expire if done.ok => self.ended(command.operation.key, kind, ctx),

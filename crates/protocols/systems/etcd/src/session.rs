@@ -18,6 +18,7 @@ use std::sync::Arc;
 
 use netsplit_sim::NodeId;
 use netsplit_sim::digest::Digest;
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
@@ -94,6 +95,25 @@ pub struct Told {
     pub events: Arc<[Event]>,
 }
 
+/// The revisions in `after + 1..=until`, which a watch missed because they had been compacted.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct WatchGap {
+    pub after: u64,
+    pub until: u64,
+    /// When the client found out (local elapsed time, ns).
+    pub at: Nanos,
+}
+
+/// A period in which a client believed that it held the lock, in local elapsed time (ns).
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Tenure {
+    pub start: Nanos,
+    /// When the period ended, and the lease's deadline at that time.
+    pub end: Option<(Nanos, Nanos)>,
+    /// The revision at which the client got the lock.
+    pub revision: u64,
+}
+
 /// A client that watches all keys or contends for the lock.
 #[derive(Clone, Debug)]
 pub struct Session {
@@ -135,6 +155,8 @@ pub struct Session {
     pub lost: u64,
     /// The batch received during the current event, if any.
     pub told: Option<Told>,
+    pub(super) last_gap: DisplayOnly<Option<WatchGap>>,
+    pub(super) last_tenure: DisplayOnly<Option<Tenure>>,
 }
 
 impl Session {
@@ -165,6 +187,8 @@ impl Session {
             held: 0,
             lost: 0,
             told: None,
+            last_gap: DisplayOnly::default(),
+            last_tenure: DisplayOnly::default(),
         }
     }
 
@@ -183,6 +207,9 @@ impl Session {
             Step::Releasing => LockState::Returns,
         };
         self.lock.transition(hold, ctx);
+        if let Some(tenure) = self.last_tenure.0.as_mut().filter(|_| !self.holds) {
+            tenure.end.get_or_insert((ctx.elapsed(), self.deadline));
+        }
     }
 
     fn say(&self, talk: Talk, ctx: &mut EtcdCtx<'_>) {
@@ -334,6 +361,7 @@ impl Session {
                 self.heard = ctx.elapsed();
                 self.compacted += 1;
                 let seen = self.revision;
+                self.last_gap.0 = Some(WatchGap { after: seen, until: revision - 1, at: ctx.elapsed() });
                 ctx.notable(|| Text::new("etcd-compacted").with("seen", seen).with("revision", revision));
                 self.follow(self.key, revision - 1, ctx);
                 // The compacted history may have included the deletion of the preceding key.
@@ -377,6 +405,7 @@ impl Session {
             (Kind::Acquire, Step::Acquiring) if !done.ok => self.lose(ctx),
             (Kind::Acquire, Step::Acquiring) if done.found.is_none() => {
                 self.held += 1;
+                self.last_tenure.0 = Some(Tenure { start: ctx.elapsed(), end: None, revision });
                 ctx.notable(|| Text::new("etcd-holds").with("revision", revision));
                 self.hold(Step::Holding, ctx);
                 if self.key != Some(LOCK) {
