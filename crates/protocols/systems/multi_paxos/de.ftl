@@ -20,3 +20,26 @@ multi-paxos-promise-live = Irgendwann wird ein Leader gewählt, und Anfragen wer
 members-multi-paxos = Multi-Paxos kann seine Mitglieder über das Log ändern, aber in diesem Modell stehen sie fest.
 
 phrase-node-round = { $node }, Runde { $round }
+
+scene-multi-paxos-majority = Mehrheit: { $needed } von { $total }
+scene-multi-paxos-leader = Leader, Ballot { $ballot }
+scene-multi-paxos-stale-leader = alter Leader
+scene-multi-paxos-preparing = Phase 1, Ballot { $ballot }
+scene-multi-paxos-acceptor = Acceptor
+scene-multi-paxos-quorum = Zusage für Ballot { $ballot }
+scene-multi-paxos-ballot = Höchstes Ballot
+scene-multi-paxos-slots-decided = Entschiedene Slots
+scene-multi-paxos-skipped = Übersprungene Befehle
+scene-multi-paxos-scale =
+    { $count ->
+        [one] eine Zelle ist ein Slot
+       *[other] eine Zelle sind { $count } Slots
+    }
+scene-multi-paxos-slot = Slot
+scene-multi-paxos-read = lies { $key }
+scene-multi-paxos-missing = { $count } Slots fehlen
+scene-multi-paxos-not-chosen = anderer Wert gewählt
+scene-multi-paxos-decided = Entschieden
+scene-multi-paxos-legend-chosen = Gewählt
+scene-multi-paxos-legend-accepted = Akzeptiert, noch offen
+scene-multi-paxos-legend-empty = Leerer Slot

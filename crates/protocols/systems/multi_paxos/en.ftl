@@ -20,3 +20,26 @@ multi-paxos-promise-live = A leader is eventually elected, and requests are answ
 members-multi-paxos = Multi-Paxos can change its membership through the log, but this model keeps it fixed.
 
 phrase-node-round = { $node }, round { $round }
+
+scene-multi-paxos-majority = a majority is { $needed } of { $total }
+scene-multi-paxos-leader = leader, ballot { $ballot }
+scene-multi-paxos-stale-leader = stale leader
+scene-multi-paxos-preparing = phase 1, ballot { $ballot }
+scene-multi-paxos-acceptor = acceptor
+scene-multi-paxos-quorum = Promised ballot { $ballot }
+scene-multi-paxos-ballot = Highest ballot
+scene-multi-paxos-slots-decided = Slots decided
+scene-multi-paxos-skipped = Commands skipped
+scene-multi-paxos-scale =
+    { $count ->
+        [one] one cell is one slot
+       *[other] one cell is { $count } slots
+    }
+scene-multi-paxos-slot = Slot
+scene-multi-paxos-read = read { $key }
+scene-multi-paxos-missing = { $count } slots missing
+scene-multi-paxos-not-chosen = another value was chosen
+scene-multi-paxos-decided = Decided
+scene-multi-paxos-legend-chosen = Chosen
+scene-multi-paxos-legend-accepted = Accepted, not decided yet
+scene-multi-paxos-legend-empty = Empty slot

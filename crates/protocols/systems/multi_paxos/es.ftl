@@ -20,3 +20,26 @@ multi-paxos-promise-live = Se acaba eligiendo un líder y las peticiones reciben
 members-multi-paxos = Multi-Paxos puede cambiar sus miembros mediante el log, pero en este modelo son fijos.
 
 phrase-node-round = { $node }, ronda { $round }
+
+scene-multi-paxos-majority = mayoría: { $needed } de { $total }
+scene-multi-paxos-leader = líder, ballot { $ballot }
+scene-multi-paxos-stale-leader = líder obsoleto
+scene-multi-paxos-preparing = fase 1, ballot { $ballot }
+scene-multi-paxos-acceptor = aceptador
+scene-multi-paxos-quorum = Prometen el ballot { $ballot }
+scene-multi-paxos-ballot = Ballot más alto
+scene-multi-paxos-slots-decided = Slots decididos
+scene-multi-paxos-skipped = Comandos omitidos
+scene-multi-paxos-scale =
+    { $count ->
+        [one] una celda es un slot
+       *[other] una celda son { $count } slots
+    }
+scene-multi-paxos-slot = Slot
+scene-multi-paxos-read = leer { $key }
+scene-multi-paxos-missing = faltan { $count } slots
+scene-multi-paxos-not-chosen = se eligió otro valor
+scene-multi-paxos-decided = Decidido
+scene-multi-paxos-legend-chosen = Elegido
+scene-multi-paxos-legend-accepted = Aceptado, sin decidir
+scene-multi-paxos-legend-empty = Slot vacío

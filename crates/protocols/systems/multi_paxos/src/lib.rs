@@ -9,6 +9,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod scene;
 mod server;
 mod watch;
 

@@ -3,11 +3,12 @@
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, Item, NodeView, StoredData, localized};
 
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::measures;
@@ -164,6 +165,10 @@ impl Overview for Server {
         };
         view.values = measured.values();
         view
+    }
+
+    fn scene(servers: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(servers, context)
     }
 
     /// Recovers the writes from a majority. In each slot, the value with the highest ballot is the chosen

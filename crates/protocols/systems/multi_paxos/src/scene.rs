@@ -1,0 +1,172 @@
+//! Multi-Paxos's picture: the cluster with the leader's quorum, and the log by slot. Slot `s` covers the axis
+//! from `s - 1` to `s`, and a value's hue is the round in which it was first proposed.
+//!
+//! Stories can spotlight `cluster`, `quorum`, `decided`, `gap`, `no-op`, `not-chosen`, and `write-x` for the
+//! writes to a named key `x`.
+
+use netsplit_sim::history::Function;
+use netsplit_sim::scene::{
+    Board, Bracket, Chip, Counter, Fill, Flow, Group, Header, Marker, NodeLabel, Note, Outline, Scene,
+    SceneContext, Span, Tone, Track, Tracks, count,
+};
+use netsplit_sim::text;
+
+use crate::Server;
+use netsplit_parts::names::{format_key, format_value, is_name};
+use netsplit_parts::paxos::views::slot_value;
+use netsplit_parts::paxos::{CHOSEN, Command, Replica, Role, Value, ballot_name};
+use netsplit_parts::raft::scene::{log_window, write_id};
+
+/// A larger cluster gets no arrows, because they would cover its nodes.
+const MAX_SERVERS_WITH_FLOWS: usize = 9;
+/// A server that lacks fewer slots is merely waiting for messages in flight.
+const NOTABLE_LAG: u64 = 4;
+
+/// All replicas as an outside observer sees them.
+struct Observer<'a> {
+    context: &'a SceneContext<'a>,
+    replicas: Vec<(u32, &'a Replica)>,
+    /// The leader or proposer with the highest ballot.
+    proposer: Option<(u32, &'a Replica)>,
+    /// The replica that knows the most decisions.
+    newest: &'a Replica,
+}
+
+pub(crate) fn build(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Scene {
+    let replicas: Vec<(u32, &Replica)> =
+        servers.iter().map(|(node, server)| (*node as u32, &server.core)).collect();
+    let Some(newest) = replicas.iter().map(|(_, replica)| *replica).max_by_key(|replica| replica.decided())
+    else {
+        return Scene::default();
+    };
+    let proposers = replicas.iter().copied().filter(|(_, replica)| replica.role != Role::Follower);
+    let proposer = proposers.max_by_key(|(_, replica)| (replica.role == Role::Leading, replica.ballot));
+    let observer = Observer { context, replicas, proposer, newest };
+
+    let mut scene = observer.map();
+    scene.board = Some(Board::Logs(observer.board()));
+    scene.counters = observer.counters();
+    scene.legend = vec![
+        Chip::new(text!("scene-multi-paxos-legend-chosen")).hue(1),
+        Chip::new(text!("scene-multi-paxos-legend-accepted")).hue(1).fill(Fill::Pending),
+        Chip::new(text!("scene-multi-paxos-legend-empty")).fill(Fill::Missing),
+    ];
+    scene
+}
+
+fn hue(ballot: u64) -> u32 {
+    (ballot >> 8) as u32
+}
+
+fn last_slot(replica: &Replica) -> u64 {
+    replica.accepted.keys().last().copied().unwrap_or(0).max(replica.decided())
+}
+
+/// Returns the id and the label of a value's cell.
+fn describe(value: &Value) -> (String, String) {
+    match value.command {
+        Command::Noop => ("no-op".to_owned(), "no-op".to_owned()),
+        Command::Client(_, operation) if is_name(operation.key) && operation.function == Function::Read => {
+            (String::new(), text!("scene-multi-paxos-read", key = format_key(operation.key)))
+        }
+        Command::Client(_, operation) if is_name(operation.key) => (
+            write_id(operation.key),
+            format!("{} = {}", format_key(operation.key), format_value(operation.value)),
+        ),
+        Command::Client(..) | Command::Members(_) => (String::new(), String::new()),
+    }
+}
+
+impl Observer<'_> {
+    fn map(&self) -> Scene {
+        let mut scene = Scene::default();
+        let total = self.replicas.len();
+        let cluster = Group::boxed("cluster", text!("scene-cluster"))
+            .nodes(self.replicas.iter().map(|(node, _)| *node));
+        let note = text!("scene-multi-paxos-majority", needed = total / 2 + 1, total = total);
+        scene.columns.push(cluster.circle().note(note));
+        for (node, replica) in &self.replicas {
+            scene.labels.push(NodeLabel::new(*node, text!("scene-kind-server")).state(self.state(replica)));
+            let leader = replica.leader.filter(|leader| leader.0 != *node && total <= MAX_SERVERS_WITH_FLOWS);
+            scene.flows.extend(leader.map(|leader| Flow::new(leader.0, *node).hue(hue(replica.promised))));
+        }
+        scene.outlines.extend(self.quorum());
+        scene
+    }
+
+    fn state(&self, replica: &Replica) -> Note {
+        let ballot = ballot_name(replica.ballot);
+        let is_superseded = self.proposer.is_some_and(|(_, newest)| newest.ballot > replica.ballot);
+        match replica.role {
+            Role::Leading if is_superseded => {
+                Note::new(text!("scene-multi-paxos-stale-leader"), Tone::Warning)
+            }
+            Role::Leading => text!("scene-multi-paxos-leader", ballot = ballot).into(),
+            Role::Preparing => {
+                Note::new(text!("scene-multi-paxos-preparing", ballot = ballot), Tone::Waiting)
+            }
+            Role::Follower => text!("scene-multi-paxos-acceptor").into(),
+        }
+    }
+
+    /// Outlines the servers that have promised the proposer's ballot and that it can reach.
+    fn quorum(&self) -> Option<Outline> {
+        let (proposer, ballot) = self.proposer.map(|(node, replica)| (node, replica.ballot))?;
+        let promised = self.replicas.iter().filter(|(_, replica)| replica.promised == ballot);
+        let nodes = promised.map(|(node, _)| *node);
+        let nodes = nodes.filter(|node| *node == proposer || self.context.can_reach(proposer, *node));
+        let label = text!("scene-multi-paxos-quorum", ballot = ballot_name(ballot));
+        Some(Outline::new("quorum", label, nodes.collect()).hue(hue(ballot)))
+    }
+
+    fn counters(&self) -> Vec<Counter> {
+        let ballot = self.replicas.iter().map(|(_, replica)| replica.promised).max().unwrap_or(0);
+        let ballot = if ballot == 0 { "–".to_owned() } else { ballot_name(ballot) };
+        let skipped = self.replicas.iter().map(|(_, replica)| replica.order_lost).max().unwrap_or(0);
+        vec![
+            Counter::new(text!("scene-multi-paxos-ballot"), ballot),
+            Counter::count(text!("scene-multi-paxos-slots-decided"), self.newest.decided()),
+            Counter::problem(text!("scene-multi-paxos-skipped"), skipped, Tone::Bad),
+        ]
+    }
+
+    fn board(&self) -> Tracks {
+        let decided = self.newest.decided();
+        let last = self.replicas.iter().map(|(_, replica)| last_slot(replica)).max().unwrap_or(0);
+        let (from, to) = log_window(decided, last);
+        let board = Tracks::new(text!("scene-logs"), from, to).scale("scene-multi-paxos-scale");
+        let mut board = board.axis(text!("scene-multi-paxos-slot"));
+        for (node, replica) in &self.replicas {
+            let mut track = Track::new(Header::node(*node));
+            for slot in from + 1..=last_slot(replica) {
+                track.push(self.cell(replica, slot));
+            }
+            let missing = Span::bar(last_slot(replica), decided).fill(Fill::Missing);
+            track.push(match decided.saturating_sub(last_slot(replica)) {
+                ..NOTABLE_LAG => missing,
+                lag => missing.label(text!("scene-multi-paxos-missing", count = count(lag))),
+            });
+            board.rows.push(track);
+        }
+        let overruled = board.rows.iter().flat_map(|track| &track.spans).find(|span| span.tone == Tone::Bad);
+        let note = Note::new(text!("scene-multi-paxos-not-chosen"), Tone::Bad);
+        board.brackets.extend(overruled.map(|span| Bracket::new("not-chosen", span.from, span.to, note)));
+        board.markers.push(Marker::line(decided, text!("scene-multi-paxos-decided")).id("decided"));
+        board
+    }
+
+    fn cell(&self, replica: &Replica, slot: u64) -> Span {
+        let span = Span::cells(slot - 1, slot);
+        let Some((ballot, value)) = slot_value(replica, slot) else {
+            return span.id("gap").fill(Fill::Missing);
+        };
+        let (id, label) = describe(&value);
+        let span = span.id(id).label(label).hue(hue(value.origin));
+        let span = match self.newest.chosen.get(slot as usize - 1) {
+            Some(chosen) if *chosen == value => return span,
+            Some(_) => span.tone(Tone::Bad),
+            None => span,
+        };
+        span.fill(if ballot == CHOSEN { Fill::Solid } else { Fill::Pending })
+    }
+}
