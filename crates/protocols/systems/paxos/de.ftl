@@ -34,3 +34,22 @@ kind-decided = Entschieden
 
 phrase-decree = Beschluss { $decree }
 phrase-node-decree-round = { $node }, Beschluss { $decree }, Runde { $round }
+
+scene-paxos-majority = Mehrheit: { $needed } von { $total }
+scene-paxos-proposer = Phase { $phase }, Ballot { $ballot }
+scene-paxos-acceptor = Acceptor
+scene-paxos-backing-off = im Backoff
+scene-paxos-quorum = Zusage für { $ballot }
+scene-paxos-decrees = Entschiedene Werte
+scene-paxos-rejected = Abgewiesene Ballots
+scene-paxos-board = Was jeder Acceptor weiß
+scene-paxos-subtitle = Ballot 3.2 ist Runde 3 von n2
+scene-paxos-decree = Beschluss { $decree }
+scene-paxos-promised = Zugesagt
+scene-paxos-accepted = Akzeptiert
+scene-paxos-decided = Entschieden
+scene-paxos-read = lies { $key }
+scene-paxos-preempted = Ballot { $ballot } ist überboten
+scene-paxos-promises = Zusagen: { $count }, nötig: { $needed }
+scene-paxos-accepts = akzeptiert: { $count }, nötig: { $needed }
+scene-paxos-adopted = übernimmt den Wert von { $ballot }

@@ -32,3 +32,22 @@ members-paxos = In single-decree Paxos, the set of servers is fixed.
 
 phrase-decree = decree { $decree }
 phrase-node-decree-round = { $node }, decree { $decree }, round { $round }
+
+scene-paxos-majority = a majority is { $needed } of { $total }
+scene-paxos-proposer = phase { $phase }, ballot { $ballot }
+scene-paxos-acceptor = acceptor
+scene-paxos-backing-off = backing off
+scene-paxos-quorum = Promised { $ballot }
+scene-paxos-decrees = Values decided
+scene-paxos-rejected = Ballots rejected
+scene-paxos-board = What each acceptor knows
+scene-paxos-subtitle = ballot 3.2 is round 3 of n2
+scene-paxos-decree = Decree { $decree }
+scene-paxos-promised = Promised
+scene-paxos-accepted = Accepted
+scene-paxos-decided = Decided
+scene-paxos-read = read { $key }
+scene-paxos-preempted = ballot { $ballot } is preempted
+scene-paxos-promises = promises: { $count }, needs { $needed }
+scene-paxos-accepts = accepts: { $count }, needs { $needed }
+scene-paxos-adopted = adopts the value of { $ballot }

@@ -34,3 +34,22 @@ kind-decided = Decidido
 
 phrase-decree = decreto { $decree }
 phrase-node-decree-round = { $node }, decreto { $decree }, ronda { $round }
+
+scene-paxos-majority = mayoría: { $needed } de { $total }
+scene-paxos-proposer = fase { $phase }, ballot { $ballot }
+scene-paxos-acceptor = aceptador
+scene-paxos-backing-off = en backoff
+scene-paxos-quorum = Prometen { $ballot }
+scene-paxos-decrees = Valores decididos
+scene-paxos-rejected = Ballots rechazados
+scene-paxos-board = Qué sabe cada aceptador
+scene-paxos-subtitle = el ballot 3.2 es la ronda 3 de n2
+scene-paxos-decree = Decreto { $decree }
+scene-paxos-promised = Prometido
+scene-paxos-accepted = Aceptado
+scene-paxos-decided = Decidido
+scene-paxos-read = leer { $key }
+scene-paxos-preempted = ballot { $ballot } superado
+scene-paxos-promises = promesas: { $count }, necesita { $needed }
+scene-paxos-accepts = aceptan: { $count }, necesita { $needed }
+scene-paxos-adopted = adopta el valor de { $ballot }

@@ -7,6 +7,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod message;
+mod scene;
 mod server;
 mod view;
 mod watch;

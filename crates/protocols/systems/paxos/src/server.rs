@@ -8,6 +8,7 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::history::Operation;
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus, TimerId};
+use netsplit_sim::scene::{DisplayOnly, Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData, Text};
@@ -15,7 +16,7 @@ use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData, Text};
 use super::message::{Acceptor, Decree, Disk, Write};
 use super::{Backoff, Config, view};
 use netsplit_parts::chunked::Chunked;
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::paxos::{Ballot, Command, PlantedBug, Value, ballot, ballot_name};
@@ -35,11 +36,11 @@ pub(super) struct Attempt {
     pub decree: u64,
     pub ballot: Ballot,
     /// Its own command, or the value that it had to adopt.
-    value: Value,
+    pub value: Value,
     /// The ballot of the value that it adopted.
-    adopted: Ballot,
-    accepting: bool,
-    heard: u32,
+    pub adopted: Ballot,
+    pub accepting: bool,
+    pub heard: u32,
 }
 
 /// A server: proposer, acceptor and learner.
@@ -54,6 +55,8 @@ pub struct Server {
     pub answered: Map<u64, Ballot>,
     /// The ballot of the last `Accepted` that it sent for each open decree.
     pub voted: Map<u64, Ballot>,
+    /// Its final acceptor state for the last decided decree.
+    last_closed: DisplayOnly<Acceptor>,
     /// The decided values, without a gap.
     pub decided: Chunked<Value>,
     /// Decided values after a gap.
@@ -83,6 +86,7 @@ impl Server {
             open: Map::new(),
             answered: Map::new(),
             voted: Map::new(),
+            last_closed: DisplayOnly::default(),
             decided: Chunked::default(),
             later: Map::new(),
             store: Store::default(),
@@ -100,6 +104,15 @@ impl Server {
 
     pub(super) fn next(&self) -> u64 {
         self.decided.len() as u64 + 1
+    }
+
+    /// Returns its acceptor state for an open decree or the last decided one, for display.
+    pub(super) fn acceptor_for(&self, decree: u64) -> Acceptor {
+        if decree + 1 == self.next() {
+            self.last_closed.0
+        } else {
+            self.open.get(&decree).copied().unwrap_or_default()
+        }
     }
 
     fn arm(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Self>) {
@@ -243,7 +256,7 @@ impl Server {
         self.later.extend((first..).zip(values.iter().copied()).filter(|(decree, _)| *decree >= next));
         while let Some(value) = self.later.remove(&self.next()) {
             let decree = self.next();
-            self.open.remove(&decree);
+            self.last_closed.0 = self.open.remove(&decree).unwrap_or_default();
             self.answered.remove(&decree);
             self.voted.remove(&decree);
             self.decided.push(value);
@@ -405,6 +418,10 @@ impl Server {
 impl Overview for Server {
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         view::cluster(servers, up)
+    }
+
+    fn scene(servers: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(servers, context)
     }
 
     fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
