@@ -6,12 +6,14 @@ use std::sync::Arc;
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::{Cause, Function, Step};
 use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::{self, Map};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::Config;
 use super::message::{Plan, Spanner, Talk, Txn, group_name, group_of};
+use super::recent::{ClientEvents, Finished, Period, Service};
 use super::server::{Context, Member, Timer};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
@@ -53,6 +55,8 @@ pub struct Work {
     /// The number of timeouts since a leader last replied, and (below) of redirects since the last timeout.
     silent: u32,
     redirects: u32,
+    /// When it began (ns of elapsed time).
+    pub(super) started: DisplayOnly<Nanos>,
 }
 
 /// The library of one client.
@@ -68,6 +72,7 @@ pub struct Library {
     pub works: Map<u64, Work>,
     /// Each client's server for reads that do not need the leader.
     homes: Arc<[NodeId]>,
+    pub(super) recent: DisplayOnly<ClientEvents>,
 }
 
 /// The distinct groups of these keys.
@@ -140,6 +145,7 @@ impl Library {
             leaders,
             works: Map::new(),
             homes,
+            recent: DisplayOnly::default(),
         }
     }
 
@@ -172,6 +178,7 @@ impl Library {
             asked: Vec::new(),
             silent: 0,
             redirects: 0,
+            started: DisplayOnly(ctx.elapsed()),
         };
         self.works.insert(number, work);
         if request.patience > 0 {
@@ -252,9 +259,12 @@ impl Library {
         }
     }
 
-    /// Finishes a transaction and replies to the client.
-    fn end(&mut self, number: u64, ctx: &mut Context<'_>) {
+    /// Finishes a transaction and replies to the client. `timestamp` is its commit or read timestamp, if known.
+    fn end(&mut self, number: u64, timestamp: Option<Nanos>, ctx: &mut Context<'_>) {
         if let Some(work) = self.works.remove(&number) {
+            let (from, until, steps) = (work.started.0, ctx.elapsed(), Arc::clone(&work.steps));
+            self.recent.0.finished = Some(Finished { number, steps, from, until, timestamp });
+            self.recent.0.ended(Period { from, until, service: Service::answered_after(until - from) });
             let list = ctx.store_list(&work.answer());
             Self::answer(&work.request, Answer::Ok(Some(list)), ctx);
         }
@@ -306,7 +316,7 @@ impl Library {
                 work.missing.retain(|other| *other != group);
                 match (work.missing.is_empty(), work.stage) {
                     (true, Stage::Reading) => self.commit(number, ctx),
-                    (true, _) => self.end(number, ctx),
+                    (true, Stage::Snapshot(at)) => self.end(number, at, ctx),
                     _ => {}
                 }
             }
@@ -320,7 +330,7 @@ impl Library {
                 let soon = Timer::Soon(number, txn.attempt, group);
                 ctx.set_timer(self.config.patience / 10, soon);
             }
-            Talk::Committed(..) if waits => self.end(number, ctx),
+            Talk::Committed(_, _, at) if waits => self.end(number, Some(at), ctx),
             Talk::Aborted(..) if waits || work.stage == Stage::Reading => self.again(number, group, ctx),
             _ => {}
         }
@@ -370,6 +380,11 @@ impl Role<Member> for Library {
             }
             Timer::Patience(number) => {
                 let Some(work) = self.works.remove(&number) else { return };
+                self.recent.0.ended(Period {
+                    from: work.started.0,
+                    until: ctx.elapsed(),
+                    service: Service::TimedOut,
+                });
                 let coordinator = work.parts(self.config.groups).first().copied();
                 // Include groups that have not replied yet, or they would hold locks for a client that has
                 // left.

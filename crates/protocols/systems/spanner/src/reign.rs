@@ -11,6 +11,7 @@ use netsplit_sim::view::{Arg, Text};
 
 use super::locks::Locks;
 use super::message::{Plan, Talk, Txn, group_name};
+use super::recent::Reading;
 use super::replica::Replica;
 use super::server::Turn;
 use super::store::{Deed, Record};
@@ -337,7 +338,9 @@ impl Replica {
         open.stage = Stage::Committing;
         let at = reign.stamp(least);
         reign.dated.insert(txn, at);
-        self.propose(&Record { txn, deed: Deed::Commit, at, plan }, turn);
+        let record = Record { txn, deed: Deed::Commit, at, plan };
+        self.propose(&record, turn);
+        self.recent.0.start_commit(&record, self.core.proposed(), Reading::of(turn));
     }
 
     /// Tells the coordinator that the prepare record has been replicated.

@@ -6,12 +6,14 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::node::NodeId;
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
 use super::lease::{Lease, Vote};
 use super::message::{Spanner, Talk, group_name};
 use super::reads::Waiting;
+use super::recent::{Reading, ReplicaEvents};
 use super::reign::Reign;
 use super::server::{Disk, Timer, Turn, Write};
 use super::store::{Deed, Record, Store};
@@ -66,6 +68,7 @@ pub struct Replica {
     pub(super) vain: u32,
     /// When its alarm is due (ns of elapsed time).
     alarm: Nanos,
+    pub(super) recent: DisplayOnly<ReplicaEvents>,
 }
 
 impl Replica {
@@ -96,6 +99,7 @@ impl Replica {
             stood: 0,
             vain: 0,
             alarm: 0,
+            recent: DisplayOnly::default(),
         }
     }
 
@@ -137,6 +141,7 @@ impl Replica {
 
     fn grant(&mut self, vote: Option<Vote>, turn: &mut Turn<'_, '_>) {
         self.lease.vote = vote;
+        self.recent.0.voted(vote.map(|vote| vote.to), turn.ctx.elapsed(), turn.config.lease);
         self.free = None;
         let write = Write::Vote(self.group, vote);
         self.durable.write(write, turn.ctx);
@@ -298,6 +303,7 @@ impl Replica {
             && ballot >= self.core.promised
         {
             self.heard = Some(turn.ctx.elapsed());
+            self.recent.0.heard(from, turn.ctx.elapsed());
             if self.lease.wants() {
                 // The group already has a leader.
                 self.withdraw(turn);
@@ -351,6 +357,9 @@ impl Replica {
             if let Some(record) = record.as_ref().filter(|record| record.deed == Deed::Prepare) {
                 self.promised(record, turn);
             }
+            if let Some(record) = &record {
+                self.recent.0.replicated(record, Reading::of(turn));
+            }
             self.decided.push_back(Decided { record, own: self.core.role == Role::Leading });
         }
         let mut alarm = None;
@@ -370,6 +379,7 @@ impl Replica {
             let Some(next) = self.decided.pop_front() else { break };
             self.store.apply(next.record.as_ref());
             if let Some(record) = next.record {
+                self.recent.0.applied(&record, Reading::of(turn));
                 self.ended(&record, turn);
             }
         }

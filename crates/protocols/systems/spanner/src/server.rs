@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{ClusterView, Detail, NodeView, localized};
@@ -15,7 +16,7 @@ use super::message::{GROUPS, Spanner, Talk, group_name};
 use super::reign::Stage;
 use super::replica::Replica;
 use super::watch::Watch;
-use netsplit_parts::client::{Answer, ClientMessage, Reply};
+use netsplit_parts::client::{Answer, Client, ClientMessage, Reply};
 use netsplit_parts::declare::{Role, gauge};
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::names;
@@ -264,6 +265,10 @@ measures! {
 }
 
 impl Overview for Member {
+    fn scene(servers: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        super::scene::scene(servers, clients, context)
+    }
+
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let (mut view, mut measured) = (ClusterView::default(), Measured::default());
         let live = servers.iter().filter(|(at, _)| up[*at]);

@@ -96,6 +96,7 @@ impl Replica {
         } else {
             open.stage = Stage::Preparing;
             let at = reign.stamp(turn.now.earliest);
+            self.recent.0.start_prepare(txn, &plan, turn.ctx.elapsed(), |txn| reign.open.contains_key(&txn));
             self.propose(&Record { txn, deed: Deed::Prepare, at, plan }, turn);
         }
     }
