@@ -76,6 +76,7 @@ impl Replica {
         let (ballot, leads) = (self.core.ballot, self.core.role == Role::Leading);
         if self.reign.as_ref().is_some_and(|reign| !leads || reign.ballot != ballot) {
             let Some(reign) = self.reign.take() else { return };
+            self.recent.0.stepped_down(turn.now);
             for (_, request) in reign.pending.iter() {
                 // The next leader may still find the write in a log and commit it.
                 turn.reply(request, Answer::Unsure(Cause::Unavailable));
@@ -146,6 +147,7 @@ impl Replica {
         let (plan, group) = (turn.plan, self.group);
         let Some(reign) = &mut self.reign else { return };
         let ready = ready && (reign.serves || self.slot >= reign.first);
+        self.recent.0.leads(reign.ballot, ready, now, lease);
         if ready == reign.serves {
             return;
         }
@@ -210,6 +212,9 @@ impl Replica {
             let leader = self.core.leader.filter(|leader| *leader != self.me);
             return turn.say(request.client, Talk::Elsewhere(operation.number, leader));
         }
+        if changes {
+            self.recent.0.writes(operation.key);
+        }
         let kind = usize::from(changes);
         if !self.takes(kind, plan.config.cost(changes, true), 2 * PARTITION[kind], request, turn) {
             return;
@@ -252,6 +257,7 @@ impl Replica {
             self.meter.add(if kind == 1 { cost } else { 0 }, turn.now);
         } else {
             *turn.throttled += 1;
+            self.recent.0.throttled.add(u64::from(kind == 1), turn.now);
             let (plan, group) = (turn.plan, self.group);
             turn.ctx.note(|| {
                 let id = if kind == 1 { "dynamodb-throttles-write" } else { "dynamodb-throttles-read" };

@@ -7,11 +7,13 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::node::NodeId;
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
 use super::message::{Dynamo, Held, Talk};
 use super::params::Plan;
+use super::recent::ReplicaEvents;
 use super::reign::Reign;
 use super::server::{Disk, Timer, Turn, Write};
 use super::table::{self, Record, Table};
@@ -60,7 +62,7 @@ pub struct Replica {
     /// time).
     pub(super) wait: Nanos,
     /// When it last heard from a leader (ns of elapsed time).
-    heard: Nanos,
+    pub(super) heard: Nanos,
     /// It starts no election before this time, to give other candidates a chance (ns of elapsed time).
     rests: Nanos,
     /// When it asked the others whether they hear the leader, and the bit set of those that do not.
@@ -71,6 +73,7 @@ pub struct Replica {
     pub(super) buckets: [Bucket; 3],
     /// The write capacity used, in half units.
     pub meter: Meter,
+    pub(super) recent: DisplayOnly<ReplicaEvents>,
 }
 
 impl Replica {
@@ -105,6 +108,7 @@ impl Replica {
             reign: None,
             buckets: [Bucket::default(); 3],
             meter: Meter::default(),
+            recent: DisplayOnly::default(),
         }
     }
 
@@ -246,6 +250,7 @@ impl Replica {
         let Some((_, denied)) = &mut self.doubts else { return };
         if let Some((from, hears)) = answer {
             if hears {
+                self.recent.0.reassured = Some((from, turn.now));
                 (self.doubts, self.rests) = (None, turn.now + turn.plan.config.silence);
                 let (plan, group) = (turn.plan, self.group);
                 turn.ctx.note(|| {
@@ -275,6 +280,7 @@ impl Replica {
                     self.copying = Some(now);
                 }
                 (self.heard, self.doubts, self.owed) = (now, None, (from, now + turn.plan.config.lease));
+                self.recent.0.grants(from, now, self.owed.1);
                 extends = Some(*ballot);
             }
             Paxos::Accept { ballot, .. } if *ballot >= promised => (self.heard, self.doubts) = (now, None),

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
@@ -15,8 +16,8 @@ use super::replica::{Replica, Standing};
 use super::router::Router;
 use super::table::Stamp;
 use super::watch::Watch;
-use super::{data, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use super::{data, scene, view};
+use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::paxos;
@@ -300,6 +301,10 @@ impl Talk {
 impl Overview for Member {
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         view::overview(nodes, up)
+    }
+
+    fn scene(nodes: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        scene::scene(nodes, clients, context)
     }
 
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {

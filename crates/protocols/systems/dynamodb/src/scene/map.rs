@@ -1,0 +1,243 @@
+//! The map: the routers, the zones and the partitions of each region, and what each node and client is doing.
+
+use netsplit_parts::client::Client;
+use netsplit_parts::names::{format_key, format_value};
+use netsplit_sim::history::{Function, Outcome};
+use netsplit_sim::node::NodeId;
+use netsplit_sim::scene::{Chip, Flow, Group, NodeLabel, Note, Scene, Stripe, StripeCell, Tone};
+use netsplit_sim::text;
+
+use super::Cluster;
+use crate::params::{Reads, Region};
+use crate::replica::{Replica, Standing};
+use crate::server::Server;
+use crate::table;
+
+const ZONES: usize = 3;
+
+pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>, clients: &[(usize, &Client)]) {
+    scene.columns = columns(cluster);
+    for region in &cluster.plan.regions {
+        scene.control.push(region.directory.0);
+        scene.labels.push(NodeLabel::new(region.directory.0, "MemDS".to_owned()));
+        scene.labels.extend(
+            numbers(&region.routers).map(|node| NodeLabel::new(node, text!("scene-dynamodb-router"))),
+        );
+    }
+    for (node, server) in cluster.members.iter().filter_map(|(node, it)| Some((*node as u32, it.storage()?)))
+    {
+        let kind =
+            if server.log_only { text!("scene-dynamodb-log-node") } else { text!("scene-dynamodb-storage") };
+        scene.labels.push(NodeLabel::new(node, kind).state(server_state(cluster, server)));
+        scene.flows.extend(server.replicas.iter().find_map(|replica| reassurance(cluster, replica)));
+        scene.flows.extend(server.replicas.iter().flat_map(|replica| streams(cluster, replica)));
+    }
+    for &(node, client) in clients {
+        if let Some(state) = read_state(cluster, node as u32, client) {
+            scene.labels.push(NodeLabel::new(node as u32, text!("scene-kind-client")).state(state));
+        }
+    }
+}
+
+fn numbers(nodes: &[NodeId]) -> impl Iterator<Item = u32> {
+    nodes.iter().map(|node| node.0)
+}
+
+fn columns(cluster: &Cluster<'_>) -> Vec<Group> {
+    if let [region] = &cluster.plan.regions[..] {
+        let routers =
+            Group::boxed("routers", text!("scene-dynamodb-routers")).nodes(numbers(&region.routers));
+        return vec![routers.column(), zones(cluster, region)];
+    }
+    // Several regions leave no room for a box around each zone.
+    let regions = (0..).zip(&cluster.plan.regions).map(|(index, region): (u32, _)| {
+        let label = text!("scene-dynamodb-region", number = index + 1);
+        let nodes = numbers(&region.routers).chain(numbers(&region.storage)).chain(numbers(&region.logs));
+        let mut group = Group::boxed(format!("region-{}", index + 1), label).nodes(nodes).row();
+        group.stripes = stripes(cluster, index);
+        group
+    });
+    vec![Group::default().groups(regions).column()]
+}
+
+fn zones(cluster: &Cluster<'_>, region: &Region) -> Group {
+    let zone = |zone: usize| {
+        let nodes = numbers(&region.storage).skip(zone).step_by(ZONES);
+        Group::boxed(format!("zone-{}", zone + 1), text!("scene-zone", name = zone + 1)).nodes(nodes).row()
+    };
+    let logs =
+        Group::boxed("log-nodes", text!("scene-dynamodb-log-nodes")).nodes(numbers(&region.logs)).row();
+    let logs = (!region.logs.is_empty()).then_some(logs);
+    let mut zones = Group::default().groups((0..region.storage.len().min(ZONES)).map(zone).chain(logs)).row();
+    zones.stripes = stripes(cluster, 0);
+    zones
+}
+
+fn stripes(cluster: &Cluster<'_>, region: u32) -> Vec<Stripe> {
+    let stripe = |group: u32| {
+        let (voters, home) = (cluster.voters(region, group), cluster.plan.home(region, group));
+        let takes_part = |replica: &&Replica| {
+            voters.contains(&replica.me) || home.contains(&replica.me) || is_copying(cluster, replica)
+        };
+        let cells = cluster.replicas(region, group).filter(takes_part).map(|replica| {
+            let role = role(cluster, replica, voters.contains(&replica.me));
+            StripeCell::new(replica.me.0, replica.reign.is_some(), role).chip(only_item(cluster, replica))
+        });
+        let label = if Some(group) == cluster.plan.index() {
+            text!("scene-dynamodb-index")
+        } else {
+            text!("scene-dynamodb-partition", name = cluster.plan.name(group))
+        };
+        Stripe::new(cluster.partition_id(group), label, group + 1, cells.collect())
+    };
+    (0..cluster.plan.groups()).map(stripe).collect()
+}
+
+pub(super) fn is_copying(cluster: &Cluster<'_>, replica: &Replica) -> bool {
+    replica.copies(cluster.plan, cluster.elapsed(replica)).is_some() && !misses_leader(cluster, replica)
+}
+
+/// A replica's part in its partition.
+pub(super) fn role(cluster: &Cluster<'_>, replica: &Replica, votes: bool) -> Note {
+    let now = cluster.elapsed(replica);
+    let (reachable, voters) = cluster.reachable_voters(replica);
+    let (text, tone) = match replica.reign {
+        Some(_) if reachable * 2 <= voters => (text!("scene-dynamodb-no-quorum"), Tone::Bad),
+        Some(_) if replica.recent.0.throttled.last(now) > 0 => {
+            (text!("scene-dynamodb-throttling"), Tone::Bad)
+        }
+        Some(_) if replica.leads(cluster.plan, now) => (text!("scene-dynamodb-leader"), Tone::Normal),
+        Some(_) if now < replica.wait => (text!("scene-dynamodb-elected"), Tone::Waiting),
+        Some(_) => (text!("scene-dynamodb-no-lease"), Tone::Bad),
+        None if is_copying(cluster, replica) => (text!("scene-dynamodb-copying"), Tone::Waiting),
+        None if !votes => (text!("scene-dynamodb-no-vote"), Tone::Warning),
+        None if replica.log_only => (text!("scene-dynamodb-log-replica"), Tone::Normal),
+        None => (text!("scene-dynamodb-follower"), Tone::Normal),
+    };
+    Note::new(text, tone)
+}
+
+/// The replica's item, if it has exactly one.
+fn only_item(cluster: &Cluster<'_>, replica: &Replica) -> Option<Chip> {
+    let (key, item) = replica.table.items.iter().next().filter(|_| replica.table.items.len() == 1)?;
+    let label = format!("{} = {}", format_key(*key), format_value(item.value?));
+    Some(Chip::new(label).hue(cluster.version_hue(replica.group, table::region(item.stamp))))
+}
+
+fn misses_leader(cluster: &Cluster<'_>, replica: &Replica) -> bool {
+    replica.reign.is_none() && cluster.elapsed(replica) >= replica.heard + cluster.plan.config.silence
+}
+
+/// The replica that has recently told this one that it still hears the leader.
+fn reassured_by(cluster: &Cluster<'_>, replica: &Replica) -> Option<NodeId> {
+    let (peer, at) = replica.recent.0.reassured?;
+    let is_recent = cluster.elapsed(replica) < at + 2 * cluster.plan.config.silence;
+    (is_recent && misses_leader(cluster, replica)).then_some(peer)
+}
+
+/// Whether to show who hears the leader. A story about an index or about regions is not about that.
+fn shows_suspicions(cluster: &Cluster<'_>) -> bool {
+    cluster.context.subjects.is_empty() || !cluster.has_asynchronous_copies()
+}
+
+fn reassurance(cluster: &Cluster<'_>, replica: &Replica) -> Option<Flow> {
+    let flow =
+        Flow::new(reassured_by(cluster, replica).filter(|_| shows_suspicions(cluster))?.0, replica.me.0);
+    let leader = cluster.context.name(replica.core.leader?.0);
+    Some(flow.label(text!("scene-dynamodb-is-alive", node = leader)).tone(Tone::Good))
+}
+
+/// The change streams from a leader whose receivers are behind.
+fn streams(cluster: &Cluster<'_>, replica: &Replica) -> Vec<Flow> {
+    let source = cluster.plan.global(replica.region, replica.group);
+    let flows = replica.reign.iter().flat_map(|reign| &reign.links).filter_map(|link| {
+        let (region, group) = cluster.plan.local(link.to);
+        let receiver = cluster.leader(region, group).filter(|receiver| receiver.me != replica.me)?;
+        let is_behind = receiver.table.places.get(&source).copied().unwrap_or(0) < link.after;
+        let flow = Flow::new(replica.me.0, receiver.me.0).id("stream");
+        is_behind.then(|| flow.hue(cluster.version_hue(replica.group, replica.region)))
+    });
+    flows.collect()
+}
+
+/// The most important thing that any of a node's replicas is doing.
+fn server_state(cluster: &Cluster<'_>, server: &Server) -> Note {
+    let running = server.replicas.iter().filter(|replica| cluster.context.is_running(replica.me.0));
+    if let Some(news) =
+        running.filter_map(|replica| replica_news(cluster, replica)).min_by_key(|it| it.tone != Tone::Bad)
+    {
+        return news;
+    }
+    let led = server.replicas.iter().filter(|replica| replica.reign.is_some());
+    let names: Vec<String> = led.map(|replica| cluster.plan.name(replica.group)).collect();
+    let votes = server.replicas.iter().any(|replica| replica.standing == Standing::Votes);
+    match (names.is_empty(), server.log_only) {
+        (false, _) if cluster.plan.groups() == 1 => text!("scene-dynamodb-leader"),
+        (false, _) => text!("scene-dynamodb-leads", partitions = names.join(" + ")),
+        (true, _) if server.replicas.iter().any(|it| is_copying(cluster, it)) => {
+            text!("scene-dynamodb-copying")
+        }
+        (true, true) if votes => text!("scene-dynamodb-no-items"),
+        (true, false) if votes => text!("scene-dynamodb-follower"),
+        (true, _) => text!("scene-dynamodb-standby"),
+    }
+    .into()
+}
+
+fn replica_news(cluster: &Cluster<'_>, replica: &Replica) -> Option<Note> {
+    if replica.reign.is_some() {
+        let is_waiting = cluster.elapsed(replica) < replica.wait;
+        let waits = is_waiting.then(|| Note::new(text!("scene-dynamodb-awaits-lease"), Tone::Waiting));
+        return waits.or(Some(role(cluster, replica, true)).filter(|role| role.tone == Tone::Bad));
+    }
+    let leader =
+        replica.core.leader.filter(|_| replica.standing == Standing::Votes && shows_suspicions(cluster))?;
+    let leader = cluster.context.name(leader.0);
+    if misses_leader(cluster, replica) {
+        return Some(Note::new(text!("scene-dynamodb-cannot-hear", node = leader), Tone::Warning));
+    }
+    let mut peers = cluster.replicas(replica.region, replica.group);
+    let vouches = peers.any(|peer| reassured_by(cluster, peer) == Some(replica.me));
+    vouches.then(|| Note::new(text!("scene-dynamodb-still-hears", node = leader), Tone::Good))
+}
+
+/// Says which kind of read a client has made. Returns `None` if its latest operation is not a read.
+fn read_state(cluster: &Cluster<'_>, node: u32, client: &Client) -> Option<Note> {
+    let tone = client.activity(cluster.context.status(node).elapsed).tone;
+    let (operation, outcome) = match tone {
+        Tone::Waiting => (client.oldest_open()?.0, None),
+        _ => client.latest_result().map(|(operation, outcome)| (operation, Some(outcome)))?,
+    };
+    if operation.function != Function::Read {
+        return None;
+    }
+    let (reads, key) = (cluster.plan.reads(NodeId(node)), format_key(operation.key));
+    let text = match (outcome, reads) {
+        (None, Reads::Strong) => text!("scene-dynamodb-strong-read-waits"),
+        (Some(Outcome::Ok(Some(value))), _) => {
+            let (is_stale, value) = (is_stale_in_index(cluster, operation.key, value), format_value(value));
+            match reads {
+                Reads::Index if is_stale => {
+                    return Some(Note::new(
+                        text!("scene-dynamodb-stale-read", key = key, value = value),
+                        Tone::Warning,
+                    ));
+                }
+                Reads::Index => text!("scene-dynamodb-index-read", key = key, value = value),
+                Reads::Strong => text!("scene-dynamodb-strong-read", key = key, value = value),
+                Reads::Eventual => text!("scene-dynamodb-eventual-read", key = key, value = value),
+            }
+        }
+        (Some(Outcome::Fail(_) | Outcome::Unknown(_)), Reads::Strong) => {
+            text!("scene-dynamodb-strong-read-failed")
+        }
+        _ => return None,
+    };
+    Some(Note::new(text, tone))
+}
+
+/// Whether the index still has this value, although the table has another one.
+fn is_stale_in_index(cluster: &Cluster<'_>, key: u64, value: u64) -> bool {
+    let read = |group: u32| cluster.newest(0, group).and_then(|replica| replica.table.read(key));
+    cluster.plan.index().and_then(read) == Some(value) && read(cluster.plan.partition(key)) != Some(value)
+}

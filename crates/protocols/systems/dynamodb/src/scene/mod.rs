@@ -1,0 +1,131 @@
+//! The picture on the stage: routers in front of three zones, with a stripe across the zones for each partition.
+//!
+//! The ids that a story can spotlight are:
+//!
+//! - On the map: `routers`, `zone-1`, `region-1`, `log-nodes`, `partition-A`, `partition-index` and `stream`.
+//! - On the key space ([`load`]): `load`, `throttled`, `hot-key` and `table-capacity`.
+//! - On the logs ([`logs`]): `log-replica` and `commit-index`.
+//! - On the clocks ([`leases`]): `lease`, `old-lease` and `lease-wait`.
+//! - On the versions ([`versions`]): `current`, `stale` and `overwritten`.
+
+mod leases;
+mod load;
+mod logs;
+mod map;
+mod versions;
+
+use netsplit_parts::client::Client;
+use netsplit_parts::paxos::nodes_in;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::scene::{BoardKind, Counter, Scene, SceneContext, Tone};
+use netsplit_sim::text;
+use netsplit_sim::time::Nanos;
+
+use crate::params::Plan;
+use crate::replica::Replica;
+use crate::server::Member;
+
+/// The nodes and the engine's state.
+struct Cluster<'a> {
+    /// All nodes except the clients, by node number.
+    members: &'a [(usize, &'a Member)],
+    plan: &'a Plan,
+    context: &'a SceneContext<'a>,
+}
+
+pub(crate) fn scene(
+    members: &[(usize, &Member)],
+    clients: &[(usize, &Client)],
+    context: &SceneContext<'_>,
+) -> Scene {
+    let mut scene = Scene::default();
+    let Some(server) = members.iter().find_map(|(_, member)| member.storage()) else { return scene };
+    let cluster = Cluster { members, plan: &server.plan, context };
+    map::add_to(&mut scene, &cluster, clients);
+    match context.board {
+        Some(BoardKind::Logs) => logs::add_to(&mut scene, &cluster),
+        Some(BoardKind::Clocks) => leases::add_to(&mut scene, &cluster),
+        Some(BoardKind::KeySpace) => load::add_to(&mut scene, &cluster),
+        Some(BoardKind::Versions) => versions::add_to(&mut scene, &cluster),
+        _ if cluster.has_asynchronous_copies() => versions::add_to(&mut scene, &cluster),
+        _ => load::add_to(&mut scene, &cluster),
+    }
+    scene
+}
+
+impl<'a> Cluster<'a> {
+    fn has_asynchronous_copies(&self) -> bool {
+        self.plan.regions.len() > 1 || self.plan.index().is_some()
+    }
+
+    fn replica(&self, node: NodeId, group: u32) -> Option<&'a Replica> {
+        self.members.get(node.index())?.1.storage()?.replica(group)
+    }
+
+    /// A partition's replicas on all storage nodes and log nodes of a region, including those without a copy.
+    fn replicas(&self, region: u32, group: u32) -> impl Iterator<Item = &'a Replica> {
+        let nodes = self
+            .plan
+            .regions
+            .get(region as usize)
+            .into_iter()
+            .flat_map(|it| it.storage.iter().chain(&it.logs));
+        nodes.filter_map(move |node| self.replica(*node, group))
+    }
+
+    /// The running leader with the highest ballot, even if it may not serve.
+    fn leader(&self, region: u32, group: u32) -> Option<&'a Replica> {
+        self.replicas(region, group).filter(|it| it.reign.is_some()).max_by_key(|it| it.core.ballot)
+    }
+
+    /// The replica that knows most about a partition: its leader, or else the one with the longest log.
+    fn newest(&self, region: u32, group: u32) -> Option<&'a Replica> {
+        self.leader(region, group).or_else(|| self.replicas(region, group).max_by_key(|it| it.slot))
+    }
+
+    /// The voting members of a partition.
+    fn voters(&self, region: u32, group: u32) -> Vec<NodeId> {
+        match self.newest(region, group).filter(|newest| newest.core.is_member()) {
+            Some(newest) => nodes_in(newest.core.members()).collect(),
+            None => self.plan.home(region, group),
+        }
+    }
+
+    /// The partition for the boards that show only one: the one in the spotlight, or else the first.
+    fn focused_partition(&self) -> u32 {
+        (0..self.plan.groups()).find(|group| self.context.is_subject(&self.partition_id(*group))).unwrap_or(0)
+    }
+
+    fn partition_id(&self, group: u32) -> String {
+        format!("partition-{}", self.plan.name(group))
+    }
+
+    /// The current reading of a replica's monotonic clock.
+    fn elapsed(&self, replica: &Replica) -> Nanos {
+        self.context.status(replica.me.0).elapsed
+    }
+
+    /// The number of a partition's voters that a replica can reach, including itself, and the number of voters.
+    fn reachable_voters(&self, replica: &Replica) -> (usize, usize) {
+        let voters = self.voters(replica.region, replica.group);
+        (voters.iter().filter(|voter| self.context.can_reach(replica.me.0, voter.0)).count(), voters.len())
+    }
+
+    /// The color of a version: that of its region if there are several, or else that of its partition.
+    fn version_hue(&self, group: u32, region: u32) -> u32 {
+        if self.plan.regions.len() > 1 { 2 * region + 1 } else { group + 1 }
+    }
+
+    /// The counters for one partition's availability.
+    fn availability_counters(&self, group: u32) -> Vec<Counter> {
+        let leader = self.leader(0, group).map(|leader| self.reachable_voters(leader));
+        let best = || self.replicas(0, group).map(|replica| self.reachable_voters(replica)).max();
+        let (reachable, voters) = leader.or_else(best).unwrap_or_default();
+        let tally = &self.context.core.tally;
+        vec![
+            Counter::part(text!("scene-dynamodb-voters-reachable"), reachable as u64, voters as u64),
+            Counter::count(text!("scene-requests-answered"), tally.ok),
+            Counter::problem(text!("scene-requests-failed"), tally.failed, Tone::Bad),
+        ]
+    }
+}
