@@ -15,6 +15,8 @@
 mod lock;
 mod message;
 mod node;
+mod recent;
+mod scene;
 mod store;
 mod view;
 mod watch;

@@ -5,11 +5,13 @@ use std::sync::Arc;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::message::{Disk, Lease, Order, Token, Write};
 use super::node::{Node, Timer};
+use super::recent::Grants;
 use super::{Config, Mistake, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
@@ -31,6 +33,7 @@ pub struct Lock {
     led: bool,
     /// Requests that this server has proposed, and answers once they are decided.
     asked: Map<(u32, Order), ()>,
+    pub(super) grants: DisplayOnly<Grants>,
 }
 
 /// Builds a log command. `Cas` acquires the lease, `Write` renews it, and `Call` expires it.
@@ -50,6 +53,7 @@ impl Lock {
             renewals: 0,
             led: false,
             asked: Map::new(),
+            grants: DisplayOnly::default(),
         }
     }
 
@@ -109,10 +113,14 @@ impl Lock {
                         ctx.note(|| Text::new("lease-expired").with("token", token));
                     }
                     self.holder = None;
+                    self.grants.0.expired(ctx.elapsed());
                 }
                 return;
             }
         };
+        if granted {
+            self.grants.0.granted(who, self.token, ctx.elapsed(), self.config.ttl);
+        }
         if granted && self.core.role == Standing::Leading {
             self.arm(ctx);
         }

@@ -3,12 +3,14 @@
 use super::lock::Lock;
 use super::message::{Disk, Lease, Order, Token};
 use super::store::Store;
-use super::view;
 use super::watch::Watch;
 use super::worker::Worker;
+use super::{scene, view};
+use netsplit_parts::client::Client;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::paxos::Timer as LogTimer;
 use netsplit_parts::roles;
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::ClusterView;
 
 /// Timers.
@@ -41,5 +43,9 @@ roles! {
 impl Overview for Node {
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         view::cluster(nodes, up)
+    }
+
+    fn scene(nodes: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        scene::scene(nodes, clients, context)
     }
 }

@@ -4,10 +4,12 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::message::{Disk, Kept, Lease, Token, Write};
 use super::node::{Node, Timer};
+use super::recent::{LateRequest, StoreEvents};
 use super::{Config, Guard, Mistake, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
@@ -27,6 +29,7 @@ pub struct Store {
     pub stale: u64,
     dirty: bool,
     durable: Durable<(NodeId, Lease), Write>,
+    pub(super) recent: DisplayOnly<StoreEvents>,
 }
 
 impl Store {
@@ -39,6 +42,7 @@ impl Store {
             stale: 0,
             dirty: false,
             durable: Durable::default(),
+            recent: DisplayOnly::default(),
         }
     }
 
@@ -64,8 +68,10 @@ impl Store {
             _ => return,
         };
         let newest = self.kept.token;
+        let late = LateRequest { worker: from, at: ctx.elapsed(), token, newest, overwritten: None };
         if self.config.guard == Guard::Fencing && token < newest {
             self.fenced += 1;
+            self.recent.0.late = Some(late);
             ctx.notable(|| {
                 Text::new("lease-fenced").with("holder", from).with("token", token).with("newest", newest)
             });
@@ -86,11 +92,13 @@ impl Store {
                     *last = (token, count);
                     if token < newest {
                         self.stale += 1;
+                        self.recent.0.overwrite(late, &self.kept.document);
                         ctx.notable(|| {
                             let text = Text::new("lease-overwrites").with("holder", from);
                             text.with("token", token).with("newest", newest)
                         });
                     }
+                    self.recent.0.written(token, token < newest, &document, ctx.elapsed());
                     self.kept.document = document;
                     self.accepted = (self.accepted.0 + 1, token);
                     self.dirty = true;

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus, TimerId};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MICROSECOND, Nanos};
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -51,6 +52,8 @@ pub struct Worker {
     pub(super) jobs: Map<Order, (Request, Token)>,
     /// The number of its requests that the store rejected since it started.
     pub rejected: u64,
+    /// The token that it last gave up, and when (ns of elapsed time).
+    pub(super) given_up: DisplayOnly<Option<(Token, Nanos)>>,
 }
 
 impl Worker {
@@ -73,6 +76,7 @@ impl Worker {
             open: Map::new(),
             jobs: Map::new(),
             rejected: 0,
+            given_up: DisplayOnly(None),
         }
     }
 
@@ -165,6 +169,7 @@ impl Worker {
 
     fn lose(&mut self, ctx: &mut Ctx<'_, Node>) {
         if let Some(token) = self.token.take() {
+            self.given_up.0 = Some((token, ctx.elapsed()));
             ctx.notable(|| Text::new("lease-lost").with("token", token));
         }
         self.asking = None;
