@@ -7,6 +7,7 @@
 
 pub mod estimate;
 mod protocol;
+mod scene;
 mod view;
 mod watch;
 

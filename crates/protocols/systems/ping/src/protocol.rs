@@ -5,6 +5,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
 use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus};
+use netsplit_sim::scene::{DisplayOnly, Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, ClusterView, Detail, NodeView, Text};
@@ -91,12 +92,26 @@ pub struct Machine {
     pub(super) impossible: u64,
     /// The peers that sent such a ping.
     warned: Map<u32, ()>,
+    /// The send time and the receive time of the last ping from each peer.
+    pub(super) last_pings: DisplayOnly<Map<u32, (Nanos, Nanos)>>,
 }
 
 impl Machine {
     pub(super) fn new(config: Arc<Config>, machines: u32) -> Self {
         let (open, peers, warned) = (Map::new(), Map::new(), Map::new());
-        Self { config, machines, now: Now::default(), sent: 0, latest: 0, open, peers, impossible: 0, warned }
+        let last_pings = DisplayOnly(Map::new());
+        Self {
+            config,
+            machines,
+            now: Now::default(),
+            sent: 0,
+            latest: 0,
+            open,
+            peers,
+            impossible: 0,
+            warned,
+            last_pings,
+        }
     }
 
     /// The samples from a peer.
@@ -151,6 +166,7 @@ impl Machine {
 
     fn pinged(&mut self, from: NodeId, number: u64, t1: Nanos, ctx: &mut Ctx<'_, Self>) {
         let t2 = ctx.clock();
+        self.last_pings.0.insert(from.0, (t1, t2));
         let text = |id| {
             let text = Text::new(id).with("peer", from).with("number", number).with("clock", own(t2));
             text.with("early", Arg::Time(t1.saturating_sub(t2)))
@@ -249,5 +265,9 @@ impl Node for Machine {
 
     fn overview(nodes: &[Self], up: &[bool]) -> ClusterView {
         view::all(nodes, up)
+    }
+
+    fn scene(nodes: &[Self], context: &SceneContext<'_>) -> Scene {
+        super::scene::scene(nodes, context)
     }
 }
