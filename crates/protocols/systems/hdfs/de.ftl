@@ -79,18 +79,18 @@ kind-block-report = Blockbericht
 kind-epoch-accepted = Epoche angenommen
 kind-epoch-refused = Epoche abgelehnt
 kind-error-ack = Ack mit Fehler
-kind-heartbeat-with-a-full-disk = Heartbeat mit voller Platte
+kind-heartbeat-disk-full- = Heartbeat (Platte voll)
 kind-journal-write-failed = Journal nicht geschrieben
-kind-is-a-standby = Ist Standby
-kind-journaled = Im Journal
+kind-standby-confirmed = Standby bestätigt
+kind-journal-ack = Journal-Ack
 kind-journalnode-reply = Antwort des JournalNode
 kind-packet = Paket
-kind-part-of-a-replica = Teil eines Replikats
-kind-pipeline-stands = Pipeline steht
+kind-partial-replica = Teilreplikat
+kind-pipeline-ready = Pipeline bereit
 kind-promised-epoch = Versprochene Epoche
 kind-recovery-prepared = Wiederherstellung vorbereitet
-kind-replica = Replikat
-kind-return = Rückgabe
+kind-block-copy = Blockkopie
+kind-namenode-reply = Antwort des NameNode
 kind-transfer-ack = Ack der Übertragung
 
 phrase-blocks = { $number } Blöcke
@@ -98,3 +98,48 @@ phrase-edits = { $number } Edits
 phrase-stale = veraltet
 phrase-live = aktiv
 phrase-block-locations = Block { $block }, { $nodes }
+
+# Karte und Tafel.
+scene-hdfs-rack = Rack { $number }
+scene-hdfs-namenodes = NameNodes
+scene-hdfs-journal = Quorum-Journal
+scene-hdfs-no-power = kein Strom
+scene-hdfs-marked-dead = für tot erklärt
+scene-hdfs-blocks =
+    { $count ->
+        [one] { $count } Block
+       *[other] { $count } Blöcke
+    }
+scene-hdfs-epoch = Epoche { $epoch }
+scene-hdfs-active = aktiv, Epoche { $epoch }
+scene-hdfs-still-active = noch aktiv, Epoche { $epoch }
+scene-hdfs-awaits =
+    { $count ->
+        [one] vermisst { $count } Heartbeat
+       *[other] vermisst { $count } Heartbeats
+    }
+scene-hdfs-repairs = repliziert neu
+scene-hdfs-safe-mode = Safe Mode
+scene-hdfs-standby = Standby
+scene-hdfs-fenced = ausgesperrt, beendet
+scene-hdfs-aborted = beendet
+scene-hdfs-taking-over = übernimmt
+scene-hdfs-no-reply = { $node } antwortet nicht
+scene-hdfs-placement = Wo jeder Block liegt
+scene-hdfs-factor = Replikationsfaktor { $count }
+scene-hdfs-block = Block { $number }
+scene-hdfs-file = Datei { $name }
+scene-hdfs-on-disk = Replikat auf Platte
+scene-hdfs-in-memory = Nur im Speicher
+scene-hdfs-being-copied = Wird kopiert
+scene-hdfs-unreachable = Verloren oder unerreichbar
+scene-hdfs-datanodes-up = DataNodes aktiv
+scene-hdfs-under-replicated = Unterrepliziert
+scene-hdfs-missing = Fehlende Blöcke
+scene-hdfs-edit-log = Edit-Log
+scene-hdfs-edit = Edit
+scene-hdfs-rejected = Abgelehnt
+scene-hdfs-old-epoch = abgelehnt: Epoche { $epoch } ist veraltet
+scene-hdfs-active-namenodes = Aktive NameNodes
+scene-hdfs-edits-committed = Bestätigte Edits
+scene-hdfs-edits-rejected = Abgelehnte Edits

@@ -79,3 +79,48 @@ phrase-edits = { $number } edits
 phrase-stale = stale
 phrase-live = live
 phrase-block-locations = block { $block }, { $nodes }
+
+# The map and the board.
+scene-hdfs-rack = Rack { $number }
+scene-hdfs-namenodes = NameNodes
+scene-hdfs-journal = Quorum journal
+scene-hdfs-no-power = no power
+scene-hdfs-marked-dead = marked dead
+scene-hdfs-blocks =
+    { $count ->
+        [one] { $count } block
+       *[other] { $count } blocks
+    }
+scene-hdfs-epoch = epoch { $epoch }
+scene-hdfs-active = active, epoch { $epoch }
+scene-hdfs-still-active = still active, epoch { $epoch }
+scene-hdfs-awaits =
+    { $count ->
+        [one] waits for { $count } heartbeat
+       *[other] waits for { $count } heartbeats
+    }
+scene-hdfs-repairs = re-replicating
+scene-hdfs-safe-mode = safe mode
+scene-hdfs-standby = standby
+scene-hdfs-fenced = fenced, aborted
+scene-hdfs-aborted = aborted
+scene-hdfs-taking-over = taking over
+scene-hdfs-no-reply = no reply from { $node }
+scene-hdfs-placement = Where each block is stored
+scene-hdfs-factor = replication factor { $count }
+scene-hdfs-block = Block { $number }
+scene-hdfs-file = file { $name }
+scene-hdfs-on-disk = Replica on disk
+scene-hdfs-in-memory = Only in memory
+scene-hdfs-being-copied = Being copied
+scene-hdfs-unreachable = Lost or unreachable
+scene-hdfs-datanodes-up = DataNodes up
+scene-hdfs-under-replicated = Under-replicated
+scene-hdfs-missing = Missing blocks
+scene-hdfs-edit-log = Edit log
+scene-hdfs-edit = Edit
+scene-hdfs-rejected = Rejected
+scene-hdfs-old-epoch = rejected: epoch { $epoch } is too old
+scene-hdfs-active-namenodes = Active NameNodes
+scene-hdfs-edits-committed = Edits committed
+scene-hdfs-edits-rejected = Edits rejected

@@ -79,18 +79,18 @@ kind-block-report = Informe de bloques
 kind-epoch-accepted = Época aceptada
 kind-epoch-refused = Época rechazada
 kind-error-ack = Ack de error
-kind-heartbeat-with-a-full-disk = Latido con el disco lleno
+kind-heartbeat-disk-full- = Heartbeat (disco lleno)
 kind-journal-write-failed = Fallo al escribir el journal
-kind-is-a-standby = Es standby
-kind-journaled = En el journal
+kind-standby-confirmed = Standby confirmado
+kind-journal-ack = Ack del journal
 kind-journalnode-reply = Respuesta del JournalNode
 kind-packet = Paquete
-kind-part-of-a-replica = Parte de una réplica
-kind-pipeline-stands = Pipeline lista
+kind-partial-replica = Réplica parcial
+kind-pipeline-ready = Pipeline listo
 kind-promised-epoch = Época prometida
 kind-recovery-prepared = Recuperación preparada
-kind-replica = Réplica
-kind-return = Retorno
+kind-block-copy = Copia de bloque
+kind-namenode-reply = Respuesta del NameNode
 kind-transfer-ack = Ack de transferencia
 
 phrase-blocks = { $number } bloques
@@ -98,3 +98,48 @@ phrase-edits = { $number } ediciones
 phrase-stale = obsoleto
 phrase-live = activo
 phrase-block-locations = bloque { $block }, { $nodes }
+
+# El mapa y el tablero.
+scene-hdfs-rack = Rack { $number }
+scene-hdfs-namenodes = NameNodes
+scene-hdfs-journal = Journal por quórum
+scene-hdfs-no-power = sin corriente
+scene-hdfs-marked-dead = dado por muerto
+scene-hdfs-blocks =
+    { $count ->
+        [one] { $count } bloque
+       *[other] { $count } bloques
+    }
+scene-hdfs-epoch = época { $epoch }
+scene-hdfs-active = activo, época { $epoch }
+scene-hdfs-still-active = aún activo, época { $epoch }
+scene-hdfs-awaits =
+    { $count ->
+        [one] espera { $count } heartbeat
+       *[other] espera { $count } heartbeats
+    }
+scene-hdfs-repairs = replicando de nuevo
+scene-hdfs-safe-mode = modo seguro
+scene-hdfs-standby = standby
+scene-hdfs-fenced = bloqueado, abortado
+scene-hdfs-aborted = abortado
+scene-hdfs-taking-over = tomando el relevo
+scene-hdfs-no-reply = { $node } no responde
+scene-hdfs-placement = Dónde está cada bloque
+scene-hdfs-factor = factor de replicación { $count }
+scene-hdfs-block = Bloque { $number }
+scene-hdfs-file = archivo { $name }
+scene-hdfs-on-disk = Réplica en disco
+scene-hdfs-in-memory = Solo en memoria
+scene-hdfs-being-copied = Copiándose
+scene-hdfs-unreachable = Perdida o inaccesible
+scene-hdfs-datanodes-up = DataNodes activos
+scene-hdfs-under-replicated = Subreplicados
+scene-hdfs-missing = Bloques perdidos
+scene-hdfs-edit-log = Registro de ediciones
+scene-hdfs-edit = Edición
+scene-hdfs-rejected = Rechazada
+scene-hdfs-old-epoch = rechazada: época { $epoch } obsoleta
+scene-hdfs-active-namenodes = NameNodes activos
+scene-hdfs-edits-committed = Ediciones confirmadas
+scene-hdfs-edits-rejected = Ediciones rechazadas

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -66,12 +67,23 @@ pub struct DataNode {
     epoch: u64,
     /// The replica that the latest event deleted.
     pub(super) deleted: Option<Block>,
+    /// When each replica was last written (ns of elapsed time), unless a sync has completed since.
+    unsynced: DisplayOnly<Map<u64, Nanos>>,
 }
 
 impl DataNode {
     pub(super) fn new(plan: Arc<Plan>) -> Self {
         let (held, disk) = (Disk::default(), Durable::default());
-        Self { plan, held, disk, relays: Map::new(), transfers: Map::new(), epoch: 0, deleted: None }
+        let (relays, transfers, unsynced) = (Map::new(), Map::new(), DisplayOnly(Map::new()));
+        Self { plan, held, disk, relays, transfers, epoch: 0, deleted: None, unsynced }
+    }
+
+    /// Returns whether a replica is only in the page cache, so that a power failure would erase it.
+    pub(super) fn is_unsynced(&self, block_id: u64, elapsed: Nanos) -> bool {
+        self.unsynced
+            .0
+            .get(&block_id)
+            .is_some_and(|written| elapsed < written + self.plan.config.write_back())
     }
 
     /// Returns the finalized replica of this generation of a block, if there is one.
@@ -81,6 +93,11 @@ impl DataNode {
     }
 
     fn write(&mut self, write: Write, ctx: &mut Ctx<'_, Member>) {
+        match write {
+            Write::Replica(id, _) => self.unsynced.0.insert(id, ctx.elapsed()),
+            Write::Delete(id) => self.unsynced.0.remove(&id),
+            _ => None,
+        };
         self.held.apply(write.clone());
         self.disk.write(write, ctx);
     }
@@ -364,6 +381,7 @@ impl Role<Member> for DataNode {
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
         self.deleted = None;
         self.disk.retry(ctx);
+        self.unsynced.0.clear();
         for effect in self.disk.synced(ticket) {
             match effect {
                 Effect::Data(block) => self.can(block, self.last(), ctx),

@@ -34,6 +34,7 @@ mod namenode;
 mod operator;
 mod pipeline;
 mod replicas;
+mod scene;
 mod space;
 mod takeover;
 mod view;
@@ -82,6 +83,15 @@ pub static HDFS: Algorithm = Algorithm {
         CLIENT,
     ],
     messages: &concat_kinds::<{ REQUESTS.len() + Hdfs::KINDS.len() }>(&[REQUESTS, Hdfs::KINDS]),
+    former: &[
+        ("Return", "NameNode reply"),
+        ("Pipeline stands", "Pipeline ready"),
+        ("Replica", "Block copy"),
+        ("Part of a replica", "Partial replica"),
+        ("Is a standby", "Standby confirmed"),
+        ("Journaled", "Journal ack"),
+        ("Heartbeat with a full disk", "Heartbeat (disk full)"),
+    ],
     series: view::Measured::SERIES,
     lanes: &[("active", "")],
     actions: &[

@@ -105,11 +105,11 @@ messages! {
         /// A numbered call to a NameNode.
         Call(u64, Call): [Call],
         /// The reply to the call with this number.
-        Return(u64, Return): Client HollowCircle "Return",
+        Return(u64, Return): Client HollowCircle "NameNode reply",
         /// Asks the DataNode at this position to join a pipeline.
         Write(Arc<Pipe>, u32): VoteRequest Diamond "writeBlock",
         /// Confirms that the pipeline is set up from the sender downstream.
-        Stands(Block): Vote Triangle "Pipeline stands",
+        Stands(Block): Vote Triangle "Pipeline ready",
         /// The packet with this sequence number.
         Packet(Block, u32): Append Square,
         /// Acknowledges that the sender and all DataNodes downstream have this packet.
@@ -129,17 +129,17 @@ messages! {
         /// An incremental block report for one new replica.
         Received(Block): Gossip TickSquare "blockReceived",
         /// A replica being re-replicated: block, content and the DataNodes to forward it to.
-        Copy(Block, u64, Vec<NodeId>): Data Square "Replica",
+        Copy(Block, u64, Vec<NodeId>): Data Square "Block copy",
         /// Asks a DataNode to copy its partial replica to this replacement DataNode.
         Transfer(Block, NodeId): Data Diamond "transferBlock",
         /// A partial replica: block, content and number of packets.
-        Part(Block, u64, u32): Data HollowSquare "Part of a replica",
+        Part(Block, u64, u32): Data HollowSquare "Partial replica",
         /// Acknowledges the transfer of a partial replica.
         Copied(Block): Data TickSquare "Transfer ack",
         /// Asks the other NameNode to become a standby during a failover.
         StepDown: VoteRequest HollowSquare "transitionToStandby",
         /// Confirms that the sender is no longer active.
-        StandsBy: Vote TickSquare "Is a standby",
+        StandsBy: Vote TickSquare "Standby confirmed",
         /// Asks a JournalNode for its promised epoch. Carries the attempt number.
         State(u64): VoteRequest Hexagon "getJournalState",
         /// The attempt number and the promised epoch.
@@ -163,12 +163,12 @@ messages! {
         /// Appends to the log: epoch, transaction ID and edit.
         Journal(u64, u64, Edit): Append Diamond "journal",
         /// The epoch, and the number of edits that are durable on the JournalNode.
-        Journaled(u64, u64): Append HollowCircle "Journaled",
+        Journaled(u64, u64): Append HollowCircle "Journal ack",
         /// Rejects a request because the JournalNode has already promised this epoch.
         Fenced(u64): Vote HollowSquare "Epoch refused",
         /// A JournalNode could not write what the NameNode of this epoch sent.
         JournalFailed(u64): Append HollowSquare "Journal write failed",
         /// The heartbeat of a DataNode that has no room for another block.
-        HeartbeatFull: Gossip HollowSquare "Heartbeat with a full disk",
+        HeartbeatFull: Gossip HollowSquare "Heartbeat (disk full)",
     }
 }

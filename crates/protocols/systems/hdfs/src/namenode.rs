@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::{self, Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -90,6 +91,8 @@ pub struct NameNode {
     /// The time of the latest full block report (ns of elapsed time).
     pub(super) reported: Nanos,
     pub(super) draws: u64,
+    /// The replicas that each DataNode had before it last died or registered again, as block IDs.
+    pub(super) former_replicas: DisplayOnly<Map<NodeId, Vec<u64>>>,
 }
 
 impl NameNode {
@@ -119,6 +122,7 @@ impl NameNode {
             disk_full: false,
             reported: 0,
             draws: 0,
+            former_replicas: DisplayOnly(Map::new()),
         }
     }
 

@@ -2,6 +2,7 @@
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
@@ -22,6 +23,15 @@ pub struct Copying {
     to: Vec<NodeId>,
     /// The time at which the copy times out (ns of elapsed time).
     until: Nanos,
+    /// The DataNode that forwards the replica now: the source, or the latest target to report it.
+    sender: DisplayOnly<NodeId>,
+}
+
+impl Copying {
+    /// Returns the sender and the receiver of the transfer that is under way.
+    pub(super) fn current_hop(&self) -> Option<(NodeId, NodeId)> {
+        Some((self.sender.0, *self.to.first()?))
+    }
 }
 
 impl NameNode {
@@ -102,6 +112,7 @@ impl NameNode {
         holders.retain(|(other, _)| *other != node);
         holders.push((node, block.stamp));
         if let Some(copying) = self.copying.get_mut(&block.id) {
+            copying.sender.0 = node;
             copying.to.retain(|other| *other != node);
             if copying.to.is_empty() {
                 self.copying.remove(&block.id);
@@ -110,8 +121,13 @@ impl NameNode {
     }
 
     pub(super) fn forget(&mut self, node: NodeId) {
-        for (_, holders) in self.holders.iter_mut() {
+        let mut former = Vec::new();
+        for (id, holders) in self.holders.iter_mut() {
+            former.extend(holders.iter().any(|(other, _)| *other == node).then_some(*id));
             holders.retain(|(other, _)| *other != node);
+        }
+        if !former.is_empty() {
+            self.former_replicas.0.insert(node, former);
         }
     }
 
@@ -268,7 +284,8 @@ impl NameNode {
                 });
             }
             let until = now + self.plan.config.pending();
-            self.copying.insert(block.id, Copying { source, to: to.clone(), until });
+            self.copying
+                .insert(block.id, Copying { source, to: to.clone(), until, sender: DisplayOnly(source) });
             self.order(source, Order::Copy(block, to));
         }
     }

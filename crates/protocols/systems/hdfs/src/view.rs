@@ -1,9 +1,11 @@
 //! Node views and cluster metrics for display.
 
 use netsplit_sim::node::NodeStatus;
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::{Block, DataNode, JournalNode, Member, NameNode, State, operator};
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -106,6 +108,10 @@ fn newest<'a>(nodes: &'a [(usize, &'a Member)], up: &[bool]) -> Option<(usize, &
 }
 
 impl Overview for Member {
+    fn scene(nodes: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(nodes, context).unwrap_or_default()
+    }
+
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let mut view = ClusterView { remedy: operator::remedy(nodes, up), ..ClusterView::default() };
         let all =

@@ -31,3 +31,10 @@ fn an_old_namenode_changes_nothing() {
     let said = results::scripted_answers(&run_until(&fenced, 60));
     assert!(said.ends_with("c2 read x = 1; c1 wrote x = 2, acknowledged; c2 read x = 2"), "{said}");
 }
+
+#[test]
+fn every_block_is_replicated_again_after_a_rack_fails() {
+    let run = run_until(&story("hdfs-rack"), 60);
+    assert!(results::scripted_answers(&run).ends_with("c2 read c = 3"));
+    assert_eq!(["alive", "lacking", "missing"].map(|series| results::metric(&run, series) as u64), [6, 0, 0]);
+}
