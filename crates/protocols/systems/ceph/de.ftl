@@ -130,3 +130,50 @@ phrase-up-in-full = up, in, full
 phrase-up-out-full = up, out, full
 phrase-down-in-full = down, in, full
 phrase-down-out-full = down, out, full
+
+# Karte und Tafel.
+scene-ceph-monitors = Monitore
+scene-ceph-rack = Rack { $number }
+scene-ceph-host = Host { $number }
+scene-ceph-no-power = kein Strom
+scene-ceph-pool-full = Pool voll: Schreiben gesperrt
+scene-ceph-unnoticed = Ausfall noch unbemerkt
+scene-ceph-marked-out =
+    { $count ->
+        [one] { $count } OSD ist out
+       *[other] { $count } OSDs sind out
+    }
+scene-ceph-marked-down =
+    { $count ->
+        [one] { $count } OSD ist down
+       *[other] { $count } OSDs sind down
+    }
+scene-ceph-all-up = alle OSDs sind up
+scene-ceph-booting = startet
+scene-ceph-down = ist down
+scene-ceph-out = ist out
+scene-ceph-percent = { $percent } %
+scene-ceph-percent-full = { $percent } % voll
+scene-ceph-recovering = holt auf
+scene-ceph-pgs =
+    { $count ->
+        [one] { $count } PG
+       *[other] { $count } PGs
+    }
+scene-ceph-placement = { $visible } von { $total } Placement Groups
+scene-ceph-sizes = size { $size }, min_size { $min }
+scene-ceph-object-in = { $object } in PG { $group }
+scene-ceph-blocked = { $live } von { $size }: blockiert
+scene-ceph-replica = Replikat (P: Primary)
+scene-ceph-being-copied = Wird kopiert
+scene-ceph-unreachable = Unerreichbar
+scene-ceph-osds-running = Laufende OSDs
+scene-ceph-degraded-pgs = Degradierte PGs
+scene-ceph-blocked-pgs = Blockierte PGs
+scene-ceph-usage = Füllstand der Platten
+scene-ceph-full-ratio = Grenze: 95 %
+scene-ceph-average = Durchschnitt
+scene-ceph-fullest = Vollste Platte
+scene-ceph-used = Belegt
+scene-ceph-nearfull = Fast voll
+scene-ceph-full = Voll

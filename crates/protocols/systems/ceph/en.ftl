@@ -127,3 +127,50 @@ phrase-rack = rack { $number }
 phrase-host = host { $number }
 phrase-root = root
 phrase-weight = weight { $weight }
+
+# The map and the board.
+scene-ceph-monitors = Monitors
+scene-ceph-rack = Rack { $number }
+scene-ceph-host = Host { $number }
+scene-ceph-no-power = no power
+scene-ceph-pool-full = pool full: writes blocked
+scene-ceph-unnoticed = failure not detected yet
+scene-ceph-marked-out =
+    { $count ->
+        [one] { $count } OSD marked out
+       *[other] { $count } OSDs marked out
+    }
+scene-ceph-marked-down =
+    { $count ->
+        [one] { $count } OSD marked down
+       *[other] { $count } OSDs marked down
+    }
+scene-ceph-all-up = all OSDs are up
+scene-ceph-booting = booting
+scene-ceph-down = marked down
+scene-ceph-out = marked out
+scene-ceph-percent = { $percent }%
+scene-ceph-percent-full = { $percent }% full
+scene-ceph-recovering = recovering
+scene-ceph-pgs =
+    { $count ->
+        [one] { $count } PG
+       *[other] { $count } PGs
+    }
+scene-ceph-placement = { $visible } of { $total } placement groups (PGs)
+scene-ceph-sizes = size { $size }, min_size { $min }
+scene-ceph-object-in = { $object } in PG { $group }
+scene-ceph-blocked = { $live } of { $size }: blocked
+scene-ceph-replica = Replica (P: primary)
+scene-ceph-being-copied = Being copied
+scene-ceph-unreachable = Unreachable
+scene-ceph-osds-running = OSDs running
+scene-ceph-degraded-pgs = Degraded PGs
+scene-ceph-blocked-pgs = Blocked PGs
+scene-ceph-usage = How full each disk is
+scene-ceph-full-ratio = Limit: 95%
+scene-ceph-average = Average
+scene-ceph-fullest = Fullest disk
+scene-ceph-used = Space used
+scene-ceph-nearfull = Nearly full
+scene-ceph-full = Full

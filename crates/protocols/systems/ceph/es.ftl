@@ -130,3 +130,50 @@ phrase-up-in-full = up, in, full
 phrase-up-out-full = up, out, full
 phrase-down-in-full = down, in, full
 phrase-down-out-full = down, out, full
+
+# El mapa y el tablero.
+scene-ceph-monitors = Monitores
+scene-ceph-rack = Rack { $number }
+scene-ceph-host = Host { $number }
+scene-ceph-no-power = sin corriente
+scene-ceph-pool-full = pool lleno: sin escrituras
+scene-ceph-unnoticed = fallo aún sin detectar
+scene-ceph-marked-out =
+    { $count ->
+        [one] { $count } OSD marcado out
+       *[other] { $count } OSD marcados out
+    }
+scene-ceph-marked-down =
+    { $count ->
+        [one] { $count } OSD marcado down
+       *[other] { $count } OSD marcados down
+    }
+scene-ceph-all-up = todos los OSD están up
+scene-ceph-booting = arrancando
+scene-ceph-down = marcado down
+scene-ceph-out = marcado out
+scene-ceph-percent = { $percent } %
+scene-ceph-percent-full = al { $percent } %
+scene-ceph-recovering = recuperando
+scene-ceph-pgs =
+    { $count ->
+        [one] { $count } PG
+       *[other] { $count } PG
+    }
+scene-ceph-placement = { $visible } de { $total } placement groups
+scene-ceph-sizes = size { $size }, min_size { $min }
+scene-ceph-object-in = { $object } en PG { $group }
+scene-ceph-blocked = { $live } de { $size }: bloqueado
+scene-ceph-replica = Réplica (P: primaria)
+scene-ceph-being-copied = Copiándose
+scene-ceph-unreachable = Inaccesible
+scene-ceph-osds-running = OSD en marcha
+scene-ceph-degraded-pgs = PG degradados
+scene-ceph-blocked-pgs = PG bloqueados
+scene-ceph-usage = Ocupación de cada disco
+scene-ceph-full-ratio = Límite: 95 %
+scene-ceph-average = Media
+scene-ceph-fullest = Disco más lleno
+scene-ceph-used = Espacio usado
+scene-ceph-nearfull = Casi lleno
+scene-ceph-full = Lleno

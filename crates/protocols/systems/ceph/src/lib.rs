@@ -35,6 +35,7 @@ mod peering;
 mod pg;
 mod prior;
 mod repair;
+mod scene;
 mod store;
 mod view;
 mod watch;

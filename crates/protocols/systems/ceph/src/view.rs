@@ -1,6 +1,7 @@
 //! Node views, cluster metrics and object locations for display.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{
     Body, Cell, ClusterView, Detail, Item, KeyLocation, KeyMovement, KeyRange, Mark, NodeView, Partitioning,
@@ -12,6 +13,7 @@ use super::group::Pg;
 use super::lead::{Lead, Step};
 use super::map::{Fullness, Maps, OsdMap};
 use super::{Member, Monitor, Objecter, Osd, Plan, hash, named};
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -259,6 +261,10 @@ fn moved(maps: &Maps, plan: &Plan) -> KeyMovement {
 }
 
 impl Overview for Member {
+    fn scene(nodes: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(nodes, context).unwrap_or_default()
+    }
+
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let mut view = ClusterView::default();
         let running = nodes.iter().filter(|(at, _)| up[*at]);
