@@ -77,7 +77,72 @@ search-breach-lacks = { search-breach-lacks.headline }: { search-breach-lacks.de
 invariant-best-hits = beste Treffer der gemeldeten Shards
 invariant-all-hits = beste Treffer aller Shards
 
-kind-begun = Begonnen
-kind-dropped = Verworfen
+kind-query-started = Anfrage begonnen
+kind-query-dropped = Anfrage verworfen
 kind-hits = Treffer
-kind-second-copy = Zweite Kopie
+kind-hedged-query = Hedged Request
+
+# Karte und Tafel.
+scene-search-root = Root
+scene-search-leaf = Leaf
+scene-search-shard = Shard { $number }
+scene-search-shards =
+    { $count ->
+        [one] { $count } Shard
+       *[other] { $count } Shards
+    }
+scene-search-leaves-each =
+    { $count ->
+        [one] je { $count } Leaf
+       *[other] je { $count } Leaves
+    }
+scene-search-probation = auf Bewährung
+scene-search-idle = frei
+scene-search-queries =
+    { $count ->
+        [one] { $count } Anfrage
+       *[other] { $count } Anfragen
+    }
+scene-search-median = Median-Latenz
+scene-search-p99 = p99-Latenz
+scene-search-partial-results = Teilergebnisse
+scene-search-extra-queries = Zusatzanfragen
+scene-search-failed-searches = Gescheiterte Suchen
+scene-search-percent = { $percent } %
+scene-search-no-search = Noch keine Suche
+scene-search-title = Suche nach „{ $query }“
+scene-search-phase-scatter = Scatter
+scene-search-phase-shards = Antworten der Shards
+scene-search-phase-gather = Gather
+scene-search-others-done = { $count } weitere Shards: in { $time }
+scene-search-others-open = { $count } weitere Shards: { $done } fertig
+scene-search-result-complete = Vollständig in { $time }
+scene-search-result-partial = Teilergebnis nach { $time }
+scene-search-result-error = Fehler nach { $time }
+scene-search-result-timeout = Timeout nach { $time }
+scene-search-legend-answered = Beantwortet
+scene-search-legend-waiting = Steht noch aus
+scene-search-legend-failed = Keine Antwort
+scene-search-task =
+    { $role ->
+       *[first] Shard { $shard } auf { $leaf }
+        [hedged] Hedge an { $leaf }
+        [failover] Erneut an { $leaf }
+        [shadow] Testanfrage an { $leaf }
+    }: { $state ->
+       *[answered] { $time }
+        [waiting] seit { $time }
+        [down] keine Antwort
+        [dropped] abgebrochen
+        [late] zu spät
+    }
+scene-search-result-waiting =
+    { $count ->
+        [one] Seit { $time } fehlt { $count } Shard
+       *[other] Seit { $time } fehlen { $count } Shards
+    }
+scene-search-open =
+    { $count ->
+        [one] { $count } Suche
+       *[other] { $count } Suchen
+    }

@@ -76,3 +76,68 @@ search-breach-lacks = { search-breach-lacks.headline }: { search-breach-lacks.de
     .detail = shard { $shards } is missing
 invariant-best-hits = top hits of the reported shards
 invariant-all-hits = top hits of all shards
+
+# The map and the board.
+scene-search-root = Root
+scene-search-leaf = Leaf
+scene-search-shard = Shard { $number }
+scene-search-shards =
+    { $count ->
+        [one] { $count } shard
+       *[other] { $count } shards
+    }
+scene-search-leaves-each =
+    { $count ->
+        [one] { $count } leaf each
+       *[other] { $count } leaves each
+    }
+scene-search-probation = on probation
+scene-search-idle = idle
+scene-search-queries =
+    { $count ->
+        [one] { $count } query
+       *[other] { $count } queries
+    }
+scene-search-median = Median latency
+scene-search-p99 = p99 latency
+scene-search-partial-results = Partial results
+scene-search-extra-queries = Extra queries
+scene-search-failed-searches = Failed searches
+scene-search-percent = { $percent }%
+scene-search-no-search = No search yet
+scene-search-title = Search for “{ $query }”
+scene-search-phase-scatter = Scatter
+scene-search-phase-shards = Shards answered
+scene-search-phase-gather = Gather
+scene-search-others-done = { $count } other shards: within { $time }
+scene-search-others-open = { $count } other shards: { $done } done
+scene-search-result-complete = Complete in { $time }
+scene-search-result-partial = Partial after { $time }
+scene-search-result-error = Error after { $time }
+scene-search-result-timeout = Timed out after { $time }
+scene-search-legend-answered = Answered
+scene-search-legend-waiting = Still waiting
+scene-search-legend-failed = No answer
+scene-search-task =
+    { $role ->
+       *[first] Shard { $shard } on { $leaf }
+        [hedged] Hedged to { $leaf }
+        [failover] Retried on { $leaf }
+        [shadow] Shadow query to { $leaf }
+    }: { $state ->
+       *[answered] { $time }
+        [waiting] waiting { $time }
+        [down] no answer
+        [dropped] canceled
+        [late] too late
+    }
+scene-search-result-waiting =
+    { $count ->
+        [one] Waiting { $time } for { $count } shard
+       *[other] Waiting { $time } for { $count } shards
+    }
+scene-search-open =
+    { $count ->
+        [one] { $count } search
+       *[other] { $count } searches
+    }

@@ -77,7 +77,72 @@ search-breach-lacks = { search-breach-lacks.headline }: { search-breach-lacks.de
 invariant-best-hits = mejores resultados de los shards declarados
 invariant-all-hits = mejores resultados de todos los shards
 
-kind-begun = Empezado
-kind-dropped = Descartado
+kind-query-started = Consulta iniciada
+kind-query-dropped = Consulta descartada
 kind-hits = Resultados
-kind-second-copy = Segunda copia
+kind-hedged-query = Consulta duplicada
+
+# El mapa y el tablero.
+scene-search-root = Raíz
+scene-search-leaf = Hoja
+scene-search-shard = Shard { $number }
+scene-search-shards =
+    { $count ->
+        [one] { $count } shard
+       *[other] { $count } shards
+    }
+scene-search-leaves-each =
+    { $count ->
+        [one] { $count } hoja cada uno
+       *[other] { $count } hojas cada uno
+    }
+scene-search-probation = a prueba
+scene-search-idle = libre
+scene-search-queries =
+    { $count ->
+        [one] { $count } consulta
+       *[other] { $count } consultas
+    }
+scene-search-median = Latencia mediana
+scene-search-p99 = Latencia p99
+scene-search-partial-results = Resultados parciales
+scene-search-extra-queries = Consultas extra
+scene-search-failed-searches = Búsquedas fallidas
+scene-search-percent = { $percent } %
+scene-search-no-search = Aún no hay búsquedas
+scene-search-title = Búsqueda de «{ $query }»
+scene-search-phase-scatter = Scatter
+scene-search-phase-shards = Shards que respondieron
+scene-search-phase-gather = Gather
+scene-search-others-done = Otros { $count } shards: en { $time }
+scene-search-others-open = Otros { $count } shards: { $done } listos
+scene-search-result-complete = Completa en { $time }
+scene-search-result-partial = Parcial tras { $time }
+scene-search-result-error = Error tras { $time }
+scene-search-result-timeout = Timeout tras { $time }
+scene-search-legend-answered = Respondida
+scene-search-legend-waiting = Pendiente
+scene-search-legend-failed = Sin respuesta
+scene-search-task =
+    { $role ->
+       *[first] Shard { $shard } en { $leaf }
+        [hedged] Duplicada a { $leaf }
+        [failover] Reintento en { $leaf }
+        [shadow] Prueba a { $leaf }
+    }: { $state ->
+       *[answered] { $time }
+        [waiting] lleva { $time }
+        [down] sin respuesta
+        [dropped] cancelada
+        [late] tarde
+    }
+scene-search-result-waiting =
+    { $count ->
+        [one] Falta { $count } shard tras { $time }
+       *[other] Faltan { $count } shards tras { $time }
+    }
+scene-search-open =
+    { $count ->
+        [one] { $count } búsqueda
+       *[other] { $count } búsquedas
+    }

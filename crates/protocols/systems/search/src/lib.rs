@@ -22,6 +22,7 @@ mod index;
 mod leaf;
 mod message;
 mod root;
+mod scene;
 mod view;
 mod watch;
 
@@ -67,6 +68,7 @@ pub static SEARCH: Algorithm = Algorithm {
     ],
     operations: &[Object::SEARCH],
     messages: &concat_kinds::<{ REQUESTS.len() + Scatter::KINDS.len() }>(&[REQUESTS, Scatter::KINDS]),
+    former: &[("Second copy", "Hedged query"), ("Begun", "Query started"), ("Dropped", "Query dropped")],
     layout: Layout::Tiers,
     hues: Hues::Shards,
     uses: |_| Uses::WORK,

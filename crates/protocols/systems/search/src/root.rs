@@ -1,10 +1,12 @@
 //! The root queries one replica of every shard, hedges slow queries, and merges the results.
 
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -20,26 +22,30 @@ use netsplit_parts::names;
 
 /// The maximum relative change of the hedge delay per response.
 const STEP: f64 = 0.01;
+/// The number of recent searches whose latency the scene summarizes.
+const RECENT_SEARCHES: usize = 200;
 
 /// The progress of a search at one shard.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Part {
     /// The leaf that was queried first. `twin` gets the other copy of a tied request.
-    first: u32,
+    pub(super) first: u32,
     twin: Option<u32>,
     /// A bit mask of the replicas that were queried. `open` has those still outstanding.
-    asked: u8,
-    open: u8,
+    pub(super) asked: u8,
+    pub(super) open: u8,
     pub(super) answered: bool,
     /// Whether every replica has failed.
     lost: bool,
+    /// The leaf that responded first, and the time from the start of the search until it did.
+    pub(super) response: DisplayOnly<Option<(u32, Nanos)>>,
 }
 
 /// A search in progress.
 #[derive(Clone, Debug)]
 pub(super) struct Search {
     request: Request,
-    began: Nanos,
+    pub(super) began: Nanos,
     pub(super) parts: Vec<Part>,
     /// The number of shards that have responded. `lost` counts those that failed.
     pub(super) answered: u32,
@@ -79,6 +85,17 @@ pub(super) struct Ended {
     pub hits: Vec<Hit>,
 }
 
+/// The state of a search when it ended.
+#[derive(Clone, Debug)]
+pub(super) struct Finished {
+    pub query: u64,
+    pub parts: Vec<Part>,
+    pub latency: Nanos,
+    pub ended_at: Nanos,
+    /// Whether the root returned results, or `None` if the client gave up first.
+    pub succeeded: Option<bool>,
+}
+
 /// The root's counters since its last restart.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Counts {
@@ -103,6 +120,10 @@ pub struct Root {
     pub(super) counts: Counts,
     /// The results that the latest event returned, for the invariant checks.
     pub(super) ended: Vec<Ended>,
+    /// The search that ended last.
+    pub(super) latest: DisplayOnly<Option<Finished>>,
+    /// The latencies of recent searches, including those that their clients gave up on.
+    pub(super) latencies: DisplayOnly<VecDeque<Nanos>>,
 }
 
 impl Root {
@@ -114,6 +135,8 @@ impl Root {
             slow: Quantile::new(plan.config.quantile, STEP),
             counts: Counts::default(),
             ended: Vec::new(),
+            latest: DisplayOnly(None),
+            latencies: DisplayOnly::default(),
             plan,
         }
     }
@@ -243,6 +266,7 @@ impl Root {
         }
         search.lost -= u32::from(std::mem::take(&mut part.lost));
         part.answered = true;
+        part.response.0.get_or_insert((leaf, now.saturating_sub(search.began)));
         search.answered += 1;
         search.hits.extend(found.hits);
         search.hits = best(std::mem::take(&mut search.hits), top);
@@ -275,8 +299,21 @@ impl Root {
         }
     }
 
+    /// Keeps a search's final state for the scene.
+    fn record_end(&mut self, id: u64, now: Nanos) {
+        let Some(search) = self.open.get(&id) else { return };
+        let (parts, latency) = (search.parts.clone(), now.saturating_sub(search.began));
+        self.latest.0 =
+            Some(Finished { query: search.query(), parts, latency, ended_at: now, succeeded: None });
+        if self.latencies.0.len() == RECENT_SEARCHES {
+            self.latencies.0.pop_front();
+        }
+        self.latencies.0.push_back(latency);
+    }
+
     /// Removes a search and cancels its outstanding queries.
     fn forget(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) -> Option<Search> {
+        self.record_end(id, ctx.elapsed());
         for shard in 0..self.plan.shards.len() as u32 {
             self.stop(id, shard, ctx);
         }
@@ -290,6 +327,9 @@ impl Root {
         let missing: Vec<u32> = if answered == all { Vec::new() } else { search.missing().collect() };
         let enough = answered > 0 && answered * 100 >= self.plan.config.enough * all;
         let query = search.query();
+        if let Some(latest) = &mut self.latest.0 {
+            latest.succeeded = Some(enough);
+        }
         if !missing.is_empty() {
             let what = if enough { "search-partial" } else { "search-refused" };
             let shards = view::names(&missing);

@@ -1,6 +1,7 @@
 //! Node views and cluster-wide metrics.
 
 use netsplit_sim::node::NodeStatus;
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::{
     Body, Cell, ClusterView, Detail, Group, Item, KeyLocation, KeyRange, NodeView, Partitioning, ServerShare,
     Text, localized,
@@ -9,6 +10,7 @@ use netsplit_sim::view::{
 use super::index::place;
 use super::root::{Root, Search};
 use super::{Leaf, Member, Plan};
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -105,6 +107,10 @@ pub(super) fn leaf(me: &Leaf, look: &NodeStatus, detail: Detail) -> NodeView {
 }
 
 impl Overview for Member {
+    fn scene(nodes: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(nodes, context).unwrap_or_default()
+    }
+
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let Some(root) = nodes.iter().find_map(|(_, node)| node.root()) else {
             return ClusterView::default();

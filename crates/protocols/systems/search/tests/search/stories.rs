@@ -27,7 +27,7 @@ fn a_search_of_a_hundred_shards_is_as_slow_as_its_story_says() {
     let (slow, lacks) = (late(&all, 1000), lacking(&some));
     println!("{slow:.1} % take a second; after 60 ms {lacks:.1} % lack a hit");
     // With 600 searches, the result is within 4 percentage points of the expected value.
-    assert_story_mentions(id, "63 % of the searches take a second");
+    assert_story_mentions(id, "63% of the searches take a second");
     assert!((slow - 63.4).abs() < 4.0);
     assert_story_mentions(id, "only one in ten lacks a hit");
     assert!((lacks - 10.0).abs() < 1.0);
@@ -47,7 +47,7 @@ fn second_copies_cut_the_tail_as_much_as_the_story_says() {
         p99(&hedged)
     );
     assert_story_mentions(id, &format!("falls from {:.0} ms to less than 50 ms", p99(&plain)));
-    assert_story_mentions(id, "5 % more work");
+    assert_story_mentions(id, "5% more work");
     assert!(p99(&hedged) < 50.0 && (more - 5.0).abs() < 0.5);
 }
 
