@@ -112,3 +112,50 @@ kind-restore-answer = RESTORE-Antwort
 phrase-no-slots = keine Slots
 phrase-copies-master = Replikat von { $master }
 phrase-value-in-slot = { $value }, Slot { $slot }
+
+# Karte und Tafel.
+scene-redis-shard = Shard { $number }
+scene-redis-master = Master
+scene-redis-replica = Replikat
+scene-redis-replica-of = Replikat von { $master }
+scene-redis-candidate = kandidiert
+scene-redis-no-slots = keine Slots
+scene-redis-old-master = veralteter Master
+scene-redis-slots-served = Bediente Slots
+scene-redis-discarded = Verworfene Writes
+scene-redis-unreplicated = Nicht repliziert
+scene-redis-redirects = Umleitungen
+scene-redis-slots = Wer welche Hash-Slots hält
+scene-redis-slot = Slot
+scene-redis-slot-count = { $slots } Slots
+scene-redis-refuses = lehnt Befehle ab
+scene-redis-only-here =
+    { $count ->
+        [one] { $count } bestätigter Write liegt nur hier
+       *[other] { $count } bestätigte Writes liegen nur hier
+    }
+scene-redis-lost =
+    { $count ->
+        [one] { $count } bestätigter Write verworfen
+       *[other] { $count } bestätigte Writes verworfen
+    }
+scene-redis-unconfirmed =
+    { $count ->
+        [one] { $count } Write ohne Bestätigung durch WAIT
+       *[other] { $count } Writes ohne Bestätigung durch WAIT
+    }
+scene-redis-dropped =
+    { $count ->
+        [one] { $count } unbestätigter Write verworfen
+       *[other] { $count } unbestätigte Writes verworfen
+    }
+scene-redis-no-master = kein Master
+scene-redis-two-masters = zwei Master
+scene-redis-legend-master = Slots eines Masters
+scene-redis-legend-replica = Kopie im Replikat
+scene-redis-legend-migrating = Wird verschoben
+scene-redis-legend-unreachable = Unerreichbar
+scene-redis-views = Wer wen für ausgefallen hält
+scene-redis-seen-by = Sicht von
+scene-redis-legend-pfail = PFAIL: vermutet
+scene-redis-legend-fail = FAIL: Mehrheit bestätigt

@@ -105,3 +105,50 @@ redis-breach-places = { $key } exists on both { $source } and { $target }
 phrase-no-slots = no slots
 phrase-copies-master = replica of { $master }
 phrase-value-in-slot = { $value }, slot { $slot }
+
+# The map and the board.
+scene-redis-shard = Shard { $number }
+scene-redis-master = master
+scene-redis-replica = replica
+scene-redis-replica-of = replica of { $master }
+scene-redis-candidate = seeks votes
+scene-redis-no-slots = no slots
+scene-redis-old-master = stale master
+scene-redis-slots-served = Slots served
+scene-redis-discarded = Writes discarded
+scene-redis-unreplicated = Unreplicated writes
+scene-redis-redirects = Redirects
+scene-redis-slots = Who holds which hash slots
+scene-redis-slot = Slot
+scene-redis-slot-count = { $slots } slots
+scene-redis-refuses = refuses commands
+scene-redis-only-here =
+    { $count ->
+        [one] { $count } acknowledged write is only here
+       *[other] { $count } acknowledged writes are only here
+    }
+scene-redis-lost =
+    { $count ->
+        [one] discarded { $count } acknowledged write
+       *[other] discarded { $count } acknowledged writes
+    }
+scene-redis-unconfirmed =
+    { $count ->
+        [one] { $count } write that WAIT did not confirm
+       *[other] { $count } writes that WAIT did not confirm
+    }
+scene-redis-dropped =
+    { $count ->
+        [one] discarded { $count } unconfirmed write
+       *[other] discarded { $count } unconfirmed writes
+    }
+scene-redis-no-master = no master
+scene-redis-two-masters = two masters
+scene-redis-legend-master = Master's slots
+scene-redis-legend-replica = Replica's copy
+scene-redis-legend-migrating = Migrating
+scene-redis-legend-unreachable = Unreachable
+scene-redis-views = Who considers whom failed
+scene-redis-seen-by = Seen by
+scene-redis-legend-pfail = PFAIL: suspected
+scene-redis-legend-fail = FAIL: a majority agrees

@@ -112,3 +112,50 @@ kind-restore-answer = Respuesta a RESTORE
 phrase-no-slots = sin slots
 phrase-copies-master = réplica de { $master }
 phrase-value-in-slot = { $value }, slot { $slot }
+
+# El mapa y el tablero.
+scene-redis-shard = Shard { $number }
+scene-redis-master = maestro
+scene-redis-replica = réplica
+scene-redis-replica-of = réplica de { $master }
+scene-redis-candidate = pide votos
+scene-redis-no-slots = sin slots
+scene-redis-old-master = maestro obsoleto
+scene-redis-slots-served = Slots atendidos
+scene-redis-discarded = Escrituras descartadas
+scene-redis-unreplicated = Escrituras sin réplica
+scene-redis-redirects = Redirecciones
+scene-redis-slots = Quién tiene cada hash slot
+scene-redis-slot = Slot
+scene-redis-slot-count = { $slots } slots
+scene-redis-refuses = rechaza comandos
+scene-redis-only-here =
+    { $count ->
+        [one] { $count } escritura confirmada solo está aquí
+       *[other] { $count } escrituras confirmadas solo están aquí
+    }
+scene-redis-lost =
+    { $count ->
+        [one] descartó { $count } escritura confirmada
+       *[other] descartó { $count } escrituras confirmadas
+    }
+scene-redis-unconfirmed =
+    { $count ->
+        [one] { $count } escritura que WAIT no confirmó
+       *[other] { $count } escrituras que WAIT no confirmó
+    }
+scene-redis-dropped =
+    { $count ->
+        [one] descartó { $count } escritura sin confirmar
+       *[other] descartó { $count } escrituras sin confirmar
+    }
+scene-redis-no-master = sin maestro
+scene-redis-two-masters = dos maestros
+scene-redis-legend-master = Slots de un maestro
+scene-redis-legend-replica = Copia en la réplica
+scene-redis-legend-migrating = Migrando
+scene-redis-legend-unreachable = Inaccesible
+scene-redis-views = Quién da a quién por caído
+scene-redis-seen-by = Según
+scene-redis-legend-pfail = PFAIL: sospecha
+scene-redis-legend-fail = FAIL: lo confirma la mayoría

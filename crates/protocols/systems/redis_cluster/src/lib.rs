@@ -30,6 +30,7 @@ mod params;
 mod persist;
 mod remedy;
 mod replicate;
+mod scene;
 mod serve;
 mod server;
 mod slots;

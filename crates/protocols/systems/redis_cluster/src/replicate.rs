@@ -205,6 +205,7 @@ impl Server {
             values.iter().filter(|value| !kept.contains(value))
         });
         let count = gone.count() as u64;
+        self.discarded.0 += count;
         if count > 0 {
             ctx.notable(|| Text::new("redis-discards").with("master", NodeId(from)).with("count", count));
         }

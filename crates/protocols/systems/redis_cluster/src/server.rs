@@ -5,6 +5,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -139,6 +140,8 @@ pub struct Server {
     pub(super) set: Option<u64>,
     /// The redis-cli that an operator can run on this machine.
     pub(super) cli: Operator,
+    /// The number of writes that full resynchronizations have discarded.
+    pub(super) discarded: DisplayOnly<u64>,
 }
 
 impl Server {
@@ -178,6 +181,7 @@ impl Server {
             refused: 0,
             set: None,
             cli: Operator::default(),
+            discarded: DisplayOnly(0),
             own,
             plan,
         }

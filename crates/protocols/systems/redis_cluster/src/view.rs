@@ -1,6 +1,7 @@
 //! Node views, cluster metrics and the actual slot ownership, for display.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::{
     Body, ClusterView, Detail, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, RingArc,
     ServerShare, StoredData, Text, localized,
@@ -9,6 +10,7 @@ use netsplit_sim::view::{
 use super::replicate::Link;
 use super::slots::{SLOTS, Slots, Span};
 use super::{Server, State, name, remedy};
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::keyhash::{crc16, redis_tag};
@@ -103,12 +105,12 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
     view
 }
 
-fn servers<'a>(nodes: &[(usize, &'a Server)]) -> Vec<(u32, &'a Server)> {
+pub(super) fn servers<'a>(nodes: &[(usize, &'a Server)]) -> Vec<(u32, &'a Server)> {
     nodes.iter().map(|(at, server)| (*at as u32, *server)).collect()
 }
 
 /// The actual owner of each slot: the claiming master with the highest config epoch.
-fn owners(servers: &[(u32, &Server)]) -> Slots {
+pub(super) fn owners(servers: &[(u32, &Server)]) -> Slots {
     let mut masters: Vec<&(u32, &Server)> = servers.iter().filter(|(_, server)| server.leads()).collect();
     netsplit_sim::small::sort_by_key(&mut masters, |(_, server)| server.own.config_epoch);
     let mut slots = Slots::none();
@@ -130,6 +132,10 @@ fn sources(servers: &[(u32, &Server)], span: Span) -> Vec<(Span, Option<(u32, u3
 }
 
 impl Overview for Server {
+    fn scene(nodes: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(nodes, context).unwrap_or_default()
+    }
+
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let servers = servers(nodes);
         let there = |node: u32| up.get(node as usize) == Some(&true);

@@ -22,8 +22,8 @@ fn redis_discards_as_many_writes_as_its_story_says() {
     println!("{at:.1} s: {sentence}");
     let count: u64 =
         sentence.split(' ').find_map(|word| word.parse().ok()).expect("it says how many it discards");
-    assert_story_mentions(id, &format!("has given up {count} writes"));
-    assert!(at < 44.0 && at > 40.0, "a moment at 44 s speaks of it: {at}");
+    assert_story_mentions(id, &format!("has discarded {count} writes"));
+    assert!(at < 42.0 && at > 40.0, "a moment at 42 s speaks of it: {at}");
     // With WAIT, the client gets no acknowledgment for those writes.
     let waited = run_to_end(&alternative(id));
     assert!(

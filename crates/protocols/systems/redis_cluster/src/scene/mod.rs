@@ -1,0 +1,161 @@
+//! The Redis Cluster scene: one box per shard, with a board of hash slots or of failure reports.
+//!
+//! Stories can spotlight these ids:
+//!
+//! - `shard-1` and so on: a shard's box
+//! - `two-masters`, `unserved` and `migrating`: ranges of slots
+//! - `migration`: the pipe between the masters that slots move between
+//! - `slots-n1` and so on: the slots in a server's row
+//! - `suspected`: the PFAIL and FAIL flags on the views board
+
+mod failure_reports;
+mod slot_map;
+
+use netsplit_sim::scene::{
+    BoardKind, Counter, Flow, FlowKind, Group, NodeLabel, Note, Scene, SceneContext, Tone, count,
+};
+use netsplit_sim::small::{self, Map};
+use netsplit_sim::text;
+
+use crate::slots::SLOTS;
+use crate::{Server, Slots, Span, view};
+
+/// The state of the cluster at one instant.
+struct Cluster<'a> {
+    /// The servers that have joined, ordered by shard.
+    servers: Vec<&'a Server>,
+    /// The actual owner of each slot.
+    owners: Slots,
+    context: &'a SceneContext<'a>,
+}
+
+impl Cluster<'_> {
+    fn server(&self, node: u32) -> Option<&Server> {
+        self.servers.iter().copied().find(|server| server.me == node)
+    }
+
+    /// Returns the number of a server's shard, counting from 1 without gaps. It is also the shard's hue.
+    fn shard_number(&self, server: &Server) -> u32 {
+        let shards = self.servers.chunk_by(|a, b| a.own.shard == b.own.shard);
+        shards.take_while(|shard| shard[0].own.shard <= server.own.shard).count() as u32
+    }
+
+    /// Returns whether this owner of a slot accepts commands.
+    fn is_serving(&self, owner: Option<u32>) -> bool {
+        owner
+            .and_then(|node| self.server(node))
+            .is_some_and(|server| server.fine && self.context.is_running(server.me))
+    }
+
+    /// Counts the writes that a master has executed since it lost contact with the rest of its shard.
+    fn stranded_writes(&self, master: &Server) -> u64 {
+        if !master.leads() || !self.context.is_up(master.me) {
+            return 0;
+        }
+        let is_peer = |peer: &&&Server| {
+            peer.me != master.me && peer.own.shard == master.own.shard && self.context.is_up(peer.me)
+        };
+        let only_on_master = |peer: &&Server| {
+            let is_connected = !peer.leads() && self.context.can_reach(master.me, peer.me);
+            let is_predecessor = peer.leads() && peer.own.config_epoch < master.own.config_epoch;
+            if is_connected || is_predecessor { 0 } else { writes_missing_on(peer, master) }
+        };
+        self.servers.iter().filter(is_peer).map(only_on_master).min().unwrap_or(0)
+    }
+}
+
+fn writes_missing_on(peer: &Server, master: &Server) -> u64 {
+    let missing = |(key, values): (&u64, &Vec<u64>)| {
+        let copied = peer.data.items.get(key).map_or(&[][..], Vec::as_slice);
+        // Both histories start alike, so a binary search finds where they part.
+        let (mut low, mut high) = (0, values.len().min(copied.len()));
+        while low < high {
+            let middle = (low + high) / 2;
+            (low, high) = if values[middle] == copied[middle] { (middle + 1, high) } else { (low, middle) };
+        }
+        (values.len() - low) as u64
+    };
+    master.data.items.iter().map(missing).sum()
+}
+
+pub(crate) fn build(nodes: &[(usize, &Server)], context: &SceneContext<'_>) -> Option<Scene> {
+    let mut present = view::servers(nodes);
+    present.retain(|(node, _)| context.is_present(*node));
+    small::sort_by_key(&mut present, |(node, server)| u64::from(server.own.shard) << 32 | u64::from(*node));
+    let servers = present.iter().map(|(_, server)| *server).collect();
+    let cluster = Cluster { servers, owners: view::owners(&present), context };
+    let mut scene = Scene::default();
+    scene.columns.push(shard_boxes(&cluster));
+    for server in &cluster.servers {
+        let hue = cluster.shard_number(server);
+        scene
+            .labels
+            .push(NodeLabel::new(server.me, "Redis".into()).hue(hue).state(server_state(&cluster, server)));
+        scene.flows.extend(server.own.master.map(|master| Flow::new(master, server.me).hue(hue)));
+        for (_, source) in server.importing.parts(Span::ALL) {
+            let pipe = |source| Flow::new(source, server.me).id("migration").kind(FlowKind::Pipe).hue(hue);
+            scene.flows.extend(source.map(pipe));
+        }
+    }
+    if context.wants(BoardKind::Views) {
+        failure_reports::add_board(&mut scene, &cluster);
+    } else {
+        slot_map::add_board(&mut scene, &cluster);
+    }
+    scene.counters = counters(&cluster, nodes.first()?.1);
+    Some(scene)
+}
+
+fn shard_boxes(cluster: &Cluster<'_>) -> Group {
+    let mut shards: Map<u32, Vec<u32>> = Map::new();
+    for server in &cluster.servers {
+        shards.get_or_insert_with(cluster.shard_number(server), Vec::new).push(server.me);
+    }
+    Group::default().groups(shards.iter().map(|(number, nodes)| {
+        Group::boxed(format!("shard-{number}"), text!("scene-redis-shard", number = number))
+            .hue(*number)
+            .nodes(nodes.clone())
+    }))
+}
+
+fn server_state(cluster: &Cluster<'_>, server: &Server) -> Note {
+    let has_slots = server.slots.count(server.me) > 0;
+    match server.own.master {
+        _ if !cluster.context.is_up(server.me) => Note::default(),
+        Some(_) if server.candidacy.is_some() => Note::new(text!("scene-redis-candidate"), Tone::Waiting),
+        Some(master) => text!("scene-redis-replica-of", master = cluster.context.name(master)).into(),
+        None if !has_slots => text!("scene-redis-no-slots").into(),
+        None if !server.fine => Note::new("CLUSTERDOWN".into(), Tone::Bad),
+        None if cluster.owners.count(server.me) == 0 => {
+            Note::new(text!("scene-redis-old-master"), Tone::Warning)
+        }
+        None => text!("scene-redis-master").into(),
+    }
+}
+
+fn counters(cluster: &Cluster<'_>, any_server: &Server) -> Vec<Counter> {
+    let ranges = cluster.owners.parts(Span::ALL);
+    let served: u32 =
+        ranges.iter().filter(|(_, owner)| cluster.is_serving(*owner)).map(|(span, _)| span.width()).sum();
+    let sum = |of: &dyn Fn(&Server) -> u64| cluster.servers.iter().map(|server| of(server)).sum::<u64>();
+    let (discarded, stranded) =
+        (sum(&|server| server.discarded.0), sum(&|server| cluster.stranded_writes(server)));
+    // With WAIT, no client was told that these writes succeeded.
+    let tone = |tone: Tone| if any_server.plan.config.wait > 0 { Tone::Normal } else { tone };
+    let writes = if discarded > 0 {
+        Counter::count(text!("scene-redis-discarded"), discarded).tone(tone(Tone::Bad))
+    } else if stranded > 0 {
+        Counter::count(text!("scene-redis-unreplicated"), stranded).tone(tone(Tone::Warning))
+    } else {
+        Counter::new(text!("scene-redis-redirects"), count(sum(&|server| server.redirected)))
+    };
+    let mut slots = Counter::part(text!("scene-redis-slots-served"), served.into(), SLOTS.into());
+    if served == 0 {
+        slots.tone = Tone::Bad;
+    }
+    vec![
+        slots,
+        writes,
+        Counter::problem(text!("scene-requests-failed"), cluster.context.core.tally.failed, Tone::Bad),
+    ]
+}
