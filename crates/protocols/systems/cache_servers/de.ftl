@@ -66,3 +66,46 @@ kind-server-list = Serverliste
 kind-updated = Geändert
 
 phrase-writes = { $number } geschrieben
+
+# Karte und Tafel.
+scene-cache-tier = Cache-Schicht
+scene-cache-server = Cache
+scene-cache-database = Datenbank
+scene-cache-removed = entfernt
+scene-cache-reads = { $rate } Reads/s
+scene-cache-queries = { $rate } Abfragen/s
+scene-cache-percent = { $percent } %
+scene-cache-hit-rate = Trefferquote
+scene-cache-share-of = Reads auf { $server }
+scene-cache-database-queue = Datenbank-Queue
+scene-cache-board = Wo Clients jeden Schlüssel suchen
+scene-cache-before =
+    { $count ->
+        [one] Vorher: { $count } Server
+       *[other] Vorher: { $count } Server
+    }
+scene-cache-now =
+    { $count ->
+        [one] Jetzt: { $count } Server
+       *[other] Jetzt: { $count } Server
+    }
+scene-cache-list-of =
+    { $count ->
+        [one] { $client }: { $count } Server
+       *[other] { $client }: { $count } Server
+    }
+scene-cache-lookup = Nächster Read
+scene-cache-hit = Hit
+scene-cache-miss = Miss
+scene-cache-hot-key = Hot Key: { $percent } % der Anfragen
+scene-cache-legend-same = Schlüssel am alten Ort
+scene-cache-legend-moved = Schlüssel verschoben
+scene-cache-legend-miss = Miss: geht zur Datenbank
+scene-cache-scheme =
+    { $scheme ->
+       *[ring] Hash-Ring
+        [modulo] Hash modulo N
+        [rendezvous] Rendezvous-Hashing
+        [jump] Jump-Hashing
+    }, { $visible } von { $total } Schlüsseln
+scene-cache-overloaded = { $queries } warten

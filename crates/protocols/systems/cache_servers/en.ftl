@@ -65,3 +65,46 @@ cache-way-computes = The client computes the server from the key and its server 
 cache-way-asks = It asks { $server }, and queries the database on a miss.
 
 phrase-writes = { $number } writes
+
+# The map and the board.
+scene-cache-tier = Cache tier
+scene-cache-server = Cache
+scene-cache-database = Database
+scene-cache-removed = removed
+scene-cache-reads = { $rate } reads/s
+scene-cache-queries = { $rate } queries/s
+scene-cache-percent = { $percent }%
+scene-cache-hit-rate = Hit rate
+scene-cache-share-of = Reads on { $server }
+scene-cache-database-queue = Database queue
+scene-cache-board = Where clients look for each key
+scene-cache-before =
+    { $count ->
+        [one] Before: { $count } server
+       *[other] Before: { $count } servers
+    }
+scene-cache-now =
+    { $count ->
+        [one] Now: { $count } server
+       *[other] Now: { $count } servers
+    }
+scene-cache-list-of =
+    { $count ->
+        [one] { $client }: { $count } server
+       *[other] { $client }: { $count } servers
+    }
+scene-cache-lookup = Next read
+scene-cache-hit = hit
+scene-cache-miss = miss
+scene-cache-hot-key = hot key: { $percent }% of requests
+scene-cache-legend-same = Key on its original server
+scene-cache-legend-moved = Key has moved
+scene-cache-legend-miss = Miss: goes to the database
+scene-cache-scheme =
+    { $scheme ->
+       *[ring] hash ring
+        [modulo] hash modulo N
+        [rendezvous] rendezvous hashing
+        [jump] jump hashing
+    }, { $visible } of { $total } keys
+scene-cache-overloaded = { $queries } queued

@@ -69,3 +69,46 @@ kind-server-list = Lista de servidores
 kind-updated = Actualizado
 
 phrase-writes = { $number } escrituras
+
+# El mapa y el tablero.
+scene-cache-tier = Capa de caché
+scene-cache-server = Caché
+scene-cache-database = Base de datos
+scene-cache-removed = retirado
+scene-cache-reads = { $rate } lect./s
+scene-cache-queries = { $rate } consultas/s
+scene-cache-percent = { $percent } %
+scene-cache-hit-rate = Tasa de aciertos
+scene-cache-share-of = Lecturas en { $server }
+scene-cache-database-queue = Cola de la BD
+scene-cache-board = Dónde se busca cada clave
+scene-cache-before =
+    { $count ->
+        [one] Antes: { $count } servidor
+       *[other] Antes: { $count } servidores
+    }
+scene-cache-now =
+    { $count ->
+        [one] Ahora: { $count } servidor
+       *[other] Ahora: { $count } servidores
+    }
+scene-cache-list-of =
+    { $count ->
+        [one] { $client }: { $count } servidor
+       *[other] { $client }: { $count } servidores
+    }
+scene-cache-lookup = Próxima lectura
+scene-cache-hit = hit
+scene-cache-miss = miss
+scene-cache-hot-key = clave caliente: { $percent } % de las peticiones
+scene-cache-legend-same = Clave en su servidor original
+scene-cache-legend-moved = Clave movida
+scene-cache-legend-miss = Miss: va a la base de datos
+scene-cache-scheme =
+    { $scheme ->
+       *[ring] anillo hash
+        [modulo] hash módulo N
+        [rendezvous] hashing rendezvous
+        [jump] hashing jump
+    }, { $visible } de { $total } claves
+scene-cache-overloaded = { $queries } en cola

@@ -4,12 +4,14 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::database::Disk;
 use super::message::{Cached, Row};
+use super::rate::Rate;
 use super::{Member, Plan, Timer, hash, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
@@ -32,6 +34,8 @@ pub struct Cache {
     pub(super) misses: u64,
     /// Whether the server has been removed from the server list.
     pub(super) left: bool,
+    pub(super) read_rate: DisplayOnly<Rate>,
+    pub(super) hit_rate: DisplayOnly<Rate>,
 }
 
 impl Cache {
@@ -47,6 +51,8 @@ impl Cache {
             hits: 0,
             misses: 0,
             left: false,
+            read_rate: DisplayOnly::default(),
+            hit_rate: DisplayOnly::default(),
         }
     }
 
@@ -55,8 +61,10 @@ impl Cache {
         ctx.send_all(clients, &Envelope::Server(Cached::Serves(!self.left)));
     }
 
-    fn get(&mut self, operation: u64, key: u64) -> Cached {
+    fn get(&mut self, operation: u64, key: u64, now: Nanos) -> Cached {
+        self.read_rate.0.record(now);
         if let Some(row) = self.items.get(&key) {
+            self.hit_rate.0.record(now);
             self.hits += 1;
             return Cached::Hit(operation, *row);
         }
@@ -102,7 +110,7 @@ impl Role<Member> for Cache {
         self.set = None;
         let Envelope::Server(message) = message else { return };
         let answer = match message {
-            Cached::Get(operation, key) => self.get(operation, key),
+            Cached::Get(operation, key) => self.get(operation, key, ctx.elapsed()),
             Cached::Set(key, row, lease) => return self.keep(key, row, lease, ctx),
             Cached::Delete(operation, key, write) => {
                 self.items.remove(&key);

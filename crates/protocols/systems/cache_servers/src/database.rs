@@ -4,11 +4,13 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
 
 use super::message::{Cached, Row};
+use super::rate::Rate;
 use super::{Member, Plan, Timer, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
@@ -40,7 +42,7 @@ struct Waiting {
 /// The database.
 #[derive(Clone, Debug)]
 pub struct Database {
-    plan: Arc<Plan>,
+    pub(super) plan: Arc<Plan>,
     rows: Map<u64, (u64, u64)>,
     /// Writes that are on disk, in order.
     pub(super) log: Vec<(u64, u64)>,
@@ -48,11 +50,20 @@ pub struct Database {
     ticket: u64,
     /// The number of queries and updates received.
     pub(super) asked: u64,
+    pub(super) query_rate: DisplayOnly<Rate>,
 }
 
 impl Database {
     pub(super) fn new(plan: Arc<Plan>) -> Self {
-        Self { plan, rows: Map::new(), log: Vec::new(), waiting: Vec::new(), ticket: 0, asked: 0 }
+        Self {
+            plan,
+            rows: Map::new(),
+            log: Vec::new(),
+            waiting: Vec::new(),
+            ticket: 0,
+            asked: 0,
+            query_rate: DisplayOnly::default(),
+        }
     }
 
     /// Returns the current row of a key.
@@ -85,10 +96,12 @@ impl Role<Member> for Database {
         match message {
             Envelope::Server(Cached::Query(operation, key)) => {
                 self.asked += 1;
+                self.query_rate.0.record(ctx.elapsed());
                 ctx.send(from, Envelope::Server(Cached::Answer(operation, self.row(key))));
             }
             Envelope::Server(Cached::Update(operation, key, value)) => {
                 self.asked += 1;
+                self.query_rate.0.record(ctx.elapsed());
                 let written = Written(key, value);
                 if ctx.write(written).is_err() {
                     return ctx.send(from, Envelope::Server(Cached::Refused(operation)));

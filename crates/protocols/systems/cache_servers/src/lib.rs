@@ -19,6 +19,8 @@ mod cache;
 mod database;
 mod library;
 mod message;
+mod rate;
+mod scene;
 mod view;
 mod watch;
 

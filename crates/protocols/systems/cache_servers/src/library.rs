@@ -87,12 +87,9 @@ impl Library {
 
     /// Applies a change to the server list, and rehashes if the active servers differ.
     fn change(&mut self, change: impl FnOnce(&mut Self), ctx: &mut Ctx<'_, Member>) {
-        let list = |own: &Self| -> Vec<u32> {
-            own.servers.keys().filter(|server| !own.out.contains(server)).copied().collect()
-        };
-        let old = list(self);
+        let old = self.active_servers();
         change(self);
-        let new = list(self);
+        let new = self.active_servers();
         if old == new {
             return;
         }
@@ -107,6 +104,11 @@ impl Library {
             ctx.note(|| Text::new("cache-places").with("servers", new.len() as u64).with("share", percent));
         }
         self.before = std::mem::replace(&mut self.placing, placing);
+    }
+
+    /// The servers to which this client hashes keys.
+    pub(super) fn active_servers(&self) -> Vec<u32> {
+        self.servers.keys().filter(|server| !self.out.contains(server)).copied().collect()
     }
 
     /// The number of replicas of each key.

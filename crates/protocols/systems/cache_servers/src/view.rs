@@ -1,12 +1,14 @@
 //! Node views, and the distribution of keys across the cache servers.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::{
     Body, ClusterView, Detail, Item, KeyLocation, NodeView, Partitioning, RingArc, ServerShare, StoredData,
     Text, localized,
 };
 
 use super::{Cache, Database, Library, Member, hash};
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -77,6 +79,10 @@ fn ring(library: &Library) -> Vec<RingArc> {
 }
 
 impl Overview for Member {
+    fn scene(nodes: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(nodes, context).unwrap_or_default()
+    }
+
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let caches = || nodes.iter().filter_map(|(at, node)| Some((*at, node.cache()?)));
         let sum = |of: fn(&Cache) -> u64| caches().map(|(_, cache)| of(cache)).sum::<u64>() as f64;
