@@ -49,10 +49,34 @@ ring-requests = Anfragen
 ring-orphans = Verwaiste Schlüssel
 
 kind-forwarded-request = Weitergeleitete Anfrage
-kind-hand-over = Übergabe
-kind-handed-over = Übergeben
-kind-new-map = Neue Karte
+kind-handover-request = Übergabe-Anfrage
+kind-handover = Übergabe
+kind-ring-update = Ring-Update
 kind-range-copy = Kopie eines Bereichs
-kind-who-leaves = Wer geht
+kind-leave-notice = Austrittsmeldung
 
 phrase-shards = { $number } Shards
+
+# Karte und Tafel.
+scene-hash-ring-keys = { $keys } Schlüssel
+scene-hash-ring-left = ausgetreten
+scene-hash-ring-leaving = tritt aus
+scene-hash-ring-copying = kopiert Schlüssel
+scene-hash-ring-requests = { $rate } Anfragen/s
+scene-hash-ring-percent = { $percent } %
+scene-hash-ring-keys-moved = Verschobene Schlüssel
+scene-hash-ring-modulo = Mit Hash mod N
+scene-hash-ring-load-on = Last auf { $node }
+scene-hash-ring-nodes-up = Laufende Knoten
+scene-hash-ring-board = Hash-Ring
+scene-hash-ring-points =
+    { $count ->
+        [one] { $count } Punkt pro Knoten
+       *[other] { $count } virtuelle Knoten pro Knoten
+    }
+scene-hash-ring-owner = Ganzer Ring
+scene-hash-ring-hot-key = Hot Key { $key }: { $percent } % der Anfragen
+scene-hash-ring-legend-owned = Eigener Bereich
+scene-hash-ring-legend-copying = Wird kopiert
+scene-hash-ring-legend-handed-over = Abgegeben
+scene-hash-ring-legend-unavailable = Nicht verfügbar

@@ -49,3 +49,27 @@ ring-requests = requests
 ring-orphans = orphans
 
 phrase-shards = { $number } shards
+
+# The map and the board.
+scene-hash-ring-keys = { $keys } keys
+scene-hash-ring-left = has left
+scene-hash-ring-leaving = leaving
+scene-hash-ring-copying = copying keys
+scene-hash-ring-requests = { $rate } requests/s
+scene-hash-ring-percent = { $percent }%
+scene-hash-ring-keys-moved = Keys that move
+scene-hash-ring-modulo = With hash mod N
+scene-hash-ring-load-on = Load on { $node }
+scene-hash-ring-nodes-up = Nodes up
+scene-hash-ring-board = Hash ring
+scene-hash-ring-points =
+    { $count ->
+        [one] { $count } point per node
+       *[other] { $count } virtual nodes per node
+    }
+scene-hash-ring-owner = Whole ring
+scene-hash-ring-hot-key = hot key { $key }: { $percent }% of requests
+scene-hash-ring-legend-owned = Owned range
+scene-hash-ring-legend-copying = Being copied
+scene-hash-ring-legend-handed-over = Handed over
+scene-hash-ring-legend-unavailable = Unavailable

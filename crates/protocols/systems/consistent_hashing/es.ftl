@@ -49,10 +49,34 @@ ring-requests = peticiones
 ring-orphans = huérfanas
 
 kind-forwarded-request = Petición reenviada
-kind-hand-over = Entrega
-kind-handed-over = Entregado
-kind-new-map = Mapa nuevo
+kind-handover-request = Petición de traspaso
+kind-handover = Traspaso
+kind-ring-update = Cambio del anillo
 kind-range-copy = Copia de un rango
-kind-who-leaves = Quién se va
+kind-leave-notice = Aviso de salida
 
 phrase-shards = { $number } shards
+
+# El mapa y el tablero.
+scene-hash-ring-keys = { $keys } claves
+scene-hash-ring-left = ha salido
+scene-hash-ring-leaving = saliendo
+scene-hash-ring-copying = copia claves
+scene-hash-ring-requests = { $rate } pet./s
+scene-hash-ring-percent = { $percent } %
+scene-hash-ring-keys-moved = Claves movidas
+scene-hash-ring-modulo = Con hash mod N
+scene-hash-ring-load-on = Carga de { $node }
+scene-hash-ring-nodes-up = Nodos activos
+scene-hash-ring-board = Anillo hash
+scene-hash-ring-points =
+    { $count ->
+        [one] { $count } punto por nodo
+       *[other] { $count } nodos virtuales por nodo
+    }
+scene-hash-ring-owner = Todo el anillo
+scene-hash-ring-hot-key = clave caliente { $key }: { $percent } % de las peticiones
+scene-hash-ring-legend-owned = Rango propio
+scene-hash-ring-legend-copying = Copiándose
+scene-hash-ring-legend-handed-over = Traspasado
+scene-hash-ring-legend-unavailable = No disponible

@@ -22,6 +22,8 @@
 mod chart;
 mod message;
 mod moves;
+mod rate;
+mod scene;
 mod server;
 mod view;
 mod watch;
@@ -57,6 +59,12 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
     spares: 1,
     params: Config::TABLE,
     messages: &concat_kinds::<{ REQUESTS.len() + Move::KINDS.len() }>(&[REQUESTS, Move::KINDS]),
+    former: &[
+        ("Hand over", "Handover request"),
+        ("Handed over", "Handover"),
+        ("New map", "Ring update"),
+        ("Who leaves", "Leave notice"),
+    ],
     layout: Layout::Ring,
     series: view::Measured::SERIES,
     lanes: &[("members", "")],

@@ -25,13 +25,13 @@ messages! {
         /// A batch: the requested start key, the items, and whether it is the last.
         Copy(u64, Items, bool): Data Pill "Range copy",
         /// Asks the old owner to stop serving the copied keys.
-        HandOver: Gossip Diamond "Hand over",
+        HandOver: Gossip Diamond "Handover request",
         /// Confirms the handover, with the writes made since the copy and all titles that the sender knows.
-        Handed(Items, Titles): Data Pill "Handed over",
+        Handed(Items, Titles): Data Pill "Handover",
         /// The joiner's broadcast of the servers that have handed over to it.
-        Map(Arc<[u32]>): Gossip Hexagon "New map",
+        Map(Arc<[u32]>): Gossip Hexagon "Ring update",
         /// A broadcast of the servers that are leaving or have left, and of all titles that the sender knows.
-        News(Arc<[u32]>, Titles): Gossip Hexagon "Who leaves",
+        News(Arc<[u32]>, Titles): Gossip Hexagon "Leave notice",
     } by hand
 }
 

@@ -5,12 +5,14 @@ use std::sync::Arc;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::chart::{Chart, Rings, STOCK, Title};
 use super::message::{Disk, Move, Write};
+use super::rate::Rate;
 use super::{Config, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
@@ -57,6 +59,8 @@ pub struct Shard {
     /// The number of client requests that it forwarded.
     pub(super) forwarded: u64,
     pub(super) received: u64,
+    /// The rate of requests for its own keys.
+    pub(super) request_rate: DisplayOnly<Rate>,
 }
 
 impl Shard {
@@ -77,6 +81,7 @@ impl Shard {
             requests: 0,
             forwarded: 0,
             received: 0,
+            request_rate: DisplayOnly::default(),
         }
     }
 
@@ -125,6 +130,7 @@ impl Shard {
             return;
         }
         self.requests += 1;
+        self.request_rate.0.record(ctx.elapsed());
         match op.function {
             Function::Read | Function::Call => {
                 let answer = Answer::Ok(self.items.get(&op.key).copied());

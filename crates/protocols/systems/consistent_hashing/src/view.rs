@@ -1,6 +1,7 @@
 //! Views of a single server, and of the ring as a whole.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{
     Body, ClusterView, Detail, Item, KeyLocation, KeyMovement, Mark, NodeView, Partitioning, RingArc,
@@ -9,6 +10,7 @@ use netsplit_sim::view::{
 
 use super::chart::{Rings, STOCK, Title};
 use super::server::Shard;
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -62,6 +64,10 @@ pub(super) fn shard(me: &Shard, look: &NodeStatus, detail: Detail) -> NodeView {
 }
 
 impl Overview for Shard {
+    fn scene(nodes: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(nodes, clients, context).unwrap_or_default()
+    }
+
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let Some((_, first)) = servers.first() else { return ClusterView::default() };
         let rings = &first.chart.rings;

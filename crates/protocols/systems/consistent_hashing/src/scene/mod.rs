@@ -1,0 +1,125 @@
+//! The scene of consistent hashing: the nodes in ring order, with the hash ring as the board.
+//!
+//! Stories can spotlight these ids:
+//!
+//! - `cluster`, and `ring` for the board's first row
+//! - `moving`: the ranges that are being copied, and `moved`: those that have a new owner
+//! - `transfer`: the pipes from old owners to new ones
+//! - `unavailable`: the ranges whose owner is down
+//! - `hot-key`: the key that a hot key fault favors
+//! - `key-x`: the key x, if there are few clients and one of them used it last
+
+mod ring;
+
+use netsplit_parts::client::Client;
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_sim::scene::{
+    Counter, Flow, FlowKind, Group, NodeLabel, Note, Scene, SceneContext, Tone, count, decimal,
+};
+use netsplit_sim::text;
+use netsplit_sim::view::KeyMovement;
+
+use crate::Shard;
+use crate::chart::Rings;
+
+/// With fewer requests per second, the nodes' shares are mostly noise.
+const MIN_REQUESTS_FOR_SHARES: u64 = 50;
+
+pub(crate) fn build(
+    nodes: &[(usize, &Shard)],
+    clients: &[(usize, &Client)],
+    context: &SceneContext<'_>,
+) -> Option<Scene> {
+    let rings = &nodes.first()?.1.chart.rings;
+    let up: Vec<bool> = context.core.nodes.iter().map(|node| node.up).collect();
+    let overview = Shard::overview(nodes, &up, ClientTotals::default());
+    let servers: Vec<&Shard> = nodes
+        .iter()
+        .map(|(_, server)| *server)
+        .filter(|server| context.is_present(server.chart.me))
+        .collect();
+    let total_requests: u64 = servers.iter().map(|server| requests(server, context)).sum();
+
+    let mut scene = Scene::default();
+    let order = ring_order(rings, nodes.len());
+    scene.columns.push(Group::boxed("cluster", text!("scene-cluster")).nodes(order).circle());
+    for server in &servers {
+        let node = server.chart.me;
+        let label = NodeLabel::new(node, text!("scene-kind-node"));
+        scene.labels.push(label.state(server_state(server, total_requests, context)));
+        let pipe = |source: &u32| Flow::new(*source, node).id("transfer").kind(FlowKind::Pipe).hue(node + 1);
+        scene.flows.extend(server.phases.keys().map(pipe));
+    }
+    ring::add_board(&mut scene, &overview.ring, &servers, clients, context);
+    scene.counters = counters(&servers, overview.split.moved, total_requests, context);
+    Some(scene)
+}
+
+/// Orders the nodes by their first point on the ring.
+fn ring_order(rings: &Rings, node_count: usize) -> Vec<u32> {
+    let mut order = Vec::new();
+    for (_, node) in rings.after.points() {
+        if (*node as usize) < node_count && !order.contains(node) {
+            order.push(*node);
+        }
+    }
+    order
+}
+
+/// Returns the number of requests that a server has served in the last second.
+fn requests(server: &Shard, context: &SceneContext<'_>) -> u64 {
+    server.request_rate.0.per_second(context.status(server.chart.me).elapsed)
+}
+
+fn key_count(server: &Shard) -> String {
+    text!("scene-hash-ring-keys", keys = count(server.items.len().saturating_sub(server.gone) as u64))
+}
+
+fn server_state(server: &Shard, total_requests: u64, context: &SceneContext<'_>) -> Note {
+    let rate = requests(server, context);
+    if server.left() {
+        text!("scene-hash-ring-left").into()
+    } else if server.chart.leaves() {
+        Note::new(text!("scene-hash-ring-leaving"), Tone::Waiting)
+    } else if !server.phases.is_empty() {
+        Note::new(text!("scene-hash-ring-copying"), Tone::Waiting)
+    } else if context.core.traffic.hot_permille > 0 {
+        let is_hot = total_requests >= MIN_REQUESTS_FOR_SHARES && rate * 2 > total_requests;
+        Note::new(
+            text!("scene-hash-ring-requests", rate = count(rate)),
+            if is_hot { Tone::Warning } else { Tone::Normal },
+        )
+    } else {
+        key_count(server).into()
+    }
+}
+
+fn counters(
+    servers: &[&Shard],
+    moved: Option<KeyMovement>,
+    total_requests: u64,
+    context: &SceneContext<'_>,
+) -> Vec<Counter> {
+    let percent = |share: f64| text!("scene-hash-ring-percent", percent = decimal(share * 100.0, 0));
+    let busiest = servers.iter().max_by_key(|server| requests(server, context));
+    let comparison = match (busiest.filter(|_| context.core.traffic.hot_permille > 0), moved) {
+        (Some(server), _) => {
+            let share = requests(server, context) as f64 / total_requests.max(1) as f64;
+            Counter::new(
+                text!("scene-hash-ring-load-on", node = context.name(server.chart.me)),
+                percent(share),
+            )
+            .tone(if share > 0.5 { Tone::Warning } else { Tone::Normal })
+        }
+        (None, Some(moved)) => Counter::new(text!("scene-hash-ring-modulo"), percent(moved.modulo)),
+        (None, None) => {
+            let up = servers.iter().filter(|server| context.is_up(server.chart.me)).count();
+            Counter::part(text!("scene-hash-ring-nodes-up"), up as u64, servers.len() as u64)
+        }
+    };
+    vec![
+        Counter::new(text!("scene-hash-ring-keys-moved"), percent(moved.map_or(0.0, |moved| moved.share))),
+        comparison,
+        Counter::problem(text!("scene-requests-failed"), context.core.tally.failed, Tone::Bad),
+    ]
+}
