@@ -114,35 +114,39 @@ scene-search-title = Suche nach „{ $query }“
 scene-search-phase-scatter = Scatter
 scene-search-phase-shards = Antworten der Shards
 scene-search-phase-gather = Gather
-scene-search-others-done = { $count } weitere Shards: in { $time }
-scene-search-others-open = { $count } weitere Shards: { $done } fertig
-scene-search-result-complete = Vollständig in { $time }
-scene-search-result-partial = Teilergebnis nach { $time }
-scene-search-result-error = Fehler nach { $time }
-scene-search-result-timeout = Timeout nach { $time }
 scene-search-legend-answered = Beantwortet
 scene-search-legend-waiting = Steht noch aus
 scene-search-legend-failed = Keine Antwort
+scene-search-open =
+    { $count ->
+        [one] { $count } Suche
+       *[other] { $count } Suchen
+    }
+scene-search-others-done = { $count } weitere: ≤ { $time }
+scene-search-others-open = { $done } von { $count } weiteren
+scene-search-result-waiting = Wartet
+scene-search-result-complete = Fertig
+scene-search-result-partial = Teilweise
+scene-search-result-error = Fehler
+scene-search-result-timeout = Timeout
+scene-search-result-time = nach { $time }
+scene-search-result-missing =
+    { $count ->
+        [one] nach { $time }, { $count } Shard fehlt
+       *[other] nach { $time }, { $count } Shards fehlen
+    }
 scene-search-task =
-    { $role ->
-       *[first] Shard { $shard } auf { $leaf }
-        [hedged] Hedge an { $leaf }
-        [failover] Erneut an { $leaf }
-        [shadow] Testanfrage an { $leaf }
-    }: { $state ->
+    { $leaf }: { $state ->
        *[answered] { $time }
         [waiting] seit { $time }
         [down] keine Antwort
         [dropped] abgebrochen
         [late] zu spät
     }
-scene-search-result-waiting =
-    { $count ->
-        [one] Seit { $time } fehlt { $count } Shard
-       *[other] Seit { $time } fehlen { $count } Shards
-    }
-scene-search-open =
-    { $count ->
-        [one] { $count } Suche
-       *[other] { $count } Suchen
+scene-search-task-role =
+    { $role ->
+       *[first] Shard { $shard }
+        [hedged] Hedged Request
+        [failover] Ersatz für Shard { $shard }
+        [shadow] Testanfrage
     }

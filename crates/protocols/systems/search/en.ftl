@@ -109,35 +109,39 @@ scene-search-title = Search for “{ $query }”
 scene-search-phase-scatter = Scatter
 scene-search-phase-shards = Shards answered
 scene-search-phase-gather = Gather
-scene-search-others-done = { $count } other shards: within { $time }
-scene-search-others-open = { $count } other shards: { $done } done
-scene-search-result-complete = Complete in { $time }
-scene-search-result-partial = Partial after { $time }
-scene-search-result-error = Error after { $time }
-scene-search-result-timeout = Timed out after { $time }
 scene-search-legend-answered = Answered
 scene-search-legend-waiting = Still waiting
 scene-search-legend-failed = No answer
+scene-search-open =
+    { $count ->
+        [one] { $count } search
+       *[other] { $count } searches
+    }
+scene-search-others-done = { $count } more: ≤ { $time }
+scene-search-others-open = { $done } of { $count } more
+scene-search-result-waiting = Waiting
+scene-search-result-complete = Complete
+scene-search-result-partial = Partial
+scene-search-result-error = Error
+scene-search-result-timeout = Timeout
+scene-search-result-time = after { $time }
+scene-search-result-missing =
+    { $count ->
+        [one] after { $time }, { $count } shard missing
+       *[other] after { $time }, { $count } shards missing
+    }
 scene-search-task =
-    { $role ->
-       *[first] Shard { $shard } on { $leaf }
-        [hedged] Hedged to { $leaf }
-        [failover] Retried on { $leaf }
-        [shadow] Shadow query to { $leaf }
-    }: { $state ->
+    { $leaf }: { $state ->
        *[answered] { $time }
         [waiting] waiting { $time }
         [down] no answer
         [dropped] canceled
         [late] too late
     }
-scene-search-result-waiting =
-    { $count ->
-        [one] Waiting { $time } for { $count } shard
-       *[other] Waiting { $time } for { $count } shards
-    }
-scene-search-open =
-    { $count ->
-        [one] { $count } search
-       *[other] { $count } searches
+scene-search-task-role =
+    { $role ->
+       *[first] shard { $shard }
+        [hedged] hedged query
+        [failover] retry for shard { $shard }
+        [shadow] shadow query
     }

@@ -114,35 +114,39 @@ scene-search-title = Búsqueda de «{ $query }»
 scene-search-phase-scatter = Scatter
 scene-search-phase-shards = Shards que respondieron
 scene-search-phase-gather = Gather
-scene-search-others-done = Otros { $count } shards: en { $time }
-scene-search-others-open = Otros { $count } shards: { $done } listos
-scene-search-result-complete = Completa en { $time }
-scene-search-result-partial = Parcial tras { $time }
-scene-search-result-error = Error tras { $time }
-scene-search-result-timeout = Timeout tras { $time }
 scene-search-legend-answered = Respondida
 scene-search-legend-waiting = Pendiente
 scene-search-legend-failed = Sin respuesta
+scene-search-open =
+    { $count ->
+        [one] { $count } búsqueda
+       *[other] { $count } búsquedas
+    }
+scene-search-others-done = { $count } más: ≤ { $time }
+scene-search-others-open = { $done } de { $count } más
+scene-search-result-waiting = Esperando
+scene-search-result-complete = Completa
+scene-search-result-partial = Parcial
+scene-search-result-error = Error
+scene-search-result-timeout = Timeout
+scene-search-result-time = tras { $time }
+scene-search-result-missing =
+    { $count ->
+        [one] tras { $time }, falta { $count } shard
+       *[other] tras { $time }, faltan { $count } shards
+    }
 scene-search-task =
-    { $role ->
-       *[first] Shard { $shard } en { $leaf }
-        [hedged] Duplicada a { $leaf }
-        [failover] Reintento en { $leaf }
-        [shadow] Prueba a { $leaf }
-    }: { $state ->
+    { $leaf }: { $state ->
        *[answered] { $time }
         [waiting] lleva { $time }
         [down] sin respuesta
         [dropped] cancelada
         [late] tarde
     }
-scene-search-result-waiting =
-    { $count ->
-        [one] Falta { $count } shard tras { $time }
-       *[other] Faltan { $count } shards tras { $time }
-    }
-scene-search-open =
-    { $count ->
-        [one] { $count } búsqueda
-       *[other] { $count } búsquedas
+scene-search-task-role =
+    { $role ->
+       *[first] shard { $shard }
+        [hedged] consulta duplicada
+        [failover] reintento del shard { $shard }
+        [shadow] consulta de prueba
     }

@@ -104,8 +104,8 @@ pub(super) fn add_board(
     });
     let edges = edges.collect();
     let phases = vec![
-        Phase::new(Header::new(text!("scene-search-phase-scatter")), scatter).weight(2),
-        Phase::new(shards, tasks).weight(5),
+        Phase::new(Header::new(text!("scene-search-phase-scatter")), scatter).weight(3),
+        Phase::new(shards, tasks).weight(6),
         Phase::new(Header::new(text!("scene-search-phase-gather")), gather).weight(4),
     ];
     scene.board = Some(Board::Dataflow(Dataflow::new(title, phases, edges)));
@@ -168,28 +168,30 @@ fn query_task(root: &Root, progress: &Progress<'_>, leaf: u32, context: &SceneCo
         _ => ("late", 0, Fill::Lost, Tone::Normal),
     };
     let (name, time) = (context.name(node), duration(time));
-    let label =
-        text!("scene-search-task", shard = shard + 1, leaf = name, role = role, state = state, time = time);
+    let label = text!("scene-search-task", leaf = name, state = state, time = time);
+    let detail = text!("scene-search-task-role", role = role, shard = shard + 1);
     let id = match is_backup {
         true => role,
         false if !part.answered => "waiting",
         false => "",
     };
-    Chip::new(label).id(id).hue(QUERY_HUE).fill(fill).tone(tone)
+    Chip::new(label).detail(detail).id(id).hue(QUERY_HUE).fill(fill).tone(tone)
 }
 
 fn result_chip(progress: &Progress<'_>) -> Chip {
     let (time, missing) = (duration(progress.age), progress.parts.len() - progress.answered_shards());
     let (label, tone) = match progress.outcome {
-        Outcome::Running => {
-            (text!("scene-search-result-waiting", count = missing, time = time), Tone::Waiting)
-        }
-        Outcome::Answered if missing == 0 => (text!("scene-search-result-complete", time = time), Tone::Good),
-        Outcome::Answered => (text!("scene-search-result-partial", time = time), Tone::Warning),
-        Outcome::Refused => (text!("scene-search-result-error", time = time), Tone::Bad),
-        Outcome::Abandoned => (text!("scene-search-result-timeout", time = time), Tone::Bad),
+        Outcome::Running => (text!("scene-search-result-waiting"), Tone::Waiting),
+        Outcome::Answered if missing == 0 => (text!("scene-search-result-complete"), Tone::Good),
+        Outcome::Answered => (text!("scene-search-result-partial"), Tone::Warning),
+        Outcome::Refused => (text!("scene-search-result-error"), Tone::Bad),
+        Outcome::Abandoned => (text!("scene-search-result-timeout"), Tone::Bad),
     };
-    Chip::new(label).tone(tone).fill(if progress.outcome == Outcome::Running {
+    let detail = match missing {
+        0 => text!("scene-search-result-time", time = time),
+        _ => text!("scene-search-result-missing", time = time, count = missing),
+    };
+    Chip::new(label).detail(detail).tone(tone).fill(if progress.outcome == Outcome::Running {
         Fill::Pending
     } else {
         Fill::Tinted
