@@ -199,3 +199,73 @@ kind-validation-request = Prüfung anfordern
 phrase-transaction-ballot = Transaktion, Ballot { $ballot }
 phrase-nodes = { $number } Knoten
 phrase-deleted-at-time = gelöscht bei { $time } s
+
+scene-cassandra-cluster = Cluster, Replikationsfaktor { $factor }
+scene-cassandra-rack = Rack { $name }
+scene-cassandra-datacenter = Rechenzentrum { $name }
+scene-cassandra-replicas-of = Replikate von { $key }
+scene-cassandra-hint-replay = Hint-Zustellung
+scene-cassandra-nodes-up = Aktive Knoten
+scene-cassandra-without-quorum = Ring ohne Quorum
+scene-cassandra-day = Tag
+scene-cassandra-tombstones = Tombstones
+scene-cassandra-resurrected-copies = Zombie-Kopien
+scene-cassandra-up-to-date = Aktuelle Replikate
+scene-cassandra-hints-stored = Offene Hints
+scene-cassandra-writes-discarded = Verworfene Writes
+scene-cassandra-rows =
+    { $count ->
+        [one] 1 Zeile
+       *[other] { $count } Zeilen
+    }
+scene-cassandra-stopped = angehalten
+scene-cassandra-joining = tritt bei
+scene-cassandra-rebuilding = baut Daten neu auf
+scene-cassandra-leaving = verlässt den Ring
+scene-cassandra-left = ausgemustert
+scene-cassandra-repairing = führt Repair aus
+scene-cassandra-coordinating = Koordinator
+scene-cassandra-coordinating-write = Koordinator, { $acks } von { $needed } Acks
+scene-cassandra-hints-for =
+    { $count ->
+        [one] 1 Hint für { $node }
+       *[other] { $count } Hints für { $node }
+    }
+scene-cassandra-no-row = keine Zeile { $key }
+scene-cassandra-tombstone = Tombstone
+scene-cassandra-unavailable = { $key } nicht verfügbar
+scene-cassandra-not-applied = abgelehnt: { $key } = { $value }
+scene-cassandra-read-deleted = las gelöschtes { $key } = { $value }
+scene-cassandra-read-old = liest noch { $key } = { $value }
+scene-cassandra-versions = Zeile „{ $key }“ auf jedem Replikat
+scene-cassandra-no-rows = Noch keine Zeilen
+scene-cassandra-highest-wins = der höchste Zeitstempel gewinnt
+scene-cassandra-stored = Gespeichert
+scene-cassandra-thrown-away = Verworfen
+scene-cassandra-lower-timestamp = neuerer Write verloren
+scene-cassandra-purged = Tombstone entfernt
+scene-cassandra-stale = veraltet
+scene-cassandra-nothing = keine Zeile
+scene-cassandra-was-deleted = gelöschte Daten
+scene-cassandra-hint-on = Hint auf { $node }
+scene-cassandra-waiting-for = wartet auf { $node }
+scene-cassandra-timestamp = Zeitstempel { $time }
+scene-cassandra-placement = Replikate von sechs Zeilen
+scene-cassandra-layout =
+    { $count ->
+        [one] { $strategy }, 1 Token pro Knoten
+       *[other] { $strategy }, { $count } Tokens pro Knoten
+    }
+scene-cassandra-row = Zeile { $key }
+scene-cassandra-row-live = { $live } von { $total } aktiv
+scene-cassandra-row-no-quorum = kein Quorum, { $live } von { $total }
+scene-cassandra-ring = Token-Ring
+scene-cassandra-owner = Besitzer
+scene-cassandra-token-of = Token von { $key }
+scene-cassandra-legend-value = Wert
+scene-cassandra-legend-tombstone = Tombstone (Löschung)
+scene-cassandra-legend-hint = Hint
+scene-cassandra-legend-down = Replikat ausgefallen
+scene-cassandra-legend-owned = Eigener Bereich
+scene-cassandra-legend-replicated = Replizierter Bereich
+scene-cassandra-legend-no-quorum = Kein Quorum

@@ -182,3 +182,74 @@ cassandra-breach-back = { $node } returned { $key } = { $seen }, although an ear
 phrase-deleted-at-time = deleted at { $time } s
 phrase-transaction-ballot = transaction, ballot { $ballot }
 phrase-nodes = { $number } nodes
+
+# The scene.
+scene-cassandra-cluster = Cluster, replication factor { $factor }
+scene-cassandra-rack = Rack { $name }
+scene-cassandra-datacenter = Datacenter { $name }
+scene-cassandra-replicas-of = Replicas of { $key }
+scene-cassandra-hint-replay = hint replay
+scene-cassandra-nodes-up = Nodes up
+scene-cassandra-without-quorum = Ring without quorum
+scene-cassandra-day = Day
+scene-cassandra-tombstones = Tombstones
+scene-cassandra-resurrected-copies = Zombie copies
+scene-cassandra-up-to-date = Replicas up to date
+scene-cassandra-hints-stored = Hints stored
+scene-cassandra-writes-discarded = Writes discarded
+scene-cassandra-rows =
+    { $count ->
+        [one] 1 row
+       *[other] { $count } rows
+    }
+scene-cassandra-stopped = stopped
+scene-cassandra-joining = bootstrapping
+scene-cassandra-rebuilding = rebuilding
+scene-cassandra-leaving = leaving the ring
+scene-cassandra-left = decommissioned
+scene-cassandra-repairing = running a repair
+scene-cassandra-coordinating = coordinator
+scene-cassandra-coordinating-write = coordinator, { $acks } of { $needed } acks
+scene-cassandra-hints-for =
+    { $count ->
+        [one] 1 hint for { $node }
+       *[other] { $count } hints for { $node }
+    }
+scene-cassandra-no-row = no row { $key }
+scene-cassandra-tombstone = tombstone
+scene-cassandra-unavailable = { $key } unavailable
+scene-cassandra-not-applied = refused: { $key } = { $value }
+scene-cassandra-read-deleted = read deleted { $key } = { $value }
+scene-cassandra-read-old = still reads { $key } = { $value }
+scene-cassandra-versions = Row “{ $key }” on each replica
+scene-cassandra-no-rows = No rows yet
+scene-cassandra-highest-wins = the highest timestamp wins
+scene-cassandra-stored = Stored
+scene-cassandra-thrown-away = Discarded
+scene-cassandra-lower-timestamp = newer write lost
+scene-cassandra-purged = tombstone purged
+scene-cassandra-stale = stale
+scene-cassandra-nothing = no row
+scene-cassandra-was-deleted = deleted data
+scene-cassandra-hint-on = Hint on { $node }
+scene-cassandra-waiting-for = waiting for { $node }
+scene-cassandra-timestamp = timestamp { $time }
+scene-cassandra-placement = Replicas of six rows
+scene-cassandra-layout =
+    { $count ->
+        [one] { $strategy }, 1 token per node
+       *[other] { $strategy }, { $count } tokens per node
+    }
+scene-cassandra-row = Row { $key }
+scene-cassandra-row-live = { $live } of { $total } up
+scene-cassandra-row-no-quorum = no quorum, { $live } of { $total } up
+scene-cassandra-ring = Token ring
+scene-cassandra-owner = Owner
+scene-cassandra-token-of = token of { $key }
+scene-cassandra-legend-value = Value
+scene-cassandra-legend-tombstone = Tombstone (a delete)
+scene-cassandra-legend-hint = Hint
+scene-cassandra-legend-down = Replica down
+scene-cassandra-legend-owned = Owned range
+scene-cassandra-legend-replicated = Replicated range
+scene-cassandra-legend-no-quorum = No quorum

@@ -199,3 +199,73 @@ kind-validation-request = Petición de validación
 phrase-transaction-ballot = transacción, ballot { $ballot }
 phrase-nodes = { $number } nodos
 phrase-deleted-at-time = borrado a los { $time } s
+
+scene-cassandra-cluster = Clúster, factor de replicación { $factor }
+scene-cassandra-rack = Rack { $name }
+scene-cassandra-datacenter = Centro de datos { $name }
+scene-cassandra-replicas-of = Réplicas de { $key }
+scene-cassandra-hint-replay = envío de hints
+scene-cassandra-nodes-up = Nodos activos
+scene-cassandra-without-quorum = Anillo sin quórum
+scene-cassandra-day = Día
+scene-cassandra-tombstones = Tombstones
+scene-cassandra-resurrected-copies = Copias zombi
+scene-cassandra-up-to-date = Réplicas al día
+scene-cassandra-hints-stored = Hints guardados
+scene-cassandra-writes-discarded = Escrituras ignoradas
+scene-cassandra-rows =
+    { $count ->
+        [one] 1 fila
+       *[other] { $count } filas
+    }
+scene-cassandra-stopped = detenido
+scene-cassandra-joining = uniéndose
+scene-cassandra-rebuilding = reconstruyendo
+scene-cassandra-leaving = dejando el anillo
+scene-cassandra-left = retirado
+scene-cassandra-repairing = reparando
+scene-cassandra-coordinating = coordinador
+scene-cassandra-coordinating-write = coordinador, { $acks } de { $needed } acks
+scene-cassandra-hints-for =
+    { $count ->
+        [one] 1 hint para { $node }
+       *[other] { $count } hints para { $node }
+    }
+scene-cassandra-no-row = sin fila { $key }
+scene-cassandra-tombstone = tombstone
+scene-cassandra-unavailable = { $key } no disponible
+scene-cassandra-not-applied = rechazo: { $key } = { $value }
+scene-cassandra-read-deleted = leyó { $key } = { $value } (borrado)
+scene-cassandra-read-old = aún lee { $key } = { $value }
+scene-cassandra-versions = La fila «{ $key }» en cada réplica
+scene-cassandra-no-rows = Aún no hay filas
+scene-cassandra-highest-wins = gana el timestamp más alto
+scene-cassandra-stored = Guardado
+scene-cassandra-thrown-away = Descartado
+scene-cassandra-lower-timestamp = escritura perdida
+scene-cassandra-purged = tombstone purgado
+scene-cassandra-stale = obsoleta
+scene-cassandra-nothing = sin fila
+scene-cassandra-was-deleted = dato borrado
+scene-cassandra-hint-on = Hint en { $node }
+scene-cassandra-waiting-for = espera a { $node }
+scene-cassandra-timestamp = timestamp { $time }
+scene-cassandra-placement = Réplicas de seis filas
+scene-cassandra-layout =
+    { $count ->
+        [one] { $strategy }, 1 token por nodo
+       *[other] { $strategy }, { $count } tokens por nodo
+    }
+scene-cassandra-row = Fila { $key }
+scene-cassandra-row-live = { $live } de { $total } activas
+scene-cassandra-row-no-quorum = sin quórum, { $live } de { $total }
+scene-cassandra-ring = Anillo de tokens
+scene-cassandra-owner = Dueño
+scene-cassandra-token-of = token de { $key }
+scene-cassandra-legend-value = Valor
+scene-cassandra-legend-tombstone = Tombstone (borrado)
+scene-cassandra-legend-hint = Hint
+scene-cassandra-legend-down = Réplica caída
+scene-cassandra-legend-owned = Rango propio
+scene-cassandra-legend-replicated = Rango replicado
+scene-cassandra-legend-no-quorum = Sin quórum

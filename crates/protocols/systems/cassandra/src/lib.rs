@@ -33,6 +33,7 @@ mod read;
 mod repair;
 mod replica;
 mod ring;
+mod scene;
 mod server;
 mod view;
 mod watch;

@@ -43,6 +43,13 @@ pub struct Job {
     pub differed: u64,
 }
 
+impl Job {
+    /// Whether a repair is in progress.
+    pub(super) fn is_running(&self) -> bool {
+        self.number > 0
+    }
+}
+
 /// An exchange of rows between two replicas: its open streams, and the coordinator to notify if that is
 /// another node.
 #[derive(Clone, Debug)]
@@ -54,7 +61,7 @@ pub struct Sync {
 impl Server {
     /// Starts a repair of this node's ranges, unless a replica is down or a repair is already running.
     pub(super) fn repair(&mut self, ctx: &mut Ctx<'_, Self>) -> bool {
-        if self.job.number > 0 {
+        if self.job.is_running() {
             return false;
         }
         let ring = Arc::clone(&self.ring);

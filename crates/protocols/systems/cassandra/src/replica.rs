@@ -59,6 +59,7 @@ impl Server {
             if self.ring.now.replicas(place(key)).next() == Some(self.me) {
                 self.shadowed += 1;
             }
+            self.recent.0.discarded = Some((key, cell, kept));
             let ahead = kept.time.saturating_sub(ctx.clock() / 1_000);
             let text = || {
                 let id = if ahead > 0 { "cassandra-future" } else { "cassandra-older" };
@@ -101,6 +102,7 @@ impl Server {
         let old: Vec<(u64, Cell)> = old.map(|(key, cell)| (*key, *cell)).collect();
         for (key, cell) in old {
             self.change(Change::Purge(key, cell), ctx);
+            self.recent.0.purged = Some((key, cell));
             ctx.notable(|| Text::new("cassandra-purges").with("key", names::format_key(key)));
         }
         ctx.set_timer(self.config.compaction(), Timer::Compaction);

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
@@ -21,6 +22,7 @@ use super::params::Config;
 use super::read::{self, Pace, Reading};
 use super::repair::{Job, Sync};
 use super::ring::{Plan, Ring};
+use super::scene::Recent;
 use super::watch::Watch;
 use super::write::{self, Writing};
 use super::{draw_first, view};
@@ -163,6 +165,7 @@ pub struct Server {
     /// The id and key of the operation that the latest event began. `done` is the one that it completed.
     pub(super) begun: Option<(u64, u64)>,
     pub(super) done: Option<Done>,
+    pub(super) recent: DisplayOnly<Recent>,
 }
 
 impl Server {
@@ -203,6 +206,7 @@ impl Server {
             shadowed: 0,
             begun: None,
             done: None,
+            recent: DisplayOnly::default(),
         }
     }
 

@@ -1,6 +1,7 @@
 //! Views of a single node, and of the ring and its replicas as a whole.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::{self, Map};
 use netsplit_sim::view::{
     Body, Cell as Shown, ClusterView, Detail, Item, KeyLocation, KeyMovement, Mark, NodeView, Partitioning,
@@ -14,6 +15,7 @@ use super::moves::Stage;
 use super::ring::{Ring, RingRange, place};
 use super::server::{Open, Server, Work};
 use super::write::value;
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -148,7 +150,7 @@ pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
 }
 
 /// The ring as the first live member sees it.
-fn ring<'a>(nodes: &'a [(usize, &'a Server)], up: &[bool]) -> Option<&'a Ring> {
+pub(super) fn ring<'a>(nodes: &'a [(usize, &'a Server)], up: &[bool]) -> Option<&'a Ring> {
     let member = |node: &Server| matches!(node.own.status, Status::Normal | Status::Leaving);
     let of = nodes.iter().find(|(at, node)| up[*at] && member(node)).or(nodes.first());
     of.map(|(_, node)| &*node.ring)
@@ -226,6 +228,10 @@ fn share_of((from, to): &RingRange) -> f64 {
 }
 
 impl Overview for Server {
+    fn scene(nodes: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        super::scene::build(nodes, clients, context)
+    }
+
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let remedy = halt::remedy(nodes, up);
         let mut in_service = up.to_vec();

@@ -179,6 +179,7 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) {
         let key = request.operation.key;
+        self.recent.0.refused = Some((key, ctx.clock()));
         ctx.note(|| {
             let text = Text::new("cassandra-unavailable").with("key", names::format_key(key));
             text.with("up", up as u64).with("needs", needs as u64)

@@ -1,0 +1,107 @@
+//! The facts about the cluster that the map and the boards share.
+
+use netsplit_sim::scene::SceneContext;
+
+use crate::cells::Cell;
+use crate::gossip::Status;
+use crate::ring::{Plan, Ring, place};
+use crate::server::Server;
+use crate::view;
+use netsplit_parts::names::is_name;
+
+/// The nodes, and the ring as a live member sees it.
+pub(super) struct Cluster<'a> {
+    pub servers: &'a [(usize, &'a Server)],
+    pub context: &'a SceneContext<'a>,
+    pub plan: &'a Plan,
+    pub ring: &'a Ring,
+    /// Whether each node is up and in service.
+    pub live: Vec<bool>,
+}
+
+impl<'a> Cluster<'a> {
+    pub fn new(servers: &'a [(usize, &'a Server)], context: &'a SceneContext<'a>) -> Option<Self> {
+        let mut live = vec![false; servers.last()?.0 + 1];
+        for (index, server) in servers {
+            live[*index] = context.is_up(*index as u32) && server.halted.is_none();
+        }
+        let ring = view::ring(servers, &live)?;
+        Some(Self { servers, context, plan: &servers.first()?.1.plan, ring, live })
+    }
+
+    /// Returns the nodes that have been added and have not left the ring.
+    pub fn members(&self) -> impl Iterator<Item = (u32, &'a Server)> {
+        let all = self.servers.iter().map(|(index, server)| (*index as u32, *server));
+        all.filter(|(node, server)| self.context.is_present(*node) && server.own.status != Status::Left)
+    }
+
+    pub fn server(&self, node: u32) -> Option<&'a Server> {
+        self.servers.get(node as usize).map(|(_, server)| *server)
+    }
+
+    pub fn is_live(&self, node: u32) -> bool {
+        self.live.get(node as usize) == Some(&true)
+    }
+
+    /// Returns the size of a majority of a row's replicas.
+    pub fn quorum(&self) -> usize {
+        self.plan.copies() as usize / 2 + 1
+    }
+
+    pub fn replicas(&self, key: u64) -> Vec<u32> {
+        self.ring.now.replicas(place(key)).map(|node| node.0).collect()
+    }
+
+    pub fn cell(&self, node: u32, key: u64) -> Option<Cell> {
+        self.server(node)?.store.cells.get(&key).copied()
+    }
+}
+
+/// The row that the scene follows.
+pub(super) struct FocusRow {
+    pub key: u64,
+    pub replicas: Vec<u32>,
+    /// The cell with the highest timestamp on any replica.
+    pub newest: Option<Cell>,
+    /// The row's tombstone, if a replica has purged it.
+    purged: Option<Cell>,
+}
+
+impl FocusRow {
+    /// Chooses the named row with the newest write, or else the first generated row.
+    pub fn choose(cluster: &Cluster<'_>) -> Option<Self> {
+        let purges = || cluster.members().filter_map(|(_, server)| server.recent.0.purged);
+        let stored = cluster.members().flat_map(|(_, server)| {
+            let named = server.store.cells.iter().rev().take_while(|(key, _)| is_name(**key));
+            named.map(|(key, cell)| (*key, cell.time))
+        });
+        let requested = cluster.members().flat_map(|(_, server)| server.open.values());
+        let named = stored
+            .chain(requested.map(|open| (open.request.operation.key, u64::MAX)))
+            .chain(purges().map(|(key, cell)| (key, cell.time)))
+            .filter(|(key, _)| is_name(*key));
+        let first = || cluster.members().filter_map(|(_, server)| server.store.cells.keys().next()).min();
+        let key = named.max_by_key(|(_, time)| *time).map(|(key, _)| key).or_else(|| first().copied())?;
+        let replicas = cluster.replicas(key);
+        let newest = replicas.iter().filter_map(|node| cluster.cell(*node, key)).max();
+        let purged = purges().filter(|(purged, _)| *purged == key).map(|(_, cell)| cell).max();
+        Some(Self { key, replicas, newest, purged })
+    }
+
+    /// Returns whether a cell was deleted, and no tombstone is left to say so.
+    pub fn is_resurrected(&self, cell: &Cell) -> bool {
+        !cell.deleted && Some(*cell) == self.newest && self.purged.is_some_and(|purged| *cell < purged)
+    }
+
+    /// Returns the write that a replica discarded in favor of its current cell.
+    pub fn discarded_by(&self, server: &Server) -> Option<Cell> {
+        let (key, discarded, kept) = server.recent.0.discarded?;
+        (key == self.key && server.store.cells.get(&key) == Some(&kept)).then_some(discarded)
+    }
+
+    /// Returns the row's tombstone, if this replica purged it and has seen no later write.
+    pub fn purged_by(&self, server: &Server) -> Option<Cell> {
+        let (key, tombstone) = server.recent.0.purged?;
+        (key == self.key && server.store.cells.get(&key) < Some(&tombstone)).then_some(tombstone)
+    }
+}

@@ -1,0 +1,107 @@
+//! What each node and client is doing.
+
+use netsplit_sim::history::{Cause, Function, Outcome};
+use netsplit_sim::scene::{NodeLabel, Note, Tone};
+use netsplit_sim::text;
+
+use super::cluster::{Cluster, FocusRow};
+use crate::gossip::Status;
+use crate::server::{Server, Work};
+use netsplit_parts::client::{Client, is_manual};
+use netsplit_parts::names::{format_key, format_value, is_name};
+
+pub(super) fn all(
+    cluster: &Cluster<'_>,
+    row: Option<&FocusRow>,
+    clients: &[(usize, &Client)],
+) -> Vec<NodeLabel> {
+    let row = row.filter(|row| is_name(row.key));
+    let servers = cluster.servers.iter().map(|(index, server)| {
+        let node = *index as u32;
+        let state = membership(server)
+            .or_else(|| coordination(server))
+            .or_else(|| hints(cluster, server))
+            .or_else(|| row.map(|row| stored_value(node, server, row)))
+            .unwrap_or_else(|| text!("scene-cassandra-rows", count = server.store.cells.len()).into());
+        NodeLabel::new(node, text!("scene-kind-node")).state(state)
+    });
+    let clients = clients.iter().filter_map(|(index, client)| {
+        Some(NodeLabel::new(*index as u32, String::new()).state(bad_outcome(cluster, row, client)?))
+    });
+    servers.chain(clients).collect()
+}
+
+fn membership(server: &Server) -> Option<Note> {
+    Some(match server.own.status {
+        _ if server.halted.is_some() => Note::new(text!("scene-cassandra-stopped"), Tone::Bad),
+        Status::Normal => return None,
+        Status::New | Status::Joining => Note::new(text!("scene-cassandra-joining"), Tone::Waiting),
+        Status::Rebuilds => Note::new(text!("scene-cassandra-rebuilding"), Tone::Waiting),
+        Status::Leaving => Note::new(text!("scene-cassandra-leaving"), Tone::Waiting),
+        Status::Left => text!("scene-cassandra-left").into(),
+    })
+}
+
+/// Describes the repair or the scripted request that a node is coordinating.
+fn coordination(server: &Server) -> Option<Note> {
+    if server.job.is_running() {
+        return Some(Note::new(text!("scene-cassandra-repairing"), Tone::Waiting));
+    }
+    let open = server.open.values().find(|open| {
+        is_manual(open.request.operation.number)
+            && !matches!(&open.work, Work::Write(writing) if writing.answered)
+    })?;
+    let text = match &open.work {
+        Work::Write(writing) => {
+            text!("scene-cassandra-coordinating-write", acks = writing.acks, needed = writing.needs)
+        }
+        Work::Read(_) | Work::Paxos => text!("scene-cassandra-coordinating"),
+    };
+    Some(Note::new(text, Tone::Waiting))
+}
+
+fn hints(cluster: &Cluster<'_>, server: &Server) -> Option<Note> {
+    let (target, hints) = server.store.hints.iter().max_by_key(|(_, hints)| hints.len())?;
+    let target = cluster.context.name(*target);
+    (!hints.is_empty()).then(|| text!("scene-cassandra-hints-for", count = hints.len(), node = target).into())
+}
+
+fn stored_value(node: u32, server: &Server, row: &FocusRow) -> Note {
+    let key = format_key(row.key);
+    match server.store.cells.get(&row.key) {
+        _ if !row.replicas.contains(&node) => Note::default(),
+        None => text!("scene-cassandra-no-row", key = key).into(),
+        Some(cell) if cell.deleted => text!("scene-cassandra-tombstone").into(),
+        Some(cell) => {
+            let is_outdated = Some(*cell) < row.newest || row.is_resurrected(cell);
+            let tone = if is_outdated { Tone::Warning } else { Tone::Normal };
+            Note::new(format!("{key} = {}", format_value(cell.value)), tone)
+        }
+    }
+}
+
+/// Describes a client's latest outcome, if it is worse than the generic label would suggest.
+fn bad_outcome(cluster: &Cluster<'_>, row: Option<&FocusRow>, client: &Client) -> Option<Note> {
+    if client.oldest_open().is_some_and(|(operation, _)| is_manual(operation.number)) {
+        return None;
+    }
+    let (operation, outcome) = client.latest_result()?;
+    let key = format_key(operation.key);
+    if outcome == Outcome::Fail(Cause::Unavailable) {
+        return Some(Note::new(text!("scene-cassandra-unavailable", key = key), Tone::Bad));
+    }
+    let row = row.filter(|row| row.key == operation.key)?;
+    let (newest, Outcome::Ok(Some(result))) = (row.newest?, outcome) else { return None };
+    let value = format_value(newest.seen()?);
+    let has_discarded = || cluster.members().any(|(_, server)| row.discarded_by(server).is_some());
+    let text = match operation.function {
+        Function::Cas if result == 0 => text!("scene-cassandra-not-applied", key = key, value = value),
+        Function::Read if result != newest.value => return None,
+        Function::Read if row.is_resurrected(&newest) => {
+            text!("scene-cassandra-read-deleted", key = key, value = value)
+        }
+        Function::Read if has_discarded() => text!("scene-cassandra-read-old", key = key, value = value),
+        _ => return None,
+    };
+    Some(Note::new(text, Tone::Bad))
+}

@@ -1,0 +1,79 @@
+//! The boxes, the outline around a row's replicas, and the lines of scripted requests.
+
+use netsplit_sim::scene::{Flow, FlowKind, Group, Outline};
+use netsplit_sim::small::sort;
+use netsplit_sim::text;
+
+use super::cluster::{Cluster, FocusRow};
+use crate::params::Zones;
+use crate::server::{Open, Work};
+use netsplit_parts::client::{Client, is_manual};
+use netsplit_parts::names::{format_key, is_name};
+
+/// With more nodes than this, a circle leaves no room for their labels.
+const MAX_CIRCLE: usize = 8;
+
+/// Returns one box per rack or datacenter, or a single box if there are no zones.
+pub(super) fn boxes(cluster: &Cluster<'_>) -> Group {
+    let plan = cluster.plan;
+    let nodes = || (0..plan.zones.len() as u32).filter(|node| cluster.context.is_present(*node));
+    let mut zones: Vec<u16> = nodes().map(|node| plan.zones[node as usize]).collect();
+    sort(&mut zones);
+    zones.dedup();
+    if zones.len() <= 1 {
+        let title = text!("scene-cassandra-cluster", factor = plan.config.replication);
+        let group = Group::boxed("cluster", title).nodes(nodes());
+        return if plan.members as usize <= MAX_CIRCLE { group.circle() } else { group };
+    }
+    let kind = if plan.config.zones == Zones::Racks { "rack" } else { "datacenter" };
+    Group::default().groups(zones.into_iter().map(|zone| {
+        let members = nodes().filter(|node| plan.zones[*node as usize] == zone);
+        Group::boxed(format!("{kind}-{zone}"), zone_title(cluster, zone)).nodes(members)
+    }))
+}
+
+/// Names a rack or datacenter. The scenario's zones are numbered from 1, and get the letters from A.
+pub(super) fn zone_title(cluster: &Cluster<'_>, zone: u16) -> String {
+    let name = match zone {
+        0 => return text!("scene-cluster"),
+        1..=26 => char::from(b'A' + zone as u8 - 1).to_string(),
+        _ => zone.to_string(),
+    };
+    match cluster.plan.config.zones {
+        Zones::Racks => text!("scene-cassandra-rack", name = name),
+        Zones::Datacenters => text!("scene-cassandra-datacenter", name = name),
+    }
+}
+
+pub(super) fn replica_outline(cluster: &Cluster<'_>, row: &FocusRow) -> Option<Outline> {
+    (is_name(row.key) && row.replicas.len() < cluster.members().count()).then(|| {
+        let label = text!("scene-cassandra-replicas-of", key = format_key(row.key));
+        Outline::new("replicas", label, row.replicas.clone())
+    })
+}
+
+pub(super) fn flows(cluster: &Cluster<'_>, clients: &[(usize, &Client)]) -> Vec<Flow> {
+    let mut flows = Vec::new();
+    for (index, client) in clients {
+        let scripted = client.oldest_open().filter(|(operation, _)| is_manual(operation.number));
+        flows.extend(scripted.map(|(_, coordinator)| Flow::new(*index as u32, coordinator)));
+    }
+    for (node, server) in cluster.members().filter(|(node, _)| cluster.is_live(*node)) {
+        let scripted = server.open.values().filter(|open| is_manual(open.request.operation.number));
+        let replicas = scripted.flat_map(contacted_replicas).filter(|replica| *replica != node);
+        flows.extend(replicas.map(|replica| Flow::new(node, replica).hue(node + 1)));
+        flows.extend(server.pages.keys().map(|target| {
+            let replay = Flow::new(node, *target).id("hint-replay").kind(FlowKind::Pipe);
+            replay.label(text!("scene-cassandra-hint-replay")).hue(node + 1)
+        }));
+    }
+    flows
+}
+
+fn contacted_replicas(open: &Open) -> Vec<u32> {
+    match &open.work {
+        Work::Write(writing) => writing.silent.iter().map(|node| node.0).collect(),
+        Work::Read(reading) => reading.from.iter().take(reading.asked).map(|node| node.0).collect(),
+        Work::Paxos => Vec::new(),
+    }
+}

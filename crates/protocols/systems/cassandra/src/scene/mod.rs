@@ -1,0 +1,92 @@
+//! The scene: the nodes in their racks, with the token ring, one row's replicas, or the placement of a few rows.
+//!
+//! Stories can spotlight these ids:
+//!
+//! - Map: `cluster`, `rack-1` or `datacenter-1` and so on, `replicas` and `hint-replay`.
+//! - Key space board: `key`, `no-quorum`, and `ranges-n1` and so on for the rows.
+//! - Versions board: `current`, `stale`, `tombstone`, `purged`, `resurrected`, `discarded` and `hint`.
+//! - Placement board: `refused-row`.
+
+mod cluster;
+mod labels;
+mod map;
+mod placement;
+mod recent;
+mod token_ring;
+mod versions;
+
+use netsplit_sim::scene::{BoardKind, Counter, Scene, SceneContext, Tone, decimal};
+use netsplit_sim::text;
+use netsplit_sim::time::SECOND;
+
+use super::server::Server;
+use super::view::no_quorum;
+use cluster::{Cluster, FocusRow};
+use netsplit_parts::client::Client;
+pub(super) use recent::Recent;
+
+const SECONDS_PER_DAY: u64 = 86_400;
+
+pub(super) fn build(
+    servers: &[(usize, &Server)],
+    clients: &[(usize, &Client)],
+    context: &SceneContext<'_>,
+) -> Scene {
+    let mut scene = Scene::default();
+    let Some(cluster) = Cluster::new(servers, context) else { return scene };
+    let row = FocusRow::choose(&cluster);
+    scene.columns = vec![map::boxes(&cluster)];
+    scene.labels = labels::all(&cluster, row.as_ref(), clients);
+    scene.outlines.extend(row.as_ref().and_then(|row| map::replica_outline(&cluster, row)));
+    scene.flows = map::flows(&cluster, clients);
+    match &row {
+        Some(row) if context.wants(BoardKind::Versions) => {
+            versions::add_board(&mut scene, &cluster, row);
+            scene.counters = row_counters(&cluster, row);
+        }
+        None if context.wants(BoardKind::Versions) => versions::add_empty_board(&mut scene, &cluster),
+        _ if context.wants(BoardKind::Placement) => placement::add_board(&mut scene, &cluster),
+        _ => token_ring::add_board(&mut scene, &cluster, row.as_ref()),
+    }
+    if scene.counters.is_empty() {
+        scene.counters = availability_counters(&cluster, clients);
+    }
+    scene
+}
+
+fn availability_counters(cluster: &Cluster<'_>, clients: &[(usize, &Client)]) -> Vec<Counter> {
+    let live = cluster.members().filter(|(node, _)| cluster.is_live(*node)).count();
+    let percent = 100.0 * no_quorum(cluster.ring, cluster.quorum(), &cluster.live);
+    let tone = if percent > 0.0 { Tone::Bad } else { Tone::Good };
+    let failed = clients.iter().map(|(_, client)| client.counts().1).sum();
+    vec![
+        Counter::part(text!("scene-cassandra-nodes-up"), live as u64, cluster.members().count() as u64),
+        Counter::new(text!("scene-cassandra-without-quorum"), decimal(percent, 0)).unit("%").tone(tone),
+        Counter::problem(text!("scene-requests-failed"), failed, Tone::Bad),
+    ]
+}
+
+fn row_counters(cluster: &Cluster<'_>, row: &FocusRow) -> Vec<Counter> {
+    let cells = || row.replicas.iter().map(|node| cluster.cell(*node, row.key));
+    let replicas = row.replicas.len() as u64;
+    let days = cluster.plan.config.days;
+    if days > 1 {
+        // Runs speed up the days in order to show tombstones expiring.
+        let day = (cluster.context.now() / SECOND).saturating_mul(days) / SECONDS_PER_DAY;
+        let tombstones = cells().flatten().filter(|cell| cell.deleted).count() as u64;
+        let resurrected = cells().flatten().filter(|cell| row.is_resurrected(cell)).count() as u64;
+        return vec![
+            Counter::count(text!("scene-cassandra-day"), day),
+            Counter::count(text!("scene-cassandra-tombstones"), tombstones),
+            Counter::problem(text!("scene-cassandra-resurrected-copies"), resurrected, Tone::Bad),
+        ];
+    }
+    let current = cells().filter(|cell| *cell == row.newest).count() as u64;
+    let hints = cluster.members().map(|(_, server)| server.store.waiting() as u64).sum();
+    let discarded = cluster.members().map(|(_, server)| server.shadowed).sum();
+    vec![
+        Counter::part(text!("scene-cassandra-up-to-date"), current, replicas),
+        Counter::count(text!("scene-cassandra-hints-stored"), hints),
+        Counter::problem(text!("scene-cassandra-writes-discarded"), discarded, Tone::Bad),
+    ]
+}
