@@ -145,3 +145,54 @@ phrase-versions = { $number } Versionen
 phrase-carts = { $number } Warenkörbe
 phrase-does-not-answer = antwortet nicht
 phrase-empty-cart-version = leer [{ $clock }] bei { $time } s
+
+scene-dynamo-cluster = Cluster, N = { $n }, R = { $r }, W = { $w }
+scene-dynamo-preference-list = Präferenzliste
+scene-dynamo-forwarded = weitergeleitet
+scene-dynamo-handoff = Hinted Handoff
+scene-dynamo-read-repair = Read Repair
+scene-dynamo-anti-entropy = Anti-Entropie
+scene-dynamo-up-to-date = Aktuelle Replikate
+scene-dynamo-versions = Aktuelle Versionen
+scene-dynamo-items-back = Gelöschtes zurück
+scene-dynamo-items-lost = Verlorene Artikel
+scene-dynamo-hints-stored = Offene Hints
+scene-dynamo-empty = leer
+scene-dynamo-items = { $count } Artikel
+scene-dynamo-carts =
+    { $count ->
+        [one] 1 Warenkorb
+       *[other] { $count } Warenkörbe
+    }
+scene-dynamo-not-member = nicht im Ring
+scene-dynamo-hint-for = Hint für { $node }
+scene-dynamo-siblings = { $count } Siblings
+scene-dynamo-adding = fügt { $item } hinzu
+scene-dynamo-removing = entfernt { $item }
+scene-dynamo-reading = liest den Warenkorb
+scene-dynamo-added = { $item } hinzugefügt
+scene-dynamo-added-lost = { $item } hinzugefügt, verloren
+scene-dynamo-removed = { $item } entfernt
+scene-dynamo-read = las { $items }
+scene-dynamo-read-empty = las leeren Warenkorb
+scene-dynamo-versions-of = Versionen von „{ $key }“
+scene-dynamo-with-dots = mit [Dotted Version Vectors]
+scene-dynamo-with-clocks = mit [Vektoruhren]
+scene-dynamo-with-timestamps = der höchste Zeitstempel gewinnt
+scene-dynamo-stored = Gespeichert
+scene-dynamo-overwritten = Überschrieben
+scene-dynamo-merkle-root = Merkle-Wurzel
+scene-dynamo-next-in-line = Vertreter
+scene-dynamo-item-back = { $items } ist zurück
+scene-dynamo-item-lost = { $items } ist verloren
+scene-dynamo-diverged = weicht ab
+scene-dynamo-stale = veraltet
+scene-dynamo-timestamp = Zeitstempel { $time }
+scene-dynamo-ring = Hash-Ring
+scene-dynamo-partitions = { $count } gleich große Partitionen
+scene-dynamo-owner = Besitzer
+scene-dynamo-legend-version = Version, Farbe des Koordinators
+scene-dynamo-legend-stale = Veraltet
+scene-dynamo-legend-hint = Replikat mit Hint
+scene-dynamo-legend-owned = Eigene Partition
+scene-dynamo-legend-replicated = Replizierte Partition

@@ -128,3 +128,55 @@ phrase-versions = { $number } versions
 phrase-carts = { $number } carts
 phrase-does-not-answer = does not answer
 phrase-empty-cart-version = nothing [{ $clock }] at { $time } s
+
+# The scene.
+scene-dynamo-cluster = Cluster, N = { $n }, R = { $r }, W = { $w }
+scene-dynamo-preference-list = Preference list
+scene-dynamo-forwarded = forwarded
+scene-dynamo-handoff = hinted handoff
+scene-dynamo-read-repair = read repair
+scene-dynamo-anti-entropy = anti-entropy
+scene-dynamo-up-to-date = Replicas up to date
+scene-dynamo-versions = Current versions
+scene-dynamo-items-back = Deleted items back
+scene-dynamo-items-lost = Items lost
+scene-dynamo-hints-stored = Hints stored
+scene-dynamo-empty = empty
+scene-dynamo-items = { $count } items
+scene-dynamo-carts =
+    { $count ->
+        [one] 1 cart
+       *[other] { $count } carts
+    }
+scene-dynamo-not-member = not in the ring
+scene-dynamo-hint-for = hint for { $node }
+scene-dynamo-siblings = { $count } siblings
+scene-dynamo-adding = adding { $item }
+scene-dynamo-removing = removing { $item }
+scene-dynamo-reading = reading the cart
+scene-dynamo-added = added { $item }
+scene-dynamo-added-lost = added { $item }, now lost
+scene-dynamo-removed = removed { $item }
+scene-dynamo-read = read { $items }
+scene-dynamo-read-empty = read an empty cart
+scene-dynamo-versions-of = Versions of “{ $key }”
+scene-dynamo-with-dots = with [dotted version vectors]
+scene-dynamo-with-clocks = with [vector clocks]
+scene-dynamo-with-timestamps = the highest timestamp wins
+scene-dynamo-stored = Stored
+scene-dynamo-overwritten = Overwritten
+scene-dynamo-merkle-root = Merkle root
+scene-dynamo-next-in-line = stand-in
+scene-dynamo-item-back = deleted { $items } is back
+scene-dynamo-item-lost = { $items } is lost
+scene-dynamo-diverged = diverged
+scene-dynamo-stale = stale
+scene-dynamo-timestamp = timestamp { $time }
+scene-dynamo-ring = Hash ring
+scene-dynamo-partitions = { $count } equal partitions
+scene-dynamo-owner = Owner
+scene-dynamo-legend-version = Version, colored by coordinator
+scene-dynamo-legend-stale = Stale
+scene-dynamo-legend-hint = Hinted replica
+scene-dynamo-legend-owned = Owned partition
+scene-dynamo-legend-replicated = Replicated partition

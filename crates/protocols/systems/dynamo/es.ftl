@@ -145,3 +145,54 @@ phrase-versions = { $number } versiones
 phrase-carts = { $number } carritos
 phrase-does-not-answer = no responde
 phrase-empty-cart-version = vacío [{ $clock }] a los { $time } s
+
+scene-dynamo-cluster = Clúster, N = { $n }, R = { $r }, W = { $w }
+scene-dynamo-preference-list = Lista de preferencia
+scene-dynamo-forwarded = reenvío
+scene-dynamo-handoff = hinted handoff
+scene-dynamo-read-repair = read repair
+scene-dynamo-anti-entropy = antientropía
+scene-dynamo-up-to-date = Réplicas al día
+scene-dynamo-versions = Versiones vigentes
+scene-dynamo-items-back = Borrados que vuelven
+scene-dynamo-items-lost = Artículos perdidos
+scene-dynamo-hints-stored = Hints guardados
+scene-dynamo-empty = vacío
+scene-dynamo-items = { $count } artículos
+scene-dynamo-carts =
+    { $count ->
+        [one] 1 carrito
+       *[other] { $count } carritos
+    }
+scene-dynamo-not-member = fuera del anillo
+scene-dynamo-hint-for = hint para { $node }
+scene-dynamo-siblings = { $count } siblings
+scene-dynamo-adding = añadiendo { $item }
+scene-dynamo-removing = quitando { $item }
+scene-dynamo-reading = leyendo el carrito
+scene-dynamo-added = añadió { $item }
+scene-dynamo-added-lost = añadió { $item }, perdido
+scene-dynamo-removed = quitó { $item }
+scene-dynamo-read = leyó { $items }
+scene-dynamo-read-empty = leyó un carrito vacío
+scene-dynamo-versions-of = Versiones de «{ $key }»
+scene-dynamo-with-dots = con [dotted version vectors]
+scene-dynamo-with-clocks = con [relojes vectoriales]
+scene-dynamo-with-timestamps = gana el timestamp más alto
+scene-dynamo-stored = Guardado
+scene-dynamo-overwritten = Sobrescrito
+scene-dynamo-merkle-root = Raíz de Merkle
+scene-dynamo-next-in-line = suplente
+scene-dynamo-item-back = { $items } ha vuelto
+scene-dynamo-item-lost = { $items } se perdió
+scene-dynamo-diverged = diverge
+scene-dynamo-stale = obsoleta
+scene-dynamo-timestamp = timestamp { $time }
+scene-dynamo-ring = Anillo de hash
+scene-dynamo-partitions = { $count } particiones iguales
+scene-dynamo-owner = Dueño
+scene-dynamo-legend-version = Versión, color del coordinador
+scene-dynamo-legend-stale = Obsoleta
+scene-dynamo-legend-hint = Réplica con hint
+scene-dynamo-legend-owned = Partición propia
+scene-dynamo-legend-replicated = Partición replicada

@@ -181,6 +181,7 @@ impl Server {
     }
 
     fn reply(&mut self, request: &Request, answer: Answer, ctx: &mut Ctx<'_, Self>) {
+        self.recent.0.record_answer(request.operation, answer, ctx.clock());
         let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
         ctx.send(request.client, ClientMessage::Reply(reply).into());
     }

@@ -28,6 +28,7 @@ mod message;
 mod params;
 mod repair;
 mod ring;
+mod scene;
 mod server;
 mod store;
 mod version;

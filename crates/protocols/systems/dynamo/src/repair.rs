@@ -10,6 +10,7 @@ use netsplit_sim::small::Map;
 use netsplit_sim::view::{Text, TreeRow};
 
 use super::message::Dynamo;
+use super::scene::RepairKind;
 use super::server::{Server, Then};
 use super::version::{Versions, digest_of};
 use netsplit_parts::merkle;
@@ -46,6 +47,11 @@ impl Server {
             }
         }
         trees
+    }
+
+    /// The root hash of a partition's Merkle tree.
+    pub(super) fn merkle_root(&self, partition: u32) -> u64 {
+        self.grow(&[partition]).get(&partition).map_or(0, |tree| merkle::node_hash(tree, 0, 0))
     }
 
     /// The keys under these leaves, with the digests of their versions.
@@ -152,7 +158,7 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) {
         for (key, versions) in objects {
-            self.synced += u64::from(self.keep(None, *key, versions, ctx));
+            self.synced += u64::from(self.keep_repair((from, RepairKind::AntiEntropy), *key, versions, ctx));
         }
         let objects = wanted.iter().map(|key| (*key, self.store.versions(*key))).collect();
         let answer = Then::Say(from, Dynamo::Sync(objects, Arc::new([])));

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus, Storage as _};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -17,6 +18,7 @@ use super::message::Dynamo;
 use super::params::{Config, Storage};
 use super::repair::Trees;
 use super::ring::{Plan, Ring, place};
+use super::scene::{Recent, RepairKind};
 use super::store::{Change, Store};
 use super::version::{Version, Versions, merged};
 use super::view;
@@ -119,6 +121,7 @@ pub struct Server {
     /// The number of requests coordinated since the last start.
     pub(super) served: u64,
     pub(super) done: Done,
+    pub(super) recent: DisplayOnly<Recent>,
 }
 
 impl Server {
@@ -153,6 +156,7 @@ impl Server {
             synced: 0,
             served: 0,
             done: Done::default(),
+            recent: DisplayOnly::default(),
         }
     }
 
@@ -197,6 +201,7 @@ impl Server {
         let Some(home) = hint.filter(|home| *home != self.me.0) else {
             let old = self.store.versions(key);
             let new = merged(&old, versions, how);
+            self.recent.0.record_merge(key, [&old, versions], &new);
             if new == old {
                 return false;
             }
@@ -307,14 +312,14 @@ impl Server {
             }
             Dynamo::Written(id) => self.written(from, id, ctx),
             Dynamo::Repair(key, versions) => {
-                self.keep(None, key, &versions, ctx);
+                self.keep_repair((from, RepairKind::ReadRepair), key, &versions, ctx);
                 self.confirm(Then::Rest, false, ctx);
             }
             Dynamo::Retry => self.say(from, Dynamo::Alive, ctx),
             Dynamo::Alive => self.hand_over(from.0, ctx),
             Dynamo::Handoff(key, versions) => {
                 let digest = super::version::digest_of(&versions);
-                self.keep(None, key, &versions, ctx);
+                self.keep_repair((from, RepairKind::Handoff), key, &versions, ctx);
                 self.confirm(Then::Say(from, Dynamo::Taken(key, digest)), true, ctx);
             }
             Dynamo::Taken(key, digest) => self.taken(from, key, digest, ctx),

@@ -1,6 +1,7 @@
 //! Views of a single node, and of the ring and its carts as a whole.
 
 use netsplit_sim::node::NodeStatus;
+use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{
     Body, Cell, ClusterView, Detail, Item, KeyLocation, NodeView, Partitioning, ServerShare, StoredData,
@@ -10,6 +11,7 @@ use netsplit_sim::view::{
 use super::ring::{Ring, place};
 use super::server::Server;
 use super::version::{Versions, digest_of, shown, told, union};
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
@@ -134,13 +136,17 @@ pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
 }
 
 /// The ring of the live node with the longest membership history.
-fn ring<'a>(nodes: &'a [(usize, &'a Server)], up: &[bool]) -> Option<&'a Ring> {
+pub(super) fn ring<'a>(nodes: &'a [(usize, &'a Server)], up: &[bool]) -> Option<&'a Ring> {
     let own = || nodes.iter().filter(|(_, node)| node.guest.is_none());
     let newest = own().filter(|(at, _)| up[*at]).max_by_key(|(_, node)| node.store.history.len());
     newest.or(own().next()).map(|(_, node)| &*node.ring)
 }
 
 impl Overview for Server {
+    fn scene(nodes: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        super::scene::build(nodes, clients, context)
+    }
+
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let Some(ring) = ring(nodes, up) else { return ClusterView::default() };
         let own = || nodes.iter().filter(|(_, node)| node.guest.is_none());

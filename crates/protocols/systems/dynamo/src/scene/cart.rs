@@ -1,0 +1,151 @@
+//! The cart that the scene follows, and what has become of its items.
+
+use netsplit_sim::history::Function;
+use netsplit_sim::scene::SceneContext;
+use netsplit_sim::small::{Map, sort_by_key};
+use netsplit_sim::text;
+
+use super::recent::{Edit, Repair};
+use crate::params::Config;
+use crate::ring::{Ring, place};
+use crate::server::Server;
+use crate::version::{Versions, digest_of, merged, shown, union};
+use crate::view;
+use netsplit_parts::client::Client;
+use netsplit_parts::names::{format_value, is_name};
+
+/// A cart with more items than this is described by their number.
+const MAX_LISTED_ITEMS: usize = 3;
+
+/// One cart, across all nodes.
+pub(super) struct Cart<'a> {
+    /// The nodes, followed by the client libraries.
+    pub servers: &'a [(usize, &'a Server)],
+    pub context: &'a SceneContext<'a>,
+    pub config: &'a Config,
+    pub ring: &'a Ring,
+    pub key: u64,
+    pub partition: u32,
+    /// The first N nodes of its preference list.
+    pub homes: &'a [u32],
+    /// The versions that will remain once all nodes have exchanged theirs.
+    pub latest: Versions,
+    /// The last edit of each item.
+    pub edits: Map<u64, Edit>,
+    /// The items whose addition was acknowledged, but that no node has.
+    pub lost_items: Vec<u64>,
+    /// The items whose removal was acknowledged, but that the merged cart has again.
+    pub returned_items: Vec<u64>,
+}
+
+impl<'a> Cart<'a> {
+    pub fn choose(
+        servers: &'a [(usize, &'a Server)],
+        clients: &[(usize, &Client)],
+        context: &'a SceneContext<'a>,
+    ) -> Option<Self> {
+        let up: Vec<bool> = (0..=servers.last()?.0).map(|node| context.is_up(node as u32)).collect();
+        let (ring, config) = (view::ring(servers, &up)?, &servers.first()?.1.plan.config);
+        let key = focus_key(servers, clients);
+        let partition = ring.partition(place(key));
+        let merge = |all, (_, server): &(usize, &Server)| merged(&all, &server.known(key), config.versioning);
+        let mut cart = Self {
+            servers,
+            context,
+            config,
+            ring,
+            key,
+            partition,
+            homes: ring.homes(partition),
+            latest: servers.iter().fold(Versions::default(), merge),
+            edits: last_edits(servers, key),
+            lost_items: Vec::new(),
+            returned_items: Vec::new(),
+        };
+        cart.audit_items(clients);
+        Some(cart)
+    }
+
+    /// Compares the clients' edits with what the nodes store.
+    fn audit_items(&mut self, clients: &[(usize, &Client)]) {
+        let stored: Vec<u64> = self.nodes().flat_map(|(_, server)| union(&server.known(self.key))).collect();
+        let is_merged =
+            self.latest.len() == 1 && self.homes.iter().all(|node| self.stored_on(*node) == self.latest);
+        let open = || clients.iter().filter_map(|(_, client)| client.oldest_open());
+        for edit in self.edits.values().filter(|edit| edit.is_acknowledged) {
+            if open().any(|(operation, _)| operation.function != Function::Poll && operation.value == edit.item) {
+                continue;
+            }
+            match (edit.is_removal, stored.contains(&edit.item)) {
+                (false, false) => self.lost_items.push(edit.item),
+                (true, true) if is_merged && self.latest[0].items.contains(&edit.item) => {
+                    self.returned_items.push(edit.item);
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Returns the storage nodes.
+    pub fn nodes(&self) -> impl Iterator<Item = (u32, &'a Server)> {
+        let nodes = self.servers.iter().filter(|(_, server)| server.guest.is_none());
+        nodes.map(|(index, server)| (*index as u32, *server))
+    }
+
+    pub fn server(&self, node: u32) -> Option<&'a Server> {
+        self.servers.get(node as usize).map(|(_, server)| *server)
+    }
+
+    /// Returns a node's versions, excluding hinted replicas.
+    pub fn stored_on(&self, node: u32) -> Versions {
+        self.server(node).map(|server| server.store.versions(self.key)).unwrap_or_default()
+    }
+
+    /// Returns a node's hinted replicas, each with the node that it is meant for.
+    pub fn hints_on(&self, server: &'a Server) -> impl Iterator<Item = (u32, &'a Versions)> {
+        let hints = server.store.hints.iter().filter(|((_, key), _)| *key == self.key);
+        hints.map(|((home, _), versions)| (*home, versions))
+    }
+
+    /// Returns the repair from which a node has its current versions.
+    pub fn repair_of(&self, server: &Server) -> Option<Repair> {
+        let digest = digest_of(&server.store.versions(self.key));
+        server.recent.0.repair.filter(|repair| repair.key == self.key && repair.digest == digest)
+    }
+
+    pub fn has_removals(&self) -> bool {
+        self.edits.values().any(|edit| edit.is_removal)
+    }
+}
+
+/// Chooses the named cart that was used last, or else the first generated one.
+fn focus_key(servers: &[(usize, &Server)], clients: &[(usize, &Client)]) -> u64 {
+    let mut open = clients.iter().filter_map(|(_, client)| Some(client.oldest_open()?.0.key));
+    let edits = servers.iter().filter_map(|(_, server)| server.recent.0.edits.last());
+    open.find(|key| is_name(*key)).or(edits.max_by_key(|edit| edit.time).map(|edit| edit.key)).unwrap_or(0)
+}
+
+fn last_edits(servers: &[(usize, &Server)], key: u64) -> Map<u64, Edit> {
+    let all = servers.iter().flat_map(|(_, server)| &server.recent.0.edits);
+    let mut edits: Vec<Edit> = all.filter(|edit| edit.key == key).copied().collect();
+    sort_by_key(&mut edits, |edit| edit.time);
+    let mut last = Map::new();
+    for edit in edits {
+        last.insert(edit.item, edit);
+    }
+    last
+}
+
+/// Describes the contents of a cart, such as "book + pen".
+pub(super) fn describe(items: &[u64]) -> String {
+    let items = shown(items);
+    match items.len() {
+        0 => text!("scene-dynamo-empty"),
+        1..=MAX_LISTED_ITEMS => list(&items),
+        count => text!("scene-dynamo-items", count = count),
+    }
+}
+
+pub(super) fn list(items: &[u64]) -> String {
+    items.iter().rev().map(|item| format_value(*item)).collect::<Vec<_>>().join(" + ")
+}

@@ -1,0 +1,97 @@
+//! The scene: the nodes and one cart's preference list, with either the cart's versions or the ring.
+//!
+//! Stories can spotlight these ids:
+//!
+//! - Map: `cluster`, `preference-list` and `repair`.
+//! - Versions board: `current`, `stale`, `siblings`, `hint`, `overwritten`, `item-back`, `merkle-root`, and
+//!   `cart-n1` and so on for the rows.
+//! - Key space board: `key`.
+
+mod cart;
+mod labels;
+mod partitions;
+mod recent;
+mod versions;
+
+use netsplit_sim::scene::{BoardKind, Counter, Flow, Group, Outline, Scene, SceneContext, Tone};
+use netsplit_sim::text;
+use netsplit_sim::time::{MILLISECOND, Nanos};
+
+use super::coordinate::Work;
+use super::server::Server;
+use cart::Cart;
+use netsplit_parts::client::Client;
+use netsplit_parts::names::is_name;
+pub(super) use recent::{Recent, RepairKind};
+
+/// How long a repair keeps its arrow.
+const REPAIR_VISIBLE: Nanos = 500 * MILLISECOND;
+
+pub(super) fn build(
+    servers: &[(usize, &Server)],
+    clients: &[(usize, &Client)],
+    context: &SceneContext<'_>,
+) -> Scene {
+    let mut scene = Scene::default();
+    let Some(cart) = Cart::choose(servers, clients, context) else { return scene };
+    let config = cart.config;
+    let title = text!("scene-dynamo-cluster", n = config.copies, r = config.read, w = config.write);
+    scene.columns = vec![Group::boxed("cluster", title).nodes(cart.nodes().map(|(node, _)| node)).circle()];
+    scene.labels = labels::all(&cart, clients);
+    if is_name(cart.key) {
+        let homes = cart.homes.to_vec();
+        scene.outlines.push(Outline::new("preference-list", text!("scene-dynamo-preference-list"), homes));
+        scene.flows = flows(&cart);
+    }
+    scene.counters = counters(&cart);
+    if context.wants(BoardKind::KeySpace) {
+        partitions::add_board(&mut scene, &cart);
+    } else {
+        versions::add_board(&mut scene, &cart);
+    }
+    scene
+}
+
+/// Returns arrows for the requests and repairs that concern the cart.
+fn flows(cart: &Cart<'_>) -> Vec<Flow> {
+    let mut flows = Vec::new();
+    for (node, server) in cart.nodes().filter(|(node, _)| cart.context.is_up(*node)) {
+        for open in server.open.values().filter(|open| open.key == cart.key) {
+            let (targets, label): (Vec<u32>, _) = match &open.work {
+                Work::Get { answered: true, .. } | Work::Put { answered: true, .. } => continue,
+                Work::Get { waiting, .. } => (waiting.iter().map(|node| node.0).collect(), "get".to_owned()),
+                Work::Put { waiting, .. } => (waiting.iter().map(|it| it.node.0).collect(), "put".to_owned()),
+                Work::Elsewhere { to, .. } => (vec![to.0], text!("scene-dynamo-forwarded")),
+            };
+            flows.push(Flow::new(open.asker.0.0, node));
+            let others = targets.into_iter().filter(|target| *target != node);
+            flows.extend(others.map(|target| Flow::new(node, target).label(label.clone()).hue(node + 1)));
+        }
+        let now = cart.context.status(node).elapsed;
+        let repair = cart.repair_of(server).filter(|repair| now < repair.elapsed + REPAIR_VISIBLE);
+        flows.extend(repair.map(|repair| {
+            Flow::new(repair.source, node).id("repair").label(repair.kind.name()).tone(Tone::Good)
+        }));
+    }
+    flows.retain(|flow| flow.from != flow.to);
+    flows
+}
+
+fn counters(cart: &Cart<'_>) -> Vec<Counter> {
+    let current = cart.homes.iter().filter(|node| cart.stored_on(**node) == cart.latest).count();
+    let outcome = if cart.has_removals() {
+        Counter::problem(text!("scene-dynamo-items-back"), cart.returned_items.len() as u64, Tone::Bad)
+    } else if is_name(cart.key) {
+        Counter::problem(text!("scene-dynamo-items-lost"), cart.lost_items.len() as u64, Tone::Bad)
+    } else {
+        let hints = cart.nodes().map(|(_, server)| server.store.hints.len() as u64).sum();
+        Counter::count(text!("scene-dynamo-hints-stored"), hints)
+    };
+    let versions = cart.latest.len() as u64;
+    let tone = if versions > 1 { Tone::Warning } else { Tone::Normal };
+    vec![
+        Counter::part(text!("scene-dynamo-up-to-date"), current as u64, cart.homes.len() as u64),
+        Counter::count(text!("scene-dynamo-versions"), versions).tone(tone),
+        outcome,
+    ]
+}
