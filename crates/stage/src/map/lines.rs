@@ -86,6 +86,9 @@ fn draw_flow(painter: &mut Painter<'_>, flow: &Flow, route: &Route) {
     let color = if is_neutral { Color::STRONG_LINE } else { painter.color(flow.hue, flow.tone) };
     match flow.kind {
         _ if is_blocked || flow.kind == FlowKind::Stopped => {
+            if flow.kind == FlowKind::Pipe {
+                painter.line(route.points(), color.stroke(11.0).faded(0.15));
+            }
             painter.line(route.points(), color.stroke(1.4).dotted());
             if flow.kind == FlowKind::Pipe || flow.tone == Tone::Bad {
                 cross_out(painter, route.point_at(0.5));
