@@ -198,6 +198,7 @@
 //! | `invariant-…` | An invariant |
 //! | `members-…` | Why the user cannot add or remove servers, if that is the case |
 //! | `phrase-…` | A caption, value or label that contains words |
+//! | `scene-…` | A text on the map or the board; see [`netsplit_sim::scene`] |
 //! | `kind-…` | The name of a message |
 //!
 //! Build a caption, a fact's value or a band's label with [`localized`](netsplit_sim::view::localized) if it
