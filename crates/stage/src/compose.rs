@@ -18,6 +18,8 @@ const MIN_WIDTH_FOR_SIDE_BY_SIDE: f64 = 640.0;
 const CALLOUT_STRIP: f64 = 34.0;
 /// A callout gets that strip if it would be farther from its subject than this fraction of the picture's width.
 const CALLOUT_REACH: f64 = 0.16;
+/// How much lower the cost of a split must be to replace the previous one.
+const SWITCHING_COST: f64 = 1.5;
 
 /// The areas of the map and of the board.
 #[derive(Clone, Copy)]
@@ -98,7 +100,7 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
     let mut candidates: Vec<Split> =
         heights.iter().map(|height| below(area, height.min(area.height * 0.62))).collect();
     let max_height = if matches!(board, Board::Ring(_)) { area.height } else { needs.roomy_height * 1.6 };
-    if area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE {
+    if area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE && !options.stacks {
         candidates.extend([0.6, 0.5, 0.42].map(|share| beside(area, share, max_height)));
     }
     let is_wide = matches!(board, Board::Logs(_) | Board::KeySpace(_) | Board::Clocks(_) | Board::Queue(_));
@@ -118,7 +120,9 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
             + 6.0 * shortfall(needs.width, board.width)
             + if is_beside && is_wide { 1.2 } else { 0.0 }
     };
-    let mut best = (f64::MAX, whole);
+    let previous = options.previous_areas.filter(|(map, board)| area.encloses(map.union(*board)));
+    let previous = previous.map(|(map, board)| Split { map, board: Some(board) });
+    let mut best = previous.map_or((f64::MAX, whole), |split| (cost(&split) - SWITCHING_COST, split));
     for candidate in candidates {
         let cost = cost(&candidate);
         if cost < best.0 {

@@ -28,6 +28,11 @@ pub struct Options {
     pub hides_board: bool,
     /// The fraction of the height that the map gets, with the board below it. By default, the layout chooses.
     pub map_share: Option<f64>,
+    /// Whether the board is always below the map, and never beside it.
+    pub stacks: bool,
+    /// The areas of the map and the board in the previous picture of the same size. They are kept unless others
+    /// are clearly better, so that the two do not jump around during playback.
+    pub previous_areas: Option<(Rect, Rect)>,
     /// Whether the map is left blank, because the frontend draws a large cluster itself.
     pub blank_map: bool,
     /// Nodes that the user has moved, with their centers as fractions of the map's width and height.

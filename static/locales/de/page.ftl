@@ -125,14 +125,9 @@ cell-down = { $count } Knoten ausgefallen
 
 ## On the stage
 
-stage-crashed = Abgestürzt
-stage-crashed-disk = Abgestürzt, auf der Platte:
-stage-paused = { $node } steht still
-stage-awaited = fehlt noch
 stage-majority = Mehrheit, { $count } von { $all }
 stage-minority = Minderheit, { $count } von { $all }
 stage-half = { $count } von { $all }
-stage-none = Keine Mehrheit: { $parts } von { $all }
 
 ## The armed tool
 

@@ -600,7 +600,6 @@ story-past = Was gerade passiert ist
 story-with-fix = Mit der Lösung
 story-original = Zurück zum Original
 story-continue = Fortsetzen
-story-unserved = Keine Antworten seit
 story-moments = { $count ->
     [one] { $count } Moment
    *[other] { $count } Momente

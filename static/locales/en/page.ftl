@@ -123,14 +123,9 @@ cell-down = { $count ->
 
 ## On the stage
 
-stage-crashed = Crashed
-stage-crashed-disk = Crashed, on its disk:
-stage-paused = { $node } paused
-stage-awaited = awaited
 stage-majority = Majority, { $count } of { $all }
 stage-minority = Minority, { $count } of { $all }
 stage-half = { $count } of { $all }
-stage-none = No majority: { $parts } of { $all }
 
 ## The armed tool
 

@@ -600,7 +600,6 @@ story-past = What just happened
 story-with-fix = With the fix
 story-original = Back to the original
 story-continue = Continue
-story-unserved = No replies for
 story-moments = { $count ->
     [one] { $count } moment
    *[other] { $count } moments

@@ -131,14 +131,9 @@ cell-down = { $count ->
 
 ## On the stage
 
-stage-crashed = Caído
-stage-crashed-disk = Caído, en su disco:
-stage-paused = { $node } en pausa
-stage-awaited = falta
 stage-majority = Mayoría, { $count } de { $all }
 stage-minority = Minoría, { $count } de { $all }
 stage-half = { $count } de { $all }
-stage-none = Sin mayoría: { $parts } de { $all }
 
 ## The armed tool
 

@@ -600,7 +600,6 @@ story-past = Lo que acaba de pasar
 story-with-fix = Con la solución
 story-original = Volver al original
 story-continue = Continuar
-story-unserved = Sin respuestas desde hace
 story-moments = { $count ->
     [one] { $count } momento
    *[other] { $count } momentos

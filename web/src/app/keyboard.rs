@@ -131,7 +131,7 @@ impl App {
         }
         let on_button = matches!(tag.as_str(), "BUTTON" | "A" | "SUMMARY");
         let role = target.as_ref().and_then(|element| element.get_attribute("role")).unwrap_or_default();
-        let handles_own_arrows = in_slider || role == "tab" || role == "slider";
+        let handles_own_arrows = in_slider || matches!(role.as_str(), "tab" | "slider" | "separator");
         let is_home_or_end = matches!(key.as_str(), "Home" | "End");
         if let Some(step) = target
             .as_ref()

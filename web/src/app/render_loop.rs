@@ -101,7 +101,14 @@ impl App {
         }
         self.stage.overlay.playing = playing;
         let resized = self.measure_if_resized();
-        if moved || playing || self.needs_redraw || resized {
+        self.stage.snapshot_stale |= moved;
+        let snapshot_due = self.needs_redraw || just_settled || self.is_snapshot_due(wall_ms, playing);
+        if snapshot_due && nodes_are_current {
+            self.take_stage_snapshots(wall_ms);
+        }
+        // While paused, no regular refresh brings the DOM up to date with a new picture.
+        let picture_changed = !busy && (snapshot_due || resized);
+        if moved || playing || snapshot_due || resized {
             self.draw_stage(wall_ms);
             if (self.needs_redraw || resized) && self.ui.lesson.is_some() {
                 out_of_line(|| self.draw_goal_preview(wall_ms));
@@ -114,6 +121,8 @@ impl App {
         self.diagram.needs_redraw |= resized;
         let background_changed = self.ui.mode != Mode::Welcome
             && out_of_line(|| self.run_background_work(wall_ms, budget_ms, budget_scale));
+        // The lookahead may have found the moment that the story is at.
+        self.stage.snapshot_stale |= background_changed && narrates;
         let panels_are_stale =
             moved && nodes_are_current && wall_ms - self.panels_updated_ms > panel_interval_ms;
         let panels_due = panels_are_stale || just_settled || resized;
@@ -122,7 +131,7 @@ impl App {
         }
         let log_scrolled = self.ui.tab == Tab::Events && out_of_line(|| self.poll_event_log());
         self.work_finished_ms = browser::now_ms();
-        panels_due || background_changed || log_scrolled
+        panels_due || background_changed || log_scrolled || picture_changed
     }
 
     /// Advances the space-time diagram, the sheets and the lookahead, none of which the welcome screen needs.
@@ -175,6 +184,10 @@ impl App {
         self.run.panels = panels.into();
         let nodes_are_current = true;
         self.update_second_frame(nodes_are_current);
+        // During playback, the render loop takes the snapshots, unless the user has just changed something.
+        if !playing || self.needs_redraw {
+            self.take_stage_snapshots(self.panels_updated_ms);
+        }
         let has_panels = self.ui.mode != Mode::Welcome;
         if has_panels {
             out_of_line(|| {

@@ -1,6 +1,6 @@
 //! The DOM elements and canvases that the render loop updates directly, and their measured sizes.
 
-use web_sys::{CanvasRenderingContext2d as Canvas, Element};
+use web_sys::Element;
 use yew::NodeRef;
 
 use super::App;
@@ -8,7 +8,7 @@ use crate::browser;
 use crate::browser::{CachedCanvas, ResizeWatcher};
 use crate::playback::indicators::TimeIndicators;
 use crate::shell::mode::Mode;
-use crate::stage::render::Renderer;
+use crate::stage::render::{Layers, Renderer};
 
 /// Matches wide but short viewports, such as a projector's, where the layout saves vertical space.
 pub(super) const SHORT_VIEWPORT_QUERY: &str = "(max-height:699px) and (min-width:600px)";
@@ -49,29 +49,24 @@ pub struct StageCanvases {
     upper: CachedCanvas,
     /// Whether the transparent node buttons are positioned over the drawn nodes.
     pub buttons_placed: bool,
-    /// The number of node buttons at the last render.
-    button_count: usize,
 }
 
 impl StageCanvases {
-    /// Sizes the lower and the upper canvas to `size` (CSS pixels), and returns their contexts in that order.
-    pub fn contexts(
+    /// Sizes the lower and the upper canvas to `size` (CSS pixels), and returns their contexts. That erases a
+    /// canvas whose size has changed, so `renderer` is then told to repaint it.
+    pub fn layers(
         &mut self,
         (lower, upper): (&NodeRef, &NodeRef),
         size: (f64, f64),
         pixel_ratio: f64,
-    ) -> Option<(Canvas, Canvas)> {
-        let (lower, _) = self.lower.context(lower, size, pixel_ratio)?;
-        let (upper, _) = self.upper.context(upper, size, pixel_ratio)?;
-        Some((lower.clone(), upper.clone()))
-    }
-
-    /// Marks the buttons as unplaced if a render changed their number.
-    fn on_rendered(&mut self, node_count: usize) {
-        let previous_count = std::mem::replace(&mut self.button_count, node_count);
-        if previous_count != node_count {
-            self.buttons_placed = false;
+        renderer: &mut Renderer,
+    ) -> Option<Layers> {
+        let (lower, is_new) = self.lower.context(lower, size, pixel_ratio)?;
+        if is_new {
+            renderer.invalidate();
         }
+        let (upper, _) = self.upper.context(upper, size, pixel_ratio)?;
+        Some(Layers { lower: lower.clone(), upper: upper.clone(), width: size.0, height: size.1, pixel_ratio })
     }
 }
 
@@ -88,6 +83,8 @@ pub struct Surfaces {
     pub stage_size: (f64, f64),
     pub second_stage_size: (f64, f64),
     pub clock_size: (f64, f64),
+    /// The number of buttons and dividers on the stages at the last render.
+    control_count: usize,
     resize_watcher: ResizeWatcher,
     /// The timeline, the second stage and the sheet's drawing. A render can replace these elements.
     watched: [Option<Element>; 3],
@@ -105,6 +102,7 @@ impl Default for Surfaces {
             stage_size: (0.0, 0.0),
             second_stage_size: (0.0, 0.0),
             clock_size: (0.0, 0.0),
+            control_count: 0,
             resize_watcher: ResizeWatcher::new(),
             watched: Default::default(),
         }
@@ -119,7 +117,7 @@ impl Surfaces {
 }
 
 impl App {
-    /// Picks up the elements and node buttons that a render has replaced.
+    /// Picks up the elements and the stage controls that a render has replaced.
     pub(super) fn sync_surfaces(&mut self) {
         let Self { refs, surfaces, .. } = self;
         let elements = [&refs.timeline, &refs.second_stage_lower, &refs.sheet].map(NodeRef::cast::<Element>);
@@ -129,10 +127,12 @@ impl App {
                 *watched = current;
             }
         }
-        let node_count =
-            |frame: &netsplit_lab::Frame| frame.nodes.iter().filter(|node| node.is_present()).count();
-        surfaces.stage.on_rendered(node_count(&self.run.frame));
-        surfaces.second_stage.on_rendered(node_count(&self.comparison.frame));
+        let controls = browser::document().query_selector_all(".stage button, .stage .divider");
+        let control_count = controls.map_or(0, |controls| controls.length() as usize);
+        if std::mem::replace(&mut surfaces.control_count, control_count) != control_count {
+            self.position_stage_controls();
+            self.position_second_stage_controls();
+        }
     }
 
     /// Measures the surfaces if a watched element was resized, and returns whether one was.
@@ -145,38 +145,12 @@ impl App {
             self.surfaces.clock_size = size(&self.refs.clock);
             self.surfaces.second_stage_size = size(&self.refs.second_stage_lower);
             self.ui.timeline_size = size(&self.refs.timeline);
-            // The fault palette can cover the bottom of the main run's stage.
-            self.stage.renderer.bottom_inset =
-                browser::bottom_overlap(".palette", ".half:first-child .stage");
             if self.refs.sheet.get().is_some() {
                 self.sheets.drawing_size = size(&self.refs.sheet);
             }
             self.ui.compact = self.is_compact();
         }
         changed
-    }
-
-    /// Positions the transparent node buttons over the drawn nodes, in the pane that `pane_selector` matches.
-    pub fn position_node_buttons(&self, pane_selector: &str, renderer: &Renderer) {
-        let Some(root) = self.refs.root.cast::<Element>() else { return };
-        let Ok(buttons) = root.query_selector_all(&format!("{pane_selector} .nodes button")) else { return };
-        for index in 0..buttons.length() {
-            let Some(button) =
-                buttons.get(index).and_then(|node| wasm_bindgen::JsCast::dyn_into::<Element>(node).ok())
-            else {
-                continue;
-            };
-            let id = button.get_attribute("data-node").and_then(|id| id.parse::<u32>().ok());
-            let Some(position) = id.and_then(|id| renderer.layout.position_of(id)) else { continue };
-            let scale = renderer.scale;
-            // A narrow stage is probably on a touch screen, which needs larger targets.
-            let min_size = if renderer.layout.width * scale < 600.0 { 36.0 } else { 16.0 };
-            let size = f64::max((position.radius * 2.0 + 6.0) * scale, min_size);
-            browser::set_style(&button, "left", &format!("{:.1}px", position.x * scale - size / 2.0));
-            browser::set_style(&button, "top", &format!("{:.1}px", position.y * scale - size / 2.0));
-            browser::set_style(&button, "width", &format!("{size:.1}px"));
-            browser::set_style(&button, "height", &format!("{size:.1}px"));
-        }
     }
 
     /// Returns whether the playback controls and the timeline share one line.

@@ -35,7 +35,8 @@ use crate::shell::top_bar::{self, top_bar};
 use crate::shell::view::{NotesLocation, phone_nav, scenario_notes, toast_view};
 use crate::spacetime::causes::causes_panel;
 use crate::spacetime::view::diagram_view;
-use crate::stage::view::{stage_toolbar, stage_view};
+use crate::stage::board::view::board_bar;
+use crate::stage::view::{latest_decision, stage_toolbar, stage_view};
 use crate::story::caption::{narration, pause_note};
 use crate::story::ending::ending_card;
 use crate::story::timeline::story_timeline;
@@ -155,10 +156,18 @@ impl App {
     fn view_main(&self, layout: StageLayout) -> El {
         let StageLayout { two_runs, results_below } = layout;
         let Self { run, ui, stage: stage_state, comparison, refs, dispatch, .. } = self;
+        let welcome = ui.mode == Mode::Welcome;
+        let story_mode = ui.mode == Mode::Story;
+        let narrates = ui.narrates(run);
+        let snapshot = stage_state.renderer.snapshot();
+        // A story has its counters beside the caption.
+        let has_board_bar = !welcome && !narrates;
         let first_pane = el("div")
             .class("half")
             .child(two_runs.then(|| out_of_line(|| first_run_header(run, ui, dispatch))).flatten())
-            .child(stage_view(run, ui, stage_state, refs, dispatch));
+            .child(stage_view(run, ui, stage_state, refs, dispatch))
+            .child(has_board_bar.then(|| out_of_line(|| board_bar(snapshot, Some(&stage_state.board), dispatch))).flatten())
+            .child(has_board_bar.then(|| latest_decision(&run.frame)).flatten());
         let second_pane = two_runs
             .then(|| out_of_line(|| second_run_pane(run, ui, stage_state, comparison, refs, dispatch)))
             .flatten();
@@ -168,9 +177,6 @@ impl App {
         let comparison_verdict = two_runs
             .then(|| out_of_line(|| results::comparison_verdict(run, ui, comparison, dispatch)))
             .flatten();
-        let welcome = ui.mode == Mode::Welcome;
-        let story_mode = ui.mode == Mode::Story;
-        let narrates = ui.narrates(run);
         let story_card = || ending_card(run, ui, dispatch).or_else(|| pause_note(run, dispatch));
         let stages = el("div")
             .class("stages")
@@ -184,9 +190,10 @@ impl App {
             .child(
                 (!welcome && !story_mode && ui.sheet.is_none()).then(|| operator_notices(run, ui, dispatch)),
             )
-            .child(narrates.then(|| out_of_line(|| narration(run, dispatch))))
-            .child((!welcome).then(|| out_of_line(|| stage_toolbar(run, ui, stage_state, dispatch))))
+            .child(narrates.then(|| out_of_line(|| narration(run, snapshot, dispatch))))
+            .child((!welcome).then(|| out_of_line(|| fault_palette(run, ui, stage_state, dispatch))))
             .child(stages)
+            .child((!welcome).then(|| out_of_line(|| stage_toolbar(run, ui, stage_state, dispatch))))
             .child(
                 results_below
                     .then(|| {
@@ -201,7 +208,6 @@ impl App {
                 None if welcome => fragment(),
                 None => comparison_verdict.unwrap_or_else(|| out_of_line(|| verdict_bar(run, ui, dispatch))),
             })
-            .child((!welcome).then(|| out_of_line(|| fault_palette(run, ui, stage_state, dispatch))))
             .child(welcome.then(|| welcome_view(run, dispatch)))
     }
 

@@ -26,18 +26,6 @@ pub fn announce(message: &str) {
     }
 }
 
-/// Returns the height (px) by which one element covers the bottom of another.
-pub fn bottom_overlap(cover_selector: &str, target_selector: &str) -> f64 {
-    let rect = |selector: &str| {
-        let element = document().query_selector(selector).ok().flatten()?;
-        Some(element.get_bounding_client_rect()).filter(|rect| rect.height() > 0.0)
-    };
-    let overlap = rect(cover_selector)
-        .zip(rect(target_selector))
-        .map_or(0.0, |(cover, target)| target.bottom() - cover.top());
-    overlap.max(0.0)
-}
-
 /// Returns whether any element matches `selector`.
 pub fn element_exists(selector: &str) -> bool {
     document().query_selector(selector).ok().flatten().is_some()

@@ -9,8 +9,7 @@ use crate::faults::tool::Hit;
 use crate::run::session::Session;
 use crate::shell::model::Tab;
 use crate::stage::hit;
-use crate::stage::keyboard::SECOND_PANE_SELECTOR;
-use crate::stage::render::{CROWD_THRESHOLD, Layers, Overlay};
+use crate::stage::render::{CROWD_THRESHOLD, Overlay};
 
 impl App {
     /// Handles a comparison message.
@@ -40,15 +39,10 @@ impl App {
     /// Draws run B's stage with the same selection and tool highlights as run A's.
     pub fn draw_second_stage(&mut self, wall_ms: f64) {
         let Some(second_run) = self.run.session.as_ref().and_then(Session::second_run) else { return };
-        let ((width, height), pixel_ratio) =
-            self.stage_layout_size(self.surfaces.second_stage_size, self.comparison.frame.nodes.len());
-        // The stage is drawn on two stacked canvases.
+        let (size, pixel_ratio) = self.stage_layout_size(self.surfaces.second_stage_size);
         let canvases = (&self.refs.second_stage_lower, &self.refs.second_stage_upper);
-        let Some((lower, upper)) =
-            self.surfaces.second_stage.contexts(canvases, (width, height), pixel_ratio)
-        else {
-            return;
-        };
+        let renderer = &mut self.comparison.renderer;
+        let Some(layers) = self.surfaces.second_stage.layers(canvases, size, pixel_ratio, renderer) else { return };
         let first_overlay = &self.stage.overlay;
         // Node ids can differ between the runs, so find the selected node by name.
         let selected_in_a =
@@ -61,7 +55,7 @@ impl App {
             reduced_motion: first_overlay.reduced_motion,
             hues_are_shards: first_overlay.hues_are_shards,
             playing: first_overlay.playing,
-            presenting: first_overlay.presenting,
+            framing: first_overlay.framing.clone(),
             selected_node: selected_in_b.map(|node| node.id),
             drawn_lines: first_overlay.drawn_lines.clone(),
             wall_ms,
@@ -69,11 +63,10 @@ impl App {
         };
         let comparison = &mut self.comparison;
         comparison.renderer.scale = pixel_ratio / self.surfaces.pixel_ratio;
-        let layout_changed = comparison.renderer.update_layout(&comparison.frame, width, height);
-        let layers = Layers { lower, upper, width, height, pixel_ratio };
+        let layout_changed = comparison.renderer.update_layout(&comparison.frame, &overlay, size);
         comparison.renderer.draw(&layers, &comparison.frame, &second_run.legend, &overlay);
         if layout_changed || self.needs_redraw || !self.surfaces.second_stage.buttons_placed {
-            self.position_node_buttons(SECOND_PANE_SELECTOR, &self.comparison.renderer);
+            self.position_second_stage_controls();
             self.surfaces.second_stage.buttons_placed = true;
         }
     }

@@ -21,8 +21,8 @@ use crate::setup::model::SetupMsg;
 use crate::setup::params::{self, FieldText, Section};
 use crate::shell::model::{Tab, Ui};
 use crate::stage::model::StageState;
-use crate::stage::render::sole_balancer;
-use crate::stage::view::{describe_stage, node_buttons};
+use crate::stage::board::view::{board_bar, board_text};
+use crate::stage::view::{describe_stage, latest_decision, node_buttons};
 use crate::widgets::controls::{self, dropdown, input_value, option, set_validation_error};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -274,9 +274,7 @@ pub fn second_run_pane(
     };
     let catching_up_notice =
         || el("p").class("slow").attr("role", "status").child(raw_message("compare-catching"));
-    // The caption (`Frame::line`) explains the system's latest decision. A single load balancer has its
-    // decisions drawn below it, so the caption is then only for screen readers (class `sr`).
-    let caption_class = if sole_balancer(&comparison.frame).is_some() { "sr" } else { "saying" };
+    let snapshot = comparison.renderer.snapshot();
     let stage = el("div")
         .class("stage")
         .attr("role", "group")
@@ -285,9 +283,16 @@ pub fn second_run_pane(
         .child(el("canvas").node_ref(&refs.second_stage_lower).attr("aria-hidden", true))
         .child(el("canvas").class("above").node_ref(&refs.second_stage_upper).attr("aria-hidden", true))
         .child(node_buttons(run, ui, stage_state, (&comparison.frame, &comparison.renderer), dispatch))
-        .child(comparison.frame.line.as_ref().map(|line| el("p").class(caption_class).child(line)))
+        .child(board_text(snapshot))
         .child(is_catching_up.then(catching_up_notice));
-    Some(el("div").class("half").child(second_run_header(run, comparison, dispatch)).child(stage))
+    let has_board_bar = !ui.narrates(run);
+    let pane = el("div")
+        .class("half")
+        .child(second_run_header(run, comparison, dispatch))
+        .child(stage)
+        .child(has_board_bar.then(|| board_bar(snapshot, None, dispatch)).flatten())
+        .child(has_board_bar.then(|| latest_decision(&comparison.frame)).flatten());
+    Some(pane)
 }
 
 /// Renders the stage toolbar's button that starts a comparison.

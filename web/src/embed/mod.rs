@@ -6,7 +6,7 @@ pub mod protocol;
 pub mod update;
 pub mod view;
 
-/// The height that a story's map and board need (px).
+/// The height that a story's map, board and legend need (px).
 const MIN_STORY_STAGE_HEIGHT: f64 = 430.0;
 
 /// Returns the ideal height (px) of an embed with this width: the stage, plus the title, the verdict, and

@@ -1,4 +1,4 @@
-//! The context menu of a node, link or message on the stage.
+//! The context menu of a node, box, link or message on the stage.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::frame::NodeStatus;
@@ -88,6 +88,7 @@ fn describe_target(run: &Run, target: &Hit) -> (String, Option<Selection>) {
     let node_id = |name: &String| run.frame.nodes.iter().find(|node| node.name == *name).map(|node| node.id);
     match target {
         Hit::Node(name) => (name.clone(), node_id(name).map(Selection::Node)),
+        Hit::Box(node_box) => (node_box.label.clone(), None),
         Hit::Link { from, to } => {
             let title = translate("menu-link", &[("a", from.clone()), ("b", to.clone())]);
             (title, node_id(from).zip(node_id(to)).map(|(from, to)| Selection::Link(from, to)))
@@ -128,6 +129,17 @@ fn applicable_fault(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<(Fault, St
                 return None;
             }
             Target::Node(name.clone())
+        }
+        (Hit::Box(node_box), TargetKind::Node) => {
+            let is_restart = fault_type == Some(FaultType::Restart);
+            let mut servers = run.frame.nodes.iter().filter(|node| node_box.servers.contains(&node.name));
+            if !servers.any(|node| is_restart == (node.status() != NodeStatus::Up)) {
+                return None;
+            }
+            node_box.server_target()
+        }
+        (Hit::Box(node_box), TargetKind::Groups) if fault_type == Some(FaultType::Partition) => {
+            return Some((node_box.cut_off(), translate("menu-cut-off", &[])));
         }
         // Cutting a node cuts all of its links.
         (Hit::Node(name), TargetKind::Link) if fault_type == Some(FaultType::Cut) => {

@@ -1,4 +1,4 @@
-//! The toolbar of fault tools under the stage.
+//! The toolbar of fault tools above the stage.
 
 use netsplit_lab::NodeFrame;
 use netsplit_lab::i18n::labels;

@@ -154,6 +154,31 @@ pub enum Hit {
     Message(String),
     /// The link between two nodes, by name.
     Link { from: String, to: String },
+    Box(NodeBox),
+}
+
+/// A labeled box on the map, such as a rack, with the names of the nodes inside it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeBox {
+    pub label: String,
+    pub servers: Vec<String>,
+    pub clients: Vec<String>,
+}
+
+impl NodeBox {
+    /// Returns the target for a fault on all of the box's servers.
+    pub fn server_target(&self) -> Target {
+        match self.servers.as_slice() {
+            [server] => Target::Node(server.clone()),
+            servers => Target::Nodes(servers.to_vec()),
+        }
+    }
+
+    /// Returns the partition that separates everything in the box from the rest.
+    pub fn cut_off(&self) -> Fault {
+        let target = Target::Groups(vec![[self.servers.as_slice(), &self.clients].concat()]);
+        Fault { target, ..Fault::new(Duration::ZERO, FaultType::Partition.id()) }
+    }
 }
 
 /// The selected tool, with its options and the part of its target that has been picked so far.
@@ -219,11 +244,23 @@ impl ActiveTool {
                 toggle_node(&mut self.picked_nodes, name);
                 None
             }
+            // While nodes are being picked, a click on the box around them is probably a miss.
+            (_, Hit::Box(node_box)) if self.picked_nodes.is_empty() => self.fault_on_box(node_box),
             (TargetKind::Message, Hit::Message(id)) => {
                 id.parse().ok().map(|message| self.fault_on(Target::Message(message)))
             }
             _ => None,
         }
+    }
+
+    /// Returns the tool's fault for a whole box. Operator actions and other link faults do not apply to boxes.
+    fn fault_on_box(&self, node_box: &NodeBox) -> Option<Fault> {
+        let fault_type = FaultType::from_id(&self.decl.kind);
+        if matches!(fault_type, Some(FaultType::Cut | FaultType::Partition)) {
+            return Some(Fault { lasts: self.duration, ..node_box.cut_off() });
+        }
+        let is_fault = fault_type.is_some() || self.decl.kind == POWER_CUT;
+        (is_fault && self.decl.target == TargetKind::Node).then(|| self.fault_on(node_box.server_target()))
     }
 
     /// Confirms the picked nodes as the target. Returns `None`, and keeps them, if they are not enough.
@@ -327,6 +364,20 @@ mod tests {
         let fault = active_tool.click(&node("n1"));
         assert_eq!(fault.map(|fault| fault.target), Some(Target::Node("n1".to_owned())));
         assert_eq!(active_tool.click(&Hit::Message("n1>n2@1".to_owned())), None);
+    }
+
+    #[test]
+    fn one_click_crashes_the_servers_of_a_box_or_cuts_it_off_with_its_clients() {
+        let names = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect();
+        let rack = Hit::Box(NodeBox { label: "Rack".to_owned(), servers: names(&["n1", "n2"]), clients: names(&["c1"]) });
+        let click = |kind: &str, target: TargetKind| {
+            let fault = ActiveTool::new(decl(kind, target)).click(&rack);
+            fault.map(|fault| format!("{} {}", fault.kind, describe_target(&fault.target))).unwrap_or_default()
+        };
+        assert_eq!(click("crash", TargetKind::Node), "crash n1 n2");
+        assert_eq!(click("cut", TargetKind::Link), "partition n1 n2 c1");
+        assert_eq!(click("partition", TargetKind::Groups), "partition n1 n2 c1");
+        assert_eq!([click("loss", TargetKind::Link), click("remove_node", TargetKind::Node)], ["", ""]);
     }
 
     #[test]

@@ -5,6 +5,7 @@
 //! the answer is graded only after the goal is reached, so that the learner sees the outcome first.
 
 use netsplit_lab::scenario::{BreakpointSpec, Scenario};
+use netsplit_lab::stage::Snapshot;
 use netsplit_lab::teach::lesson::{self, Answer, Goal, Lesson, Step, learner_edits};
 use netsplit_lab::{Experiment, Frame};
 
@@ -56,7 +57,7 @@ pub struct ActiveLesson {
     /// The simulated time at which the goal was reached (ns).
     pub goal_reached_at: Option<u64>,
     /// The stage with the goal reached, while the preview is open.
-    pub goal_preview: Option<Box<Frame>>,
+    pub goal_preview: Option<Box<(Frame, Snapshot)>>,
     /// Why the attempt does not count although it met the goal's conditions, such as too many faults.
     pub rejection_reason: Option<String>,
     /// Whether each of the goal's conditions currently holds.
@@ -267,7 +268,11 @@ impl ActiveLesson {
     pub fn toggle_preview(&mut self) {
         self.goal_preview = match self.goal_preview {
             Some(_) => None,
-            None => self.solve().map(|experiment| Box::new(experiment.frame())),
+            None => self.solve().map(|experiment| {
+                let frame = experiment.frame();
+                let snapshot = experiment.stage_snapshot(&frame, None, &[]);
+                Box::new((frame, snapshot))
+            }),
         };
     }
 }
@@ -325,7 +330,7 @@ mod tests {
         start_step(&mut active);
         active.toggle_preview();
         let leader_count = |active: &ActiveLesson| {
-            let frame = active.goal_preview.as_deref().expect("the preview is open");
+            let (frame, _) = active.goal_preview.as_deref().expect("the preview is open");
             frame.nodes.iter().filter(|node| node.state == "Leader").count()
         };
         assert_eq!(leader_count(&active), 2);

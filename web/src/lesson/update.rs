@@ -19,13 +19,13 @@ use crate::playback::model::PlaybackMsg;
 use crate::run::actions::RunMsg;
 use crate::run::session::document::LinkTarget;
 use crate::stage::model::StageMsg;
-use crate::stage::render::{Layers, Overlay, Renderer};
+use crate::stage::render::{Framing, Overlay, Renderer};
 
 /// The size of the goal preview (CSS px).
 const PREVIEW_WIDTH: f64 = 272.0;
 const PREVIEW_HEIGHT: f64 = 150.0;
 /// The scale of the goal preview relative to the stage.
-const PREVIEW_SCALE: f64 = 0.5;
+const PREVIEW_SCALE: f64 = 0.75;
 
 /// Starts the lesson in `document`, if it has one, at the first step that the learner has not completed.
 pub fn resume_lesson(document: &Scenario) -> Option<ActiveLesson> {
@@ -136,25 +136,27 @@ impl App {
         let (Some(active), Some(session)) = (self.ui.lesson.as_ref(), self.run.session.as_ref()) else {
             return;
         };
-        let Some(frame) = active.goal_preview.as_deref() else { return };
+        let Some((frame, snapshot)) = active.goal_preview.as_deref() else { return };
         // Lay out a larger stage and shrink it through the pixel ratio.
         let (width, height) = (PREVIEW_WIDTH / PREVIEW_SCALE, PREVIEW_HEIGHT / PREVIEW_SCALE);
         let pixel_ratio = self.surfaces.pixel_ratio * PREVIEW_SCALE;
         let canvases = (&self.refs.preview_lower, &self.refs.preview_upper);
-        let Some((lower, upper)) = self.surfaces.preview.contexts(canvases, (width, height), pixel_ratio)
-        else {
+        let mut renderer = Renderer::default();
+        let Some(layers) = self.surfaces.preview.layers(canvases, (width, height), pixel_ratio, &mut renderer) else {
             return;
         };
-        let mut renderer = Renderer::default();
-        renderer.set_theme(self.stage.renderer.theme().clone());
-        renderer.update_layout(frame, width, height);
         let overlay = Overlay {
             reduced_motion: true,
             hues_are_shards: self.stage.overlay.hues_are_shards,
             wall_ms,
+            framing: Framing { hides_board: true, ..Framing::default() },
             ..Overlay::default()
         };
-        let layers = Layers { lower, upper, width, height, pixel_ratio };
+        renderer.set_theme(self.stage.renderer.theme().clone());
+        renderer.set_snapshot(snapshot.clone());
+        renderer.update_layout(frame, &overlay, (width, height));
+        // The previous renderer's messages are still on the canvas.
+        layers.upper.clear_rect(0.0, 0.0, width, height);
         renderer.draw(&layers, frame, &session.legend, &overlay);
     }
 

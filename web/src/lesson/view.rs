@@ -197,7 +197,7 @@ fn goal_preview(active: &ActiveLesson, refs: &Refs, dispatch: &Callback<Msg>) ->
         .child(translate("lesson-picture", &[]))
         .child(icon(if is_open { "i-up" } else { "i-down" }, "i16"));
     let canvas = |node_ref| el("canvas").node_ref(node_ref).attr("aria-hidden", true);
-    let preview = active.goal_preview.as_deref().map(|frame| {
+    let preview = active.goal_preview.as_deref().map(|(frame, _)| {
         // Describe the nodes for screen readers.
         let nodes = frame.nodes.iter().filter(|node| !node.client && node.is_present());
         let descriptions: Vec<&str> = nodes.map(|node| node.name_in_words.as_str()).collect();

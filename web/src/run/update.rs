@@ -79,6 +79,7 @@ impl App {
     /// Clears the selection, the tool and other state that may not be valid on another branch.
     pub fn reset_for_new_branch(&mut self) {
         self.stage.renderer.clear_history();
+        self.stage.board.available = None;
         self.diagram.reset();
         self.stage.overlay.drawn_lines.clear();
         self.stage.tool = None;

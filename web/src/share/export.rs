@@ -4,10 +4,12 @@ use std::ops::Range;
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::export;
+use netsplit_lab::stage::Options;
 use web_sys::HtmlCanvasElement;
 
 use crate::app::App;
 use crate::browser;
+use crate::run::session::Session;
 use crate::shell::model::Toast;
 
 /// The event numbers of a whole run, however long it is.
@@ -82,7 +84,7 @@ impl App {
                 ("space-time.svg", "image/svg+xml")
             }
             ExportFormat::StageSvg => {
-                text = export::svg::stage(&session.frame(), &session.legend, title);
+                text = self.stage_svg(session, title);
                 ("stage.svg", "image/svg+xml")
             }
             ExportFormat::JsonLines => {
@@ -110,6 +112,18 @@ impl App {
             }
         };
         self.report_export(browser::download_text(&text, file_name, media_type), file_name);
+    }
+
+    /// Renders the stage with its spotlight and, in a story, the current caption.
+    fn stage_svg(&self, session: &Session, title: &str) -> String {
+        let (width, height) = export::poster::DEFAULT_SIZE;
+        let mut options = Options::new(width, height);
+        options.spotlight = self.stage.overlay.framing.spotlight.clone();
+        let cue = session.current_moment().filter(|cue| !cue.upcoming && self.ui.narrates(&self.run));
+        let moment = cue.and_then(|cue| session.scenario.moments.get(cue.index));
+        let caption = moment.map_or(title, |moment| moment.text.as_str());
+        let messages = session.experiment().still_messages(&self.run.frame);
+        export::poster::svg(self.stage.renderer.snapshot(), &options, &messages, title, caption)
     }
 
     /// Shows a toast with the result of a download. For a ShiViz log, it includes the parser expression.

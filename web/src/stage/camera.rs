@@ -1,12 +1,13 @@
 //! Applies panning, zooming and the user's node moves to the automatic layout.
 
 use netsplit_lab::small::Map;
+use netsplit_lab::stage::Rect;
 
 use super::layout::Layout;
 
 const MIN_ZOOM: f64 = 0.5;
 const MAX_ZOOM: f64 = 12.0;
-/// Zooming in enlarges nodes only up to this radius, in CSS pixels.
+/// Zooming in enlarges a crowd's nodes only up to this radius, in CSS pixels.
 const MAX_NODE_RADIUS: f64 = 46.0;
 
 /// The pan and zoom of a stage. A point of the layout appears on screen at `point * zoom + (x, y)`.
@@ -31,6 +32,12 @@ impl Camera {
         (x * self.zoom + self.x, y * self.zoom + self.y)
     }
 
+    /// Converts a rectangle from layout to screen coordinates.
+    pub fn rect_to_screen(self, area: Rect) -> Rect {
+        let (x, y) = self.to_screen((area.x, area.y));
+        Rect { x, y, width: area.width * self.zoom, height: area.height * self.zoom }
+    }
+
     /// Converts a point from screen to layout coordinates.
     pub fn to_layout(self, (x, y): (f64, f64)) -> (f64, f64) {
         ((x - self.x) / self.zoom, (y - self.y) / self.zoom)
@@ -44,7 +51,7 @@ impl Camera {
         self.y = y - layout_y * self.zoom;
     }
 
-    /// Limits panning so that the layout always covers the center of the stage.
+    /// Limits panning so that the layout always covers the center of the map.
     pub fn clamp_to(&mut self, width: f64, height: f64) {
         let clamp = |offset: f64, size: f64| offset.clamp(size / 2.0 - size * self.zoom, size / 2.0);
         self.x = clamp(self.x, width);
@@ -57,27 +64,23 @@ impl Camera {
     }
 }
 
-/// The nodes that the user has moved, by id. Positions are `(x, y)` fractions of the stage's width and height,
+/// The nodes that the user has moved, by id. Positions are `(x, y)` fractions of the map's width and height,
 /// so that they survive a resize.
 pub type MovedNodes = Map<u32, (f64, f64)>;
 
-/// Returns the layout as it appears on screen.
+/// Returns the layout as it appears on screen. A picture already has the moved nodes in their new places.
 pub fn transform_layout(base: &Layout, camera: Camera, moved_nodes: &MovedNodes) -> Layout {
     let mut layout = base.clone();
     if camera.is_identity() && moved_nodes.is_empty() {
         return layout;
     }
     for (node, id) in layout.positions.iter_mut().zip(&layout.node_ids) {
-        let moved_to = moved_nodes.get(id).map(|(x, y)| (x * base.width, y * base.height));
+        let moved_to = moved_nodes.get(id).filter(|_| base.is_crowd).map(|(x, y)| (x * base.width, y * base.height));
         (node.x, node.y) = camera.to_screen(moved_to.unwrap_or((node.x, node.y)));
-        node.radius = (node.radius * camera.zoom).min(MAX_NODE_RADIUS.max(node.radius));
+        let max_radius = if base.is_crowd { MAX_NODE_RADIUS.max(node.radius) } else { f64::MAX };
+        node.radius = (node.radius * camera.zoom).min(max_radius);
         // `free_right` is the space for a node's queue. It was measured at the automatic position.
         node.free_right = if moved_to.is_some() { 0.0 } else { node.free_right * camera.zoom };
-    }
-    if let Some(ring) = layout.ring.as_mut() {
-        (ring.x, ring.y) = camera.to_screen((ring.x, ring.y));
-        ring.radius *= camera.zoom;
-        ring.band *= camera.zoom;
     }
     layout
 }
@@ -114,12 +117,13 @@ mod tests {
 
     #[test]
     fn moved_nodes_follow_the_camera_and_radii_are_capped() {
-        let node = |x: f64, radius: f64| NodePosition { x, y: 100.0, radius, free_right: 50.0 };
+        let node = |x: f64, radius: f64| NodePosition { x, y: 100.0, radius, card_aspect: None, free_right: 50.0 };
         let base = Layout {
             positions: vec![node(100.0, 10.0), node(300.0, 34.0)],
             node_ids: vec![7, 9],
             width: 400.0,
             height: 200.0,
+            is_crowd: true,
             ..Layout::default()
         };
         let mut moved = MovedNodes::new();

@@ -4,6 +4,8 @@
 
 use std::f64::consts::PI;
 
+use netsplit_lab::stage::Point;
+
 use super::layout::{Layout, NodePosition};
 use super::render::Line;
 use crate::util::math;
@@ -29,29 +31,37 @@ pub fn message_at(positions: &[(f32, f32, u32)], x: f64, y: f64) -> Option<usize
 
 /// Returns the index of the node at a point.
 pub fn node_at(layout: &Layout, x: f64, y: f64) -> Option<usize> {
-    let distance = |node: &NodePosition| (node.x - x).hypot(node.y - y) - node.radius;
+    // Zooming can move nodes out of the map, where they are not drawn.
+    if x > layout.width || y > layout.height {
+        return None;
+    }
+    let distance = |node: &NodePosition| node.distance_to(Point { x, y });
     let placed = layout.positions.iter().enumerate().filter(|(_, node)| node.is_placed());
     let (index, nearest) = placed.min_by(|(_, a), (_, b)| distance(a).total_cmp(&distance(b)))?;
     (distance(nearest) <= HIT_TOLERANCE).then_some(index)
 }
 
-/// Returns the link at a point. Links are pairs of node ids.
-pub fn link_at(layout: &Layout, links: &[(u32, u32)], x: f64, y: f64) -> Option<(u32, u32)> {
+/// Returns the link at a point. Each link is a pair of node ids with the corners of its line.
+pub fn link_at(links: impl Iterator<Item = ((u32, u32), Vec<(f64, f64)>)>, x: f64, y: f64) -> Option<(u32, u32)> {
     let mut nearest = None;
-    let mut min_distance = f64::INFINITY;
-    for &(a, b) in links {
-        let (Some(from), Some(to)) = (layout.position_of(a), layout.position_of(b)) else { continue };
-        let (dx, dy) = (to.x - from.x, to.y - from.y);
-        let length = (dx * dx + dy * dy).sqrt();
-        // Project the point onto the link.
-        let fraction = ((x - from.x) * dx + (y - from.y) * dy) / (length * length).max(1.0);
-        let distance = ((x - from.x) * dy - (y - from.y) * dx).abs() / length.max(1.0);
-        if (0.0..=1.0).contains(&fraction) && distance <= HIT_TOLERANCE && distance < min_distance {
-            min_distance = distance;
-            nearest = Some((a, b));
+    let mut min_distance = HIT_TOLERANCE;
+    for (ends, corners) in links {
+        for (from, to) in corners.iter().zip(corners.iter().skip(1)) {
+            let (dx, dy) = (to.0 - from.0, to.1 - from.1);
+            // Project the point onto the segment.
+            let fraction = (((x - from.0) * dx + (y - from.1) * dy) / (dx * dx + dy * dy).max(EPSILON)).clamp(0.0, 1.0);
+            let distance = (from.0 + dx * fraction - x).hypot(from.1 + dy * fraction - y);
+            if distance <= min_distance {
+                (min_distance, nearest) = (distance, Some(ends));
+            }
         }
     }
     nearest
+}
+
+pub fn distance(a: (f64, f64), b: (f64, f64)) -> f64 {
+    let (dx, dy) = (a.0 - b.0, a.1 - b.1);
+    (dx * dx + dy * dy).sqrt()
 }
 
 pub fn midpoint(a: (f64, f64), b: (f64, f64)) -> (f64, f64) {
@@ -95,13 +105,12 @@ struct InfiniteLine {
 }
 
 /// Returns a line across the stage that separates the nodes marked `true` from those marked `false`, or `None`
-/// if there is no such line. It stays out of `bottom_inset`, the strip at the bottom that controls cover.
+/// if there is no such line.
 ///
 /// Both groups are projected onto a number of axes. The line runs through the widest gap between them.
 pub fn separating_line(
     nodes: &[(NodePosition, bool)],
     stage_size: (f64, f64),
-    bottom_inset: f64,
 ) -> Option<Line> {
     let mut best = None;
     let mut best_score = f64::NEG_INFINITY;
@@ -125,16 +134,16 @@ pub fn separating_line(
             best = Some(InfiniteLine { angle, offset: (gap_start + gap_end) / 2.0 });
         }
     }
-    clip_to_stage(best?, stage_size, bottom_inset)
+    clip_to_stage(best?, stage_size)
 }
 
 /// Returns the part of a line that is inside the stage's margins, unless it is too short.
-fn clip_to_stage(line: InfiniteLine, (width, height): (f64, f64), bottom_inset: f64) -> Option<Line> {
+fn clip_to_stage(line: InfiniteLine, (width, height): (f64, f64)) -> Option<Line> {
     const MARGIN_X: f64 = 16.0;
     const MAX_MARGIN_Y: f64 = 56.0;
     let (left, right) = (MARGIN_X, width - MARGIN_X);
     let margin_y = MAX_MARGIN_Y.min(height * 0.1);
-    let (top, bottom) = (margin_y, height - margin_y.max(bottom_inset + 14.0));
+    let (top, bottom) = (margin_y, height - margin_y);
 
     let (normal_x, normal_y) = (math::cos(line.angle), math::sin(line.angle));
     let mut intersections: Vec<(f64, f64)> = Vec::new();
@@ -203,7 +212,7 @@ mod tests {
     fn a_separating_line_is_found_if_one_exists() {
         let separable =
             [(node(100.0, 200.0), true), (node(300.0, 100.0), false), (node(300.0, 300.0), false)];
-        let (a, b) = separating_line(&separable, (400.0, 400.0), 0.0).expect("the nodes are separable");
+        let (a, b) = separating_line(&separable, (400.0, 400.0)).expect("the nodes are separable");
         for (position, group) in &separable {
             assert_eq!(
                 side_of_line(a, b, position) > 0.0,
@@ -216,6 +225,6 @@ mod tests {
             (node(100.0, 300.0), false),
             (node(300.0, 100.0), false),
         ];
-        assert_eq!(separating_line(&mixed, (400.0, 400.0), 0.0), None);
+        assert_eq!(separating_line(&mixed, (400.0, 400.0)), None);
     }
 }

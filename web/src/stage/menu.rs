@@ -1,8 +1,9 @@
-//! Opens the context menu of a node, link or message, on a right click, a long press or the menu key.
+//! Opens the context menu of a node, box, link or message, on a right click, a long press or the menu key.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent};
 
+use super::boxes;
 use crate::app::App;
 use crate::browser;
 use crate::faults::tool::Hit;
@@ -13,11 +14,11 @@ impl App {
         self.context_menu_target(event).is_some()
     }
 
-    /// Returns the event's target if it is a node's button or a canvas, and the run is editable.
+    /// Returns the event's target if it is the button of a node or a box, or a canvas, and the run is editable.
     fn context_menu_target(&self, event: &Event) -> Option<Element> {
         let target: Element = event.target()?.dyn_into().ok()?;
         // Only the nodes' buttons have a `data-name`, which is the name of the node.
-        let is_on_stage = target.has_attribute("data-name") || target.tag_name() == "CANVAS";
+        let is_on_stage = target.has_attribute("data-name") || target.has_attribute("data-box") || target.tag_name() == "CANVAS";
         (is_on_stage && self.ui.options.editable).then_some(target)
     }
 
@@ -28,14 +29,20 @@ impl App {
         let rect = target.get_bounding_client_rect();
         self.stage.cancel_gesture();
         if let Some(name) = target.get_attribute("data-name") {
-            // The event came from the keyboard, so open the menu at the center of the focused button.
-            let (x, y) = (rect.x() + rect.width() / 2.0, rect.y() + rect.height() / 2.0);
-            self.open_context_menu(Some(Hit::Node(name)), x, y);
+            self.open_menu_at_button(Some(Hit::Node(name)), &target);
+        } else if let Some(index) = target.get_attribute("data-box").and_then(|index| index.parse().ok()) {
+            self.open_menu_at_button(boxes::box_by_index(&self.stage.renderer, index), &target);
         } else {
             let (x, y) = (f64::from(mouse.client_x()), f64::from(mouse.client_y()));
             let hit = self.stage.hit_test(&self.run, x - rect.left(), y - rect.top());
             self.open_context_menu(hit, x, y);
         }
+    }
+
+    /// Opens the menu at the center of a button, for a request from the keyboard.
+    pub fn open_menu_at_button(&mut self, hit: Option<Hit>, button: &Element) {
+        let rect = button.get_bounding_client_rect();
+        self.open_context_menu(hit, rect.x() + rect.width() / 2.0, rect.y() + rect.height() / 2.0);
     }
 
     /// Handles the long-press timer, and returns whether that left a menu open.

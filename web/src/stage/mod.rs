@@ -1,28 +1,34 @@
-//! The stage: the drawing of the cluster and its messages.
+//! The stage: the map of the cluster with its messages, and the board with its data.
 //!
-//! The stage is drawn on canvases from a [`netsplit_lab::Frame`], outside the virtual DOM. `layout`
-//! positions the nodes, `camera` pans and zooms, `render` draws in the colors of the `theme`, and `hit`
-//! finds what is under the pointer. `model` turns pointer input into gestures.
+//! The stage is drawn on canvases, outside the virtual DOM. `content` takes snapshots of the run, `render` turns
+//! them into a [`netsplit_lab::stage::Picture`] and paints it, `layout` has the nodes' positions, `camera` pans
+//! and zooms, and `hit` finds what is under the pointer. `model` turns pointer input into gestures.
 //!
-//! Nodes also get transparent buttons for the keyboard and for screen readers (`view`, `keyboard`). Beyond
-//! the first 256 nodes, only the focused node and its `neighbors` have one.
+//! Nodes and `boxes` also get transparent buttons for the keyboard and for screen readers (`view`, `controls`,
+//! `keyboard`). Beyond the first 256 nodes, only the focused node and its `neighbors` have one. The `legend`, the
+//! `counters` and the controls of the `board` are ordinary elements.
 //!
 //! # The cost of a frame
 //!
-//! Message positions are updated on every frame, and nodes less often if there are many. The lower canvas
-//! holds nodes, links and partitions. With more than 60 nodes, it is redrawn only when
-//! `Renderer::fingerprint` changes. The upper canvas holds messages: up to 200 as glyphs, and more as dots
-//! in one image from `netsplit_raster`.
+//! The lower canvas holds the picture. During playback it is laid out at most ten times a second, and painted
+//! only if it has changed. The upper canvas holds messages, which move on every frame: up to 200 as glyphs, and
+//! more as dots in one image from `netsplit_raster`.
 //!
 //! The clock and the playhead are canvases too (`playback::indicators`), because changing an element on
 //! every frame forces a page layout. Each canvas that changes costs about a third of a millisecond, so with
 //! many nodes those two alternate. Element sizes are read only after a `ResizeObserver` reports a change.
 
+pub mod board;
+mod boxes;
 mod camera;
+mod content;
+mod controls;
+pub mod counters;
 mod crowd;
 pub mod hit;
 pub mod keyboard;
 mod layout;
+pub mod legend;
 mod menu;
 pub mod model;
 mod neighbors;

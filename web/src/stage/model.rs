@@ -11,7 +11,9 @@ use netsplit_lab::scenario::catalogue::TargetKind;
 use netsplit_lab::scenario::{Duration, Fault};
 use serde_json::Value;
 
-use super::hit;
+use super::board::BoardState;
+use super::boxes;
+use super::hit::{self, distance};
 use super::render::{Line, Overlay, Renderer};
 use crate::faults::tool::{ActiveTool, Hit};
 use crate::run::model::Run;
@@ -44,6 +46,12 @@ pub enum StageMsg {
     Click(Option<Hit>),
     Pointer(PointerInput),
     Zoom(ZoomStep),
+    /// Folds the board away, or brings it back.
+    ToggleBoard,
+    /// Shows the system's board with this id.
+    ChooseBoard(String),
+    /// Moves the divider between the map and the board down by this fraction of the stage's height.
+    MoveDivider(f64),
     CloseMenu,
 }
 
@@ -109,6 +117,7 @@ enum Gesture {
         fault_index: usize,
         fixed_end: (f64, f64),
     },
+    MoveDivider,
     Pinch,
 }
 
@@ -126,6 +135,7 @@ pub enum GestureResult {
         fault_index: usize,
         line: Line,
     },
+    DividerMoved,
 }
 
 struct PressedPointer {
@@ -138,6 +148,11 @@ struct PressedPointer {
 pub struct StageState {
     pub renderer: Renderer,
     pub overlay: Overlay,
+    pub board: BoardState,
+    /// When the renderer's snapshot was taken, in wall-clock milliseconds.
+    pub snapshot_taken_ms: f64,
+    /// Whether the run has moved on since then.
+    pub snapshot_stale: bool,
     pub tool: Option<ActiveTool>,
     pub menu: Option<ContextMenu>,
     /// Whether the menu ignores clicks. Otherwise, lifting the finger that opened it would choose an item.
@@ -153,17 +168,15 @@ pub struct StageState {
     pointers: Vec<PressedPointer>,
 }
 
-fn distance(a: (f64, f64), b: (f64, f64)) -> f64 {
-    let (dx, dy) = (a.0 - b.0, a.1 - b.1);
-    (dx * dx + dy * dy).sqrt()
-}
-
 impl StageState {
     /// Handles a tool or zoom message. Returns the fault to inject if the message completes one.
     pub fn update(&mut self, msg: StageMsg, run: &Run) -> Option<Fault> {
         match (msg, self.tool.as_mut()) {
             (StageMsg::SelectTool(kind), _) => self.select_tool(kind, run),
             (StageMsg::Zoom(step), _) => self.apply_zoom_step(step),
+            (StageMsg::ToggleBoard, _) => self.board.is_folded = !self.board.is_folded,
+            (StageMsg::ChooseBoard(id), _) => self.board.choose(id),
+            (StageMsg::MoveDivider(step), _) => self.board.move_divider_by(self.renderer.picture(), step),
             (StageMsg::SetToolParam { id, value }, Some(tool)) => {
                 tool.params.insert(id, value);
             }
@@ -226,19 +239,27 @@ impl StageState {
         self.lost_last_seen_ms.is_some()
     }
 
-    /// Returns the object at a point. Nodes take precedence over messages, and messages over links. A lost
+    /// Returns the object at a point. The order of precedence is nodes, messages, links and boxes. A lost
     /// message cannot be hit.
     pub fn hit_test(&self, run: &Run, x: f64, y: f64) -> Option<Hit> {
-        let Renderer { layout, message_positions, drawn_links, .. } = &self.renderer;
+        let Renderer { layout, message_positions, .. } = &self.renderer;
         let Frame { nodes, messages, .. } = &run.frame;
+        if x > layout.width || y > layout.height {
+            return None;
+        }
         if let Some(node) = hit::node_at(layout, x, y).and_then(|index| nodes.get(index)) {
             return Some(Hit::Node(node.name.clone()));
+        }
+        let hit_box = || boxes::box_at(&self.renderer, x, y);
+        // These tools cannot act on messages or links, so a click passes through them.
+        if self.tool.as_ref().is_some_and(|tool| matches!(tool.decl.target, TargetKind::Node | TargetKind::Groups)) {
+            return hit_box();
         }
         if let Some(message) = hit::message_at(message_positions, x, y).and_then(|index| messages.get(index))
         {
             return (!message.lost).then(|| Hit::Message(run.with_message_id(message).id));
         }
-        let (from, to) = hit::link_at(layout, drawn_links, x, y)?;
+        let Some((from, to)) = self.renderer.link_at(x, y) else { return hit_box() };
         let name_of = |id: u32| nodes.iter().find(|node| node.id == id).map(|node| node.name.clone());
         Some(Hit::Link { from: name_of(from)?, to: name_of(to)? })
     }
@@ -266,6 +287,8 @@ impl StageState {
             Gesture::Pinch
         } else if let Some(gesture) = self.grab_line_end(position) {
             gesture
+        } else if self.board.is_on_divider(self.renderer.picture(), pointer.y) {
+            Gesture::MoveDivider
         } else {
             let index = hit::node_at(&self.renderer.layout, pointer.x, pointer.y);
             Gesture::Press {
@@ -310,7 +333,8 @@ impl StageState {
                 self.pan(position.0 - last_position.0, position.1 - last_position.1);
                 self.gesture = Gesture::Pan { last_position: position };
             }
-            Gesture::MoveNode(node) => self.move_node(node, position),
+            Gesture::MoveNode(node) => self.renderer.move_node(node, position),
+            Gesture::MoveDivider => self.board.move_divider_to(self.renderer.picture(), position.1),
             Gesture::DrawLine { start } | Gesture::MoveLineEnd { fixed_end: start, .. } => {
                 self.overlay.dragged_line = Some((start, position));
             }
@@ -342,6 +366,7 @@ impl StageState {
             }
             // The line's two ends are too close together to define a partition.
             Gesture::MoveLineEnd { .. } => None,
+            Gesture::MoveDivider => Some(GestureResult::DividerMoved),
             Gesture::Idle | Gesture::Pan { .. } | Gesture::MoveNode(_) | Gesture::Pinch => None,
         }
     }
@@ -384,17 +409,6 @@ impl StageState {
         self.renderer.layout_stale = true;
     }
 
-    fn move_node(&mut self, id: u32, position: (f64, f64)) {
-        let renderer = &mut self.renderer;
-        let (x, y) = renderer.camera.to_layout(position);
-        // Keep the node's center slightly inside the stage.
-        let fraction = |coordinate: f64, size: f64| (coordinate / size.max(1.0)).clamp(0.02, 0.98);
-        renderer
-            .moved_nodes
-            .insert(id, (fraction(x, renderer.layout.width), fraction(y, renderer.layout.height)));
-        renderer.layout_stale = true;
-    }
-
     fn apply_zoom_step(&mut self, step: ZoomStep) {
         let center = (self.renderer.layout.width / 2.0, self.renderer.layout.height / 2.0);
         match step {
@@ -416,7 +430,7 @@ impl StageState {
         if let Some(id) = node
             && let Some(position) = self.renderer.layout.position_of(id)
         {
-            self.move_node(id, (position.x + dx, position.y + dy));
+            self.renderer.move_node(id, (position.x + dx, position.y + dy));
         } else {
             // Looking to the right moves the content to the left.
             self.pan(-dx * 2.0, -dy * 2.0);
@@ -437,7 +451,9 @@ mod tests {
         let session = Session::open(default_scenario("leader_election", "raft")).expect("valid");
         let run = Run::with_session(session);
         let mut stage = StageState::default();
-        stage.renderer.update_layout(&run.frame, 800.0, 600.0);
+        let experiment = run.session.as_ref().expect("open").experiment();
+        stage.renderer.set_snapshot(experiment.stage_snapshot(&run.frame, None, &[]));
+        stage.renderer.update_layout(&run.frame, &stage.overlay, (800.0, 600.0));
         (run, stage)
     }
 
@@ -468,9 +484,9 @@ mod tests {
             Some(GestureResult::Click { x: n1.0 + 2.0, y: n1.1 })
         );
         assert_eq!(stage.hit_test(&run, n1.0, n1.1), Some(Hit::Node("n1".to_owned())));
-        assert_eq!(drag(&run, &mut stage, n1, (400.0, 300.0)), None);
-        stage.renderer.update_layout(&run.frame, 800.0, 600.0);
-        assert!(distance(node_position(&run, &stage, "n1"), (400.0, 300.0)) < 1.0);
+        assert_eq!(drag(&run, &mut stage, n1, (400.0, 150.0)), None);
+        stage.renderer.update_layout(&run.frame, &stage.overlay, (800.0, 600.0));
+        assert!(distance(node_position(&run, &stage, "n1"), (400.0, 150.0)) < 1.0);
         assert_eq!(drag(&run, &mut stage, (3.0, 3.0), (23.0, 3.0)), None);
         assert!((stage.renderer.camera.x - 20.0).abs() < 1e-9);
         stage.update(StageMsg::Zoom(ZoomStep::Reset), &run);

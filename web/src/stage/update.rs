@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Event, WheelEvent};
 
 use super::model::{GestureResult, PointerInput, PointerPhase, StageMsg};
-use super::render::{Layers, Line};
+use super::render::Line;
 use super::{hit, layout, wheel};
 use crate::app::App;
 use crate::app::timers::Timer;
@@ -25,6 +25,8 @@ const LONG_PRESS_MS: f64 = 500.0;
 /// How long the menu stays locked after the finger is lifted, to ignore the click that the browser then sends.
 const MENU_UNLOCK_DELAY_MS: f64 = 350.0;
 const NOTICE_DURATION_MS: f64 = 4000.0;
+/// The height of the stage from which the welcome screen shows the board, in CSS pixels.
+const MIN_WELCOME_HEIGHT_FOR_BOARD: f64 = 440.0;
 
 impl App {
     /// Handles a pointer event. Returns whether the DOM has to be rendered, in addition to the canvases.
@@ -46,6 +48,7 @@ impl App {
             Some(GestureResult::LineMoved { fault_index, line }) => {
                 self.move_partition_line(fault_index, line)
             }
+            Some(GestureResult::DividerMoved) => {}
             None => return false,
         }
         true
@@ -70,7 +73,7 @@ impl App {
                 }
             }
             // A click on a node was handled above.
-            Some(Hit::Node(_)) | None => Selection::None,
+            Some(Hit::Node(_) | Hit::Box(_)) | None => Selection::None,
         };
         if self.ui.selection != Selection::None {
             self.ui.tab = Tab::Inspector;
@@ -152,10 +155,14 @@ impl App {
         }
     }
 
-    /// Passes a click to the active tool. Without a tool, a click on a node opens it in the inspector.
+    /// Passes a click to the active tool. Without a tool, a click on a node opens it in the inspector, and
+    /// one on a box's button opens its menu.
     pub fn click_target(&mut self, hit: Option<Hit>) {
         if self.stage.tool.is_some() {
             return self.update_tool(StageMsg::Click(hit));
+        }
+        if let (Some(Hit::Box(_)), Some(button)) = (&hit, browser::focused_element()) {
+            return self.open_menu_at_button(hit, &button);
         }
         let Some(Hit::Node(name)) = hit else { return };
         if let Some(id) = self.run.node_id(&name) {
@@ -170,40 +177,35 @@ impl App {
 
     /// Returns `(size, pixel_ratio)`: the size for which a stage is laid out, and the number of device pixels
     /// per layout pixel. Presentation mode lays out a smaller stage and scales it up.
-    pub fn stage_layout_size(&self, (width, height): (f64, f64), node_count: usize) -> ((f64, f64), f64) {
-        let scale =
-            if self.ui.presenting { layout::presentation_scale((width, height), node_count) } else { 1.0 };
+    pub fn stage_layout_size(&self, (width, height): (f64, f64)) -> ((f64, f64), f64) {
+        let scale = if self.ui.presenting { layout::presentation_scale((width, height)) } else { 1.0 };
         ((width / scale, height / scale), self.surfaces.pixel_ratio * scale)
     }
 
     /// Draws the main stage and the time indicators, and moves the node buttons if necessary.
     pub fn draw_stage(&mut self, wall_ms: f64) {
         let ((width, height), pixel_ratio) =
-            self.stage_layout_size(self.surfaces.stage_size, self.run.frame.nodes.len());
+            self.stage_layout_size(self.surfaces.stage_size);
         if width < 2.0 || height < 2.0 {
             // A sheet, such as an explanation of a violation, has replaced the stage. The clock and the
             // playhead are still visible.
             return self.draw_time_indicators();
         }
-        let canvases = (&self.refs.stage_lower, &self.refs.stage_upper);
-        let Some((lower, upper)) = self.surfaces.stage.contexts(canvases, (width, height), pixel_ratio)
-        else {
-            return;
-        };
         self.update_overlay(wall_ms);
         let renderer = &mut self.stage.renderer;
+        let canvases = (&self.refs.stage_lower, &self.refs.stage_upper);
+        let Some(layers) = self.surfaces.stage.layers(canvases, (width, height), pixel_ratio, renderer) else {
+            return;
+        };
         renderer.scale = pixel_ratio / self.surfaces.pixel_ratio;
-        let layout_changed = renderer.update_layout(&self.run.frame, width, height);
+        let nodes_moved = renderer.update_layout(&self.run.frame, &self.stage.overlay, (width, height));
         if let Some(session) = self.run.session.as_ref() {
-            let layers = Layers { lower, upper, width, height, pixel_ratio };
             renderer.draw(&layers, &self.run.frame, &session.legend, &self.stage.overlay);
         }
         // Draw these before moving any element, because setting a canvas's font flushes pending style changes.
         self.draw_time_indicators();
-        if layout_changed || self.needs_redraw || !self.surfaces.stage.buttons_placed {
-            let main_pane_selector = ".half:first-child";
-            self.position_node_buttons(main_pane_selector, &self.stage.renderer);
-            self.position_welcome_pointer();
+        if nodes_moved || self.needs_redraw || !self.surfaces.stage.buttons_placed {
+            self.position_stage_controls();
             self.surfaces.stage.buttons_placed = true;
         }
     }
@@ -212,7 +214,16 @@ impl App {
     fn update_overlay(&mut self, wall_ms: f64) {
         let overlay = &mut self.stage.overlay;
         overlay.wall_ms = wall_ms;
-        overlay.presenting = self.ui.presenting;
+        let board = &self.stage.board;
+        let is_welcome = self.ui.mode == Mode::Welcome;
+        let narrates = self.ui.narrates(&self.run);
+        overlay.shows_handles = self.ui.options.editable && !narrates && !self.ui.presenting;
+        // Beside a sheet, and on a small welcome screen, there is only room for the map.
+        overlay.framing.hides_board = (board.is_adjustable && board.is_folded)
+            || self.ui.sheet.is_some()
+            || (is_welcome && self.surfaces.stage_size.1 < MIN_WELCOME_HEIGHT_FOR_BOARD);
+        overlay.framing.stacks = board.is_adjustable || is_welcome;
+        overlay.framing.map_share = board.map_share.filter(|_| board.is_adjustable);
         overlay.selected_node = None;
         overlay.selected_link = None;
         overlay.selected_message = None;
@@ -233,6 +244,8 @@ impl App {
         if let Some(session) = self.run.session.as_ref() {
             overlay.hues_are_shards = hues_are_shards(&session.scenario);
             overlay.reduced_motion = session.playback.reduced_motion;
+            // At a story's moments, the picture has the layout that the story's tests have checked.
+            overlay.framing.keeps_split = !narrates || (session.playback.playing && !session.is_resting());
         }
     }
 }

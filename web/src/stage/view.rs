@@ -1,38 +1,39 @@
-//! The DOM around the stage's canvases: node buttons, the legend and the zoom controls.
+//! The DOM around the stage's canvases: node buttons, status lines and the zoom controls.
 //!
 //! A *tool* is a kind of fault that the user has chosen and is now aiming. A *crowd* is a cluster with more
-//! than [`CROWD_THRESHOLD`] nodes.
+//! than [`CROWD_THRESHOLD`](super::render::CROWD_THRESHOLD) nodes.
 //!
-//! The CSS classes are `saying` (a line of text on the stage), `slow` (a notice in its corner), `look` (the
+//! The CSS classes are `saying` (an error on the stage), `slow` (a notice in its corner), `look` (the
 //! view buttons), `aim` and `aims` (a tool is active), and `sr` (only for screen readers).
 
-use netsplit_lab::catalog::defaults::hues_are_shards;
+use netsplit_lab::catalog::ids::Body;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
-use netsplit_lab::{Frame, LegendEntry};
+use netsplit_lab::stage::{Actor, Spotlight};
+use netsplit_lab::{Frame, NodeFrame};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::crowd::{self, DotStyle, StateGroup};
-use super::layout::is_huge_graph;
+use super::board::view::{board_id, board_text, divider};
+use super::boxes::box_buttons;
+use super::legend::legend;
 use super::model::{PointerInput, PointerPhase, StageMsg, StageState, ZoomStep};
 use super::neighbors::with_neighbors;
-use super::render::{CROWD_THRESHOLD, Renderer, sole_balancer};
-use super::theme;
+use super::render::{Renderer, is_crowd};
 use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
 use crate::compare::view::compare_button;
 use crate::faults::tool::{Hit, no_op_warning, unaffected_nodes_note};
 use crate::faults::tool_options::tool_options;
+use crate::out_of_line;
 use crate::run::model::{Run, error_toast};
 use crate::shell::mode::Mode;
 use crate::shell::model::{Selection, ShellMsg, Ui};
 use crate::shell::top_bar;
 use crate::util::format;
 use crate::widgets::controls::roving_tabindex;
-use crate::widgets::dom::{El, el, fragment};
-use crate::widgets::icons::{decorative_svg, icon, lost_message_glyph, message_glyph};
-use crate::widgets::terms::link_first_term;
+use crate::widgets::dom::{El, el};
+use crate::widgets::icons::icon;
 
 /// The number of nodes that always have a button. Beyond that, only the focused node and its neighbors do.
 const MAX_BUTTONS: usize = 256;
@@ -52,10 +53,16 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
         .open_error
         .as_ref()
         .map(|error| el("p").class("saying err").attr("role", "alert").child(error_toast(error).text));
-    let latest_decision = run.frame.line.as_ref();
-    // A sole balancer's decision is drawn on the canvas, so only screen readers need the element.
-    let decision_class = if sole_balancer(&run.frame).is_some() { "sr" } else { "saying" };
-    el("div")
+    let renderer = &stage.renderer;
+    let can_edit = ui.options.editable && (stage.board.is_adjustable || stage.tool.is_some());
+    let spotlight = &stage.overlay.framing.spotlight;
+    let is_still = session.is_some_and(|session| !session.playback.playing && session.seek_target.is_none());
+    let element = if is_still && renderer.is_up_to_date(spotlight) {
+        out_of_line(|| with_layout_report(el("div"), renderer, spotlight))
+    } else {
+        el("div")
+    };
+    element
         .class(if stage.tool.is_some() { "stage aim" } else { "stage" })
         .attr("role", "group")
         .attr("aria-label", describe_stage(&run.frame))
@@ -63,13 +70,41 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
         .child(el("canvas").node_ref(&refs.stage_lower).attr("aria-hidden", true))
         .child(el("canvas").class("above").node_ref(&refs.stage_upper).attr("aria-hidden", true))
         .child(node_buttons(run, ui, stage, (&run.frame, &stage.renderer), dispatch))
-        .child(latest_decision.map(|decision| el("p").class(decision_class).child(decision)))
+        .child(can_edit.then(|| out_of_line(|| box_buttons(renderer, dispatch))))
+        .child(divider(&stage.board, renderer.picture(), dispatch))
+        .child(board_text(renderer.snapshot()))
         .child(lag_notice)
         .child(seek_notice)
         .child(open_error)
 }
 
-/// Renders the bar above the stage: the legend or the active tool's options, and the view buttons.
+/// Adds attributes that tell scripts, such as the browser tests, whether everything has found a place.
+fn with_layout_report(element: El, renderer: &Renderer, spotlight: &Spotlight) -> El {
+    let picture = renderer.picture();
+    let is_missing = |subject: &&String| !picture.anchors.iter().any(|(id, _)| id == *subject);
+    let missing: Vec<&str> = spotlight.subjects.iter().filter(is_missing).map(String::as_str).collect();
+    let callout = match picture.callout_area {
+        Some(_) => "placed",
+        None if spotlight.callout.is_empty() => "none",
+        None => "missing",
+    };
+    element
+        .attr("data-problems", picture.problems().len() as u64)
+        .attr("data-callout", callout)
+        .attr("data-subjects", spotlight.subjects.join(" "))
+        .attr("data-missing-subjects", missing.join(" "))
+        .attr("data-board", picture.board_area.and(board_id(renderer.snapshot())).unwrap_or(""))
+}
+
+/// Renders the system's latest decision below the stage. A load balancer's line is always there, so that the
+/// stage keeps its size.
+pub fn latest_decision(frame: &Frame) -> Option<El> {
+    let has_line = frame.line.is_some() || frame.nodes.iter().any(|node| node.body() == Body::Balancer);
+    let text = frame.line.clone().unwrap_or_default();
+    has_line.then(|| el("p").class("decision").attr("title", &text).child(text))
+}
+
+/// Renders the bar below the stage: the legend or the active tool's options, and the view buttons.
 pub fn stage_toolbar(run: &Run, ui: &Ui, stage: &StageState, dispatch: &Callback<Msg>) -> El {
     let content = match &stage.tool {
         Some(tool) => {
@@ -96,13 +131,12 @@ pub struct PointerHandlers {
     pub on_up: Callback<PointerEvent>,
 }
 
-/// Captures the pointer if its primary button was pressed on a canvas, and returns whether it was.
+/// Captures the pointer if its primary button was pressed on a canvas or the divider, and returns whether it was.
 pub fn capture_canvas_press(event: &PointerEvent) -> bool {
     let target: Option<Element> = event.target().and_then(|target| target.dyn_into().ok());
-    let Some(canvas) = target.filter(|target| target.tag_name() == "CANVAS" && event.button() == 0) else {
-        return false;
-    };
-    let _ = canvas.set_pointer_capture(event.pointer_id());
+    let is_surface = |target: &Element| target.tag_name() == "CANVAS" || target.class_name() == "divider";
+    let Some(surface) = target.filter(|target| is_surface(target) && event.button() == 0) else { return false };
+    let _ = surface.set_pointer_capture(event.pointer_id());
     true
 }
 
@@ -198,7 +232,7 @@ pub fn node_buttons(
 ) -> El {
     let present = || frame.nodes.iter().enumerate().filter(|(_, node)| node.is_present());
     // In a crowd, only the focused node is a tab stop.
-    let is_crowd = present().nth(CROWD_THRESHOLD).is_some();
+    let is_crowd = is_crowd(frame);
     let focused = present().find(|(_, node)| node.id == stage.focused_node).or(present().next());
     let focused_index = focused.map(|(index, _)| index);
     let near_focus = match focused_index {
@@ -219,7 +253,7 @@ pub fn node_buttons(
         }
         let is_picked = stage.tool.as_ref().is_some_and(|tool| tool.picked_nodes.contains(&node.name));
         let is_selected = selected.is_some_and(|selected| selected.name == node.name);
-        let mut label = node.name_in_words.clone();
+        let mut label = node_name(node, renderer.snapshot().actor(node.id));
         if is_second_run {
             label = format!("{label}, {}", raw_message("compare-run"));
         }
@@ -236,58 +270,14 @@ pub fn node_buttons(
     buttons
 }
 
-/// Renders the legend: a crowd's node states, and the message kinds that are currently visible.
-fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
-    let Some(session) = run.session.as_ref() else { return fragment() };
-    let is_crowd = run.frame.nodes.len() > CROWD_THRESHOLD;
-    let groups = if is_crowd { crowd::group_by_state(&run.frame) } else { Vec::new() };
-    // A count is not informative if all nodes are in the same state.
-    let groups = if groups.len() > 1 { groups.as_slice() } else { &[] };
-    let hues_are_shards = hues_are_shards(&run.scenario);
-    // A huge graph does not draw its messages.
-    let kind_count = if is_huge_graph(&run.frame) { 0 } else { session.legend.len() };
-    let lost_item =
-        || el("li").key(String::new()).child(lost_message_glyph()).child(raw_message("stage-lost"));
-    el("ul")
-        .class("legend")
-        .optional_attr("tabindex", ui.compact.then_some("0"))
-        .attr("aria-label", raw_message("label-legend"))
-        .children(groups.iter().map(|group| state_group_item(group, hues_are_shards)))
-        .children((0..kind_count).filter_map(|index| message_kind_item(&session.legend, index, stage)))
-        .child(stage.legend_shows_lost().then(lost_item))
-}
-
-/// Renders the legend item for the message kind at `index`.
-///
-/// Kinds with the same glyph share one item, which belongs to the first of them and lists them all in its
-/// tooltip. Returns `None` for the others, or if none of them is visible.
-fn message_kind_item(kinds: &[LegendEntry], index: usize, stage: &StageState) -> Option<El> {
-    let kind = &kinds[index];
-    let same_glyph =
-        || kinds.iter().enumerate().filter(|(_, other)| other.role == kind.role && other.shape == kind.shape);
-    let is_first = same_glyph().next().is_some_and(|(first, _)| first == index);
-    let owns_visible_item = is_first && same_glyph().any(|(other, _)| stage.legend_shows_kind(other));
-    if !owns_visible_item {
-        return None;
+/// Returns a node's accessible name, including the kind and the state that the map shows.
+fn node_name(node: &NodeFrame, actor: Option<&Actor>) -> String {
+    let mut name = node.name_in_words.clone();
+    for part in actor.into_iter().flat_map(|actor| [&actor.kind, &actor.state.text]) {
+        let has_part = name.split(", ").any(|other| other.eq_ignore_ascii_case(part));
+        if !part.is_empty() && !has_part {
+            name = format!("{name}, {part}");
+        }
     }
-    let labels: Vec<&str> = same_glyph().map(|(_, other)| other.label.as_str()).collect();
-    // The key lets the item keep the focus while other items come and go.
-    let item = el("li")
-        .key(format!("{} {}", kind.role, kind.shape))
-        .attr("title", labels.join(", "))
-        .child(message_glyph(kind))
-        .child(link_first_term(&kind.label));
-    Some(item)
-}
-
-/// Renders a legend item with a group's dot, state and count.
-fn state_group_item(group: &StateGroup, hues_are_shards: bool) -> El {
-    let style_class = group.dot_style.css_class();
-    let classes = format!("dot {style_class} {}", theme::hue_class(group.hue, hues_are_shards));
-    let circle = el("circle").attr("r", if group.dot_style == DotStyle::Faint { "2.2" } else { "5" });
-    el("li")
-        .key(format!("{} {style_class}", group.state))
-        .child(decorative_svg("-7 -7 14 14", classes).child(circle))
-        .child(link_first_term(&group.state))
-        .child(el("b").child(format::count(group.count)))
+    name
 }

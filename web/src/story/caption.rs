@@ -1,20 +1,20 @@
 //! The caption above the stage, and the note that explains why a story has paused.
 
-use netsplit_lab::check::client_impact::format_wait;
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::stage::Snapshot;
 use yew::prelude::*;
 
 use super::lookahead::MomentCue;
 use super::update::StoryMsg;
-use super::view::session_and_lookahead;
 use crate::app::msg::Msg;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
+use crate::stage::counters::counters;
 use crate::widgets::dom::{El, el};
 
 /// Renders the current moment's caption, with the counters beside it. The block has a fixed height, so that
 /// the stage never moves.
-pub fn narration(run: &Run, dispatch: &Callback<Msg>) -> El {
+pub fn narration(run: &Run, snapshot: &Snapshot, dispatch: &Callback<Msg>) -> El {
     let session = run.session.as_ref();
     let cue = session.and_then(|session| session.current_moment());
     let moment = cue.and_then(|MomentCue { index, .. }| run.scenario.moments.get(index));
@@ -42,16 +42,7 @@ pub fn narration(run: &Run, dispatch: &Callback<Msg>) -> El {
         .class("narration")
         .attr("aria-label", translate("story-name", &[]))
         .child(caption)
-        .child(el("div").class("counters").child(outage_counter(run)))
-}
-
-/// Renders how long the ongoing outage has lasted, if there is one.
-fn outage_counter(run: &Run) -> Option<El> {
-    let (session, lookahead) = session_and_lookahead(run)?;
-    let now = session.now();
-    let (from, _) = lookahead.ending()?.outage.filter(|(from, to)| (*from..*to).contains(&now))?;
-    let label = el("span").child(translate("story-unserved", &[]));
-    Some(el("div").class("counter outage-time").child(label).child(el("b").child(format_wait(now - from))))
+        .child(counters(snapshot))
 }
 
 /// Renders the violation at which playback has paused, with a button to continue.

@@ -5,8 +5,7 @@
 
 use std::fmt::Write as _;
 
-use netsplit_lab::catalog::ids::Body;
-use netsplit_lab::{Frame, NodeFrame};
+use netsplit_lab::stage::{Align, Figure, Options, Picture, Shape, Snapshot, svg};
 use yew::prelude::*;
 use yew::virtual_dom::VNode;
 
@@ -21,54 +20,42 @@ use crate::setup::view::pattern_tabs;
 use crate::shell::mode::{Mode, UrlOptions};
 use crate::shell::model::Ui;
 use crate::shell::top_bar::top_bar;
+use crate::stage::legend::with_style;
 use crate::widgets::dom::{El, el, fragment};
 
 const UPDATE_COMMAND: &str = "NETSPLIT_DOCS=write cargo test -p netsplit-web --lib prerender";
 
-/// Draws the stage as an SVG with one column per tier. Positions are percentages and `boot.css` sets the size,
-/// so the drawing fits any window.
-fn static_stage(frame: &Frame) -> El {
-    let nodes: Vec<&NodeFrame> = frame.nodes.iter().filter(|node| node.is_present()).collect();
-    let mut tiers: Vec<u8> = nodes.iter().map(|node| node.tier).collect();
-    tiers.sort_unstable();
-    tiers.dedup();
-    let column_of = |node: &NodeFrame| tiers.iter().position(|tier| *tier == node.tier).unwrap_or_default();
-    let nodes_in = |column: usize| nodes.iter().copied().filter(move |node| column_of(node) == column);
-    let row_count = (0..tiers.len()).map(|column| nodes_in(column).count()).max().unwrap_or(1) as f64;
-    let position = |node: &NodeFrame| {
-        let column = column_of(node);
-        let row = nodes_in(column).position(|other| other.id == node.id).unwrap_or_default() as f64;
-        let middle_row = (nodes_in(column).count() as f64 - 1.0) / 2.0;
-        let percent = |value: f64| format!("{:.3}%", value * 100.0);
-        (
-            percent(column as f64 / (tiers.len().max(2) - 1) as f64),
-            percent(0.5 + (row - middle_row) / row_count),
-        )
+/// The stage's size on a laptop and on a phone, as `(class, width, height, has board)`. `boot.css` shows one of
+/// the two pictures and scales it to the window.
+const STILL_SIZES: [(&str, f64, f64, bool); 2] = [("wide", 745.0, 500.0, true), ("narrow", 390.0, 330.0, false)];
+
+/// Draws the stage's first picture as SVG.
+fn static_stage(snapshot: &Snapshot) -> El {
+    let drawing = |(class, width, height, has_board): (&'static str, f64, f64, bool)| {
+        let mut options = Options::new(width, height);
+        (options.stacks, options.hides_board) = (true, !has_board);
+        let shapes: Vec<El> = Picture::new(snapshot, &options).shapes().map(shape_element).collect();
+        el("svg").class(class).attr("viewBox", format!("0 0 {width} {height}")).children(shapes)
     };
-    let link_line = |(from, to): (&NodeFrame, &NodeFrame)| {
-        let ((x1, y1), (x2, y2)) = (position(from), position(to));
-        el("line").attr("x1", x1).attr("y1", y1).attr("x2", x2).attr("y2", y2)
+    el("div").class("stage").child(el("div").class("still").children(STILL_SIZES.map(drawing)))
+}
+
+fn shape_element(shape: &Shape) -> El {
+    let Figure::Text(bounds, font, align, text) = &shape.figure else {
+        return with_style(el("path"), shape).attr("d", svg::path_data(&shape.figure));
     };
-    let links = nodes.iter().flat_map(|from| nodes_in(column_of(from) + 1).map(move |to| (*from, to)));
-    let node_shape = |node: &NodeFrame| {
-        let (x, y) = position(node);
-        let is_balancer = node.body() == Body::Balancer;
-        let shape = if is_balancer { "circle" } else { "rect" };
-        let state_label = is_balancer.then(|| el("text").class("state").child(&node.state));
-        el("svg")
-            .class(format!("node {}", node.body))
-            .attr("x", x)
-            .attr("y", y)
-            .child(el("circle").class("gap"))
-            .child(el(shape))
-            .child(el("text").child(&node.name))
-            .child(state_label)
+    let anchor = match align {
+        Align::Left => None,
+        Align::Center => Some("middle"),
+        Align::Right => Some("end"),
     };
-    let drawing = el("svg")
-        .attr("aria-hidden", true)
-        .children(links.map(link_line))
-        .children(nodes.iter().copied().map(node_shape));
-    el("div").class("stage").child(el("div").class("still").child(drawing))
+    with_style(el("text"), shape)
+        .attr("x", svg::coordinate(align.position(*bounds).x))
+        .attr("y", svg::coordinate(font.baseline(*bounds)))
+        .attr("font-size", svg::coordinate(font.size))
+        .optional_attr("font-weight", font.bold.then_some("600"))
+        .optional_attr("text-anchor", anchor)
+        .child(text)
 }
 
 fn welcome_page() -> El {
@@ -81,6 +68,7 @@ fn welcome_page() -> El {
     let mut run = Run::default();
     run.scenario = session.scenario.clone().into();
     run.frame = session.frame();
+    let snapshot = session.experiment().stage_snapshot(&run.frame, session.scenario.board().as_deref(), &[]);
     run.session = Some(session);
     let mut ui = Ui::new(UrlOptions::parse("", false));
     ui.mode = Mode::Welcome;
@@ -92,7 +80,7 @@ fn welcome_page() -> El {
         // The welcome screen shows only the compact timeline.
         .child(el("div").class("strip line-area"))
         .child(workbench_button(&dispatch));
-    let half = el("div").class("half").child(static_stage(&run.frame));
+    let half = el("div").class("half").child(static_stage(&snapshot));
     // Nothing works until the app has loaded, so hide the page from the keyboard and screen readers.
     el("div")
         .class("boot app first oneline")
@@ -137,7 +125,7 @@ fn prerendered_page_matches_the_app() {
     let mut generated = String::new();
     write_html(&fragment().child(welcome_page()).build(), &mut generated);
     // Start a new line for each major element, to keep diffs readable.
-    let generated = ["<header", "<aside", "<main", "<footer", "<svg class=\"node"]
+    let generated = ["<header", "<aside", "<main", "<footer", "<svg class=\"wide", "<svg class=\"narrow"]
         .iter()
         .fold(generated, |text, tag| text.replace(tag, &format!("\n{tag}")))
         + "\n";

@@ -35,7 +35,6 @@ impl Session {
     }
 
     /// Returns what the stage emphasizes for the current moment. The callout is empty until the moment occurs.
-    #[cfg_attr(not(test), expect(dead_code, reason = "the stage does not draw the spotlight yet"))]
     pub fn spotlight(&self) -> Option<Spotlight> {
         let cue = self.current_moment()?;
         let mut spotlight = self.scenario.spotlight(cue.index);

@@ -1,4 +1,4 @@
-//! The tiered layout, in which requests flow from left to right: clients, load balancers, backends.
+//! The tiered layout of a crowd, in which requests flow from left to right: clients, load balancers, backends.
 //!
 //! Each tier is one column of nodes, or several adjacent columns if one is not enough. All lengths are in CSS
 //! pixels.
@@ -6,7 +6,8 @@
 use netsplit_lab::NodeFrame;
 use netsplit_lab::catalog::ids::Body;
 
-use super::{Area, Layout, NodePosition};
+use super::crowd::Area;
+use super::{Layout, NodePosition};
 
 /// The minimum distance between a tier and the edge of the stage.
 const EDGE_MARGIN: f64 = 10.0;

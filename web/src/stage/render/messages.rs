@@ -11,21 +11,18 @@ use netsplit_lab::catalog::ids::{Role, Shape};
 use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::small::Map;
 use netsplit_lab::{Frame, LegendEntry, MessageFrame};
-use netsplit_raster::{MovingDot, Route, Scene};
+use netsplit_raster::{MovingDot, Scene};
 use web_sys::CanvasRenderingContext2d as Canvas;
 
+use super::path::{LANE_OFFSET, NODE_GAP, Path};
 use super::shapes::{self, circle_path, polyline_path};
-use super::{CROWD_THRESHOLD, Overlay, Renderer};
+use super::{Overlay, Renderer};
 use crate::stage::hit;
 use crate::util::math;
 
 /// Glyphs have tails for up to this many messages.
 const MAX_TAILS: usize = 60;
 const MAX_TAIL_LENGTH: f64 = 44.0;
-/// The distance between the end of a route and its node.
-const NODE_GAP: f64 = 6.0;
-/// The sideways offset of a route, which keeps the two directions of a link apart.
-const SIDE_OFFSET: f64 = 5.0;
 const DOT_RADIUS: f64 = 2.4;
 const SMALL_DOT_RADIUS: f64 = 1.7;
 /// With more messages than this, dots are small.
@@ -40,6 +37,8 @@ const AT_RECEIVER: f64 = 0.93;
 const REDUCED_MOTION_PROGRESS: f64 = 0.5;
 /// How far in front of a partition line a blocked message stops.
 const PARTITION_GAP: f64 = 24.0;
+/// How far in front of its receiver a message waits, which keeps it off the name and the state below it.
+const WAITING_GAP: f64 = 26.0;
 /// How long a blocked message takes to reach its obstacle, in nanoseconds of simulated time.
 const APPROACH_NS: f64 = 8e6;
 /// How long a lost message takes to fade out, in wall-clock milliseconds.
@@ -64,22 +63,18 @@ struct LossMarker {
 }
 
 impl Renderer {
-    fn route(&self, from: u32, to: u32) -> Option<Route> {
-        let source = self.layout.position_of(from)?.disc();
-        let target = self.layout.position_of(to)?.disc();
-        Route::new(source, target, NODE_GAP, SIDE_OFFSET)
-    }
-
     /// Returns the progress at which a message is drawn.
-    fn progress(&self, message: &MessageFrame, route: &Route, frame: &Frame, overlay: &Overlay) -> f64 {
+    fn progress(&self, message: &MessageFrame, route: &Path, frame: &Frame, overlay: &Overlay) -> f64 {
         if overlay.reduced_motion {
             return REDUCED_MOTION_PROGRESS;
         }
         if !is_blocked(message) {
-            return unblocked_progress(message, frame.time);
+            let is_waiting = message.due <= frame.time;
+            let limit = if is_waiting { (1.0 - WAITING_GAP / route.length).max(0.5) } else { 1.0 };
+            return unblocked_progress(message, frame.time).min(limit);
         }
         let crossing =
-            self.partition_lines.iter().find_map(|(_, line)| hit::crossing((route.from, route.to), *line));
+            self.partition_lines.iter().find_map(|(_, line)| hit::crossing((route.start, route.end), *line));
         let receiver_crashed =
             || frame.nodes.iter().any(|node| node.id == message.to && node.status() == NodeStatus::Crashed);
         let obstacle = match crossing {
@@ -101,7 +96,7 @@ impl Renderer {
         self.message_positions.clear();
         let mut loss_markers = Vec::new();
         for (index, message) in frame.messages.iter().enumerate() {
-            let Some(route) = self.route(message.from, message.to) else { continue };
+            let Some(route) = self.lane(message.from, message.to) else { continue };
             let progress = self.progress(message, &route, frame, overlay);
             let (x, y) = route.point_at(progress);
             self.message_positions.push((x as f32, y as f32, index as u32));
@@ -110,11 +105,11 @@ impl Renderer {
             let color = self.theme.role_color(entry.map_or(Role::Client, LegendEntry::role));
             let shape = entry.map_or(Shape::Circle, LegendEntry::shape);
             if overlay.reduced_motion {
-                draw_arrow(canvas, route.from, route.to, &color.css);
+                draw_arrow(canvas, &route, &color.css);
             } else if frame.messages.len() <= MAX_TAILS {
                 draw_tail(canvas, &route, progress, &color.css, opacity);
             }
-            let (direction_x, direction_y) = route.along;
+            let (direction_x, direction_y) = route.direction_at(progress);
             let angle = math::atan2(direction_y, direction_x);
             canvas.set_global_alpha(opacity);
             shapes::draw_message_glyph(canvas, &self.theme, color, shape, x, y, angle);
@@ -182,7 +177,22 @@ impl Renderer {
             legend.iter().map(|entry| (dot_stamp, self.theme.role_color(entry.role()).rgb)).collect();
         let lost_style = styles.len() as u32;
         styles.push((ring_stamp, self.theme.fault_rgb));
+        let style_of = |message: &MessageFrame| if message.lost { lost_style } else { message.kind.into() };
 
+        self.message_positions.clear();
+        if !self.layout.is_crowd {
+            for (index, message) in frame.messages.iter().enumerate() {
+                let Some(route) = self.lane(message.from, message.to) else { continue };
+                let (x, y) = route.point_at(self.progress(message, &route, frame, overlay));
+                self.message_positions.push((x as f32, y as f32, index as u32));
+                if let Some((stamp, color)) = styles.get(style_of(message) as usize) {
+                    self.raster.draw_dot(*stamp, (x * pixel_ratio) as f32, (y * pixel_ratio) as f32, *color);
+                }
+            }
+            return;
+        }
+
+        // A crowd's routes are straight, so the rasterizer computes them itself.
         let mut dots = std::mem::take(&mut self.message_dots);
         dots.clear();
         dots.extend(frame.messages.iter().map(|message| {
@@ -193,22 +203,20 @@ impl Renderer {
             } else if is_in_flight && !is_blocked(message) {
                 unblocked_progress(message, frame.time)
             } else {
-                let route = self.route(message.from, message.to);
+                let route = self.lane(message.from, message.to);
                 route.map_or(0.0, |route| self.progress(message, &route, frame, overlay))
             };
-            let style = if message.lost { lost_style } else { message.kind.into() };
-            MovingDot { from: message.from, to: message.to, share: progress, look: style }
+            MovingDot { from: message.from, to: message.to, share: progress, look: style_of(message) }
         }));
         // `shade` hides dots behind the nodes of a large cluster, and `looks` is indexed by `look` above.
         let scene = Scene {
             discs: &self.discs,
-            shade: (frame.nodes.len() > CROWD_THRESHOLD).then_some(&self.node_mask),
+            shade: Some(&self.node_mask),
             looks: &styles,
             gap: NODE_GAP,
-            beside: SIDE_OFFSET,
+            beside: LANE_OFFSET,
             ratio: pixel_ratio,
         };
-        self.message_positions.clear();
         self.raster.draw_moving_dots(&scene, &dots, &mut self.message_positions);
         self.message_dots = dots;
     }
@@ -228,9 +236,9 @@ impl Renderer {
         for level in 1..=TRAFFIC_LEVELS {
             canvas.begin_path();
             for ((from, to), _) in counts.iter().filter(|(_, count)| level_of(**count) == level) {
-                let Some(route) = self.route(*from, *to) else { continue };
-                canvas.move_to(route.from.0, route.from.1);
-                canvas.line_to(route.to.0, route.to.1);
+                let Some(route) = self.lane(*from, *to) else { continue };
+                canvas.move_to(route.start.0, route.start.1);
+                canvas.quadratic_curve_to(route.control.0, route.control.1, route.end.0, route.end.1);
             }
             canvas.set_line_width(f64::from(level) * 0.75);
             canvas.stroke();
@@ -261,9 +269,8 @@ impl Renderer {
 }
 
 /// Draws three increasingly transparent segments behind a moving message.
-fn draw_tail(canvas: &Canvas, route: &Route, progress: f64, color: &str, opacity: f64) {
-    let (x, y) = route.point_at(progress);
-    let behind = |distance: f64| (x - route.along.0 * distance, y - route.along.1 * distance);
+fn draw_tail(canvas: &Canvas, route: &Path, progress: f64, color: &str, opacity: f64) {
+    let behind = |distance: f64| route.point_at(progress - distance / route.length);
     let segment_length = (route.length * progress).min(MAX_TAIL_LENGTH) / 3.0;
     canvas.set_stroke_style_str(color);
     canvas.set_line_width(2.0);
@@ -276,15 +283,16 @@ fn draw_tail(canvas: &Canvas, route: &Route, progress: f64, color: &str, opacity
 }
 
 /// Draws the arrow that shows a message's direction when motion is reduced.
-fn draw_arrow(canvas: &Canvas, from: (f64, f64), to: (f64, f64), color: &str) {
+fn draw_arrow(canvas: &Canvas, route: &Path, color: &str) {
     const BARB_LENGTH: f64 = 7.0;
     const BARB_RADIANS: f64 = 0.45;
     canvas.set_stroke_style_str(color);
     canvas.set_line_width(1.25);
     canvas.set_global_alpha(0.5);
-    polyline_path(canvas, &[from, to]);
+    polyline_path(canvas, &route.points());
     canvas.stroke();
-    let heading = math::atan2(to.1 - from.1, to.0 - from.0);
+    let (to, (dx, dy)) = (route.end, route.direction_at(1.0));
+    let heading = math::atan2(dy, dx);
     let barb = |angle: f64| (to.0 - BARB_LENGTH * math::cos(angle), to.1 - BARB_LENGTH * math::sin(angle));
     polyline_path(canvas, &[barb(heading + BARB_RADIANS), to, barb(heading - BARB_RADIANS)]);
     canvas.stroke();

@@ -1,64 +1,52 @@
-//! Draws a frame on the stage's two canvases.
+//! Draws a run on the stage's two canvases.
 //!
-//! The lower canvas holds nodes, links and partitions; in a large cluster it is redrawn only when they
-//! change. The upper canvas holds messages and is redrawn on every frame. Each submodule draws one kind of
-//! object. Lengths are in CSS pixels unless stated otherwise.
+//! The lower canvas holds the [`Picture`], and is repainted only when that or the selection changes. The upper
+//! canvas holds messages and is redrawn on every frame. Lengths are in CSS pixels unless stated otherwise.
+//!
+//! | Module | Job |
+//! | --- | --- |
+//! | `arrange` | Keeps the picture and the nodes' positions up to date |
+//! | `brush` | Paints the picture's shapes |
+//! | `highlights` | Marks the selection, the tool's targets and the line that is being dragged |
+//! | `messages` | Draws messages, each along its `path` |
+//! | `crowd` | Draws a cluster that is too large for the picture's map |
 //!
 //! Drawing code that the welcome screen does not need is wrapped in `out_of_line`. That prevents inlining, so
 //! the browser does not have to compile it at startup.
 
-pub mod groups;
-mod hash_ring;
-mod links;
-mod log_cells;
+mod arrange;
+mod brush;
+mod crowd;
+mod highlights;
 mod messages;
-mod node_dots;
-mod nodes;
-mod partition;
-mod partition_labels;
+mod path;
 pub mod shapes;
 
-use netsplit_lab::catalog::ids::{Body, Layout as Arrangement};
 use netsplit_lab::small::Map;
+use netsplit_lab::stage::{Options, Picture, Rect, Snapshot};
 use netsplit_lab::{Frame, LegendEntry, MessageFrame};
-use netsplit_raster::{Disc, MovingDot, OcclusionMask, Raster, Route};
+use netsplit_raster::{Disc, MovingDot, OcclusionMask, Raster};
 use wasm_bindgen::Clamped;
 use web_sys::{CanvasRenderingContext2d as Canvas, ImageData};
 
+pub use self::arrange::Framing;
+use self::brush::{Brush, Palette};
 use self::messages::MessageKey;
-use self::nodes::NodeStyle;
+use self::path::Path;
 use self::shapes::BadgeIcons;
-use super::camera::{self, Camera, MovedNodes};
-use super::layout::{self, Area, Layout, LayoutKey, NodePosition};
+use super::camera::{Camera, MovedNodes};
+use super::layout::{self, Layout, LayoutKey};
 use super::theme::Theme;
 use crate::out_of_line;
 
-/// A cluster with more nodes than this is a *crowd*. Its healthy links are hidden, and its lower layer is
-/// redrawn only when it changes.
+/// A cluster with more nodes than this is a *crowd*, whose nodes are dots or small shapes without boxes.
 pub const CROWD_THRESHOLD: usize = 60;
 /// With more messages than this, they are drawn as dots instead of glyphs.
 pub const MAX_GLYPHS: usize = 200;
 /// With more messages than this, each link's traffic is drawn as one stroke instead of dots.
 const MAX_DOTS: usize = 20_000;
-/// In a crowd, nodes with a smaller radius are drawn as dots.
-const MIN_SHAPE_RADIUS: f64 = 7.0;
-/// How far a node's label, log and queue can extend beyond its outline.
-const MAX_DECORATION_EXTENT: f64 = 120.0;
 /// A value that [`Renderer::fingerprint`] never returns, so storing it forces a redraw of the lower layer.
 const STALE_FINGERPRINT: u64 = 0;
-
-/// A rectangle centered below a node. `top` and `bottom` are measured from the node's lower edge.
-#[derive(Clone, Copy)]
-struct StripBelow {
-    half_width: f64,
-    top: f64,
-    bottom: f64,
-}
-
-/// The space that a node's log needs.
-const LOG_STRIP: StripBelow = StripBelow { half_width: 66.0, top: 26.0, bottom: 48.0 };
-/// The space that the note about unsafe acknowledged writes needs, below the log.
-const ACK_NOTE_STRIP: StripBelow = StripBelow { half_width: 80.0, top: 48.0, bottom: 68.0 };
 
 /// A line segment between two `(x, y)` points.
 pub type Line = ((f64, f64), (f64, f64));
@@ -87,20 +75,27 @@ pub struct Overlay {
     pub wall_ms: f64,
     /// Whether playback is running.
     pub playing: bool,
-    /// Whether presentation mode is on, which hides timers and emphasizes names and links.
-    pub presenting: bool,
+    /// Whether partition lines have handles for dragging.
+    pub shows_handles: bool,
+    pub framing: Framing,
 }
 
 /// Draws one stage, and keeps the state that lasts from frame to frame.
 #[derive(Default)]
 pub struct Renderer {
+    snapshot: Snapshot,
+    picture: Picture,
+    /// The options with which `picture` was laid out.
+    options: Options,
+    /// Whether `snapshot` has changed since `picture` was laid out.
+    picture_stale: bool,
+    /// Whether the next picture shows something else, so that the space has to be divided anew.
+    needs_new_split: bool,
     /// The layout on screen, with `camera` and `moved_nodes` applied.
     pub layout: Layout,
-    /// The automatic layout, cached under `layout_key`.
+    /// The layout without the camera. A crowd's is cached under `layout_key`.
     base_layout: Layout,
     layout_key: LayoutKey,
-    /// The height of the strip at the bottom that is covered by controls.
-    pub bottom_inset: f64,
     /// The enlargement in presentation mode, otherwise 1. It is 0 until the first draw.
     pub scale: f64,
     pub camera: Camera,
@@ -112,18 +107,19 @@ pub struct Renderer {
     /// The drawn partition lines, each with its fault index.
     pub partition_lines: Vec<(usize, Line)>,
     /// The drawn links, as pairs of node ids.
-    pub drawn_links: Vec<(u32, u32)>,
+    drawn_links: Vec<(u32, u32)>,
+    /// The paths of messages by sender and receiver, cached until the layout changes.
+    lanes: Map<(u32, u32), Option<Path>>,
     theme: Theme,
+    palette: Palette,
     icons: BadgeIcons,
-    /// When each link last carried a message, in wall-clock milliseconds.
-    link_last_used: Map<(u32, u32), f64>,
     /// When each lost message began to fade, in wall-clock milliseconds.
     lost_since: Map<MessageKey, f64>,
     /// The image for message dots and node dots.
     raster: Raster,
     /// The areas that node shapes cover. In a crowd, message dots are hidden there.
     node_mask: OcclusionMask,
-    /// The nodes' circles, by node id.
+    /// A crowd's circles, by node id.
     discs: Vec<Disc>,
     /// A buffer that is reused for every frame.
     message_dots: Vec<MovingDot>,
@@ -135,7 +131,7 @@ pub struct Renderer {
 
 /// The drawing contexts of a stage.
 pub struct Layers {
-    /// The canvas for nodes, links and partitions.
+    /// The canvas for the picture.
     pub lower: Canvas,
     /// The canvas for messages.
     pub upper: Canvas,
@@ -154,17 +150,9 @@ enum MessageDetail {
     Hidden,
 }
 
-#[derive(Clone, Copy, PartialEq)]
-enum TextStyle {
-    Faint,
-    Strong,
-}
-
-/// Returns the id of the load balancer if there is exactly one. Its decisions are then drawn below it.
-pub fn sole_balancer(frame: &Frame) -> Option<u32> {
-    let mut balancers = frame.nodes.iter().filter(|node| node.body() == Body::Balancer);
-    let first = balancers.next()?;
-    balancers.next().is_none().then_some(first.id)
+/// Returns whether the frame has too many nodes for the picture's map.
+pub fn is_crowd(frame: &Frame) -> bool {
+    frame.nodes.iter().filter(|node| node.is_present()).nth(CROWD_THRESHOLD).is_some()
 }
 
 impl Renderer {
@@ -175,13 +163,19 @@ impl Renderer {
     /// Sets the colors and forces a redraw.
     pub fn set_theme(&mut self, theme: Theme) {
         self.theme = theme;
+        self.palette = Palette::default();
+        self.invalidate();
+    }
+
+    /// Forces a repaint of the lower canvas.
+    pub fn invalidate(&mut self) {
         self.lower_fingerprint = STALE_FINGERPRINT;
     }
 
-    /// Forgets the links and lost messages that are still fading out. Call this when the run changes.
+    /// Forgets what belongs to the previous run. Call this when the run changes.
     pub fn clear_history(&mut self) {
-        self.link_last_used.clear();
         self.lost_since.clear();
+        self.needs_new_split = true;
     }
 
     /// Resets the camera and moves all nodes back to their automatic positions.
@@ -191,50 +185,29 @@ impl Renderer {
         self.layout_stale = true;
     }
 
-    /// Recomputes the layout if it is out of date, and returns whether it was.
-    pub fn update_layout(&mut self, frame: &Frame, width: f64, height: f64) -> bool {
-        let base_changed = !self.layout_key.matches(frame, (width, height), self.bottom_inset);
-        if base_changed {
-            self.base_layout = Layout::new(frame, (width, height), self.bottom_inset);
-            self.layout_key = LayoutKey::new(frame, (width, height), self.bottom_inset);
-        }
-        let changed = std::mem::take(&mut self.layout_stale) || base_changed;
-        if changed {
-            self.camera.clamp_to(width, height);
-            self.layout = camera::transform_layout(&self.base_layout, self.camera, &self.moved_nodes);
-            // Message dots are on the upper layer, so only the mask keeps them from covering nodes.
-            let nodes = frame.nodes.iter().zip(&self.layout.positions);
-            let shapes = nodes.filter(|(_, position)| position.radius >= MIN_SHAPE_RADIUS);
-            let covered = shapes.map(|(node, position)| {
-                // The corners of a box extend beyond its radius.
-                let factor = if nodes::is_box(node) { 1.2 } else { 1.0 };
-                Disc { r: position.radius * factor + 1.0, ..position.disc() }
-            });
-            self.node_mask.rebuild(width, height, covered);
-            self.discs = self.layout.discs();
-            self.lower_fingerprint = STALE_FINGERPRINT;
-        }
-        changed
-    }
-
     /// Draws a frame. The canvases must already be scaled to CSS pixels.
     pub fn draw(&mut self, layers: &Layers, frame: &Frame, legend: &[LegendEntry], overlay: &Overlay) {
-        let is_crowd = frame.nodes.len() > CROWD_THRESHOLD;
         let fingerprint = self.fingerprint(frame, overlay);
-        if !is_crowd || fingerprint != self.lower_fingerprint {
-            self.draw_lower_layer(&layers.lower, frame, overlay);
-            self.lower_fingerprint = fingerprint;
+        let has_changed = std::mem::replace(&mut self.lower_fingerprint, fingerprint) != fingerprint;
+        if has_changed {
+            self.draw_lower_layer(layers, frame, overlay);
         }
 
+        let is_crowd = self.layout.is_crowd;
         let detail = match frame.messages.len() {
             _ if layout::is_huge_graph(frame) => MessageDetail::Hidden,
             count if count > MAX_DOTS => MessageDetail::StrokePerLink,
             count if count > MAX_GLYPHS => MessageDetail::Dots,
             _ => MessageDetail::Glyphs,
         };
-        if detail == MessageDetail::Dots || is_crowd {
+        let uses_raster = detail == MessageDetail::Dots || is_crowd;
+        // The raster image replaces the whole map, but the map may have become smaller.
+        if self.upper_has_content && (has_changed || !uses_raster) {
+            layers.upper.clear_rect(0.0, 0.0, layers.width, layers.height);
+        }
+        if uses_raster {
             let to_device = |length: f64| (length * layers.pixel_ratio).round().max(1.0) as usize;
-            self.raster.clear(to_device(layers.width), to_device(layers.height));
+            self.raster.clear(to_device(self.layout.width), to_device(self.layout.height));
             if detail == MessageDetail::Dots {
                 out_of_line(|| self.rasterize_messages(frame, legend, overlay, layers.pixel_ratio));
             }
@@ -242,8 +215,6 @@ impl Renderer {
                 out_of_line(|| self.rasterize_nodes(frame, overlay, layers.pixel_ratio));
             }
             self.copy_raster_to(&layers.upper);
-        } else if self.upper_has_content {
-            layers.upper.clear_rect(0.0, 0.0, layers.width, layers.height);
         }
         self.upper_has_content = true;
         match detail {
@@ -254,6 +225,23 @@ impl Renderer {
             MessageDetail::StrokePerLink => out_of_line(|| self.draw_traffic(&layers.upper, frame)),
             MessageDetail::Hidden => self.message_positions.clear(),
         }
+        self.erase_stray_messages(layers);
+    }
+
+    /// Erases the messages that cover the callout or lie outside the map.
+    fn erase_stray_messages(&self, layers: &Layers) {
+        if let Some(Rect { x, y, width, height }) = self.picture.callout_area.filter(|_| self.shows_callout()) {
+            layers.upper.clear_rect(x - 1.0, y - 1.0, width + 2.0, height + 2.0);
+        }
+        if self.layout.is_crowd || !self.camera.is_identity() {
+            layers.upper.clear_rect(self.layout.width, 0.0, layers.width, layers.height);
+            layers.upper.clear_rect(0.0, self.layout.height, layers.width, layers.height);
+        }
+    }
+
+    /// Returns whether the callout is drawn. After panning or zooming, it would point at the wrong place.
+    fn shows_callout(&self) -> bool {
+        self.camera.is_identity()
     }
 
     /// Replaces the canvas's content with the raster image.
@@ -265,7 +253,7 @@ impl Renderer {
         }
     }
 
-    /// Returns a nonzero hash of the state that a crowd's lower layer shows.
+    /// Returns a nonzero hash of what the lower layer shows in addition to the picture.
     ///
     /// The hash is FNV-1a over `u64` values. Shifts pack several small values into one, which saves rounds.
     /// Nothing is ever unpacked, so the shift widths are arbitrary and fields may overlap. An optional number
@@ -275,174 +263,47 @@ impl Renderer {
         const FNV_PRIME: u64 = 0x0100_0000_01b3;
         let mut hash = FNV_OFFSET_BASIS;
         let mut add = |value: u64| hash = (hash ^ value).wrapping_mul(FNV_PRIME);
-        let hash_text = |text: &str| text.bytes().fold(7u64, |sum, byte| sum * 31 + u64::from(byte));
-        let shows_labels = self.shows_labels(frame);
-        for node in &frame.nodes {
-            // `status` says whether the process is running, and `mark` whether it is a leader or candidate.
-            let texts = hash_text(&node.status)
-                ^ hash_text(&node.mark).rotate_left(20)
-                ^ hash_text(&node.caption).rotate_left(40);
-            add(texts ^ (u64::from(node.hue) << 32) ^ ((node.badges.len() as u64) << 60));
-            if shows_labels {
-                // `state` is the label, such as "Follower", `gauge` is a timer, and `cells` is the log.
-                let (busy, waiting, _) = node.queue.unwrap_or_default();
-                add(hash_text(&node.state) ^ (u64::from(busy) << 32) ^ (u64::from(waiting) << 40));
-                let gauge_step = node.gauge.map_or(0, |gauge| 1 + (gauge * 200.0) as u64);
-                add(gauge_step ^ ((node.cells.len() as u64) << 16));
-            }
+        if self.layout.is_crowd {
+            out_of_line(|| self.hash_crowd(frame, &mut add));
         }
         add(overlay.selected_node.map_or(0, |node| 1 + u64::from(node)));
         add(overlay.selected_link.map_or(0, |(a, b)| (1 + u64::from(a)) ^ (u64::from(b) << 32)));
-        add(overlay.picked_nodes.len() as u64
-            ^ ((frame.links.len() as u64) << 16)
-            ^ ((frame.partitions.len() as u64) << 40));
+        overlay.picked_nodes.iter().for_each(|name| add(hash_text(name)));
+        add(u64::from(overlay.shows_handles));
         add(overlay.tool_targets_nodes.map_or(0, |targets_nodes| 1 + u64::from(targets_nodes)));
         add(overlay.dragged_line.map_or(0, |((x0, y0), (x1, y1))| {
             (x0 * 7.0 + y0 + x1 * 4096.0) as u64 ^ (((y1 * 16.0) as u64) << 32)
         }));
-        let balancer_decision = frame.line.as_deref().filter(|_| sole_balancer(frame).is_some());
-        add(balancer_decision.map_or(0, hash_text));
-        frame.groups.iter().for_each(|group| add(u64::from(group.awaited)));
         // Setting a bit keeps the result from being `STALE_FINGERPRINT`.
         hash | 1
     }
 
-    /// Returns whether nodes get labels, which is when there are few of them or the user has zoomed in.
-    fn shows_labels(&self, frame: &Frame) -> bool {
-        let server_count = frame.nodes.iter().filter(|node| !node.client).count();
-        let max_servers = if self.layout.width < 600.0 { 12 } else { 32 };
-        let has_large_node = || self.layout.positions.iter().any(|node| node.radius >= 20.0);
-        server_count <= max_servers || (self.camera.zoom > 1.0 && has_large_node())
-    }
-
-    /// Returns whether a strip below a node is clear of other nodes.
-    fn is_clear_below(&self, node: &NodePosition, strip: StripBelow) -> bool {
-        let StripBelow { half_width, top, bottom } = strip;
-        let area = Area {
-            left: node.x - half_width,
-            top: node.y + (node.radius + top),
-            right: node.x + half_width,
-            bottom: node.y + (node.radius + bottom),
-        };
-        self.is_clear_of_other_nodes(area, node)
-    }
-
-    fn label_fits_below(&self, node: &NodePosition, label: &str) -> bool {
-        // Estimate 6 px per character, which is cheaper than measuring the text.
-        let half_width = (label.len() as f64 * 3.0).max(34.0);
-        let x = nodes::clamp_label_x(node.x, half_width, self.layout.width);
-        let node_bottom = node.y + node.radius;
-        let area = Area {
-            left: x - half_width,
-            top: node_bottom + 10.0,
-            right: x + half_width,
-            bottom: node_bottom + 26.0,
-        };
-        self.is_clear_of_other_nodes(area, node)
-    }
-
-    fn is_clear_of_other_nodes(&self, area: Area, node: &NodePosition) -> bool {
-        const CLEARANCE: f64 = 8.0;
-        self.layout.positions.iter().filter(|other| other.is_placed() && *other != node).all(|other| {
-            let (dx, dy) = area.offset_to(other);
-            let min_distance = other.radius + CLEARANCE;
-            dx * dx + dy * dy >= min_distance * min_distance
-        })
-    }
-
-    fn draw_lower_layer(&mut self, canvas: &Canvas, frame: &Frame, overlay: &Overlay) {
+    fn draw_lower_layer(&mut self, layers: &Layers, frame: &Frame, overlay: &Overlay) {
+        let canvas = &layers.lower;
         canvas.set_fill_style_str(&self.theme.background);
-        canvas.fill_rect(0.0, 0.0, self.layout.width, self.layout.height);
+        canvas.fill_rect(0.0, 0.0, layers.width, layers.height);
         canvas.set_line_join("round");
-        canvas.set_line_cap("butt");
-        if self.layout.ring.is_some() {
-            out_of_line(|| self.draw_hash_ring(canvas, frame));
+        let is_clipped = self.layout.is_crowd || !self.camera.is_identity();
+        canvas.save();
+        if is_clipped {
+            canvas.begin_path();
+            canvas.rect(0.0, 0.0, self.layout.width, self.layout.height);
+            canvas.clip();
         }
-        self.draw_links(canvas, frame, overlay);
-        self.draw_groups(canvas, frame, overlay.hues_are_shards);
-        self.partition_lines.clear();
-        for partition in &frame.partitions {
-            if let Some(line) = out_of_line(|| self.draw_partition(canvas, frame, partition, overlay)) {
-                self.partition_lines.push((partition.fault, line));
-            }
+        if self.layout.is_crowd {
+            out_of_line(|| self.draw_crowd(canvas, frame, overlay));
+        } else {
+            Brush::new(canvas, &mut self.palette, &self.theme.font).paint(&self.picture.map, self.camera);
         }
-        self.draw_nodes(canvas, frame, overlay);
-        self.draw_balancer_decision(canvas, frame);
-        if let Some(line) = overlay.dragged_line {
-            out_of_line(|| self.draw_partition_preview(canvas, frame, line));
+        out_of_line(|| self.draw_highlights(canvas, frame, overlay));
+        canvas.restore();
+        let callout = if self.shows_callout() { self.picture.callout.as_slice() } else { &[] };
+        for shapes in [&self.picture.board, callout] {
+            Brush::new(canvas, &mut self.palette, &self.theme.font).paint(shapes, Camera::default());
         }
     }
+}
 
-    fn draw_nodes(&self, canvas: &Canvas, frame: &Frame, overlay: &Overlay) {
-        let (width, height) = (self.layout.width, self.layout.height);
-        let show_labels = self.shows_labels(frame);
-        let is_crowd = frame.nodes.len() > CROWD_THRESHOLD;
-        let groups_in_rows = groups::are_laid_out_in_rows(frame);
-        let tiered = frame.layout() == Arrangement::Tiers;
-        for (node, position) in frame.nodes.iter().zip(&self.layout.positions) {
-            let NodePosition { x, y, radius, .. } = *position;
-            let extent = radius + MAX_DECORATION_EXTENT;
-            let offscreen = x < -extent || y < -extent || x > width + extent || y > height + extent;
-            let picked = overlay.picked_nodes.contains(&node.name);
-            let selected = overlay.selected_node == Some(node.id);
-            let is_dot = is_crowd && radius < MIN_SHAPE_RADIUS && !picked && !selected;
-            if !position.is_placed() || offscreen || is_dot {
-                continue;
-            }
-            let grouped = groups_in_rows && frame.groups.iter().any(|group| group.nodes.contains(&node.id));
-            // Without labels, `state_label_fits` is not used, so the search for space is skipped.
-            let label_has_space = || !show_labels || self.label_fits_below(position, &node.state);
-            let style = NodeStyle {
-                theme: &self.theme,
-                icons: &self.icons,
-                hues_are_shards: overlay.hues_are_shards,
-                show_labels,
-                state_label_fits: !grouped && label_has_space(),
-                grouped,
-                stage_width: width,
-                log_fits: show_labels && !self.layout.is_phone() && self.is_clear_below(position, LOG_STRIP),
-                ack_note_fits: self.is_clear_below(position, ACK_NOTE_STRIP),
-                tiered,
-                dimmed: overlay.tool_targets_nodes == Some(false),
-                targetable: overlay.tool_targets_nodes == Some(true),
-                picked,
-                selected,
-                presenting: overlay.presenting,
-            };
-            nodes::draw_node(canvas, &style, node, *position);
-        }
-    }
-
-    /// Draws the sole load balancer's latest decision below it, with a line break after each comma or colon.
-    fn draw_balancer_decision(&self, canvas: &Canvas, frame: &Frame) {
-        const LINE_HEIGHT: f64 = 16.0;
-        let (Some(decision), Some(balancer)) = (&frame.line, sole_balancer(frame)) else { return };
-        let Some(position) = self.layout.position_of(balancer) else { return };
-        let has_log = frame.nodes.iter().any(|node| node.id == balancer && !node.cells.is_empty());
-        let mut y = position.y + position.radius + if has_log { 58.0 } else { 36.0 };
-        for line in decision.split_inclusive([',', ':']) {
-            self.draw_text(canvas, line.trim(), position.x, y, "center", TextStyle::Faint);
-            y += LINE_HEIGHT;
-        }
-    }
-
-    /// Draws 12 px text with its baseline at `y`. `align` is a canvas `textAlign` value.
-    fn draw_text(&self, canvas: &Canvas, text: &str, x: f64, y: f64, align: &str, style: TextStyle) {
-        let (weight, color) = match style {
-            TextStyle::Faint => ("400", &self.theme.text_faint),
-            TextStyle::Strong => ("600", &self.theme.text),
-        };
-        canvas.set_font(&format!("{weight} 12px {}", self.theme.font));
-        canvas.set_text_align(align);
-        canvas.set_fill_style_str(color);
-        let _ = canvas.fill_text(text, x, y);
-    }
-
-    /// Returns the line between two nodes, ending `gap` short of each outline.
-    fn line_between(&self, from: u32, to: u32, gap: f64) -> Option<Line> {
-        let source = self.layout.position_of(from)?.disc();
-        let target = self.layout.position_of(to)?.disc();
-        let route = Route::new(source, target, gap, 0.0)?;
-        Some((route.from, route.to))
-    }
+fn hash_text(text: &str) -> u64 {
+    text.bytes().fold(7, |sum: u64, byte| sum.wrapping_mul(31).wrapping_add(byte.into()))
 }

@@ -6,6 +6,7 @@ use std::cell::OnceCell;
 use std::f64::consts::TAU;
 
 use netsplit_lab::catalog::ids::Shape;
+use netsplit_lab::stage::Rect;
 use netsplit_lab::{FaultType, StringId};
 use wasm_bindgen::JsValue;
 use web_sys::{CanvasRenderingContext2d as Canvas, Path2d};
@@ -32,9 +33,15 @@ pub fn circle_path(canvas: &Canvas, x: f64, y: f64, radius: f64) {
 
 /// Starts a rectangle with rounded corners.
 pub fn rounded_rect_path(canvas: &Canvas, left: f64, top: f64, width: f64, height: f64, corner_radius: f64) {
+    canvas.begin_path();
+    add_rounded_rect(canvas, Rect { x: left, y: top, width, height }, corner_radius);
+}
+
+/// Adds a rectangle with rounded corners to the current path.
+pub fn add_rounded_rect(canvas: &Canvas, area: Rect, corner_radius: f64) {
+    let Rect { x: left, y: top, width, height } = area;
     let radius = corner_radius.min(width / 2.0).min(height / 2.0);
     let (right, bottom) = (left + width, top + height);
-    canvas.begin_path();
     canvas.move_to(left + radius, top);
     let _ = canvas.arc_to(right, top, right, bottom, radius);
     let _ = canvas.arc_to(right, bottom, left, bottom, radius);

@@ -1,13 +1,11 @@
-//! Draws one node: its shape and name, and decorations such as a crown, a queue, badges and a log.
+//! Draws one node of a crowd: its shape and name, and decorations such as a crown, a queue and badges.
 //!
 //! Clients and backends are boxes, and all other nodes are circles. Smaller nodes get fewer decorations. All
 //! lengths are in CSS pixels.
 //!
 //! Several parts of a [`NodeFrame`] have similar names. `status` says whether the process is running, `state`
 //! is the protocol's label, such as "Follower", and `mark` selects a decoration, such as the leader's crown.
-//! `body` is the shape, `hue` the color number (0 is neutral), `gauge` a timer and `cells` the log.
-
-use std::f64::consts::{FRAC_PI_2, TAU};
+//! `body` is the shape, and `hue` the color number (0 is neutral).
 
 use netsplit_lab::catalog::ids::{Body, Mark};
 use netsplit_lab::i18n::text::translate;
@@ -15,18 +13,15 @@ use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::{FaultType, NodeFrame, StringId};
 use web_sys::CanvasRenderingContext2d as Canvas;
 
-use super::log_cells::draw_log_cells;
-use super::shapes::{self, BadgeIcons, circle_path, polygon_path, rounded_rect_path, set_dash};
+use crate::stage::render::shapes::{self, BadgeIcons, circle_path, polygon_path, rounded_rect_path, set_dash};
 use crate::stage::layout::NodePosition;
 use crate::stage::theme::{Color, Theme};
 
 // The smallest node radius at which each decoration is drawn.
 const MIN_RADIUS_FOR_BOX_CROWN: f64 = 10.0;
 const MIN_RADIUS_FOR_NAME: f64 = 11.0;
-const MIN_RADIUS_FOR_TIMER: f64 = 14.0;
+const MIN_RADIUS_FOR_INNER_RING: f64 = 14.0;
 const MIN_RADIUS_FOR_LABEL: f64 = 15.0;
-const MIN_RADIUS_FOR_LOG: f64 = 22.0;
-const MIN_RADIUS_FOR_CAPTION: f64 = 24.0;
 
 /// The distance from a circle's outline to the inner ring that marks a leader or a candidate.
 const INNER_RING_INSET: f64 = 5.0;
@@ -47,39 +42,13 @@ pub struct NodeStyle<'a> {
     pub icons: &'a BadgeIcons,
     /// Whether hues identify shards instead of terms.
     pub hues_are_shards: bool,
-    /// Whether labels, logs, queues and full-size badges are drawn.
+    /// Whether labels, queues and full-size badges are drawn.
     pub show_labels: bool,
     /// Whether the state label fits below the node.
     pub state_label_fits: bool,
-    /// Whether the node is in a labeled group, whose label replaces the node's caption.
-    pub grouped: bool,
     pub stage_width: f64,
-    /// Whether the log fits below the state label.
-    pub log_fits: bool,
-    /// Whether the note about unsafe acknowledged writes fits below the log.
-    pub ack_note_fits: bool,
     /// Whether the layout is tiered. Only that layout has space for queues.
     pub tiered: bool,
-    /// Whether the user is aiming a fault tool that does not apply to nodes.
-    pub dimmed: bool,
-    /// Whether the active tool applies to nodes.
-    pub targetable: bool,
-    /// Whether the node is picked for the active tool.
-    pub picked: bool,
-    pub selected: bool,
-    /// Whether presentation mode is on, which hides timers and enlarges names.
-    pub presenting: bool,
-}
-
-impl NodeStyle<'_> {
-    fn has_halo(&self) -> bool {
-        self.picked || self.selected || self.targetable
-    }
-}
-
-/// Returns whether a node is drawn as a box instead of a circle.
-pub fn is_box(node: &NodeFrame) -> bool {
-    matches!(node.body(), Body::Client | Body::Backend)
 }
 
 /// Shifts the center `x` of a label so that the label stays on the stage, unless its node is off the stage.
@@ -98,7 +67,7 @@ pub fn draw_node(canvas: &Canvas, style: &NodeStyle<'_>, node: &NodeFrame, posit
         theme,
         node,
         position,
-        half_height: position.half_height(node.body()),
+        half_height: position.half_height(),
         color: if crashed { &gray } else { theme.hue_color(node.hue, style.hues_are_shards) },
         crashed,
     };
@@ -119,12 +88,8 @@ struct NodePainter<'a> {
 
 impl NodePainter<'_> {
     fn draw(&self) {
-        let Self { canvas, style, node, .. } = *self;
-        canvas.set_global_alpha(if style.dimmed { 0.4 } else { 1.0 });
-        if style.has_halo() {
-            self.draw_halo();
-        }
-        if is_box(node) {
+        let Self { style, node, .. } = *self;
+        if self.position.card_aspect.is_some() {
             self.draw_box();
         } else {
             self.draw_circle();
@@ -139,16 +104,15 @@ impl NodePainter<'_> {
             if style.tiered && !node.client {
                 self.draw_queue();
             }
-            self.draw_label_and_log();
+            self.draw_state();
         }
         self.draw_badges();
-        canvas.set_global_alpha(1.0);
     }
 
-    /// Starts a path around the node's box, enlarged by `margin`.
-    fn box_path(&self, margin: f64, corner_radius: f64) {
-        let half_width = self.position.radius + margin;
-        let half_height = self.half_height + margin;
+    /// Starts a path around the node's box.
+    fn box_path(&self, corner_radius: f64) {
+        let half_width = self.position.radius;
+        let half_height = self.half_height;
         let (left, top) = (self.position.x - half_width, self.position.y - half_height);
         rounded_rect_path(self.canvas, left, top, half_width * 2.0, half_height * 2.0, corner_radius);
     }
@@ -164,37 +128,11 @@ impl NodePainter<'_> {
         set_dash(self.canvas, &[]);
     }
 
-    /// Draws the outline around a node that is picked, selected, or a possible target of the active tool.
-    fn draw_halo(&self) {
-        let Self { canvas, style, theme, position, .. } = *self;
-        if is_box(self.node) {
-            self.box_path(5.0, 9.0);
-        } else {
-            // Stay outside the background disc that `draw_circle` paints.
-            circle_path(canvas, position.x, position.y, position.radius + 13.0);
-        }
-        let (color, line_width) = if style.picked {
-            (&theme.fault, 2.0)
-        } else if style.selected {
-            (&theme.focus, 2.0)
-        } else {
-            (&theme.line_strong, 1.25)
-        };
-        canvas.set_stroke_style_str(color);
-        canvas.set_line_width(line_width);
-        let is_solid = style.selected && !style.picked;
-        if !is_solid {
-            set_dash(canvas, &[4.0, 3.0]);
-        }
-        canvas.stroke();
-        set_dash(canvas, &[]);
-    }
-
-    /// Draws a round node with its mark (leader, candidate or joining) and its timer.
+    /// Draws a round node with its mark (leader or candidate).
     fn draw_circle(&self) {
         let Self { canvas, theme, node, color, .. } = *self;
         let NodePosition { x, y, radius, .. } = self.position;
-        let is_small = radius < MIN_RADIUS_FOR_TIMER;
+        let is_small = radius < MIN_RADIUS_FOR_INNER_RING;
         // A larger disc in the background color keeps links away from the outline.
         circle_path(canvas, x, y, radius + if is_small { 2.0 } else { 11.0 });
         canvas.set_fill_style_str(&theme.background);
@@ -207,7 +145,6 @@ impl NodePainter<'_> {
             return;
         }
 
-        let timer = node.gauge.filter(|_| !is_small && !self.style.presenting);
         match node.mark() {
             Mark::Leader | Mark::LeaderInDoubt => {
                 if !is_small {
@@ -216,8 +153,7 @@ impl NodePainter<'_> {
                     canvas.stroke();
                 }
                 let scale = if is_small { 0.5 } else { (radius / 34.0).clamp(0.6, 1.0) };
-                let timer_clearance = if timer.is_some() { 8.0 * scale } else { 0.0 };
-                self.draw_crown(&color.css, y - radius - 11.0 * scale - timer_clearance, scale);
+                self.draw_crown(&color.css, y - radius - 11.0 * scale, scale);
             }
             Mark::Candidate => {
                 circle_path(canvas, x, y, radius - INNER_RING_INSET);
@@ -226,29 +162,8 @@ impl NodePainter<'_> {
                 canvas.stroke();
                 set_dash(canvas, &[]);
             }
-            // The progress of joining takes the place of the timer.
-            Mark::Joining(_) => return self.draw_progress_arc(&color.css, node.progress),
-            Mark::None => {}
+            Mark::Joining(_) | Mark::None => {}
         }
-        if let Some(remaining) = timer {
-            self.draw_progress_arc(&theme.text_faint, remaining);
-        }
-    }
-
-    /// Draws a track around the node, and fills `fraction` of it clockwise from the top.
-    fn draw_progress_arc(&self, color: &str, fraction: f32) {
-        let canvas = self.canvas;
-        let NodePosition { x, y, radius, .. } = self.position;
-        let arc_radius = radius + (radius * 0.24).clamp(4.0, 8.0);
-        canvas.set_line_width(if radius < 22.0 { 2.0 } else { 3.0 });
-        circle_path(canvas, x, y, arc_radius);
-        canvas.set_stroke_style_str(&self.theme.line_faint);
-        canvas.stroke();
-        canvas.begin_path();
-        let sweep = TAU * f64::from(fraction).clamp(0.0, 1.0);
-        let _ = canvas.arc(x, y, arc_radius, -FRAC_PI_2, -FRAC_PI_2 + sweep);
-        canvas.set_stroke_style_str(color);
-        canvas.stroke();
     }
 
     /// Draws a leader's crown centered at `y`. It is hollow if the leadership is in doubt.
@@ -267,7 +182,6 @@ impl NodePainter<'_> {
     fn draw_box(&self) {
         let Self { canvas, theme, node, position, color, crashed, .. } = *self;
         self.box_path(
-            0.0,
             if node.body() == Body::Client { position.radius * 0.28 } else { BOX_CORNER_RADIUS },
         );
         let is_neutral = node.hue == 0 && !crashed;
@@ -287,8 +201,8 @@ impl NodePainter<'_> {
         let Self { canvas, theme, half_height, .. } = *self;
         let NodePosition { x, y, radius, .. } = self.position;
         canvas.save();
-        if is_box(self.node) {
-            self.box_path(0.0, BOX_CORNER_RADIUS);
+        if self.position.card_aspect.is_some() {
+            self.box_path(BOX_CORNER_RADIUS);
         } else {
             circle_path(canvas, x, y, radius);
         }
@@ -308,50 +222,28 @@ impl NodePainter<'_> {
         shapes::draw_cross(canvas, theme, x, y - half_height * 0.2, (half_height * 0.34).clamp(2.5, 12.0));
     }
 
-    /// Draws the name inside the node, with a caption such as "term 3" below it if that fits.
+    /// Draws the name inside the node.
     fn draw_name(&self) {
-        let Self { canvas, style, theme, node, half_height, crashed, .. } = *self;
+        let Self { canvas, theme, node, half_height, crashed, .. } = *self;
         let NodePosition { x, y, radius, .. } = self.position;
         canvas.set_text_align("center");
         if node.status() == NodeStatus::Paused {
-            // A paused node's label contains its name, so the pause icon can replace the name.
-            if style.show_labels && self.label_fits() {
-                return self.draw_pause_icon(x, y, (radius * 0.28).clamp(4.0, 10.0));
-            }
             self.draw_pause_icon(x + radius * 0.72, y - half_height * 0.6, 4.0);
         }
 
         let is_client = node.body() == Body::Client;
-        let has_caption = radius >= MIN_RADIUS_FOR_CAPTION
-            && !node.caption.is_empty()
-            && !is_client
-            && !crashed
-            && !style.grouped;
-        let font_size = if style.presenting {
-            13.0
-        } else if is_client {
+        let font_size = if is_client {
             (radius * 0.66).clamp(11.0, 14.0)
         } else {
             // In a small node, the name fills the width, at up to 12 px.
             let size_to_fill = radius * 2.4 / node.name.len().max(1) as f64;
             (radius * 0.48).max(size_to_fill.min(12.0)).clamp(9.0, 16.0)
         };
-        let line_spacing = 7.0 + radius * 0.2;
-        let shift_up = if crashed {
-            // The name goes below the cross.
-            -half_height * 0.5
-        } else if has_caption {
-            font_size * 0.22 + 14.0 - line_spacing
-        } else {
-            0.0
-        };
-        let baseline = y + font_size * 0.36 - shift_up;
+        // A crashed node's name goes below the cross.
+        let baseline = y + font_size * 0.36 + if crashed { half_height * 0.5 } else { 0.0 };
         canvas.set_font(&format!("600 {font_size:.0}px {}", theme.font));
         canvas.set_fill_style_str(if crashed { &theme.text_faint } else { &theme.text });
         let _ = canvas.fill_text(&node.name, x, baseline);
-        if has_caption {
-            self.draw_caption(baseline + line_spacing);
-        }
     }
 
     fn draw_pause_icon(&self, x: f64, y: f64, half_height: f64) {
@@ -359,19 +251,6 @@ impl NodePainter<'_> {
         self.canvas.set_fill_style_str(&self.theme.text);
         self.canvas.fill_rect(x - half_height * 0.75, y - half_height, bar_width, bar_height);
         self.canvas.fill_rect(x + half_height * 0.3, y - half_height, bar_width, bar_height);
-    }
-
-    /// Draws the caption, condensed to fit inside the node's innermost ring.
-    fn draw_caption(&self, baseline: f64) {
-        let Self { canvas, theme, node, position, .. } = *self;
-        let font_size = if node.caption.chars().count() > 8 { 10 } else { 11 };
-        canvas.set_font(&format!("{font_size}px {}", theme.font));
-        canvas.set_fill_style_str(&theme.text_muted);
-        let has_inner_ring = matches!(node.mark(), Mark::Leader | Mark::LeaderInDoubt | Mark::Candidate);
-        let ring_radius = position.radius - if has_inner_ring { INNER_RING_INSET } else { 0.0 };
-        let below_center = baseline - position.y;
-        let chord = 2.0 * (ring_radius * ring_radius - below_center * below_center).max(0.0).sqrt();
-        let _ = canvas.fill_text_with_max_width(&node.caption, position.x, baseline, chord - 4.0);
     }
 
     /// Draws the queue to the right of the node: a hollow dot for each request in service, a filled dot for
@@ -415,41 +294,16 @@ impl NodePainter<'_> {
         }
     }
 
-    fn label_fits(&self) -> bool {
-        self.position.radius >= MIN_RADIUS_FOR_LABEL && self.style.state_label_fits
-    }
-
-    /// Draws the state label, such as "Leader", below the node, and the log below that.
-    fn draw_label_and_log(&self) {
-        let Self { canvas, style, node, position, .. } = *self;
-        if style.tiered && node.role == "backend" {
-            return;
-        }
-        // Stay clear of the halo or the timer's arc.
-        let distance = match node.gauge {
-            _ if style.has_halo() => 27.0,
-            Some(_) => 22.0,
-            None => 18.0,
+    /// Draws the state, such as "Leader", below the node.
+    fn draw_state(&self) {
+        let label = match self.node.status() {
+            NodeStatus::Crashed => translate("scene-crashed", &[]),
+            NodeStatus::Paused => translate("scene-paused", &[]),
+            NodeStatus::Up | NodeStatus::Absent if self.node.client => return,
+            NodeStatus::Up | NodeStatus::Absent => self.node.state.clone(),
         };
-        let mut y = position.y + self.half_height + distance;
-        let shows_log = !node.cells.is_empty() && position.radius >= MIN_RADIUS_FOR_LOG && style.log_fits;
-        if self.label_fits() {
-            let message_id = match node.status() {
-                // This label explains that the log below it is the content of the disk.
-                NodeStatus::Crashed if shows_log => Some("stage-crashed-disk"),
-                NodeStatus::Crashed => Some("stage-crashed"),
-                NodeStatus::Paused => Some("stage-paused"),
-                NodeStatus::Up | NodeStatus::Absent => None,
-            };
-            let status_label = message_id.map(|id| translate(id, &[("node", node.name.clone())]));
-            let label = status_label.as_deref().unwrap_or(if node.client { "" } else { &node.state });
-            if !label.is_empty() {
-                self.draw_label(label, y);
-                y += 9.0;
-            }
-        }
-        if shows_log {
-            draw_log_cells(canvas, style, node, position.x, y);
+        if self.position.radius >= MIN_RADIUS_FOR_LABEL && self.style.state_label_fits && !label.is_empty() {
+            self.draw_label(&label, self.position.y + self.half_height + 20.0);
         }
     }
 

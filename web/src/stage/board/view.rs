@@ -1,0 +1,89 @@
+//! The DOM around the board: the divider above it, the line of controls and counters below it, and its text.
+
+use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::scene::{Board, BoardKind};
+use netsplit_lab::stage::{Picture, Snapshot, describe_board};
+use yew::prelude::*;
+
+use super::{BoardState, MAP_SHARES};
+use crate::app::msg::Msg;
+use crate::stage::counters::counters;
+use crate::stage::model::StageMsg;
+use crate::widgets::dom::{El, el};
+use crate::widgets::icons::icon;
+
+/// How far an arrow key moves the divider, as a fraction of the stage's height.
+const KEY_STEP: f64 = 0.05;
+
+/// Returns the id of the board in a snapshot.
+pub fn board_id(snapshot: &Snapshot) -> Option<&'static str> {
+    let shown = snapshot.scene.board.as_ref().map(Board::kind)?;
+    BoardKind::ALL.iter().find(|(kind, _)| *kind == shown).map(|(_, id)| *id)
+}
+
+/// Renders the divider between the map and the board. The render loop positions it.
+pub fn divider(board: &BoardState, picture: &Picture, dispatch: &Callback<Msg>) -> Option<El> {
+    board.divider_y(picture)?;
+    let dispatch = dispatch.clone();
+    let on_key_down = Callback::from(move |event: KeyboardEvent| {
+        let step = match event.key().as_str() {
+            "ArrowUp" => -KEY_STEP,
+            "ArrowDown" => KEY_STEP,
+            "Home" => -1.0,
+            "End" => 1.0,
+            _ => return,
+        };
+        dispatch.emit(StageMsg::MoveDivider(step).into());
+    });
+    let percent = |share: f64| (share * 100.0).round() as u64;
+    let divider = el("div")
+        .class("divider")
+        .attr("role", "separator")
+        .attr("tabindex", "0")
+        .attr("aria-label", raw_message("stage-divider"))
+        .attr("aria-valuemin", percent(MAP_SHARES.0))
+        .attr("aria-valuemax", percent(MAP_SHARES.1))
+        .attr("aria-valuenow", percent(board.current_share(picture)));
+    Some(divider.on_key_down(on_key_down))
+}
+
+/// Renders the line below the stage with the counters, and with the board's controls if `board` is given.
+pub fn board_bar(snapshot: &Snapshot, board: Option<&BoardState>, dispatch: &Callback<Msg>) -> Option<El> {
+    let board = board.filter(|board| board.is_adjustable && snapshot.scene.board.is_some());
+    if board.is_none() && snapshot.scene.counters.is_empty() {
+        return None;
+    }
+    let fold_button = board.map(|board| {
+        el("button")
+            .class("btn sm")
+            .attr("aria-expanded", !board.is_folded)
+            .emit_on_click(dispatch, StageMsg::ToggleBoard)
+            .child(icon(if board.is_folded { "i-up" } else { "i-down" }, "i16"))
+            .child(el("span").child(raw_message("stage-board")))
+    });
+    let chooser = board.and_then(|board| board_chooser(snapshot, board, dispatch));
+    Some(el("div").class("board-bar").child(fold_button).child(chooser).child(counters(snapshot)))
+}
+
+/// Renders a list of the system's boards if it has several.
+fn board_chooser(snapshot: &Snapshot, board: &BoardState, dispatch: &Callback<Msg>) -> Option<El> {
+    let available = board.available.as_ref().filter(|available| available.len() > 1)?;
+    let option = |(id, title): &(&'static str, String)| {
+        el("option").attr("value", *id).selected(board_id(snapshot) == Some(id)).child(title)
+    };
+    let list = el("select")
+        .class("select sm")
+        .attr("aria-label", raw_message("stage-board-choice"))
+        .emit_on_change(dispatch, StageMsg::ChooseBoard)
+        .children(available.iter().map(option));
+    Some(el("span").class("pick").child(list).child(icon("i-down", "i16")))
+}
+
+/// Renders the board as a list for screen readers. It is not a live region, because it changes all the time.
+pub fn board_text(snapshot: &Snapshot) -> Option<El> {
+    let mut lines = describe_board(snapshot).into_iter();
+    let title = el("p").child(lines.next()?);
+    let rows = el("ul").children(lines.map(|line| el("li").child(line)));
+    let text = el("div").class("sr board-text").attr("role", "group").attr("aria-label", raw_message("stage-board"));
+    Some(text.child(title).child(rows))
+}

@@ -1,0 +1,45 @@
+//! The map's labeled boxes as targets for faults, so that one click crashes a rack or cuts off a region.
+
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::stage::{BoxPlace, Point, Snapshot};
+use yew::prelude::*;
+
+use super::model::StageMsg;
+use super::render::Renderer;
+use crate::app::msg::Msg;
+use crate::faults::tool::{Hit, NodeBox};
+use crate::widgets::dom::{El, el};
+
+/// Describes a box as a target. Returns `None` if it contains no server.
+fn target(snapshot: &Snapshot, place: &BoxPlace) -> Option<NodeBox> {
+    let names = |is_client: bool| -> Vec<String> {
+        let actors = place.nodes.iter().filter_map(|id| snapshot.actor(*id));
+        actors.filter(|actor| actor.is_client == is_client).map(|actor| actor.name.clone()).collect()
+    };
+    let (servers, clients) = (names(false), names(true));
+    let label = if place.label.is_empty() { servers.join(", ") } else { place.label.clone() };
+    (!servers.is_empty()).then_some(NodeBox { label, servers, clients })
+}
+
+/// Returns the box at this index in the picture.
+pub fn box_by_index(renderer: &Renderer, index: usize) -> Option<Hit> {
+    target(renderer.snapshot(), renderer.picture().boxes.get(index)?).map(Hit::Box)
+}
+
+/// Returns the innermost box at a point on the screen.
+pub fn box_at(renderer: &Renderer, x: f64, y: f64) -> Option<Hit> {
+    let (x, y) = renderer.camera.to_layout((x, y));
+    let index = renderer.picture().boxes.iter().rposition(|place| place.area.contains(Point { x, y }))?;
+    box_by_index(renderer, index)
+}
+
+/// Renders the transparent buttons that make boxes available to the keyboard and to screen readers.
+pub fn box_buttons(renderer: &Renderer, dispatch: &Callback<Msg>) -> El {
+    let button = |(index, place): (usize, &BoxPlace)| {
+        let target = target(renderer.snapshot(), place)?;
+        let args = [("name", target.label.clone()), ("servers", target.servers.join(", "))];
+        let button = el("button").attr("data-box", index as u64).attr("aria-label", translate("stage-box", &args));
+        Some(button.emit_on_click(dispatch, StageMsg::Click(Some(Hit::Box(target)))))
+    };
+    el("div").class("boxes").children(renderer.picture().boxes.iter().enumerate().filter_map(button))
+}

@@ -1,0 +1,81 @@
+//! Positions the DOM controls that lie over the canvas: the buttons of nodes and boxes, and the divider.
+
+use netsplit_lab::stage::Rect;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+
+use super::keyboard::SECOND_PANE_SELECTOR;
+use super::layout::NodePosition;
+use super::render::Renderer;
+use crate::app::App;
+use crate::browser;
+
+/// The smallest size of a button, and the size that it has on a touch screen if its neighbors leave room.
+const MIN_TARGET: f64 = 28.0;
+const TOUCH_TARGET: f64 = 44.0;
+/// A narrower stage is probably on a touch screen.
+const TOUCH_WIDTH: f64 = 600.0;
+
+impl App {
+    /// Positions the controls of the main run's stage.
+    pub fn position_stage_controls(&self) {
+        let renderer = &self.stage.renderer;
+        self.position_node_buttons(".half:first-child", renderer);
+        for (button, index) in self.find_numbered(".boxes button", "data-box") {
+            if let Some(place) = renderer.picture().boxes.get(index as usize) {
+                let title = Rect { height: place.header.height, ..place.area };
+                place_element(&button, renderer.camera.rect_to_screen(title), renderer.scale, MIN_TARGET);
+            }
+        }
+        if let Some(y) = self.stage.board.divider_y(renderer.picture()) {
+            for (divider, _) in self.find_numbered(".stage .divider", "tabindex") {
+                browser::set_style(&divider, "top", &format!("{y:.1}px"));
+            }
+        }
+        self.position_welcome_pointer();
+    }
+
+    /// Positions the controls of the second run's stage.
+    pub fn position_second_stage_controls(&self) {
+        self.position_node_buttons(SECOND_PANE_SELECTOR, &self.comparison.renderer);
+    }
+
+    fn position_node_buttons(&self, pane_selector: &str, renderer: &Renderer) {
+        for (button, id) in self.find_numbered(&format!("{pane_selector} .nodes button"), "data-node") {
+            let Some(node) = renderer.layout.position_of(id) else { continue };
+            place_element(&button, node.bounds(3.0), renderer.scale, target_size(renderer, &node));
+            browser::set_style(&button, "border-radius", if node.card_aspect.is_some() { "8px" } else { "" });
+        }
+    }
+
+    /// Returns the elements that match a selector, each with the number in one of its attributes.
+    fn find_numbered(&self, selector: &str, attribute: &str) -> Vec<(Element, u32)> {
+        let list = self.refs.root.cast::<Element>().and_then(|root| root.query_selector_all(selector).ok());
+        let Some(list) = list else { return Vec::new() };
+        let numbered = |index: u32| {
+            let element: Element = list.get(index)?.dyn_into().ok()?;
+            let number = element.get_attribute(attribute)?.parse().ok()?;
+            Some((element, number))
+        };
+        (0..list.length()).filter_map(numbered).collect()
+    }
+}
+
+/// Returns the smallest width and height of a node's button.
+fn target_size(renderer: &Renderer, node: &NodePosition) -> f64 {
+    if renderer.picture().bounds.width * renderer.scale >= TOUCH_WIDTH || renderer.layout.is_crowd {
+        return MIN_TARGET;
+    }
+    let others = renderer.layout.positions.iter().filter(|other| other.is_placed() && *other != node);
+    let distances = others.map(|other| (other.x - node.x).abs().max((other.y - node.y).abs()));
+    distances.fold(TOUCH_TARGET, f64::min).max(MIN_TARGET)
+}
+
+/// Centers an element on an area of the picture, which is enlarged by `scale`.
+fn place_element(element: &Element, area: Rect, scale: f64, min_size: f64) {
+    let (width, height) = ((area.width * scale).max(min_size), (area.height * scale).max(min_size));
+    let (left, top) = (area.center().x * scale - width / 2.0, area.center().y * scale - height / 2.0);
+    for (name, value) in [("left", left), ("top", top), ("width", width), ("height", height)] {
+        browser::set_style(element, name, &format!("{value:.1}px"));
+    }
+}
