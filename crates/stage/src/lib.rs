@@ -10,6 +10,7 @@
 //! | `map` | Places and draws the nodes, their boxes and the lines between them |
 //! | `boards` | Draws each kind of board |
 //! | `callout` | Finds a free place for the spotlight's callout |
+//! | [`miniature`] | Simplifies shapes for a thumbnail |
 //! | `painter` | Collects shapes, and remembers which areas are taken |
 //!
 //! A small screen gets a simpler drawing, not a scaled one: text is never smaller than 11 px. Text that does
@@ -25,6 +26,7 @@ mod glyphs;
 mod legend;
 mod map;
 mod metrics;
+pub mod miniature;
 mod painter;
 mod picture;
 pub mod poster;

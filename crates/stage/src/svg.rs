@@ -28,6 +28,10 @@ fn write_rect(data: &mut String, area: Rect, radius: f64) {
     let r = radius.min(area.width / 2.0).min(area.height / 2.0);
     let [x, y, w, h, r] =
         [area.x + r, area.y, area.width - r * 2.0, area.height - r * 2.0, r].map(coordinate);
+    if r == "0" {
+        let _ = write!(data, "M{x} {y}h{w}v{h}h-{w}z");
+        return;
+    }
     let corner = format!("a{r} {r} 0 0 1 ");
     let _ = write!(
         data,
@@ -96,6 +100,15 @@ pub fn group(shapes: &[Shape], css_color: &dyn Fn(Color) -> String) -> String {
                     out,
                     "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\"{weight}{anchor}{style}>{}</text>",
                     escape(text)
+                )
+            }
+            Figure::Rects(areas, radius) if areas.len() == 1 && *radius > 0.0 => {
+                let Rect { x, y, width, height } = areas[0];
+                let [x, y, width, height, radius] =
+                    [x, y, width, height, radius.min(width.min(height) / 2.0)].map(coordinate);
+                write!(
+                    out,
+                    "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"{radius}\"{style}/>"
                 )
             }
             figure => write!(out, "<path d=\"{}\"{style}/>", path_data(figure)),

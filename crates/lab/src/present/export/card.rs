@@ -2,6 +2,7 @@
 //!
 //! Colors are the page's CSS custom properties, so a thumbnail follows the theme.
 
+use netsplit_stage::miniature::simplify;
 use netsplit_stage::poster::message_shapes;
 use netsplit_stage::svg::group;
 use netsplit_stage::{Color, Figure, InFlight, Options, Picture, Shape, Snapshot};
@@ -30,8 +31,7 @@ pub fn thumbnail(snapshot: &Snapshot, messages: &[InFlight]) -> String {
         }
         _ => true,
     };
-    let shapes: Vec<Shape> =
-        [picture.map, in_flight, picture.board].concat().into_iter().filter(is_shown).collect();
+    let shapes = simplify([picture.map, in_flight, picture.board].concat().into_iter().filter(is_shown));
     let content = group(&shapes, &|color: Color| format!("var(--{})", color.token()));
     format!("<g transform=\"translate(0 {MARGIN}) scale({SCALE})\">{content}</g>")
 }
