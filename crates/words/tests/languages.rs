@@ -121,9 +121,8 @@ fn the_glossary_has_each_term_in_each_language() {
 }
 
 /// Messages whose count is always greater than one, so that they need no singular form.
-const ALWAYS_PLURAL: [&str; 13] = [
+const ALWAYS_PLURAL: [&str; 12] = [
     "breach-lease-holders",
-    "dynamo-diverged",
     "dynamo-merges",
     "first-alike",
     "lanes-held",

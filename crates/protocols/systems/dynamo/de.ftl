@@ -166,7 +166,11 @@ scene-dynamo-carts =
     }
 scene-dynamo-not-member = nicht im Ring
 scene-dynamo-hint-for = Hint für { $node }
-scene-dynamo-siblings = { $count } Siblings
+scene-dynamo-siblings =
+    { $count ->
+        [one] { $count } Sibling
+       *[other] { $count } Siblings
+    }
 scene-dynamo-adding = fügt { $item } hinzu
 scene-dynamo-removing = entfernt { $item }
 scene-dynamo-reading = liest den Warenkorb

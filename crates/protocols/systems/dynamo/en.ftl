@@ -142,7 +142,11 @@ scene-dynamo-items-back = Deleted items back
 scene-dynamo-items-lost = Items lost
 scene-dynamo-hints-stored = Hints stored
 scene-dynamo-empty = empty
-scene-dynamo-items = { $count } items
+scene-dynamo-items =
+    { $count ->
+        [one] { $count } item
+       *[other] { $count } items
+    }
 scene-dynamo-carts =
     { $count ->
         [one] 1 cart
@@ -150,7 +154,11 @@ scene-dynamo-carts =
     }
 scene-dynamo-not-member = not in the ring
 scene-dynamo-hint-for = hint for { $node }
-scene-dynamo-siblings = { $count } siblings
+scene-dynamo-siblings =
+    { $count ->
+        [one] { $count } sibling
+       *[other] { $count } siblings
+    }
 scene-dynamo-adding = adding { $item }
 scene-dynamo-removing = removing { $item }
 scene-dynamo-reading = reading the cart

@@ -158,7 +158,11 @@ scene-dynamo-items-back = Borrados que vuelven
 scene-dynamo-items-lost = Artículos perdidos
 scene-dynamo-hints-stored = Hints guardados
 scene-dynamo-empty = vacío
-scene-dynamo-items = { $count } artículos
+scene-dynamo-items =
+    { $count ->
+        [one] { $count } artículo
+       *[other] { $count } artículos
+    }
 scene-dynamo-carts =
     { $count ->
         [one] 1 carrito
@@ -166,7 +170,11 @@ scene-dynamo-carts =
     }
 scene-dynamo-not-member = fuera del anillo
 scene-dynamo-hint-for = hint para { $node }
-scene-dynamo-siblings = { $count } siblings
+scene-dynamo-siblings =
+    { $count ->
+        [one] { $count } sibling
+       *[other] { $count } siblings
+    }
 scene-dynamo-adding = añadiendo { $item }
 scene-dynamo-removing = quitando { $item }
 scene-dynamo-reading = leyendo el carrito

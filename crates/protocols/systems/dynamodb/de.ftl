@@ -190,7 +190,11 @@ scene-dynamodb-write-units = Genutzt
 scene-dynamodb-throttled = Gedrosselt
 scene-dynamodb-whole-table = Ganze Tabelle
 scene-dynamodb-hot-key = Hot Key { $key }
-scene-dynamodb-writes-rejected = { $count } Writes/s
+scene-dynamodb-writes-rejected =
+    { $count ->
+        [one] { $count } Write/s
+       *[other] { $count } Writes/s
+    }
 scene-dynamodb-table-usage = Tabellenauslastung
 scene-dynamodb-busiest = Vollste Partition
 scene-dynamodb-used = Genutzte Kapazität

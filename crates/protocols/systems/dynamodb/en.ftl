@@ -178,7 +178,11 @@ scene-dynamodb-write-units = Capacity used
 scene-dynamodb-throttled = Throttled
 scene-dynamodb-whole-table = Whole table
 scene-dynamodb-hot-key = hot key { $key }
-scene-dynamodb-writes-rejected = { $count } writes/s
+scene-dynamodb-writes-rejected =
+    { $count ->
+        [one] { $count } write/s
+       *[other] { $count } writes/s
+    }
 scene-dynamodb-table-usage = Table capacity used
 scene-dynamodb-busiest = Busiest partition
 scene-dynamodb-used = Used capacity

@@ -190,7 +190,11 @@ scene-dynamodb-write-units = En uso
 scene-dynamodb-throttled = Limitadas
 scene-dynamodb-whole-table = Toda la tabla
 scene-dynamodb-hot-key = clave caliente { $key }
-scene-dynamodb-writes-rejected = { $count } escrituras/s
+scene-dynamodb-writes-rejected =
+    { $count ->
+        [one] { $count } escritura/s
+       *[other] { $count } escrituras/s
+    }
 scene-dynamodb-table-usage = Uso de la tabla
 scene-dynamodb-busiest = Partición más cargada
 scene-dynamodb-used = Capacidad en uso

@@ -114,7 +114,11 @@ scene-etcd-watch = Watch-Events
 scene-etcd-holds = hält den Lock
 scene-etcd-lease-lost = Lease verloren
 scene-etcd-releasing = gibt den Lock frei
-scene-etcd-missed = { $count } Revisionen verpasst
+scene-etcd-missed =
+    { $count ->
+        [one] { $count } Revision verpasst
+       *[other] { $count } Revisionen verpasst
+    }
 scene-etcd-stuck = steht bei Revision { $revision }
 scene-etcd-seen = bei Revision { $revision }
 scene-etcd-history = Historie des Stores
@@ -128,7 +132,11 @@ scene-etcd-current = Revision { $revision }
 scene-etcd-compacted = kompaktiert
 scene-etcd-read-waits = Lesen wartet auf Leader
 scene-etcd-stale = veraltet
-scene-etcd-behind = { $count } Revisionen zurück
+scene-etcd-behind =
+    { $count ->
+        [one] { $count } Revision zurück
+       *[other] { $count } Revisionen zurück
+    }
 scene-etcd-legend-applied = Angewendet
 scene-etcd-legend-pending = Vorgeschlagen
 scene-etcd-legend-gap = Nie zugestellt

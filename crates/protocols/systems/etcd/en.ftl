@@ -106,7 +106,11 @@ scene-etcd-watch = watch events
 scene-etcd-holds = holds the lock
 scene-etcd-lease-lost = lease lost
 scene-etcd-releasing = releasing the lock
-scene-etcd-missed = missed { $count } revisions
+scene-etcd-missed =
+    { $count ->
+        [one] missed { $count } revision
+       *[other] missed { $count } revisions
+    }
 scene-etcd-stuck = stuck at revision { $revision }
 scene-etcd-seen = at revision { $revision }
 scene-etcd-history = History of the store
@@ -120,7 +124,11 @@ scene-etcd-current = Revision { $revision }
 scene-etcd-compacted = compacted
 scene-etcd-read-waits = read waits for a leader
 scene-etcd-stale = stale
-scene-etcd-behind = { $count } revisions behind
+scene-etcd-behind =
+    { $count ->
+        [one] { $count } revision behind
+       *[other] { $count } revisions behind
+    }
 scene-etcd-legend-applied = Applied
 scene-etcd-legend-pending = Proposed
 scene-etcd-legend-gap = Never delivered

@@ -114,7 +114,11 @@ scene-etcd-watch = eventos del watch
 scene-etcd-holds = tiene el lock
 scene-etcd-lease-lost = lease perdido
 scene-etcd-releasing = liberando el lock
-scene-etcd-missed = perdió { $count } revisiones
+scene-etcd-missed =
+    { $count ->
+        [one] perdió { $count } revisión
+       *[other] perdió { $count } revisiones
+    }
 scene-etcd-stuck = parado en revisión { $revision }
 scene-etcd-seen = en la revisión { $revision }
 scene-etcd-history = Historial del almacén
@@ -128,7 +132,11 @@ scene-etcd-current = Revisión { $revision }
 scene-etcd-compacted = compactado
 scene-etcd-read-waits = la lectura espera al líder
 scene-etcd-stale = obsoleto
-scene-etcd-behind = { $count } revisiones por detrás
+scene-etcd-behind =
+    { $count ->
+        [one] { $count } revisión por detrás
+       *[other] { $count } revisiones por detrás
+    }
 scene-etcd-legend-applied = Aplicada
 scene-etcd-legend-pending = Propuesta
 scene-etcd-legend-gap = Nunca entregada

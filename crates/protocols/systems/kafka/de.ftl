@@ -272,9 +272,17 @@ scene-kafka-busy =
 scene-kafka-joining = wartet auf Zuteilung
 scene-kafka-standby = keine Partition
 scene-kafka-reads = liest { $partitions }
-scene-kafka-duplicates-read = { $count } Duplikate
+scene-kafka-duplicates-read =
+    { $count ->
+        [one] { $count } Duplikat
+       *[other] { $count } Duplikate
+    }
 scene-kafka-reader-blocked = blockiert
-scene-kafka-results-read = { $count } Ergebnisse
+scene-kafka-results-read =
+    { $count ->
+        [one] { $count } Ergebnis
+       *[other] { $count } Ergebnisse
+    }
 scene-kafka-log = Log von Partition { $number }
 scene-kafka-offset = Offset
 scene-kafka-scale =
@@ -290,7 +298,11 @@ scene-kafka-ends-at = Log endet bei Offset { $offset }
 scene-kafka-diverged = weicht ab
 scene-kafka-truncated = { $count } verworfen
 scene-kafka-lost-row = Verloren
-scene-kafka-lost-note = { $count } Records
+scene-kafka-lost-note =
+    { $count ->
+        [one] { $count } Record
+       *[other] { $count } Records
+    }
 scene-kafka-acknowledged = Bestätigt
 scene-kafka-in-sync = Replikate im ISR
 scene-kafka-single-copy = Nur auf einem Broker

@@ -234,7 +234,11 @@ scene-kafka-awaits-acks = waiting for acks
 scene-kafka-group = Consumer group
 scene-kafka-rebalancing = rebalancing
 scene-kafka-no-coordinator = no coordinator
-scene-kafka-records-read = { $count } records read
+scene-kafka-records-read =
+    { $count ->
+        [one] { $count } record read
+       *[other] { $count } records read
+    }
 scene-kafka-not-joined = not in the group yet
 scene-kafka-expelled = out of the group
 scene-kafka-busy =
@@ -245,9 +249,17 @@ scene-kafka-busy =
 scene-kafka-joining = awaits partitions
 scene-kafka-standby = no partition
 scene-kafka-reads = reads { $partitions }
-scene-kafka-duplicates-read = { $count } duplicates
+scene-kafka-duplicates-read =
+    { $count ->
+        [one] { $count } duplicate
+       *[other] { $count } duplicates
+    }
 scene-kafka-reader-blocked = blocked
-scene-kafka-results-read = { $count } results read
+scene-kafka-results-read =
+    { $count ->
+        [one] { $count } result read
+       *[other] { $count } results read
+    }
 scene-kafka-log = Log of partition { $number }
 scene-kafka-offset = Offset
 scene-kafka-scale =
@@ -263,7 +275,11 @@ scene-kafka-ends-at = log ends at offset { $offset }
 scene-kafka-diverged = diverged
 scene-kafka-truncated = { $count } truncated
 scene-kafka-lost-row = Lost
-scene-kafka-lost-note = { $count } records
+scene-kafka-lost-note =
+    { $count ->
+        [one] { $count } record
+       *[other] { $count } records
+    }
 scene-kafka-acknowledged = Acknowledged
 scene-kafka-in-sync = Replicas in sync
 scene-kafka-single-copy = On one broker only

@@ -261,7 +261,11 @@ scene-kafka-awaits-acks = espera los acks
 scene-kafka-group = Grupo de consumidores
 scene-kafka-rebalancing = reequilibrando
 scene-kafka-no-coordinator = sin coordinador
-scene-kafka-records-read = { $count } leídos
+scene-kafka-records-read =
+    { $count ->
+        [one] { $count } leído
+       *[other] { $count } leídos
+    }
 scene-kafka-not-joined = aún fuera del grupo
 scene-kafka-expelled = expulsado del grupo
 scene-kafka-busy =
@@ -272,9 +276,17 @@ scene-kafka-busy =
 scene-kafka-joining = espera particiones
 scene-kafka-standby = sin partición
 scene-kafka-reads = lee { $partitions }
-scene-kafka-duplicates-read = { $count } duplicados
+scene-kafka-duplicates-read =
+    { $count ->
+        [one] { $count } duplicado
+       *[other] { $count } duplicados
+    }
 scene-kafka-reader-blocked = bloqueado
-scene-kafka-results-read = { $count } resultados
+scene-kafka-results-read =
+    { $count ->
+        [one] { $count } resultado
+       *[other] { $count } resultados
+    }
 scene-kafka-log = Log de la partición { $number }
 scene-kafka-offset = Offset
 scene-kafka-scale =
@@ -290,7 +302,11 @@ scene-kafka-ends-at = el log acaba en el offset { $offset }
 scene-kafka-diverged = diverge
 scene-kafka-truncated = { $count } truncados
 scene-kafka-lost-row = Perdidos
-scene-kafka-lost-note = { $count } registros
+scene-kafka-lost-note =
+    { $count ->
+        [one] { $count } registro
+       *[other] { $count } registros
+    }
 scene-kafka-acknowledged = Confirmados
 scene-kafka-in-sync = Réplicas en el ISR
 scene-kafka-single-copy = En un solo broker

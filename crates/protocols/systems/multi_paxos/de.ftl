@@ -37,7 +37,11 @@ scene-multi-paxos-scale =
     }
 scene-multi-paxos-slot = Slot
 scene-multi-paxos-read = lies { $key }
-scene-multi-paxos-missing = { $count } Slots fehlen
+scene-multi-paxos-missing =
+    { $count ->
+        [one] { $count } Slot fehlt
+       *[other] { $count } Slots fehlen
+    }
 scene-multi-paxos-not-chosen = anderer Wert gewählt
 scene-multi-paxos-decided = Entschieden
 scene-multi-paxos-legend-chosen = Gewählt

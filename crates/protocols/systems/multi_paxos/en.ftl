@@ -37,7 +37,11 @@ scene-multi-paxos-scale =
     }
 scene-multi-paxos-slot = Slot
 scene-multi-paxos-read = read { $key }
-scene-multi-paxos-missing = { $count } slots missing
+scene-multi-paxos-missing =
+    { $count ->
+        [one] { $count } slot missing
+       *[other] { $count } slots missing
+    }
 scene-multi-paxos-not-chosen = another value was chosen
 scene-multi-paxos-decided = Decided
 scene-multi-paxos-legend-chosen = Chosen

@@ -37,7 +37,11 @@ scene-multi-paxos-scale =
     }
 scene-multi-paxos-slot = Slot
 scene-multi-paxos-read = leer { $key }
-scene-multi-paxos-missing = faltan { $count } slots
+scene-multi-paxos-missing =
+    { $count ->
+        [one] falta { $count } slot
+       *[other] faltan { $count } slots
+    }
 scene-multi-paxos-not-chosen = se eligió otro valor
 scene-multi-paxos-decided = Decidido
 scene-multi-paxos-legend-chosen = Elegido

@@ -91,7 +91,11 @@ scene-raft-index = Index
 scene-raft-term = Term { $term }
 scene-raft-commit-index = Commit-Index { $index }
 scene-raft-snapshot = Snapshot
-scene-raft-missing = { $count } Einträge fehlen
+scene-raft-missing =
+    { $count ->
+        [one] { $count } Eintrag fehlt
+       *[other] { $count } Einträge fehlen
+    }
 scene-raft-overwritten = { $write } überschrieben
 scene-raft-truncated = { $count } verworfen
 scene-raft-votes = Stimmen: { $votes }, nötig: { $needed }

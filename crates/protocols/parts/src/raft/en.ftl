@@ -91,7 +91,11 @@ scene-raft-index = Index
 scene-raft-term = term { $term }
 scene-raft-commit-index = Commit index { $index }
 scene-raft-snapshot = snapshot
-scene-raft-missing = { $count } entries missing
+scene-raft-missing =
+    { $count ->
+        [one] { $count } entry missing
+       *[other] { $count } entries missing
+    }
 scene-raft-overwritten = { $write } overwritten
 scene-raft-truncated = { $count } truncated
 scene-raft-votes = votes: { $votes }, needs { $needed }

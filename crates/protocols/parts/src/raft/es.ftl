@@ -91,7 +91,11 @@ scene-raft-index = Índice
 scene-raft-term = mand. { $term }
 scene-raft-commit-index = Índice de commit { $index }
 scene-raft-snapshot = snapshot
-scene-raft-missing = faltan { $count } entradas
+scene-raft-missing =
+    { $count ->
+        [one] falta { $count } entrada
+       *[other] faltan { $count } entradas
+    }
 scene-raft-overwritten = { $write } sobrescrito
 scene-raft-truncated = { $count } truncadas
 scene-raft-votes = votos: { $votes }, necesita { $needed }
