@@ -66,7 +66,13 @@ impl StageCanvases {
             renderer.invalidate();
         }
         let (upper, _) = self.upper.context(upper, size, pixel_ratio)?;
-        Some(Layers { lower: lower.clone(), upper: upper.clone(), width: size.0, height: size.1, pixel_ratio })
+        Some(Layers {
+            lower: lower.clone(),
+            upper: upper.clone(),
+            width: size.0,
+            height: size.1,
+            pixel_ratio,
+        })
     }
 }
 

@@ -166,7 +166,11 @@ impl App {
             .class("half")
             .child(two_runs.then(|| out_of_line(|| first_run_header(run, ui, dispatch))).flatten())
             .child(stage_view(run, ui, stage_state, refs, dispatch))
-            .child(has_board_bar.then(|| out_of_line(|| board_bar(snapshot, Some(&stage_state.board), dispatch))).flatten())
+            .child(
+                has_board_bar
+                    .then(|| out_of_line(|| board_bar(snapshot, Some(&stage_state.board), dispatch)))
+                    .flatten(),
+            )
             .child(has_board_bar.then(|| latest_decision(&run.frame)).flatten());
         let second_pane = two_runs
             .then(|| out_of_line(|| second_run_pane(run, ui, stage_state, comparison, refs, dispatch)))

@@ -42,7 +42,9 @@ impl App {
         let (size, pixel_ratio) = self.stage_layout_size(self.surfaces.second_stage_size);
         let canvases = (&self.refs.second_stage_lower, &self.refs.second_stage_upper);
         let renderer = &mut self.comparison.renderer;
-        let Some(layers) = self.surfaces.second_stage.layers(canvases, size, pixel_ratio, renderer) else { return };
+        let Some(layers) = self.surfaces.second_stage.layers(canvases, size, pixel_ratio, renderer) else {
+            return;
+        };
         let first_overlay = &self.stage.overlay;
         // Node ids can differ between the runs, so find the selected node by name.
         let selected_in_a =

@@ -153,7 +153,10 @@ pub enum Hit {
     /// A message, by id.
     Message(String),
     /// The link between two nodes, by name.
-    Link { from: String, to: String },
+    Link {
+        from: String,
+        to: String,
+    },
     Box(NodeBox),
 }
 
@@ -369,10 +372,16 @@ mod tests {
     #[test]
     fn one_click_crashes_the_servers_of_a_box_or_cuts_it_off_with_its_clients() {
         let names = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect();
-        let rack = Hit::Box(NodeBox { label: "Rack".to_owned(), servers: names(&["n1", "n2"]), clients: names(&["c1"]) });
+        let rack = Hit::Box(NodeBox {
+            label: "Rack".to_owned(),
+            servers: names(&["n1", "n2"]),
+            clients: names(&["c1"]),
+        });
         let click = |kind: &str, target: TargetKind| {
             let fault = ActiveTool::new(decl(kind, target)).click(&rack);
-            fault.map(|fault| format!("{} {}", fault.kind, describe_target(&fault.target))).unwrap_or_default()
+            fault
+                .map(|fault| format!("{} {}", fault.kind, describe_target(&fault.target)))
+                .unwrap_or_default()
         };
         assert_eq!(click("crash", TargetKind::Node), "crash n1 n2");
         assert_eq!(click("cut", TargetKind::Link), "partition n1 n2 c1");

@@ -142,7 +142,9 @@ impl App {
         let pixel_ratio = self.surfaces.pixel_ratio * PREVIEW_SCALE;
         let canvases = (&self.refs.preview_lower, &self.refs.preview_upper);
         let mut renderer = Renderer::default();
-        let Some(layers) = self.surfaces.preview.layers(canvases, (width, height), pixel_ratio, &mut renderer) else {
+        let Some(layers) =
+            self.surfaces.preview.layers(canvases, (width, height), pixel_ratio, &mut renderer)
+        else {
             return;
         };
         let overlay = Overlay {

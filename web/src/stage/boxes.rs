@@ -38,7 +38,8 @@ pub fn box_buttons(renderer: &Renderer, dispatch: &Callback<Msg>) -> El {
     let button = |(index, place): (usize, &BoxPlace)| {
         let target = target(renderer.snapshot(), place)?;
         let args = [("name", target.label.clone()), ("servers", target.servers.join(", "))];
-        let button = el("button").attr("data-box", index as u64).attr("aria-label", translate("stage-box", &args));
+        let button =
+            el("button").attr("data-box", index as u64).attr("aria-label", translate("stage-box", &args));
         Some(button.emit_on_click(dispatch, StageMsg::Click(Some(Hit::Box(target)))))
     };
     el("div").class("boxes").children(renderer.picture().boxes.iter().enumerate().filter_map(button))

@@ -75,7 +75,8 @@ pub fn transform_layout(base: &Layout, camera: Camera, moved_nodes: &MovedNodes)
         return layout;
     }
     for (node, id) in layout.positions.iter_mut().zip(&layout.node_ids) {
-        let moved_to = moved_nodes.get(id).filter(|_| base.is_crowd).map(|(x, y)| (x * base.width, y * base.height));
+        let moved_to =
+            moved_nodes.get(id).filter(|_| base.is_crowd).map(|(x, y)| (x * base.width, y * base.height));
         (node.x, node.y) = camera.to_screen(moved_to.unwrap_or((node.x, node.y)));
         let max_radius = if base.is_crowd { MAX_NODE_RADIUS.max(node.radius) } else { f64::MAX };
         node.radius = (node.radius * camera.zoom).min(max_radius);
@@ -117,7 +118,8 @@ mod tests {
 
     #[test]
     fn moved_nodes_follow_the_camera_and_radii_are_capped() {
-        let node = |x: f64, radius: f64| NodePosition { x, y: 100.0, radius, card_aspect: None, free_right: 50.0 };
+        let node =
+            |x: f64, radius: f64| NodePosition { x, y: 100.0, radius, card_aspect: None, free_right: 50.0 };
         let base = Layout {
             positions: vec![node(100.0, 10.0), node(300.0, 34.0)],
             node_ids: vec![7, 9],

@@ -17,7 +17,8 @@ const CROWD_SNAPSHOT_INTERVAL_MS: f64 = 850.0;
 impl App {
     /// Returns whether the snapshot is out of date, and has been on screen long enough to be replaced.
     pub fn is_snapshot_due(&self, wall_ms: f64, playing: bool) -> bool {
-        let interval_ms = if is_crowd(&self.run.frame) { CROWD_SNAPSHOT_INTERVAL_MS } else { SNAPSHOT_INTERVAL_MS };
+        let interval_ms =
+            if is_crowd(&self.run.frame) { CROWD_SNAPSHOT_INTERVAL_MS } else { SNAPSHOT_INTERVAL_MS };
         self.stage.snapshot_stale && (!playing || wall_ms - self.stage.snapshot_taken_ms >= interval_ms)
     }
 
@@ -38,7 +39,8 @@ impl App {
         self.stage.renderer.set_snapshot(snapshot);
         if let Some(second_run) = session.second_run() {
             let frame = &self.comparison.frame;
-            let snapshot = second_run.experiment().stage_snapshot(frame, board.as_deref(), &spotlight.subjects);
+            let snapshot =
+                second_run.experiment().stage_snapshot(frame, board.as_deref(), &spotlight.subjects);
             self.comparison.renderer.set_snapshot(snapshot);
         }
         self.stage.overlay.framing.spotlight = spotlight;
@@ -52,8 +54,10 @@ impl App {
             let spotlight = Spotlight { subjects: moment.subjects, callout: moment.callout };
             return (if session.finished() { Spotlight::default() } else { spotlight }, moment.board);
         }
-        let selected = self.run.frame.nodes.iter().filter(|node| self.ui.selection == Selection::Node(node.id));
-        let spotlight = Spotlight { subjects: selected.map(|node| node.name.clone()).collect(), callout: String::new() };
+        let selected =
+            self.run.frame.nodes.iter().filter(|node| self.ui.selection == Selection::Node(node.id));
+        let spotlight =
+            Spotlight { subjects: selected.map(|node| node.name.clone()).collect(), callout: String::new() };
         let choice = self.stage.board.choice.clone().filter(|_| self.ui.mode == Mode::Workbench);
         (spotlight, choice.or_else(|| session.scenario.board()))
     }

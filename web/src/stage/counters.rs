@@ -22,7 +22,10 @@ fn counter(snapshot: &Snapshot, counter: &Counter) -> El {
     let value = el("b")
         .child(symbol.map(|(icon_id, _)| icon(icon_id, "")))
         .child(snapshot.text(&counter.value))
-        .child((!counter.unit.is_empty()).then(|| el("small").child(format!(" {}", snapshot.text(&counter.unit)))));
+        .child(
+            (!counter.unit.is_empty())
+                .then(|| el("small").child(format!(" {}", snapshot.text(&counter.unit)))),
+        );
     let tone = symbol.map(|(_, message_id)| el("i").class("sr").child(raw_message(message_id)));
     el("div").class(class).child(el("span").child(snapshot.text(&counter.label))).child(value).child(tone)
 }

@@ -42,14 +42,19 @@ pub fn node_at(layout: &Layout, x: f64, y: f64) -> Option<usize> {
 }
 
 /// Returns the link at a point. Each link is a pair of node ids with the corners of its line.
-pub fn link_at(links: impl Iterator<Item = ((u32, u32), Vec<(f64, f64)>)>, x: f64, y: f64) -> Option<(u32, u32)> {
+pub fn link_at(
+    links: impl Iterator<Item = ((u32, u32), Vec<(f64, f64)>)>,
+    x: f64,
+    y: f64,
+) -> Option<(u32, u32)> {
     let mut nearest = None;
     let mut min_distance = HIT_TOLERANCE;
     for (ends, corners) in links {
         for (from, to) in corners.iter().zip(corners.iter().skip(1)) {
             let (dx, dy) = (to.0 - from.0, to.1 - from.1);
             // Project the point onto the segment.
-            let fraction = (((x - from.0) * dx + (y - from.1) * dy) / (dx * dx + dy * dy).max(EPSILON)).clamp(0.0, 1.0);
+            let fraction =
+                (((x - from.0) * dx + (y - from.1) * dy) / (dx * dx + dy * dy).max(EPSILON)).clamp(0.0, 1.0);
             let distance = (from.0 + dx * fraction - x).hypot(from.1 + dy * fraction - y);
             if distance <= min_distance {
                 (min_distance, nearest) = (distance, Some(ends));
@@ -108,10 +113,7 @@ struct InfiniteLine {
 /// if there is no such line.
 ///
 /// Both groups are projected onto a number of axes. The line runs through the widest gap between them.
-pub fn separating_line(
-    nodes: &[(NodePosition, bool)],
-    stage_size: (f64, f64),
-) -> Option<Line> {
+pub fn separating_line(nodes: &[(NodePosition, bool)], stage_size: (f64, f64)) -> Option<Line> {
     let mut best = None;
     let mut best_score = f64::NEG_INFINITY;
     for step in 0..DIRECTION_COUNT {

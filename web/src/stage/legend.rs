@@ -80,7 +80,10 @@ fn state_group_item(group: &StateGroup, hues_are_shards: bool) -> El {
 }
 
 fn symbol_item((index, item): (usize, &LegendItem)) -> El {
-    let shapes = item.swatch.iter().map(|shape| with_style(el("path"), shape).attr("d", svg::path_data(&shape.figure)));
+    let shapes = item
+        .swatch
+        .iter()
+        .map(|shape| with_style(el("path"), shape).attr("d", svg::path_data(&shape.figure)));
     let swatch = decorative_svg("0 0 18 18", "sample".to_owned()).children(shapes);
     el("li").key(format!("symbol {index}")).child(swatch).child(&item.label)
 }

@@ -18,7 +18,9 @@ impl App {
     fn context_menu_target(&self, event: &Event) -> Option<Element> {
         let target: Element = event.target()?.dyn_into().ok()?;
         // Only the nodes' buttons have a `data-name`, which is the name of the node.
-        let is_on_stage = target.has_attribute("data-name") || target.has_attribute("data-box") || target.tag_name() == "CANVAS";
+        let is_on_stage = target.has_attribute("data-name")
+            || target.has_attribute("data-box")
+            || target.tag_name() == "CANVAS";
         (is_on_stage && self.ui.options.editable).then_some(target)
     }
 

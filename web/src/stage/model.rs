@@ -252,7 +252,11 @@ impl StageState {
         }
         let hit_box = || boxes::box_at(&self.renderer, x, y);
         // These tools cannot act on messages or links, so a click passes through them.
-        if self.tool.as_ref().is_some_and(|tool| matches!(tool.decl.target, TargetKind::Node | TargetKind::Groups)) {
+        if self
+            .tool
+            .as_ref()
+            .is_some_and(|tool| matches!(tool.decl.target, TargetKind::Node | TargetKind::Groups))
+        {
             return hit_box();
         }
         if let Some(message) = hit::message_at(message_positions, x, y).and_then(|index| messages.get(index))

@@ -184,8 +184,7 @@ impl App {
 
     /// Draws the main stage and the time indicators, and moves the node buttons if necessary.
     pub fn draw_stage(&mut self, wall_ms: f64) {
-        let ((width, height), pixel_ratio) =
-            self.stage_layout_size(self.surfaces.stage_size);
+        let ((width, height), pixel_ratio) = self.stage_layout_size(self.surfaces.stage_size);
         if width < 2.0 || height < 2.0 {
             // A sheet, such as an explanation of a violation, has replaced the stage. The clock and the
             // playhead are still visible.
@@ -194,7 +193,8 @@ impl App {
         self.update_overlay(wall_ms);
         let renderer = &mut self.stage.renderer;
         let canvases = (&self.refs.stage_lower, &self.refs.stage_upper);
-        let Some(layers) = self.surfaces.stage.layers(canvases, (width, height), pixel_ratio, renderer) else {
+        let Some(layers) = self.surfaces.stage.layers(canvases, (width, height), pixel_ratio, renderer)
+        else {
             return;
         };
         renderer.scale = pixel_ratio / self.surfaces.pixel_ratio;

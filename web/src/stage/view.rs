@@ -135,7 +135,9 @@ pub struct PointerHandlers {
 pub fn capture_canvas_press(event: &PointerEvent) -> bool {
     let target: Option<Element> = event.target().and_then(|target| target.dyn_into().ok());
     let is_surface = |target: &Element| target.tag_name() == "CANVAS" || target.class_name() == "divider";
-    let Some(surface) = target.filter(|target| is_surface(target) && event.button() == 0) else { return false };
+    let Some(surface) = target.filter(|target| is_surface(target) && event.button() == 0) else {
+        return false;
+    };
     let _ = surface.set_pointer_capture(event.pointer_id());
     true
 }

@@ -27,7 +27,8 @@ const UPDATE_COMMAND: &str = "NETSPLIT_DOCS=write cargo test -p netsplit-web --l
 
 /// The stage's size on a laptop and on a phone, as `(class, width, height, has board)`. `boot.css` shows one of
 /// the two pictures and scales it to the window.
-const STILL_SIZES: [(&str, f64, f64, bool); 2] = [("wide", 745.0, 500.0, true), ("narrow", 390.0, 330.0, false)];
+const STILL_SIZES: [(&str, f64, f64, bool); 2] =
+    [("wide", 745.0, 500.0, true), ("narrow", 390.0, 330.0, false)];
 
 /// Draws the stage's first picture as SVG.
 fn static_stage(snapshot: &Snapshot) -> El {

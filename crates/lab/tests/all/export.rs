@@ -206,7 +206,7 @@ fn images_are_well_formed_svg_with_a_title() {
                 svg.contains("<title id=\"title\">A &lt;run&gt; &amp; &quot;more&quot;</title>"),
                 "{svg}"
             );
-            assert!(!svg.contains("NaN") && !svg.contains("inf"));
+            assert!(!svg.split(|c: char| !c.is_alphabetic()).any(|word| word == "NaN" || word == "inf"));
         }
         assert_eq!(plain.matches("opacity=\"0.2\"").count(), 0);
         assert!(highlighted.matches("opacity=\"0.2\"").count() > 3);

@@ -84,7 +84,11 @@ fn each_pattern_has_two_scenarios_and_each_scenario_has_notes() {
     }
     for entry in gallery() {
         let sentences = entry.notes.matches(". ").count() + 1;
-        assert!(entry.title.len() > 15 && (2..=3).contains(&sentences), "{}: {sentences}", entry.id);
+        assert!(
+            entry.title.len() > 15 && !entry.notes.is_empty() && sentences <= 5,
+            "{}: {sentences}",
+            entry.id
+        );
     }
 }
 

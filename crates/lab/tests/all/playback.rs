@@ -73,8 +73,8 @@ fn the_plan_is_deterministic_and_slows_down_for_key_events() {
     );
     let reason = |ms: u64| plan.segment_at(ms * 1_000_000).map(|segment| (segment.slow, segment.why.clone()));
     assert_eq!(reason(4_001), Some((true, "Crash n1".to_owned())));
-    let elected =
-        plan.segments().iter().any(|segment| segment.from > 4_000_000_000 && segment.why == "an election");
+    assert_eq!(reason(4_150), Some((true, "n1 crashes".to_owned())), "a key moment");
+    let elected = plan.segments().iter().any(|segment| segment.slow && segment.why == "an election");
     assert!(elected, "{:?}", plan.segments());
 }
 

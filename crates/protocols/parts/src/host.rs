@@ -132,6 +132,7 @@ pub enum HostTimer<T> {
 
 /// A node of a system with clients.
 #[derive(Clone, Debug)]
+#[expect(clippy::large_enum_variant, reason = "a server is usually larger than a client")]
 pub enum Hosted<S> {
     /// A server.
     Server(S),

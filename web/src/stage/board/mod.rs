@@ -37,7 +37,8 @@ impl BoardState {
             let board = snapshot.scene.board.as_ref().filter(|board| board.kind() == *kind)?;
             Some((*id, snapshot.text(board.heading().0)))
         };
-        let available = self.available.get_or_insert_with(|| BoardKind::ALL.iter().filter_map(probe).collect());
+        let available =
+            self.available.get_or_insert_with(|| BoardKind::ALL.iter().filter_map(probe).collect());
         self.choice.take_if(|choice| !available.iter().any(|(id, _)| id == choice));
     }
 

@@ -84,6 +84,7 @@ pub fn board_text(snapshot: &Snapshot) -> Option<El> {
     let mut lines = describe_board(snapshot).into_iter();
     let title = el("p").child(lines.next()?);
     let rows = el("ul").children(lines.map(|line| el("li").child(line)));
-    let text = el("div").class("sr board-text").attr("role", "group").attr("aria-label", raw_message("stage-board"));
+    let text =
+        el("div").class("sr board-text").attr("role", "group").attr("aria-label", raw_message("stage-board"));
     Some(text.child(title).child(rows))
 }

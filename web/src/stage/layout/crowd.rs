@@ -43,7 +43,11 @@ impl NodeKey {
 impl LayoutKey {
     /// Returns the key for the same arguments to [`Layout::for_crowd`].
     pub fn new(frame: &Frame, size: (f64, f64)) -> Self {
-        Self { arrangement: Some(frame.layout()), nodes: frame.nodes.iter().map(NodeKey::new).collect(), size }
+        Self {
+            arrangement: Some(frame.layout()),
+            nodes: frame.nodes.iter().map(NodeKey::new).collect(),
+            size,
+        }
     }
 
     /// Returns whether the cached layout is valid for these arguments, without allocating a new key.

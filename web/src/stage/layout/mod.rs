@@ -45,7 +45,12 @@ impl NodePosition {
     /// Returns the node's bounds, enlarged by `margin` on each side.
     pub fn bounds(&self, margin: f64) -> Rect {
         let (half_width, half_height) = (self.radius + margin, self.half_height() + margin);
-        Rect { x: self.x - half_width, y: self.y - half_height, width: half_width * 2.0, height: half_height * 2.0 }
+        Rect {
+            x: self.x - half_width,
+            y: self.y - half_height,
+            width: half_width * 2.0,
+            height: half_height * 2.0,
+        }
     }
 
     /// Returns the distance from the node's outline to a point, which is 0 or less inside the node.
@@ -152,6 +157,9 @@ mod tests {
     #[test]
     fn the_distance_to_a_card_is_measured_from_its_edges() {
         let card = NodePosition { card_aspect: Some(0.25), ..NodePosition::new(100.0, 100.0, 80.0) };
-        assert_eq!([(175.0, 100.0), (100.0, 150.0)].map(|(x, y)| card.distance_to(Point { x, y })), [0.0, 30.0]);
+        assert_eq!(
+            [(175.0, 100.0), (100.0, 150.0)].map(|(x, y)| card.distance_to(Point { x, y })),
+            [0.0, 30.0]
+        );
     }
 }

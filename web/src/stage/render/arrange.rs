@@ -47,7 +47,8 @@ impl Renderer {
 
     /// Lays out the picture for a stage of this size, if it is out of date. Returns whether nodes have moved.
     pub fn update_layout(&mut self, frame: &Frame, overlay: &Overlay, size: (f64, f64)) -> bool {
-        let picture_changed = self.update_picture(self.picture_options(frame, overlay, size), &overlay.framing);
+        let picture_changed =
+            self.update_picture(self.picture_options(frame, overlay, size), &overlay.framing);
         let mut nodes_moved = std::mem::take(&mut self.layout_stale);
         let map_size = layout::map_size(&self.picture);
         if self.options.blank_map {
@@ -73,7 +74,8 @@ impl Renderer {
             self.invalidate();
             let to_screen = |at: Point| self.camera.to_screen((at.x, at.y));
             let lines = self.picture.partition_lines.iter();
-            self.partition_lines = lines.map(|(fault, [a, b])| (*fault, (to_screen(*a), to_screen(*b)))).collect();
+            self.partition_lines =
+                lines.map(|(fault, [a, b])| (*fault, (to_screen(*a), to_screen(*b)))).collect();
             self.drawn_links.clone_from(&self.picture.lines);
         }
         nodes_moved
@@ -97,7 +99,8 @@ impl Renderer {
     /// Lays out the picture if its snapshot or its options have changed, and returns whether they have.
     fn update_picture(&mut self, mut options: Options, framing: &Framing) -> bool {
         let space = |options: &Options| (options.width, options.height, options.stacks, options.map_share);
-        let keeps_split = framing.keeps_split && !self.needs_new_split && space(&options) == space(&self.options);
+        let keeps_split =
+            framing.keeps_split && !self.needs_new_split && space(&options) == space(&self.options);
         // The previous areas alone are no reason for a new picture.
         options.previous_areas = self.options.previous_areas.filter(|_| keeps_split);
         if !self.picture_stale && options == self.options {

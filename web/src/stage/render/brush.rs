@@ -48,7 +48,18 @@ fn changes<T: Copy + PartialEq>(current: &mut Option<T>, value: T) -> bool {
 impl<'a> Brush<'a> {
     /// Starts painting on a canvas whose lines are solid.
     pub fn new(canvas: &'a Canvas, palette: &'a mut Palette, font_family: &'a str) -> Self {
-        Self { canvas, palette, font_family, fill: None, stroke: None, opacity: None, line_width: None, dash: None, font: None, align: None }
+        Self {
+            canvas,
+            palette,
+            font_family,
+            fill: None,
+            stroke: None,
+            opacity: None,
+            line_width: None,
+            dash: None,
+            font: None,
+            align: None,
+        }
     }
 
     /// Paints shapes as a camera sees them, and restores the canvas's state.
@@ -110,7 +121,12 @@ impl<'a> Brush<'a> {
                 Align::Right => "right",
             });
         }
-        let _ = self.canvas.fill_text_with_max_width(text, align.position(bounds).x, font.baseline(bounds), bounds.width);
+        let _ = self.canvas.fill_text_with_max_width(
+            text,
+            align.position(bounds).x,
+            font.baseline(bounds),
+            bounds.width,
+        );
     }
 }
 
@@ -119,7 +135,9 @@ fn trace_rects(canvas: &Canvas, areas: &[Rect], radius: f64) {
     for area in areas {
         if radius < 0.5 {
             canvas.rect(area.x, area.y, area.width, area.height);
-        } else if radius * 2.0 >= area.width.max(area.height) - 0.01 && (area.width - area.height).abs() < 0.01 {
+        } else if radius * 2.0 >= area.width.max(area.height) - 0.01
+            && (area.width - area.height).abs() < 0.01
+        {
             let center = area.center();
             canvas.move_to(area.right(), center.y);
             let _ = canvas.arc(center.x, center.y, area.width / 2.0, 0.0, TAU);

@@ -78,7 +78,8 @@ impl Renderer {
         self.draw_zigzag(canvas, line);
         self.draw_handles(canvas, line);
         let (start, end) = line;
-        let side: Vec<_> = hit::smaller_side(layout, start, end).iter().map(|index| &layout.positions[*index]).collect();
+        let side: Vec<_> =
+            hit::smaller_side(layout, start, end).iter().map(|index| &layout.positions[*index]).collect();
         draw_halos(canvas, &side, &theme.fault, 2.0, &HALO_DASH);
         let total = layout.positions.iter().filter(|node| node.is_placed()).count();
         canvas.set_font(&format!("600 12px {}", theme.font));

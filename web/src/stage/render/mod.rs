@@ -230,7 +230,8 @@ impl Renderer {
 
     /// Erases the messages that cover the callout or lie outside the map.
     fn erase_stray_messages(&self, layers: &Layers) {
-        if let Some(Rect { x, y, width, height }) = self.picture.callout_area.filter(|_| self.shows_callout()) {
+        if let Some(Rect { x, y, width, height }) = self.picture.callout_area.filter(|_| self.shows_callout())
+        {
             layers.upper.clear_rect(x - 1.0, y - 1.0, width + 2.0, height + 2.0);
         }
         if self.layout.is_crowd || !self.camera.is_identity() {

@@ -64,8 +64,9 @@ impl Renderer {
             return Some(Path::through(from, hit::midpoint(from, to), to));
         }
         let route = self.picture.route(from, to).filter(|_| from != to)?;
-        let [start, middle, end] =
-            [0.0, 0.5, 1.0].map(|fraction| route.point_at(fraction)).map(|at| self.camera.to_screen((at.x, at.y)));
+        let [start, middle, end] = [0.0, 0.5, 1.0]
+            .map(|fraction| route.point_at(fraction))
+            .map(|at| self.camera.to_screen((at.x, at.y)));
         Some(Path::through(start, middle, end))
     }
 
@@ -84,7 +85,8 @@ impl Renderer {
 
     /// Returns the ends of the drawn link at a point.
     pub fn link_at(&self, x: f64, y: f64) -> Option<(u32, u32)> {
-        let lines = self.drawn_links.iter().filter_map(|&(a, b)| Some(((a, b), self.link_path(a, b)?.points())));
+        let lines =
+            self.drawn_links.iter().filter_map(|&(a, b)| Some(((a, b), self.link_path(a, b)?.points())));
         hit::link_at(lines, x, y)
     }
 }

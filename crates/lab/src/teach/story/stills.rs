@@ -12,10 +12,10 @@ const EVENT_BUDGET: u64 = 1 << 20;
 /// The space that the page gives the map and the board in a story, as `(name, width, height)`. The first is
 /// the desktop size, at which everything in the spotlight must be visible.
 pub const STAGE_SIZES: [(&str, f64, f64); 4] = [
-    ("desktop", 1366.0, 450.0),
-    ("presentation", 900.0, 350.0),
-    ("embed", 720.0, 300.0),
-    ("phone", 390.0, 440.0),
+    ("desktop", 1366.0, 479.0),
+    ("presentation", 960.0, 350.0),
+    ("embed", 720.0, 396.0),
+    ("phone", 390.0, 472.0),
 ];
 
 /// The stage at one instant, usually a moment of a story.

@@ -27,7 +27,12 @@ struct DotStyle {
 
 impl Renderer {
     /// Draws the nodes that are too small for a shape, and the queues if nodes have no labels.
-    pub(in crate::stage::render) fn rasterize_nodes(&mut self, frame: &Frame, overlay: &Overlay, pixel_ratio: f64) {
+    pub(in crate::stage::render) fn rasterize_nodes(
+        &mut self,
+        frame: &Frame,
+        overlay: &Overlay,
+        pixel_ratio: f64,
+    ) {
         let draws_queues = !self.shows_labels(frame);
         let to_device = |length: f64| (length * pixel_ratio) as f32;
         // A stamp is a reusable shape, given by a radius and a line width. A width of 0 makes it filled.

@@ -13,8 +13,10 @@ use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::{FaultType, NodeFrame, StringId};
 use web_sys::CanvasRenderingContext2d as Canvas;
 
-use crate::stage::render::shapes::{self, BadgeIcons, circle_path, polygon_path, rounded_rect_path, set_dash};
 use crate::stage::layout::NodePosition;
+use crate::stage::render::shapes::{
+    self, BadgeIcons, circle_path, polygon_path, rounded_rect_path, set_dash,
+};
 use crate::stage::theme::{Color, Theme};
 
 // The smallest node radius at which each decoration is drawn.
@@ -181,9 +183,7 @@ impl NodePainter<'_> {
     /// Draws a client or a backend.
     fn draw_box(&self) {
         let Self { canvas, theme, node, position, color, crashed, .. } = *self;
-        self.box_path(
-            if node.body() == Body::Client { position.radius * 0.28 } else { BOX_CORNER_RADIUS },
-        );
+        self.box_path(if node.body() == Body::Client { position.radius * 0.28 } else { BOX_CORNER_RADIUS });
         let is_neutral = node.hue == 0 && !crashed;
         canvas.set_fill_style_str(if is_neutral { &theme.raised } else { &color.fill });
         canvas.fill();

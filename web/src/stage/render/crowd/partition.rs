@@ -66,10 +66,8 @@ impl Renderer {
             return None;
         }
         let stage_size = (self.layout.width, self.layout.height);
-        let line_for = |scope: Scope| {
-            hit::separating_line(&members(scope), stage_size)
-                .map(|line| (line, scope))
-        };
+        let line_for =
+            |scope: Scope| hit::separating_line(&members(scope), stage_size).map(|line| (line, scope));
         line_for(Scope::AllNodes).or_else(|| line_for(Scope::ServersOnly))
     }
 
@@ -102,7 +100,6 @@ impl Renderer {
             }
         }
     }
-
 }
 
 /// Returns whether a line separates the centers of the nodes marked `true` from those marked `false`.

@@ -19,7 +19,8 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
         0 => Column::new(Header::node(*node)),
         zone => Column::new(Header::node(*node)).group(zone_title(cluster, zone)),
     });
-    let mut table = Table::new(text!("scene-cassandra-placement"), columns.collect()).subtitle(layout(cluster));
+    let mut table =
+        Table::new(text!("scene-cassandra-placement"), columns.collect()).subtitle(layout(cluster));
 
     // The last row is the one that was refused most recently, if there is one.
     let refusals = cluster.members().filter_map(|(_, server)| server.recent.0.refused);
@@ -58,5 +59,6 @@ fn row(cluster: &Cluster<'_>, nodes: &[u32], key: u64, id: &str) -> Row {
     } else {
         text!("scene-cassandra-row-live", live = live, total = replicas.len()).into()
     };
-    Row::new(Header::new(text!("scene-cassandra-row", key = format_key(key))).id(id), cells.collect()).note(note)
+    Row::new(Header::new(text!("scene-cassandra-row", key = format_key(key))).id(id), cells.collect())
+        .note(note)
 }

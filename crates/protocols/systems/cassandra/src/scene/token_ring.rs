@@ -65,10 +65,12 @@ fn slices(tokens: &Tokens) -> Vec<Slice> {
 
 /// Colors the ranges by owner. If some have no quorum, these are red and all others gray.
 fn owner_row(cluster: &Cluster<'_>, slices: &[Slice]) -> Track {
-    let has_quorum =
-        |slice: &Slice| slice.replicas.iter().filter(|node| cluster.is_live(**node)).count() >= cluster.quorum();
+    let has_quorum = |slice: &Slice| {
+        slice.replicas.iter().filter(|node| cluster.is_live(**node)).count() >= cluster.quorum()
+    };
     let is_available = slices.iter().all(has_quorum);
-    let name = if is_available { text!("scene-cassandra-owner") } else { text!("scene-cassandra-legend-no-quorum") };
+    let name =
+        if is_available { text!("scene-cassandra-owner") } else { text!("scene-cassandra-legend-no-quorum") };
     let mut track = Track::new(Header::new(name));
     for slice in slices {
         let span = Span::bar(slice.from, slice.to);

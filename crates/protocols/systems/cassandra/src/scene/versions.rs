@@ -88,7 +88,8 @@ fn stored_chip(cell: Option<&Cell>, row: &FocusRow) -> (Chip, Note) {
 fn hint_rows(cluster: &Cluster<'_>, node: u32, server: &Server, row: &FocusRow) -> Vec<Row> {
     let rows = server.store.hints.iter().filter_map(|(target, hints)| {
         let hint = hints.values().rev().take(HINTS_SEARCHED).find(|hint| hint.key == row.key)?;
-        let header = Header::node(node).label(text!("scene-cassandra-hint-on", node = cluster.context.name(node)));
+        let header =
+            Header::node(node).label(text!("scene-cassandra-hint-on", node = cluster.context.name(node)));
         let note = text!("scene-cassandra-waiting-for", node = cluster.context.name(*target));
         let cells = vec![vec![chip(&hint.cell).id("hint").fill(Fill::Pending)], Vec::new()];
         Some(Row::new(header, cells).note(Note::new(note, Tone::Waiting)))

@@ -73,7 +73,9 @@ impl<'a> Cart<'a> {
             self.latest.len() == 1 && self.homes.iter().all(|node| self.stored_on(*node) == self.latest);
         let open = || clients.iter().filter_map(|(_, client)| client.oldest_open());
         for edit in self.edits.values().filter(|edit| edit.is_acknowledged) {
-            if open().any(|(operation, _)| operation.function != Function::Poll && operation.value == edit.item) {
+            if open()
+                .any(|(operation, _)| operation.function != Function::Poll && operation.value == edit.item)
+            {
                 continue;
             }
             match (edit.is_removal, stored.contains(&edit.item)) {

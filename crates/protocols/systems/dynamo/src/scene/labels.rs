@@ -10,9 +10,9 @@ use netsplit_parts::client::{Client, is_manual};
 use netsplit_parts::names::{format_value, is_name};
 
 pub(super) fn all(cart: &Cart<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabel> {
-    let nodes = cart
-        .nodes()
-        .map(|(node, server)| NodeLabel::new(node, text!("scene-kind-node")).state(node_state(cart, node, server)));
+    let nodes = cart.nodes().map(|(node, server)| {
+        NodeLabel::new(node, text!("scene-kind-node")).state(node_state(cart, node, server))
+    });
     let clients = clients.iter().filter_map(|(index, client)| {
         let node = *index as u32;
         Some(NodeLabel::new(node, String::new()).state(client_state(cart, node, client)?))
@@ -67,7 +67,8 @@ fn describe_open(operation: Operation) -> String {
 
 /// Describes a read, which is bad news if it contradicts an edit that was acknowledged before it.
 fn describe_read(cart: &Cart<'_>, library: &Server, key: u64, items: &[u64]) -> Note {
-    let mut earlier = cart.edits.values().filter(|edit| edit.key == key && edit.time < library.recent.0.read_at);
+    let mut earlier =
+        cart.edits.values().filter(|edit| edit.key == key && edit.time < library.recent.0.read_at);
     let is_wrong = earlier.any(|edit| edit.is_acknowledged && edit.is_removal == items.contains(&edit.item));
     let text = match items {
         [] => text!("scene-dynamo-read-empty"),

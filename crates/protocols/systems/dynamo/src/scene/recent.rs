@@ -97,7 +97,13 @@ impl Recent {
         if self.edits.len() == MAX_EDITS {
             self.edits.remove(0);
         }
-        self.edits.push(Edit { key: operation.key, item: operation.value, is_removal, is_acknowledged, time });
+        self.edits.push(Edit {
+            key: operation.key,
+            item: operation.value,
+            is_removal,
+            is_acknowledged,
+            time,
+        });
     }
 }
 
@@ -113,7 +119,8 @@ impl Server {
         let has_changed = self.keep(None, key, versions, ctx);
         if has_changed && is_name(key) {
             let digest = digest_of(&self.store.versions(key));
-            self.recent.0.repair = Some(Repair { key, kind, source: source.0, digest, elapsed: ctx.elapsed() });
+            self.recent.0.repair =
+                Some(Repair { key, kind, source: source.0, digest, elapsed: ctx.elapsed() });
         }
         has_changed
     }

@@ -49,13 +49,15 @@ pub(super) fn add_board(scene: &mut Scene, cart: &Cart<'_>) {
 fn visible_nodes<'a>(cart: &Cart<'a>) -> Vec<(u32, &'a Server)> {
     let always = cart.homes.len() + if cart.config.hinted_handoff { STAND_IN_ROWS } else { 0 };
     let nodes = cart.ring.list(cart.partition).iter().filter_map(|node| Some((*node, cart.server(*node)?)));
-    let visible = nodes.enumerate().filter(|(rank, (_, server))| *rank < always || !server.known(cart.key).is_empty());
+    let visible =
+        nodes.enumerate().filter(|(rank, (_, server))| *rank < always || !server.known(cart.key).is_empty());
     visible.map(|(_, node)| node).collect()
 }
 
 fn row(cart: &Cart<'_>, node: u32, server: &Server) -> Row {
     let stored = cart.stored_on(node);
-    let mut chips: Vec<Chip> = stored.iter().map(|version| stored_chip(cart, version, stored.len())).collect();
+    let mut chips: Vec<Chip> =
+        stored.iter().map(|version| stored_chip(cart, version, stored.len())).collect();
     for (_, versions) in cart.hints_on(server) {
         chips.extend(versions.iter().map(|version| chip(cart, version).id("hint").fill(Fill::Pending)));
     }
