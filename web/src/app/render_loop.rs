@@ -102,13 +102,13 @@ impl App {
         self.stage.overlay.playing = playing;
         let resized = self.measure_if_resized();
         self.stage.snapshot_stale |= moved;
-        let snapshot_due = self.needs_redraw || just_settled || self.is_snapshot_due(wall_ms, playing);
+        let snapshot_due = self.needs_redraw || just_settled || self.is_snapshot_due(wall_ms, busy);
         if snapshot_due && nodes_are_current {
             self.take_stage_snapshots(wall_ms);
         }
         // While paused, no regular refresh brings the DOM up to date with a new picture.
         let picture_changed = !busy && (snapshot_due || resized);
-        if moved || playing || snapshot_due || resized {
+        if moved || playing || snapshot_due || resized || self.stage.view_changed {
             self.draw_stage(wall_ms);
             if (self.needs_redraw || resized) && self.ui.lesson.is_some() {
                 out_of_line(|| self.draw_goal_preview(wall_ms));
@@ -173,6 +173,7 @@ impl App {
             self.run.trace_hash = session.trace_hash();
         }
         let playing = session.playback.playing;
+        let is_running = playing || session.seek_target.is_some();
         // A term in the legend has `aria-describedby` while its tooltip is open.
         let legend_in_use = browser::element_exists(".legend:hover, .legend [aria-describedby]");
         self.stage.update_legend(&self.run.frame, playing, self.panels_updated_ms, legend_in_use);
@@ -184,8 +185,8 @@ impl App {
         self.run.panels = panels.into();
         let nodes_are_current = true;
         self.update_second_frame(nodes_are_current);
-        // During playback, the render loop takes the snapshots, unless the user has just changed something.
-        if !playing || self.needs_redraw {
+        // While time moves, the render loop takes the snapshots, unless the user has just changed something.
+        if !is_running || self.needs_redraw {
             self.take_stage_snapshots(self.panels_updated_ms);
         }
         let has_panels = self.ui.mode != Mode::Welcome;

@@ -171,7 +171,7 @@ impl App {
                     .then(|| out_of_line(|| board_bar(snapshot, Some(&stage_state.board), dispatch)))
                     .flatten(),
             )
-            .child(has_board_bar.then(|| latest_decision(&run.frame)).flatten());
+            .child(has_board_bar.then(|| latest_decision(run, &run.frame)).flatten());
         let second_pane = two_runs
             .then(|| out_of_line(|| second_run_pane(run, ui, stage_state, comparison, refs, dispatch)))
             .flatten();

@@ -291,7 +291,7 @@ pub fn second_run_pane(
         .child(second_run_header(run, comparison, dispatch))
         .child(stage)
         .child(has_board_bar.then(|| board_bar(snapshot, None, dispatch)).flatten())
-        .child(has_board_bar.then(|| latest_decision(&comparison.frame)).flatten());
+        .child(has_board_bar.then(|| latest_decision(run, &comparison.frame)).flatten());
     Some(pane)
 }
 

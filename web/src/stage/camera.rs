@@ -126,7 +126,6 @@ mod tests {
             width: 400.0,
             height: 200.0,
             is_crowd: true,
-            ..Layout::default()
         };
         let mut moved = MovedNodes::new();
         moved.insert(9, (0.5, 0.25));

@@ -10,16 +10,16 @@ use crate::run::session::Session;
 use crate::shell::mode::Mode;
 use crate::shell::model::Selection;
 
-/// The intervals between snapshots during playback, in wall-clock milliseconds.
+/// The intervals between snapshots while playing or seeking, in wall-clock milliseconds.
 const SNAPSHOT_INTERVAL_MS: f64 = 100.0;
 const CROWD_SNAPSHOT_INTERVAL_MS: f64 = 850.0;
 
 impl App {
     /// Returns whether the snapshot is out of date, and has been on screen long enough to be replaced.
-    pub fn is_snapshot_due(&self, wall_ms: f64, playing: bool) -> bool {
+    pub fn is_snapshot_due(&self, wall_ms: f64, is_running: bool) -> bool {
         let interval_ms =
             if is_crowd(&self.run.frame) { CROWD_SNAPSHOT_INTERVAL_MS } else { SNAPSHOT_INTERVAL_MS };
-        self.stage.snapshot_stale && (!playing || wall_ms - self.stage.snapshot_taken_ms >= interval_ms)
+        self.stage.snapshot_stale && (!is_running || wall_ms - self.stage.snapshot_taken_ms >= interval_ms)
     }
 
     /// Takes a snapshot of each run on display. The frames must be up to date.

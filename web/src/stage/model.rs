@@ -153,6 +153,8 @@ pub struct StageState {
     pub snapshot_taken_ms: f64,
     /// Whether the run has moved on since then.
     pub snapshot_stale: bool,
+    /// Whether a gesture has changed the view since the last draw. That needs no new snapshot.
+    pub view_changed: bool,
     pub tool: Option<ActiveTool>,
     pub menu: Option<ContextMenu>,
     /// Whether the menu ignores clicks. Otherwise, lifting the finger that opened it would choose an item.

@@ -64,8 +64,6 @@ pub struct Color {
     pub css: String,
     /// A light tint for the interior of a node.
     pub fill: String,
-    /// The color for text on a solid fill.
-    pub text: String,
     /// The color itself, for the rasterizer.
     pub rgb: [u8; 3],
 }
@@ -75,8 +73,6 @@ pub struct Color {
 pub struct Theme {
     /// The background of the stage.
     pub background: String,
-    /// The background of a group's box.
-    pub surface: String,
     /// The interior of a node without a hue.
     pub raised: String,
     pub text: String,
@@ -88,8 +84,6 @@ pub struct Theme {
     pub text_faint: String,
     /// The color for grid lines and empty slots.
     pub line_faint: String,
-    /// The color for links.
-    pub line: String,
     /// The color for outlines.
     pub line_strong: String,
     /// The color for faults and lost messages.
@@ -122,12 +116,9 @@ impl Theme {
         let background = rgb("--stage");
         let color = |name: &str| {
             let base = rgb(name);
-            // Yellow has its own text color. All other palette colors share `--on-cat`.
-            let text_property = if base == rgb("--yellow") { "--on-yellow" } else { "--on-cat" };
             Color {
                 css: base.to_css(),
                 fill: base.blend_over(background, FILL_OPACITY).to_css(),
-                text: css(text_property),
                 rgb: base.to_array(),
             }
         };
@@ -138,14 +129,12 @@ impl Theme {
         };
         Self {
             background: background.to_css(),
-            surface: css("--surface"),
             raised: css("--raised"),
             text: css("--ink"),
             text_inverse: css("--ink-inv"),
             text_muted: css("--ink-2"),
             text_faint: css("--ink-3"),
             line_faint: css("--line"),
-            line: css("--line-2"),
             line_strong: css("--line-3"),
             fault: css("--fault"),
             focus: css("--focus"),
@@ -165,12 +154,6 @@ impl Theme {
     pub fn hue_color(&self, hue: u32, hues_are_shards: bool) -> &Color {
         let palette = if hues_are_shards { &self.shard_colors } else { &self.term_colors };
         &palette[hue_index(hue, hues_are_shards) as usize]
-    }
-
-    /// Returns a hue's color from the shard palette.
-    pub fn shard_color(&self, hue: u32) -> &Color {
-        let hues_are_shards = true;
-        self.hue_color(hue, hues_are_shards)
     }
 
     /// Returns the color for messages with this role.
@@ -211,6 +194,6 @@ mod tests {
             (hue_index(0, false), hue_index(5, false), hue_index(6, false), hue_index(6, true)),
             (0, 5, 1, 6)
         );
-        assert_eq!(theme.shard_color(1234).css, "#123456");
+        assert_eq!(theme.hue_color(1234, true).css, "#123456");
     }
 }

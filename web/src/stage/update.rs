@@ -25,20 +25,21 @@ const LONG_PRESS_MS: f64 = 500.0;
 /// How long the menu stays locked after the finger is lifted, to ignore the click that the browser then sends.
 const MENU_UNLOCK_DELAY_MS: f64 = 350.0;
 const NOTICE_DURATION_MS: f64 = 4000.0;
-/// The height of the stage from which the welcome screen shows the board, in CSS pixels.
-const MIN_WELCOME_HEIGHT_FOR_BOARD: f64 = 440.0;
+/// The height of the stage from which the welcome screen shows the board, in CSS pixels. `boot.css` has it too.
+const MIN_WELCOME_HEIGHT_FOR_BOARD: f64 = 480.0;
 
 impl App {
     /// Handles a pointer event. Returns whether the DOM has to be rendered, in addition to the canvases.
     pub fn on_stage_pointer(&mut self, pointer: PointerInput) -> bool {
-        self.needs_redraw = true;
         if matches!(pointer.phase, PointerPhase::Down | PointerPhase::Move) {
+            self.stage.view_changed = true;
             self.stage.on_pointer_down_or_move(pointer, &self.run.frame);
             if pointer.phase == PointerPhase::Down && pointer.is_touch && self.ui.options.editable {
                 self.start_timer(Timer::LongPress, LONG_PRESS_MS);
             }
             return false;
         }
+        self.needs_redraw = true;
         if self.stage.menu_locked {
             self.start_timer(Timer::UnlockMenu, MENU_UNLOCK_DELAY_MS);
         }
@@ -122,7 +123,7 @@ impl App {
         let y = f64::from(wheel_event.client_y()) - rect.top();
         let (_, delta_y) = wheel::delta_in_pixels(wheel_event);
         self.stage.zoom((x, y), wheel::zoom_factor(delta_y));
-        self.needs_redraw = true;
+        self.stage.view_changed = true;
     }
 
     /// Returns whether a wheel event should zoom instead of scrolling the page.
@@ -178,8 +179,20 @@ impl App {
     /// Returns `(size, pixel_ratio)`: the size for which a stage is laid out, and the number of device pixels
     /// per layout pixel. Presentation mode lays out a smaller stage and scales it up.
     pub fn stage_layout_size(&self, (width, height): (f64, f64)) -> ((f64, f64), f64) {
-        let scale = if self.ui.presenting { layout::presentation_scale((width, height)) } else { 1.0 };
+        let has_board = !self.hides_board();
+        let scale =
+            if self.ui.presenting { layout::presentation_scale((width, height), has_board) } else { 1.0 };
         ((width / scale, height / scale), self.surfaces.pixel_ratio * scale)
+    }
+
+    /// Returns whether the map has the stage to itself.
+    fn hides_board(&self) -> bool {
+        let has_room = match self.ui.mode {
+            Mode::Welcome => self.surfaces.stage_size.1 >= MIN_WELCOME_HEIGHT_FOR_BOARD,
+            Mode::Workbench => !self.stage.board.is_folded || self.ui.narrates(&self.run),
+            Mode::Story | Mode::Embed => true,
+        };
+        !has_room || self.ui.sheet.is_some()
     }
 
     /// Draws the main stage and the time indicators, and moves the node buttons if necessary.
@@ -204,7 +217,8 @@ impl App {
         }
         // Draw these before moving any element, because setting a canvas's font flushes pending style changes.
         self.draw_time_indicators();
-        if nodes_moved || self.needs_redraw || !self.surfaces.stage.buttons_placed {
+        let view_changed = std::mem::take(&mut self.stage.view_changed);
+        if nodes_moved || view_changed || self.needs_redraw || !self.surfaces.stage.buttons_placed {
             self.position_stage_controls();
             self.surfaces.stage.buttons_placed = true;
         }
@@ -212,16 +226,13 @@ impl App {
 
     /// Copies the UI state that affects drawing into the overlay.
     fn update_overlay(&mut self, wall_ms: f64) {
+        self.stage.overlay.framing.hides_board = self.hides_board();
         let overlay = &mut self.stage.overlay;
         overlay.wall_ms = wall_ms;
         let board = &self.stage.board;
         let is_welcome = self.ui.mode == Mode::Welcome;
         let narrates = self.ui.narrates(&self.run);
         overlay.shows_handles = self.ui.options.editable && !narrates && !self.ui.presenting;
-        // Beside a sheet, and on a small welcome screen, there is only room for the map.
-        overlay.framing.hides_board = (board.is_adjustable && board.is_folded)
-            || self.ui.sheet.is_some()
-            || (is_welcome && self.surfaces.stage_size.1 < MIN_WELCOME_HEIGHT_FOR_BOARD);
         overlay.framing.stacks = board.is_adjustable || is_welcome;
         overlay.framing.map_share = board.map_share.filter(|_| board.is_adjustable);
         overlay.selected_node = None;
@@ -235,10 +246,10 @@ impl App {
         }
         let unfinished_lesson = self.ui.lesson.as_ref().filter(|lesson| lesson.goal_reached_at.is_none());
         // Highlight the tool's targets, or else the nodes that the lesson's current step points out.
-        overlay.picked_nodes = match (&self.stage.tool, unfinished_lesson) {
-            (Some(tool), _) => tool.picked_nodes.clone(),
-            (None, Some(lesson)) => lesson.step().look_at.clone(),
-            (None, None) => Vec::new(),
+        (overlay.picked_nodes, overlay.lesson_nodes) = match (&self.stage.tool, unfinished_lesson) {
+            (Some(tool), _) => (tool.picked_nodes.clone(), Vec::new()),
+            (None, Some(lesson)) => (Vec::new(), lesson.step().look_at.clone()),
+            (None, None) => Default::default(),
         };
         overlay.tool_targets_nodes = self.stage.tool.as_ref().map(ActiveTool::targets_nodes);
         if let Some(session) = self.run.session.as_ref() {

@@ -6,7 +6,6 @@
 //! The CSS classes are `saying` (an error on the stage), `slow` (a notice in its corner), `look` (the
 //! view buttons), `aim` and `aims` (a tool is active), and `sr` (only for screen readers).
 
-use netsplit_lab::catalog::ids::Body;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::stage::{Actor, Spotlight};
 use netsplit_lab::{Frame, NodeFrame};
@@ -98,8 +97,8 @@ fn with_layout_report(element: El, renderer: &Renderer, spotlight: &Spotlight) -
 
 /// Renders the system's latest decision below the stage. A load balancer's line is always there, so that the
 /// stage keeps its size.
-pub fn latest_decision(frame: &Frame) -> Option<El> {
-    let has_line = frame.line.is_some() || frame.nodes.iter().any(|node| node.body() == Body::Balancer);
+pub fn latest_decision(run: &Run, frame: &Frame) -> Option<El> {
+    let has_line = frame.line.is_some() || run.scenario.system.pattern == "load_balancing";
     let text = frame.line.clone().unwrap_or_default();
     has_line.then(|| el("p").class("decision").attr("title", &text).child(text))
 }
@@ -275,7 +274,8 @@ pub fn node_buttons(
 /// Returns a node's accessible name, including the kind and the state that the map shows.
 fn node_name(node: &NodeFrame, actor: Option<&Actor>) -> String {
     let mut name = node.name_in_words.clone();
-    for part in actor.into_iter().flat_map(|actor| [&actor.kind, &actor.state.text]) {
+    let texts = actor.into_iter().flat_map(|actor| [&actor.kind, &actor.state.text]);
+    for part in texts.flat_map(|text| text.split(", ")) {
         let has_part = name.split(", ").any(|other| other.eq_ignore_ascii_case(part));
         if !part.is_empty() && !has_part {
             name = format!("{name}, {part}");

@@ -5,7 +5,7 @@
 
 use std::fmt::Write as _;
 
-use netsplit_lab::stage::{Align, Figure, Options, Picture, Shape, Snapshot, svg};
+use netsplit_lab::stage::{Align, Figure, NodePlace, Options, Picture, Shape, Snapshot, svg};
 use yew::prelude::*;
 use yew::virtual_dom::VNode;
 
@@ -25,20 +25,31 @@ use crate::widgets::dom::{El, el, fragment};
 
 const UPDATE_COMMAND: &str = "NETSPLIT_DOCS=write cargo test -p netsplit-web --lib prerender";
 
-/// The stage's size on a laptop and on a phone, as `(class, width, height, has board)`. `boot.css` shows one of
-/// the two pictures and scales it to the window.
-const STILL_SIZES: [(&str, f64, f64, bool); 2] =
-    [("wide", 745.0, 500.0, true), ("narrow", 390.0, 330.0, false)];
+/// The stage's size in windows of 1366 × 768, 1366 × 650 and 390 × 844, as `(class, width, height, has board)`.
+/// `boot.css` shows one of the pictures and scales it to the window.
+const STILL_SIZES: [(&str, f64, f64, bool); 3] =
+    [("wide", 806.0, 496.0, true), ("low", 806.0, 392.0, false), ("narrow", 390.0, 351.0, false)];
 
 /// Draws the stage's first picture as SVG.
 fn static_stage(snapshot: &Snapshot) -> El {
     let drawing = |(class, width, height, has_board): (&'static str, f64, f64, bool)| {
         let mut options = Options::new(width, height);
         (options.stacks, options.hides_board) = (true, !has_board);
-        let shapes: Vec<El> = Picture::new(snapshot, &options).shapes().map(shape_element).collect();
-        el("svg").class(class).attr("viewBox", format!("0 0 {width} {height}")).children(shapes)
+        let picture = Picture::new(snapshot, &options);
+        el("svg")
+            .class(class)
+            .attr("viewBox", format!("0 0 {width} {height}"))
+            .children(picture.shapes().map(shape_element))
+            .children(picture.nodes.iter().filter_map(|node| node_marker(snapshot, node)))
     };
     el("div").class("stage").child(el("div").class("still").children(STILL_SIZES.map(drawing)))
+}
+
+/// Marks a node's center invisibly, so that a browser test can compare it with the app's.
+fn node_marker(snapshot: &Snapshot, node: &NodePlace) -> Option<El> {
+    let center = node.body.center();
+    let data = format!("M{:.0} {:.0}h2", center.x - 1.0, center.y);
+    Some(el("path").attr("data-name", &snapshot.actor(node.id)?.name).attr("d", data))
 }
 
 fn shape_element(shape: &Shape) -> El {
@@ -126,9 +137,17 @@ fn prerendered_page_matches_the_app() {
     let mut generated = String::new();
     write_html(&fragment().child(welcome_page()).build(), &mut generated);
     // Start a new line for each major element, to keep diffs readable.
-    let generated = ["<header", "<aside", "<main", "<footer", "<svg class=\"wide", "<svg class=\"narrow"]
-        .iter()
-        .fold(generated, |text, tag| text.replace(tag, &format!("\n{tag}")))
+    let generated = [
+        "<header",
+        "<aside",
+        "<main",
+        "<footer",
+        "<svg class=\"wide",
+        "<svg class=\"low",
+        "<svg class=\"narrow",
+    ]
+    .iter()
+    .fold(generated, |text, tag| text.replace(tag, &format!("\n{tag}")))
         + "\n";
     if std::env::var_os("NETSPLIT_DOCS").is_some_and(|mode| mode == "write") {
         std::fs::write(path, generated).expect("first.html is writable");

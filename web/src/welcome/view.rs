@@ -123,15 +123,19 @@ fn common_questions() -> El {
 
 /// Renders the legend of message types, with the scenario's beginner-friendly descriptions.
 fn legend(run: &Run, screen: &FirstScreen) -> El {
-    let kinds = run.session.iter().flat_map(|session| &session.legend);
-    let entry = |kind: &LegendEntry| {
+    let kinds = run.session.as_ref().map_or(&[][..], |session| &session.legend);
+    let entry = |(index, kind): (usize, &LegendEntry)| {
+        // Two kinds can have the same label in a translation.
+        if kinds[..index].iter().any(|other| other.label == kind.label) {
+            return None;
+        }
         let (_, description) = screen.legend.iter().find(|(label, _)| *label == kind.label)?;
         Some(el("li").child(message_glyph(kind)).child(description))
     };
     el("ul")
         .class("legend plain")
         .attr("aria-label", raw_message("label-legend"))
-        .children(kinds.filter_map(entry))
+        .children(kinds.iter().enumerate().filter_map(entry))
 }
 
 /// Renders the featured metric: its current value, its trend and a sparkline.

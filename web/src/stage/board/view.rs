@@ -21,9 +21,9 @@ pub fn board_id(snapshot: &Snapshot) -> Option<&'static str> {
     BoardKind::ALL.iter().find(|(kind, _)| *kind == shown).map(|(_, id)| *id)
 }
 
-/// Renders the divider between the map and the board. The render loop positions it.
+/// Renders the divider between the map and the board. During a drag, the render loop moves it.
 pub fn divider(board: &BoardState, picture: &Picture, dispatch: &Callback<Msg>) -> Option<El> {
-    board.divider_y(picture)?;
+    let y = board.divider_y(picture)?;
     let dispatch = dispatch.clone();
     let on_key_down = Callback::from(move |event: KeyboardEvent| {
         let step = match event.key().as_str() {
@@ -38,6 +38,7 @@ pub fn divider(board: &BoardState, picture: &Picture, dispatch: &Callback<Msg>) 
     let percent = |share: f64| (share * 100.0).round() as u64;
     let divider = el("div")
         .class("divider")
+        .attr("data-css", format!("top:{y:.1}px"))
         .attr("role", "separator")
         .attr("tabindex", "0")
         .attr("aria-label", raw_message("stage-divider"))

@@ -82,12 +82,18 @@ pub struct Layout {
     pub(super) node_ids: Vec<u32>,
 }
 
-/// Returns the factor, at least 1, by which presentation mode enlarges a stage. It leaves the picture the size
-/// at which every story is checked.
-pub fn presentation_scale((width, height): (f64, f64)) -> f64 {
-    const MIN_WIDTH: f64 = 900.0;
-    const MIN_HEIGHT: f64 = 350.0;
-    (width / MIN_WIDTH).min(height / MIN_HEIGHT).max(1.0)
+/// Returns the factor, at least 1, by which presentation mode enlarges a stage.
+///
+/// A picture with a board keeps one of the sizes at which every story is checked. A map alone needs less space,
+/// so its smallest text becomes 24 px high on a projector of 1024 × 576.
+pub fn presentation_scale((width, height): (f64, f64), has_board: bool) -> f64 {
+    const WIDE_PICTURE: (f64, f64) = (900.0, 350.0);
+    const TALL_PICTURE: (f64, f64) = (390.0, 440.0);
+    const MAP_ALONE: (f64, f64) = (465.0, 188.0);
+    let scale_for = |(min_width, min_height): (f64, f64)| (width / min_width).min(height / min_height);
+    let scale =
+        if has_board { scale_for(WIDE_PICTURE).max(scale_for(TALL_PICTURE)) } else { scale_for(MAP_ALONE) };
+    scale.max(1.0)
 }
 
 /// Returns the size of the part of a picture that can be panned and zoomed: the map and its margins.
@@ -148,18 +154,18 @@ mod tests {
     #[test]
     fn presentation_mode_enlarges_the_picture_without_shrinking_its_layout() {
         for (width, height) in [(1024.0, 360.0), (1366.0, 480.0), (1920.0, 900.0)] {
-            let scale = presentation_scale((width, height));
+            let scale = presentation_scale((width, height), true);
             assert!(scale > 1.0 && width / scale > 899.9 && height / scale > 349.9);
         }
-        assert!((presentation_scale((390.0, 200.0)) - 1.0).abs() < 1e-9);
+        assert!((presentation_scale((390.0, 200.0), true) - 1.0).abs() < 1e-9);
+        assert!(presentation_scale((520.0, 630.0), true) > 1.3, "beside the end card");
+        assert!(presentation_scale((1024.0, 418.0), false) * 11.0 >= 24.0);
     }
 
     #[test]
     fn the_distance_to_a_card_is_measured_from_its_edges() {
         let card = NodePosition { card_aspect: Some(0.25), ..NodePosition::new(100.0, 100.0, 80.0) };
-        assert_eq!(
-            [(175.0, 100.0), (100.0, 150.0)].map(|(x, y)| card.distance_to(Point { x, y })),
-            [0.0, 30.0]
-        );
+        let distance = |x: f64, y: f64| card.distance_to(Point { x, y });
+        assert_eq!((distance(175.0, 100.0), distance(100.0, 150.0)), (0.0, 30.0));
     }
 }

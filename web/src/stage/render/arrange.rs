@@ -4,6 +4,7 @@ use netsplit_lab::Frame;
 use netsplit_lab::scene::Board;
 use netsplit_lab::stage::{Options, Picture, Point, Snapshot, Spotlight};
 
+use super::legibility::Foreground;
 use super::{Overlay, Renderer, is_crowd};
 use crate::out_of_line;
 use crate::stage::camera;
@@ -57,7 +58,7 @@ impl Renderer {
                 self.layout_key = LayoutKey::new(frame, map_size);
                 nodes_moved = true;
             }
-        } else if picture_changed {
+        } else if picture_changed || self.base_layout.positions.len() != frame.nodes.len() {
             let layout = Layout::from_picture(frame, &self.picture);
             nodes_moved |= layout != self.base_layout;
             self.base_layout = layout;
@@ -72,6 +73,7 @@ impl Renderer {
         }
         if nodes_moved || picture_changed {
             self.invalidate();
+            self.foreground = Foreground::new(self);
             let to_screen = |at: Point| self.camera.to_screen((at.x, at.y));
             let lines = self.picture.partition_lines.iter();
             self.partition_lines =
@@ -96,7 +98,7 @@ impl Renderer {
         options
     }
 
-    /// Lays out the picture if its snapshot or its options have changed, and returns whether they have.
+    /// Lays out the picture if its snapshot or its options have changed. Returns whether it looks different.
     fn update_picture(&mut self, mut options: Options, framing: &Framing) -> bool {
         let space = |options: &Options| (options.width, options.height, options.stacks, options.map_share);
         let keeps_split =
@@ -108,10 +110,12 @@ impl Renderer {
         }
         let areas = self.picture.board_area.map(|board| (self.picture.map_area, board));
         options.previous_areas = areas.filter(|_| keeps_split);
-        self.picture = Picture::new(&self.snapshot, &options);
+        let picture = Picture::new(&self.snapshot, &options);
+        let has_changed = picture != self.picture;
+        self.picture = picture;
         self.options = options;
         (self.picture_stale, self.needs_new_split) = (false, false);
-        true
+        has_changed
     }
 
     /// Moves a node's center to a point on the screen, keeping it slightly inside the map.

@@ -61,9 +61,15 @@ impl Renderer {
         if let Some(selected) = overlay.selected_node.and_then(|id| layout.position_of(id)) {
             draw_halos(canvas, &[&selected], &theme.focus, 2.0, &[]);
         }
-        let nodes = frame.nodes.iter().zip(&layout.positions);
-        let picked = nodes.filter(|(node, at)| at.is_placed() && overlay.picked_nodes.contains(&node.name));
-        draw_halos(canvas, &picked.map(|(_, at)| at).collect::<Vec<_>>(), &theme.fault, 2.0, &HALO_DASH);
+        let positions_of = |names: &[String]| -> Vec<&NodePosition> {
+            let nodes = frame.nodes.iter().zip(&layout.positions);
+            nodes
+                .filter(|(node, at)| at.is_placed() && names.contains(&node.name))
+                .map(|(_, at)| at)
+                .collect()
+        };
+        draw_halos(canvas, &positions_of(&overlay.lesson_nodes), &theme.focus, 2.0, &[]);
+        draw_halos(canvas, &positions_of(&overlay.picked_nodes), &theme.fault, 2.0, &HALO_DASH);
         for (_, line) in self.partition_lines.iter().filter(|_| overlay.shows_handles) {
             self.draw_handles(canvas, *line);
         }

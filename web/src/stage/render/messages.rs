@@ -137,7 +137,7 @@ impl Renderer {
     /// Returns a message's opacity, or `None` if it was lost and has faded out.
     fn opacity(&mut self, message: &MessageFrame, frame: &Frame, overlay: &Overlay) -> Option<f64> {
         if !message.lost {
-            return Some(1.0);
+            return Some(self.foreground.opacity(message));
         }
         let key = MessageKey { from: message.from, to: message.to, sent: message.sent };
         // The fade starts only when playback is running and the message has reached its obstacle.

@@ -9,6 +9,7 @@
 //! | `brush` | Paints the picture's shapes |
 //! | `highlights` | Marks the selection, the tool's targets and the line that is being dragged |
 //! | `messages` | Draws messages, each along its `path` |
+//! | `legibility` | Keeps messages from hiding text |
 //! | `crowd` | Draws a cluster that is too large for the picture's map |
 //!
 //! Drawing code that the welcome screen does not need is wrapped in `out_of_line`. That prevents inlining, so
@@ -18,6 +19,7 @@ mod arrange;
 mod brush;
 mod crowd;
 mod highlights;
+mod legibility;
 mod messages;
 mod path;
 pub mod shapes;
@@ -31,6 +33,7 @@ use web_sys::{CanvasRenderingContext2d as Canvas, ImageData};
 
 pub use self::arrange::Framing;
 use self::brush::{Brush, Palette};
+use self::legibility::Foreground;
 use self::messages::MessageKey;
 use self::path::Path;
 use self::shapes::BadgeIcons;
@@ -59,8 +62,10 @@ pub struct Overlay {
     /// The node ids at the ends of the selected link.
     pub selected_link: Option<(u32, u32)>,
     pub selected_message: Option<Box<MessageFrame>>,
-    /// The names of the nodes that are picked for the active tool, or that a lesson points out.
+    /// The names of the nodes that are picked for the active tool.
     pub picked_nodes: Vec<String>,
+    /// The names of the nodes that a lesson's current step points out.
+    pub lesson_nodes: Vec<String>,
     /// Whether the active tool applies to nodes, or `None` if no tool is active.
     pub tool_targets_nodes: Option<bool>,
     /// The partition line that the user is dragging.
@@ -110,6 +115,7 @@ pub struct Renderer {
     drawn_links: Vec<(u32, u32)>,
     /// The paths of messages by sender and receiver, cached until the layout changes.
     lanes: Map<(u32, u32), Option<Path>>,
+    foreground: Foreground,
     theme: Theme,
     palette: Palette,
     icons: BadgeIcons,
@@ -225,6 +231,9 @@ impl Renderer {
             MessageDetail::StrokePerLink => out_of_line(|| self.draw_traffic(&layers.upper, frame)),
             MessageDetail::Hidden => self.message_positions.clear(),
         }
+        if !frame.messages.is_empty() {
+            self.foreground.uncover(&layers.upper);
+        }
         self.erase_stray_messages(layers);
     }
 
@@ -269,7 +278,7 @@ impl Renderer {
         }
         add(overlay.selected_node.map_or(0, |node| 1 + u64::from(node)));
         add(overlay.selected_link.map_or(0, |(a, b)| (1 + u64::from(a)) ^ (u64::from(b) << 32)));
-        overlay.picked_nodes.iter().for_each(|name| add(hash_text(name)));
+        overlay.picked_nodes.iter().chain(&overlay.lesson_nodes).for_each(|name| add(hash_text(name)));
         add(u64::from(overlay.shows_handles));
         add(overlay.tool_targets_nodes.map_or(0, |targets_nodes| 1 + u64::from(targets_nodes)));
         add(overlay.dragged_line.map_or(0, |((x0, y0), (x1, y1))| {
