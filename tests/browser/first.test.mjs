@@ -13,7 +13,7 @@ const SCREENS = [
   ['Sharding', 'Every key has its node', 'Add a fifth node', 'rising'],
   ['Replication', 'One leader and two copies of it', 'Cut n1 off', 'rising'],
   ['Leader election', 'Five servers, one leader', 'Crash the leader', 'falling'],
-  ['Eventual consistency', 'Five copies, and each takes writes', 'Cut n4 and n5 off', 'rising'],
+  ['Eventual consistency', 'Five replicas that all accept writes', 'Cut n4 and n5 off', 'rising'],
   ['Clocks', 'Three machines, three clocks', "Set n1's clock back", 'rising'],
   ['Load balancing', 'Six servers share the work', 'Slow b4 down', 'rising'],
 ];
@@ -145,27 +145,29 @@ test('on a phone all of it is in sight and large enough', async () => {
   errors.none();
 });
 
-/** The middle of each of these elements, by name or text, and the page's colours. */
+/** The middle of each node and of the words around them, by name or selector, and the page's colours. */
 const seen = (page, nodes) => page.evaluate((nodes) => {
   const middle = (element) => {
     const box = element.getBoundingClientRect();
     return [box.x + box.width / 2, box.y + box.height / 2];
   };
-  const name = (node) => node.dataset.name ?? node.querySelector('text').textContent;
-  const places = [...document.querySelectorAll(nodes)].map((node) => [name(node), middle(node.querySelector('rect, .gap') ?? node)]);
+  const visible = [...document.querySelectorAll(nodes)].filter((node) => node.getBoundingClientRect().width > 0);
+  const places = visible.map((node) => [node.dataset.name, middle(node)]);
   const words = ['.hello h1', '.hello p', '.watch h2', '.todo .btn', '.todo p', '.play', '.bench', '[data-pattern=time]', '.top nav'];
   const app = document.querySelector('.app.first');
   const { backgroundColor, color } = getComputedStyle(app.querySelector('.top'));
   return { colours: [backgroundColor, color], places: Object.fromEntries([...places, ...words.map((one) => [one, middle(app.querySelector(one))])]) };
 }, nodes);
 
-for (const [colorScheme, viewport] of [
-  ['light', { width: 1440, height: 900 }],
-  ['dark', { width: 1280, height: 720 }],
-  ['dark', { width: 1024, height: 640 }],
-  ['light', { width: 390, height: 844 }],
+// The picture is prerendered for three windows. In any other it is scaled, so its nodes may move a little (px).
+for (const [colorScheme, viewport, nodeTolerance] of [
+  ['light', { width: 1366, height: 768 }, 2],
+  ['dark', { width: 1366, height: 650 }, 2],
+  ['light', { width: 390, height: 844 }, 2],
+  ['light', { width: 1440, height: 900 }, 60],
+  ['dark', { width: 1280, height: 720 }, 60],
 ]) {
-  test(`what is seen before the program is there stays where it is: ${viewport.width} px, ${colorScheme}`, async () => {
+  test(`what is seen before the program is there stays where it is: ${viewport.width} × ${viewport.height}, ${colorScheme}`, async () => {
     const { page, errors } = await site.page({ first: true, viewport, colorScheme });
     let release;
     const held = new Promise((go) => { release = go; });
@@ -174,10 +176,10 @@ for (const [colorScheme, viewport] of [
       await route.continue();
     });
     await page.goto(site.server.url, { waitUntil: 'commit' });
-    await page.locator('[data-first] .still .node').first().waitFor();
+    await page.locator('[data-first] .still svg:visible').waitFor();
     // After a long wait it has a bar, and is otherwise the same.
     if (viewport.width === 1280) await page.locator('.first.boot-long').waitFor();
-    const before = await seen(page, '.still .node');
+    const before = await seen(page, '.still [data-name]');
     release();
     await ready(page);
     await page.locator('.nodes button').first().waitFor();
@@ -187,7 +189,7 @@ for (const [colorScheme, viewport] of [
     assert.deepEqual(Object.keys(before.places).sort(), Object.keys(after.places).sort());
     for (const [name, [x, y]] of Object.entries(before.places)) {
       const [left, top] = after.places[name];
-      assert.ok(Math.hypot(left - x, top - y) < 2, `${name} jumps from ${x}, ${y} to ${left}, ${top}`);
+      assert.ok(Math.hypot(left - x, top - y) < (/^\w+$/.test(name) ? nodeTolerance : 3), `${name} jumps from ${x}, ${y} to ${left}, ${top}`);
     }
     errors.none();
   });

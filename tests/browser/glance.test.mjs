@@ -49,7 +49,7 @@ for (const [name, options, inside] of [['desktop', {}, '.side'], ['laptop', LAPT
   test(`what a scenario is about covers nothing of it: ${name}`, async () => {
     const { page, errors } = await site.open('?scenario=ring-worst-order&autoplay=0', options);
     const notes = page.getByRole('note', { name: 'Notes' });
-    assert.match(await notes.innerText(), /^All eight nodes start at once/);
+    assert.match(await notes.innerText(), /^Each node sends its ID around the ring/);
     assert.equal(await page.locator(`${inside} .about-run`).count(), 1);
     assert.deepEqual(await covered(page, '.about-run'), []);
     assert.equal(await page.locator('.toast').count(), 0);
@@ -59,7 +59,7 @@ for (const [name, options, inside] of [['desktop', {}, '.side'], ['laptop', LAPT
     if (inside === '.side') {
       // The inspector has it as well, and not twice.
       await page.getByRole('tab', { name: 'Inspector' }).click();
-      await page.locator('.guide').getByText('All eight nodes start at once', { exact: false }).waitFor();
+      await page.locator('.guide').getByText('Each node sends its ID around the ring', { exact: false }).waitFor();
       assert.equal(await notes.count(), 0);
       await page.getByRole('tab', { name: 'Metrics' }).click();
     }

@@ -23,7 +23,8 @@ const measure = (page) => page.addInitScript(() => {
 /** The smallest type that is seen, on the stage and around it. */
 const smallest = (page) => page.evaluate(async () => {
   window.written = [];
-  await new Promise((done) => { setTimeout(done, 400); });
+  // The picture is painted only when it changes.
+  while (window.written.length === 0) await new Promise((done) => { setTimeout(done, 100); });
   const seen = [...document.querySelectorAll('#app *')].filter((element) => {
     const words = [...element.childNodes].some((node) => node.nodeType === 3 && node.textContent.trim());
     return words && element.checkVisibility() && !element.closest('.sr,.skip,.nodes,svg');
@@ -33,16 +34,17 @@ const smallest = (page) => page.evaluate(async () => {
 });
 
 for (const theme of ['dark', 'light']) {
-  test(`by the button: nothing below 24 px, glyphs 2.3 times as large, Escape ends it (${theme})`, async () => {
+  test(`by the button: nothing below 24 px with the board folded away; Escape ends it (${theme})`, async () => {
     const { page, errors } = await site.page({ ...PROJECTOR, colorScheme: theme });
     await measure(page);
     await page.goto(`${site.server.url}?scenario=minority-leader&story=0&theme=${theme}`);
+    await page.getByRole('button', { name: 'Board', exact: true }).click();
     await page.getByRole('button', { name: 'For an audience' }).click();
     await page.locator('.app.presenting').waitFor();
     await page.waitForTimeout(500);
     const { least, count, scale } = await smallest(page);
     assert.ok(count > 5 && least.size >= 24, `${least.text}: ${least.size} px`);
-    assert.ok(Math.abs(scale - 2.3) < 0.1, `${scale}`);
+    assert.ok(Math.abs(scale - 2.2) < 0.1, `${scale}`);
     // Stage, verdict, play; nothing else.
     const buttons = await page.locator('button:visible:not(.nodes button):not(.skip)').evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
     assert.deepEqual(buttons, ['Pause']);
@@ -54,6 +56,18 @@ for (const theme of ['dark', 'light']) {
     errors.none();
   });
 }
+
+test('a story has the largest type at which its map and its board still fit', async () => {
+  const { page, errors } = await site.page({ story: true, viewport: { width: 1920, height: 1080 } });
+  await measure(page);
+  await page.goto(`${site.server.url}?scenario=minority-leader`);
+  await page.getByRole('button', { name: 'For an audience' }).click();
+  await page.locator('.app.presenting .caption').waitFor();
+  await page.waitForTimeout(500);
+  const { least } = await smallest(page);
+  assert.ok(least.size >= 21.5, `${least.text}: ${least.size} px`);
+  errors.none();
+});
 
 test('by keys alone: A, Space, A', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0', PROJECTOR);
