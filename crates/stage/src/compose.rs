@@ -113,12 +113,14 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
         } else {
             map::lost_detail(snapshot, split.map)
         };
+        // A table that fills less than half of a wide board is better off beside the map.
         let is_beside = board.x > area.x;
         map_cost
             + 2.0 * shortfall(needs.roomy_height, board.height)
             + 24.0 * shortfall(needs.min_height, board.height)
             + 6.0 * shortfall(needs.width, board.width)
             + if is_beside && is_wide { 1.2 } else { 0.0 }
+            + if !is_wide && needs.width * 2.0 < board.width { 1.5 } else { 0.0 }
     };
     let previous = options.previous_areas.filter(|(map, board)| area.encloses(map.union(*board)));
     let previous = previous.map(|(map, board)| Split { map, board: Some(board) });

@@ -61,8 +61,11 @@ impl Words<'_> {
     fn style(&self, hue: u32, fill: Fill, tone: Tone) -> String {
         let same_style =
             || self.snapshot.scene.legend.iter().filter(|chip| (chip.fill, chip.tone) == (fill, tone));
-        let is_unambiguous = same_style().count() == 1;
-        if let Some(chip) = same_style().find(|chip| is_unambiguous || chip.hue == hue) {
+        // Gray is never a variant of a colored sample.
+        let is_unambiguous = hue != 0 && same_style().count() == 1;
+        if let Some(chip) = same_style()
+            .find(|chip| is_unambiguous || chip.hue == hue || tone != Tone::Normal && chip.hue == 0)
+        {
             return chip.label.clone();
         }
         match (tone, fill) {

@@ -118,6 +118,7 @@ impl Painter<'_> {
         };
         let lines = (-count..=count).filter_map(line).collect();
         self.draw(Figure::Paths(lines), None, Some(color.stroke(1.0).faded(0.4)));
+        self.hatched.push(area);
     }
 
     /// Fills rectangles in one style, and returns the color for text on them.

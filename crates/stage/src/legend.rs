@@ -76,5 +76,9 @@ pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
             (0..5).map(|index| point(1.0 + f64::from(index) * 4.0, 12.5 - f64::from(index % 2) * 7.0));
         painter.line(corners.collect(), Color::BAD.stroke(1.8));
     });
+    let has_timer = snapshot.actors.iter().any(|actor| actor.timer.is_some() && actor.status == Status::Up);
+    add(has_timer, &text!("scene-legend-timer"), &|painter| {
+        painter.line(center.arc(7.0, 0.0, 0.7), Color::STRONG_LINE.stroke(2.0));
+    });
     items
 }

@@ -20,6 +20,8 @@ pub(crate) struct Painter<'a> {
     pub shapes: Vec<Shape>,
     /// The areas that text and data cover. Optional text and the callout avoid them.
     pub taken: Vec<Rect>,
+    /// The areas that are hatched. Text on them gets a backing.
+    pub hatched: Vec<Rect>,
     /// The lines that matter. The callout prefers not to cover them.
     pub key_lines: Vec<[Point; 2]>,
     /// The elements that have an id, and where they are.
@@ -59,6 +61,7 @@ impl<'a> Painter<'a> {
             spotlight,
             shapes: Vec::new(),
             taken: Vec::new(),
+            hatched: Vec::new(),
             key_lines: Vec::new(),
             anchors: Vec::new(),
             omitted: Vec::new(),
@@ -139,6 +142,10 @@ impl<'a> Painter<'a> {
     pub fn text(&mut self, at: Point, align: Align, font: Font, color: Color, text: &str) -> Rect {
         let bounds = text_bounds(at, align, font, text);
         if !text.is_empty() {
+            if self.hatched.iter().any(|area| area.contains(bounds.center())) {
+                let figure = Figure::Rects(vec![bounds.trim(-2.0, 0.0, -2.0, 0.0)], 3.0);
+                self.shapes.push(Shape { figure, fill: Some(Color::STAGE.at(0.85)), stroke: None });
+            }
             // Dimmed text stays opaque, so that it remains readable.
             let color = if self.dimmed && color != Color::BAD { Color::FAINT } else { color };
             let figure = Figure::Text(bounds, font, align, text.to_owned());

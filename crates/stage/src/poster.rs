@@ -6,7 +6,7 @@ use crate::legend::{SWATCH_SIZE, legend};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter, tone_color};
 use crate::picture::{Options, Picture};
-use crate::shape::{Color, Shape};
+use crate::shape::{Color, Figure, Shape};
 use crate::snapshot::{InFlight, Snapshot};
 
 const MARGIN: f64 = 14.0;
@@ -25,7 +25,7 @@ pub struct Poster {
     pub layers: Vec<(Point, Vec<Shape>)>,
 }
 
-/// Draws the messages in flight on a picture.
+/// Draws the messages in flight on a picture, except those that would cover text.
 #[must_use]
 pub fn message_shapes(snapshot: &Snapshot, picture: &Picture, messages: &[InFlight]) -> Vec<Shape> {
     let spotlight = Default::default();
@@ -34,7 +34,10 @@ pub fn message_shapes(snapshot: &Snapshot, picture: &Picture, messages: &[InFlig
         if let Some(route) = picture.route(message.ends.0, message.ends.1) {
             let at =
                 route.point_at(message.progress).step(route.direction_at(message.progress), 0.0, LANE_OFFSET);
-            painter.message(at, &message.kind);
+            let covers_text = |shape: &Shape| matches!(shape.figure, Figure::Text(bounds, ..) if bounds.grow(5.0).contains(at));
+            if !picture.map.iter().any(covers_text) {
+                painter.message(at, &message.kind);
+            }
         }
     }
     painter.shapes

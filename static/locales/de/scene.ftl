@@ -35,6 +35,7 @@ scene-legend-doubtful-leader = Hält sich für den Leader
 scene-legend-crashed = Abgestürzt
 scene-legend-paused = Pausiert
 scene-legend-stopped = Nichts kommt durch
+scene-legend-timer = Restzeit eines Timers
 scene-legend-pipe = Datenkopie
 scene-fill-present = vorhanden
 scene-fill-old = alt

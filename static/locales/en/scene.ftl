@@ -35,6 +35,7 @@ scene-legend-doubtful-leader = Thinks it leads
 scene-legend-crashed = Crashed
 scene-legend-paused = Paused
 scene-legend-stopped = Nothing gets through
+scene-legend-timer = Time left on a timer
 scene-legend-pipe = Bulk copy
 scene-fill-present = present
 scene-fill-old = old

@@ -35,6 +35,7 @@ scene-legend-doubtful-leader = Cree que es líder
 scene-legend-crashed = Caído
 scene-legend-paused = En pausa
 scene-legend-stopped = No pasa nada de tráfico
+scene-legend-timer = Tiempo restante
 scene-legend-pipe = Copia masiva
 scene-fill-present = presente
 scene-fill-old = antiguo

@@ -30,10 +30,14 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_node
         let is_declared = snapshot.scene.flows.iter().any(|flow| link.joins(flow.from, flow.to));
         let Some(route) = picture.route(from, to).filter(|_| is_fault || !is_declared) else { continue };
         let is_unrelated = !bright_nodes.contains(&from) && !bright_nodes.contains(&to);
-        if painter.may_dim && is_unrelated && link.state == LinkState::Busy {
+        let joins_subjects = bright_nodes.contains(&from) && bright_nodes.contains(&to);
+        // The zigzag line already shows that nothing crosses a partition.
+        let is_implied =
+            snapshot.partitions.iter().any(|partition| partition.side_of(from) != partition.side_of(to));
+        if !is_fault && (painter.may_dim && is_unrelated || is_implied && !joins_subjects) {
             continue;
         }
-        painter.focus(is_fault || bright_nodes.contains(&from) && bright_nodes.contains(&to));
+        painter.focus(is_fault || joins_subjects);
         let stroke = match link.state {
             LinkState::Cut => Color::BAD.stroke(1.3).dotted(),
             LinkState::Degraded(_) => Color::BAD.stroke(1.2).dashed(),

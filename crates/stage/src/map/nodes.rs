@@ -18,7 +18,11 @@ const MIN_NAMED_SIZE: f64 = 18.0;
 pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, density: Density) {
     if place.body.width <= MIN_NAMED_SIZE {
         let is_crashed = actor.status == Status::Crashed;
-        let color = if is_crashed { Color::BAD } else { painter.color(actor.hue, Tone::Normal) };
+        let color = match actor.hue {
+            _ if is_crashed => Color::BAD,
+            0 => Color::STRONG_LINE,
+            hue => painter.color(hue, Tone::Normal),
+        };
         painter.fill(place.body, if place.is_round { place.body.width / 2.0 } else { 1.0 }, color);
     } else if place.is_round {
         draw_circle(painter, actor, place, density);

@@ -80,9 +80,17 @@ fn dot(a: Point, b: Point) -> f64 {
     a.x * b.x + a.y * b.y
 }
 
-fn separates([from, to]: Segment, nodes: &[(&NodePlace, usize)]) -> bool {
+fn is_left_of([from, to]: Segment, at: Point) -> bool {
     let normal = point(to.y - from.y, from.x - to.x);
-    let is_left = |node: &NodePlace| dot(node.body.center(), normal) > dot(from, normal);
+    dot(at, normal) > dot(from, normal)
+}
+
+fn intersect(a: Segment, b: Segment) -> bool {
+    is_left_of(a, b[0]) != is_left_of(a, b[1]) && is_left_of(b, a[0]) != is_left_of(b, a[1])
+}
+
+fn separates(line: Segment, nodes: &[(&NodePlace, usize)]) -> bool {
+    let is_left = |node: &NodePlace| is_left_of(line, node.body.center());
     nodes.windows(2).all(|pair| (is_left(pair[0].0) == is_left(pair[1].0)) == (pair[0].1 == pair[1].1))
 }
 
@@ -97,11 +105,18 @@ fn straight_line(nodes: &[(&NodePlace, usize)], area: Rect) -> Option<Segment> {
             let reach =
                 if node.is_round { width } else { width * normal.x.abs() + height * normal.y.abs() } / 2.0;
             let center = dot(node.body.center(), normal);
-            if *side == 0 { near = near.max(center + reach) } else { far = far.min(center - reach) }
+            // The line also has to pass below a circle's state, and above its crown.
+            let [top, bottom] =
+                [node.cell.y, node.cell.bottom()].map(|y| dot(point(node.body.center().x, y), normal));
+            if *side == 0 {
+                near = near.max(center + reach).max(top.max(bottom))
+            } else {
+                far = far.min(center - reach).min(top.min(bottom))
+            }
         }
         // Vertical and horizontal lines look best.
         let score = (far - near).min(60.0) + if step % (DIRECTIONS / 2) == 0 { 25.0 } else { 0.0 };
-        let has_gap = (6.0..area.width + area.height).contains(&(far - near));
+        let has_gap = (2.0..area.width + area.height).contains(&(far - near));
         if has_gap && best.is_none_or(|(best_score, _)| score > best_score) {
             let (origin, along) = (point(0.0, 0.0), (near + far) / 2.0);
             let line = area.clip(origin.step(normal, along, -1e4), origin.step(normal, along, 1e4));
@@ -158,10 +173,14 @@ pub(super) fn draw_labels(
         let Some([from, to]) = longest(segments) else { continue };
         let mut is_named = false;
         for (side, label) in side_labels(painter, partition) {
+            // A spot is on the side of the nearest node that no part of the line separates it from.
             let is_on_side = |at: Point| {
                 let distance = |node: &&NodePlace| node.body.nearest(at).distance(at);
-                let nearest =
-                    picture.nodes.iter().reduce(|a, b| if distance(&b) < distance(&a) { b } else { a });
+                let is_reachable = |node: &&NodePlace| {
+                    !segments.iter().any(|segment| intersect(*segment, [at, node.body.center()]))
+                };
+                let nodes = picture.nodes.iter().filter(is_reachable);
+                let nearest = nodes.reduce(|a, b| if distance(&b) < distance(&a) { b } else { a });
                 nearest.is_some_and(|node| partition.side_of(node.id) == Some(side))
             };
             let (font, direction) = (bold(11.5), from.direction(to));

@@ -45,7 +45,8 @@ fn prune(groups: &mut Vec<Group>, keep: &mut dyn FnMut(&u32) -> bool) {
     groups.retain(|group| !group.nodes.is_empty() || !group.groups.is_empty());
 }
 
-/// Gives a flat group one box per zone if it spans several or makes up a whole one, and moves each zone's `clients` into its box.
+/// Gives a flat group one box per zone if it spans several or makes up the only one, and moves each zone's
+/// `clients` into its box.
 fn divide_by_zone(
     group: &mut Group,
     zones: &[Zone],
@@ -53,9 +54,8 @@ fn divide_by_zone(
     clients: &mut Vec<u32>,
 ) {
     let spans_zones = group.nodes.windows(2).any(|pair| zone_of(pair[0]) != zone_of(pair[1]));
-    let is_whole_zone = |zone: &Zone| zone.nodes.len() == group.nodes.len();
-    let is_one_zone =
-        group.nodes.first().and_then(|node| zone_of(*node)).is_some_and(|index| is_whole_zone(&zones[index]));
+    let is_one_zone = matches!(zones, [zone] if zone.nodes.len() == group.nodes.len())
+        && group.nodes.iter().all(|node| zone_of(*node).is_some());
     if !(spans_zones || is_one_zone) || !group.groups.is_empty() || !group.stripes.is_empty() {
         return;
     }

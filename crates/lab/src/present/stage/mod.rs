@@ -3,6 +3,7 @@
 //! [`Experiment::stage_snapshot`] is the input to `netsplit-stage`, which is re-exported as [`crate::stage`].
 
 mod actors;
+mod clients;
 mod groups;
 mod links;
 
@@ -31,6 +32,9 @@ impl Experiment {
         context.lost_writes = self.recorder.lost_writes_at(self.now());
         let scene = self.simulation.scene(&context);
         let mut snapshot = snapshot(frame, scene, &self.scenario.topology.zones, Some(&context.core.trace));
+        if let Some(sides) = clients::scripted_sides(&self.scenario) {
+            clients::place_by_side(&mut snapshot, sides);
+        }
         snapshot.hues_are_shards = self.instance().algorithm().hues == Hues::Shards;
         snapshot
     }
