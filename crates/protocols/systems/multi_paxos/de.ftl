@@ -28,7 +28,7 @@ scene-multi-paxos-preparing = Phase 1, Ballot { $ballot }
 scene-multi-paxos-acceptor = Acceptor
 scene-multi-paxos-quorum = Zusage für Ballot { $ballot }
 scene-multi-paxos-ballot = Höchstes Ballot
-scene-multi-paxos-slots-decided = Entschiedene Slots
+scene-multi-paxos-slots-decided = Committete Slots
 scene-multi-paxos-skipped = Übersprungene Befehle
 scene-multi-paxos-scale =
     { $count ->
@@ -43,7 +43,11 @@ scene-multi-paxos-missing =
        *[other] { $count } Slots fehlen
     }
 scene-multi-paxos-not-chosen = anderer Wert gewählt
-scene-multi-paxos-decided = Entschieden
-scene-multi-paxos-legend-chosen = Gewählt
-scene-multi-paxos-legend-accepted = Akzeptiert, noch offen
+scene-multi-paxos-decided = Commit-Punkt
+scene-multi-paxos-legend-chosen = Als gewählt bekannt
+scene-multi-paxos-legend-accepted = Akzeptiert, Ausgang unbekannt
 scene-multi-paxos-legend-empty = Leerer Slot
+scene-multi-paxos-in-ballot = { $value } ({ $ballot })
+scene-multi-paxos-subtitle = Ballots (Runde.Server) in Klammern
+scene-multi-paxos-was-leader = hat diesen Wert als Leader vorgeschlagen
+scene-multi-paxos-proposes-again = muss den Wert von { $node } erneut vorschlagen, da er gewählt sein könnte

@@ -28,7 +28,7 @@ scene-multi-paxos-preparing = phase 1, ballot { $ballot }
 scene-multi-paxos-acceptor = acceptor
 scene-multi-paxos-quorum = Promised ballot { $ballot }
 scene-multi-paxos-ballot = Highest ballot
-scene-multi-paxos-slots-decided = Slots decided
+scene-multi-paxos-slots-decided = Slots committed
 scene-multi-paxos-skipped = Commands skipped
 scene-multi-paxos-scale =
     { $count ->
@@ -43,7 +43,11 @@ scene-multi-paxos-missing =
        *[other] { $count } slots missing
     }
 scene-multi-paxos-not-chosen = another value was chosen
-scene-multi-paxos-decided = Decided
-scene-multi-paxos-legend-chosen = Chosen
-scene-multi-paxos-legend-accepted = Accepted, not decided yet
+scene-multi-paxos-decided = Commit point
+scene-multi-paxos-legend-chosen = Known to be chosen
+scene-multi-paxos-legend-accepted = Accepted, outcome unknown
 scene-multi-paxos-legend-empty = Empty slot
+scene-multi-paxos-in-ballot = { $value } ({ $ballot })
+scene-multi-paxos-subtitle = ballots (round.server) in parentheses
+scene-multi-paxos-was-leader = was the leader that proposed this value
+scene-multi-paxos-proposes-again = must propose { $node }’s value again, because it may have been chosen

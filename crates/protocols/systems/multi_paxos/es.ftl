@@ -28,7 +28,7 @@ scene-multi-paxos-preparing = fase 1, ballot { $ballot }
 scene-multi-paxos-acceptor = aceptador
 scene-multi-paxos-quorum = Prometen el ballot { $ballot }
 scene-multi-paxos-ballot = Ballot más alto
-scene-multi-paxos-slots-decided = Slots decididos
+scene-multi-paxos-slots-decided = Slots confirmados
 scene-multi-paxos-skipped = Comandos omitidos
 scene-multi-paxos-scale =
     { $count ->
@@ -43,7 +43,11 @@ scene-multi-paxos-missing =
        *[other] faltan { $count } slots
     }
 scene-multi-paxos-not-chosen = se eligió otro valor
-scene-multi-paxos-decided = Decidido
-scene-multi-paxos-legend-chosen = Elegido
-scene-multi-paxos-legend-accepted = Aceptado, sin decidir
+scene-multi-paxos-decided = Punto de commit
+scene-multi-paxos-legend-chosen = Se sabe elegido
+scene-multi-paxos-legend-accepted = Aceptado, resultado desconocido
 scene-multi-paxos-legend-empty = Slot vacío
+scene-multi-paxos-in-ballot = { $value } ({ $ballot })
+scene-multi-paxos-subtitle = ballots (ronda.servidor) entre paréntesis
+scene-multi-paxos-was-leader = era el líder que propuso este valor
+scene-multi-paxos-proposes-again = debe reproponer el valor de { $node }, porque pudo ser elegido

@@ -21,6 +21,8 @@ use netsplit_parts::raft::scene::{log_window, write_id};
 const MAX_SERVERS_WITH_FLOWS: usize = 9;
 /// A server that lacks fewer slots is merely waiting for messages in flight.
 const NOTABLE_LAG: u64 = 4;
+/// Logs up to this length get wide cells, which have room for a ballot.
+const SHORT_LOG: u64 = 4;
 
 /// All replicas as an outside observer sees them.
 struct Observer<'a> {
@@ -56,6 +58,11 @@ pub(crate) fn build(servers: &[(usize, &Server)], context: &SceneContext<'_>) ->
 
 fn hue(ballot: u64) -> u32 {
     (ballot >> 8) as u32
+}
+
+/// Returns the node that a ballot belongs to.
+fn owner(ballot: u64) -> u32 {
+    (ballot & 0xff) as u32
 }
 
 fn last_slot(replica: &Replica) -> u64 {
@@ -123,23 +130,29 @@ impl Observer<'_> {
         let ballot = self.replicas.iter().map(|(_, replica)| replica.promised).max().unwrap_or(0);
         let ballot = if ballot == 0 { "–".to_owned() } else { ballot_name(ballot) };
         let skipped = self.replicas.iter().map(|(_, replica)| replica.order_lost).max().unwrap_or(0);
-        vec![
+        let mut counters = vec![
             Counter::new(text!("scene-multi-paxos-ballot"), ballot),
             Counter::count(text!("scene-multi-paxos-slots-decided"), self.newest.decided()),
-            Counter::problem(text!("scene-multi-paxos-skipped"), skipped, Tone::Bad),
-        ]
+        ];
+        if skipped > 0 {
+            counters.push(Counter::problem(text!("scene-multi-paxos-skipped"), skipped, Tone::Bad));
+        }
+        counters
     }
 
     fn board(&self) -> Tracks {
         let decided = self.newest.decided();
         let last = self.replicas.iter().map(|(_, replica)| last_slot(replica)).max().unwrap_or(0);
-        let (from, to) = log_window(decided, last);
+        let (from, to) = if last <= SHORT_LOG { (0, SHORT_LOG + 1) } else { log_window(decided, last) };
         let board = Tracks::new(text!("scene-logs"), from, to).scale("scene-multi-paxos-scale");
         let mut board = board.axis(text!("scene-multi-paxos-slot"));
+        if last <= SHORT_LOG {
+            board.subtitle = text!("scene-multi-paxos-subtitle");
+        }
         for (node, replica) in &self.replicas {
-            let mut track = Track::new(Header::node(*node));
+            let mut track = Track::new(Header::node(*node)).note(self.remark(*node, replica));
             for slot in from + 1..=last_slot(replica) {
-                track.push(self.cell(replica, slot));
+                track.push(self.cell(replica, slot, last <= SHORT_LOG));
             }
             let missing = Span::bar(last_slot(replica), decided).fill(Fill::Missing);
             track.push(match decided.saturating_sub(last_slot(replica)) {
@@ -155,12 +168,32 @@ impl Observer<'_> {
         board
     }
 
-    fn cell(&self, replica: &Replica, slot: u64) -> Span {
+    /// Points out a leader that has crashed, and one that is proposing a value from an earlier ballot.
+    fn remark(&self, node: u32, replica: &Replica) -> Note {
+        let pending = || replica.accepted.values().filter(|(ballot, _)| *ballot != CHOSEN);
+        if !self.context.is_up(node) {
+            let was_leader =
+                owner(replica.promised) == node && pending().any(|(ballot, _)| *ballot == replica.promised);
+            return if was_leader { text!("scene-multi-paxos-was-leader").into() } else { Note::default() };
+        }
+        let inherited =
+            pending().find(|(_, value)| replica.role == Role::Leading && value.origin < replica.ballot);
+        inherited.map_or_else(Note::default, |(_, value)| {
+            let author = self.context.name(owner(value.origin));
+            Note::new(text!("scene-multi-paxos-proposes-again", node = author), Tone::Warning)
+        })
+    }
+
+    fn cell(&self, replica: &Replica, slot: u64, is_wide: bool) -> Span {
         let span = Span::cells(slot - 1, slot);
         let Some((ballot, value)) = slot_value(replica, slot) else {
             return span.id("gap").fill(Fill::Missing);
         };
-        let (id, label) = describe(&value);
+        let (id, mut label) = describe(&value);
+        // Only the labels of writes and no-ops are plain text, and only those have an id.
+        if is_wide && ballot != CHOSEN && !id.is_empty() {
+            label = text!("scene-multi-paxos-in-ballot", value = label, ballot = ballot_name(ballot));
+        }
         let span = span.id(id).label(label).hue(hue(value.origin));
         let span = match self.newest.chosen.get(slot as usize - 1) {
             Some(chosen) if *chosen == value => return span,
