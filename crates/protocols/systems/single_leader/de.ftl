@@ -207,7 +207,7 @@ scene-sl-dirty-read = Dirty Read: { $key } = { $value }
 scene-sl-lag = Rückstand
 scene-sl-writes-waiting = Wartende Writes
 scene-sl-leaders = Leader
-scene-sl-uncopied = Nur beim Leader
+scene-sl-uncopied = Gefährdete Writes
 scene-sl-logs = Das Log jedes Servers
 scene-sl-scale =
     { $count ->
@@ -236,3 +236,9 @@ scene-sl-legend-write = Write, Farbe nach Epoche
 scene-sl-legend-waiting = Noch nicht bestätigt
 scene-sl-legend-missing = Nicht erhalten
 scene-sl-legend-discarded = Verworfen
+scene-sl-axis = Log-Position
+scene-sl-subtitle = Zahlen sind die Epochen der Leader
+scene-sl-never-copied = { $count } von { $node } bestätigt, aber nie auf { $leader } kopiert
+scene-sl-was-cut-off = alter Leader, war isoliert
+scene-sl-was-leader = alter Leader
+scene-sl-client-lost = frühere Writes verloren

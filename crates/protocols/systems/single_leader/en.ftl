@@ -199,7 +199,7 @@ scene-sl-dirty-read = dirty read: { $key } = { $value }
 scene-sl-lag = Replication lag
 scene-sl-writes-waiting = Writes waiting
 scene-sl-leaders = Leaders
-scene-sl-uncopied = Acked, not copied
+scene-sl-uncopied = Writes at risk
 scene-sl-logs = Each server's log
 scene-sl-scale =
     { $count ->
@@ -224,3 +224,9 @@ scene-sl-legend-write = Write, colored by epoch
 scene-sl-legend-waiting = Not acknowledged yet
 scene-sl-legend-missing = Not received
 scene-sl-legend-discarded = Dropped
+scene-sl-axis = Log position
+scene-sl-subtitle = numbers are the leaders’ epochs
+scene-sl-never-copied = { $count } acknowledged by { $node }, but never copied to { $leader }
+scene-sl-was-cut-off = old leader, was cut off
+scene-sl-was-leader = old leader
+scene-sl-client-lost = earlier writes lost

@@ -207,7 +207,7 @@ scene-sl-dirty-read = lectura sucia: { $key } = { $value }
 scene-sl-lag = Retraso de réplica
 scene-sl-writes-waiting = En espera
 scene-sl-leaders = Líderes
-scene-sl-uncopied = Solo en el líder
+scene-sl-uncopied = Escrituras en riesgo
 scene-sl-logs = El log de cada servidor
 scene-sl-scale =
     { $count ->
@@ -236,3 +236,9 @@ scene-sl-legend-write = Escritura, color por época
 scene-sl-legend-waiting = Aún sin confirmar
 scene-sl-legend-missing = No recibida
 scene-sl-legend-discarded = Descartada
+scene-sl-axis = Posición
+scene-sl-subtitle = los números son las épocas de los líderes
+scene-sl-never-copied = { $count } confirmadas por { $node }, pero nunca copiadas a { $leader }
+scene-sl-was-cut-off = líder anterior, estuvo aislado
+scene-sl-was-leader = líder anterior
+scene-sl-client-lost = escrituras perdidas

@@ -275,7 +275,8 @@ impl Server {
         }
         if let Some(first) = self.log.get(keep as usize).copied() {
             let positions = keep..self.log.len() as u64;
-            self.discarded.0 = Some(Discarded { at: ctx.elapsed(), positions, first });
+            let acknowledged = gone.len() as u64;
+            self.discarded.0 = Some(Discarded { at: ctx.elapsed(), positions, first, acknowledged });
         }
         self.log.truncate(keep as usize);
         if keep < self.applied {

@@ -22,6 +22,10 @@ const DISCARDED_FOR: Nanos = 12 * SECOND;
 pub(super) fn board(snapshot: &Snapshot<'_>) -> Tracks {
     let window = window(snapshot);
     let mut board = Tracks::new(text!("scene-sl-logs"), window.start, window.end).scale("scene-sl-scale");
+    board.axis = text!("scene-sl-axis");
+    if window.end > SHORT_LOG {
+        board.subtitle = text!("scene-sl-subtitle");
+    }
     board.rows.extend(snapshot.servers.iter().map(|server| log_row(snapshot, server, &window)));
     for server in &snapshot.servers {
         board.rows.extend(discarded(snapshot, server).map(|it| discarded_row(snapshot, server, it, &window)));
@@ -40,7 +44,8 @@ pub(super) fn legend(snapshot: &Snapshot<'_>) -> Vec<Chip> {
     ]
 }
 
-fn discarded<'a>(snapshot: &Snapshot<'_>, server: &'a Server) -> Option<&'a Discarded> {
+/// Returns the entries that a server has dropped recently.
+pub(super) fn discarded<'a>(snapshot: &Snapshot<'_>, server: &'a Server) -> Option<&'a Discarded> {
     let elapsed = snapshot.context.status(server.me.0).elapsed;
     server.discarded.0.as_ref().filter(|discarded| elapsed < discarded.at + DISCARDED_FOR)
 }
@@ -99,6 +104,7 @@ fn entries(server: &Server, mut positions: Range<u64>, window: &Range<u64>) -> V
         } else {
             let same_epoch = |at| server.log.get(at as usize).is_some_and(|next| next.epoch == entry.epoch);
             Span::cells(from, first_mismatch(from + 1..positions.end, same_epoch))
+                .label(entry.epoch.to_string())
         };
         positions.start = span.to;
         spans.push(span.hue(entry.epoch as u32));
@@ -119,6 +125,9 @@ fn discarded_row(
     let Range { start, end } = discarded.positions;
     let note = if window.end == SHORT_LOG && end - start == 1 {
         describe(&discarded.first)
+    } else if discarded.acknowledged > 1 {
+        let (node, leader) = (snapshot.name(server), snapshot.name(snapshot.newest));
+        text!("scene-sl-never-copied", count = discarded.acknowledged, node = node, leader = leader)
     } else {
         text!("scene-sl-writes", count = end - start)
     };

@@ -1,5 +1,6 @@
 //! The map: each server's role, the replication streams, and clients that have read the wrong thing.
 
+use netsplit_sim::fault::{Entry, FaultKind, Selector};
 use netsplit_sim::history::{Function, Outcome};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::scene::{Flow, Group, NodeLabel, Note, Outline, Scene, Tone};
@@ -7,6 +8,7 @@ use netsplit_sim::text;
 use netsplit_sim::view::Mark;
 
 use super::Snapshot;
+use super::logs::discarded;
 use crate::server::Server;
 use netsplit_parts::client::Client;
 use netsplit_parts::names::{format_key, format_value};
@@ -18,7 +20,8 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, clients: &[(usize, &Client)], scene:
     scene.columns.push(cluster.nodes(nodes).circle());
     scene.labels.extend(snapshot.servers.iter().map(|server| server_label(snapshot, server)));
     scene.labels.extend(clients.iter().filter_map(|(node, client)| {
-        let state = read_anomaly(snapshot, NodeId(*node as u32), client)?;
+        let id = NodeId(*node as u32);
+        let state = read_anomaly(snapshot, id, client).or_else(|| lost_writes(snapshot, id))?;
         Some(NodeLabel::new(*node as u32, String::new()).state(state))
     }));
     scene.outlines.extend(synchronous_followers(snapshot));
@@ -63,8 +66,42 @@ fn follower_state(snapshot: &Snapshot<'_>, server: &Server) -> Note {
         Some(_) if silence > 2 * server.rules.heartbeat => {
             Note::new(text!("scene-sl-no-heartbeat"), Tone::Warning)
         }
+        Some(_) if discarded(snapshot, server).is_some_and(|it| it.acknowledged > 0) => {
+            let text = if was_cut_off(snapshot, server) {
+                text!("scene-sl-was-cut-off")
+            } else {
+                text!("scene-sl-was-leader")
+            };
+            Note::new(text, Tone::Warning)
+        }
         Some(leader) => text!("scene-sl-follows", leader = snapshot.context.name(leader.0)).into(),
     }
+}
+
+/// Returns whether the latest fault was a partition between this server and the newest leader.
+fn was_cut_off(snapshot: &Snapshot<'_>, server: &Server) -> bool {
+    let core = snapshot.context.core;
+    let faults = core.entries.iter().filter_map(|entry| match entry {
+        Entry::Fault(fault) if fault.at <= core.now => Some(fault),
+        _ => None,
+    });
+    let Some(FaultKind::Partition(sides)) = faults.max_by_key(|fault| fault.at).map(|fault| &fault.kind)
+    else {
+        return false;
+    };
+    let separates = |side: &Vec<Selector>| {
+        let nodes = core.selected(side);
+        nodes.contains(&server.me) != nodes.contains(&snapshot.newest.me)
+    };
+    sides.iter().any(separates)
+}
+
+/// Labels the client whose write is the first of several acknowledged ones that a server has just dropped.
+fn lost_writes(snapshot: &Snapshot<'_>, client: NodeId) -> Option<Note> {
+    let mut dropped = snapshot.servers.iter().filter_map(|server| discarded(snapshot, server));
+    dropped
+        .any(|it| it.acknowledged > 1 && it.first.client == client)
+        .then(|| Note::new(text!("scene-sl-client-lost"), Tone::Bad))
 }
 
 fn synchronous_followers(snapshot: &Snapshot<'_>) -> Option<Outline> {

@@ -34,6 +34,8 @@ pub(super) struct Discarded {
     pub(super) positions: Range<u64>,
     /// The first of them.
     pub(super) first: Entry,
+    /// How many of them the server had acknowledged as the leader.
+    pub(super) acknowledged: u64,
 }
 
 /// The state that the map, the board and the counters are drawn from.
