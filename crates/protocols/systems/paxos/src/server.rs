@@ -46,7 +46,7 @@ pub(super) struct Attempt {
 /// A server: proposer, acceptor and learner.
 #[derive(Clone, Debug)]
 pub struct Server {
-    config: Arc<Config>,
+    pub(super) config: Arc<Config>,
     me: NodeId,
     pub(super) peers: Arc<[NodeId]>,
     /// Its acceptor state for each open decree.
@@ -74,6 +74,8 @@ pub struct Server {
     timer: Option<TimerId>,
     /// The number of its ballots that were rejected since it started.
     pub preempted: u64,
+    /// Its latest rejected attempts, each with the higher ballot that an acceptor had promised.
+    pub(super) rejected: DisplayOnly<[Option<(Attempt, Ballot)>; 3]>,
     pub(super) durable: Durable<(NodeId, Decree), Write>,
 }
 
@@ -98,6 +100,7 @@ impl Server {
             asked: None,
             timer: None,
             preempted: 0,
+            rejected: DisplayOnly::default(),
             durable: Durable::default(),
         }
     }
@@ -305,6 +308,8 @@ impl Server {
                 {
                     self.highest = self.highest.max(promised);
                     self.preempted += 1;
+                    self.rejected.0.rotate_right(1);
+                    self.rejected.0[0] = Some((attempt, promised));
                     ctx.note(|| {
                         let text = Text::new("decree-refused").with("decree", decree);
                         text.with("ballot", ballot_name(attempt.ballot)).with("higher", ballot_name(promised))

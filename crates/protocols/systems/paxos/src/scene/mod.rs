@@ -2,11 +2,15 @@
 //! for the latest decree. A ballot's hue stands for its proposer.
 //!
 //! Stories can spotlight `cluster`, `quorum-n1` for the promises that n1 has collected, and on the board
-//! `promised`, `accepted`, `decided` and `previous` (the decision on the previous decree).
+//! `promised`, `accepted`, `decided` and `previous` (the decision on the previous decree). The
+//! `versions` board lists the latest ballots instead, with the id `rejected` for the phases that failed.
 
 mod acceptors;
+mod ballots;
 
-use netsplit_sim::scene::{Board, Counter, Group, NodeLabel, Note, Outline, Scene, SceneContext, Tone};
+use netsplit_sim::scene::{
+    Board, BoardKind, Counter, Group, NodeLabel, Note, Outline, Scene, SceneContext, Tone,
+};
 use netsplit_sim::text;
 
 use crate::server::{Attempt, Server};
@@ -30,12 +34,17 @@ pub(crate) fn build(servers: &[(usize, &Server)], context: &SceneContext<'_>) ->
             NodeLabel::new(*node as u32, text!("scene-kind-server")).state(state(server)).hue(hue(ballot)),
         );
     }
+    scene.counters = counters(servers);
+    if context.wants(BoardKind::Versions) {
+        scene.board = Some(Board::Versions(ballots::board(servers, decree, context)));
+        scene.legend = ballots::legend();
+        return scene;
+    }
     let attempts = servers.iter().filter_map(|(node, server)| Some((*node as u32, server.attempt?)));
     let outlines = attempts.filter_map(|(node, attempt)| quorum(node, &attempt, servers, context));
     scene.outlines = outlines.take(MAX_OUTLINES).collect();
     scene.board = Some(Board::Views(acceptors::board(servers, decree)));
     scene.legend = acceptors::legend();
-    scene.counters = counters(servers);
     scene
 }
 
