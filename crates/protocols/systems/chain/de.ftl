@@ -78,7 +78,7 @@ scene-chain-scale =
         [one] eine Zelle ist ein Schreibzugriff
        *[other] eine Zelle sind { $count } Schreibzugriffe
     }
-scene-chain-in-flight = noch nicht beim Tail
+scene-chain-in-flight = gepuffert, bis der Tail sie hat
 scene-chain-no-snapshot = wartet auf einen Snapshot
 scene-chain-skipped = { $count } kamen nie an
 scene-chain-committed = Committet
@@ -96,3 +96,6 @@ scene-chain-reads = Lesezugriffe
 scene-chain-queries = Versionsabfragen
 scene-chain-legend-clean = Clean: committet
 scene-chain-legend-dirty = Dirty: wartet auf den Tail
+scene-chain-commit-point = Commit-Punkt
+scene-chain-monitors = überwacht die Kette
+scene-chain-not-removed = hat { $node } noch nicht entfernt

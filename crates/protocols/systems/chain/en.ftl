@@ -71,7 +71,7 @@ scene-chain-scale =
         [one] one cell is one write
        *[other] one cell is { $count } writes
     }
-scene-chain-in-flight = not at the tail yet
+scene-chain-in-flight = kept until the tail has them
 scene-chain-no-snapshot = waiting for a snapshot
 scene-chain-skipped = { $count } never arrived
 scene-chain-committed = Committed writes
@@ -89,3 +89,6 @@ scene-chain-reads = Reads answered
 scene-chain-queries = Version queries
 scene-chain-legend-clean = Clean: committed
 scene-chain-legend-dirty = Dirty: waiting for the tail
+scene-chain-commit-point = Commit point
+scene-chain-monitors = monitors the chain
+scene-chain-not-removed = has not removed { $node } yet

@@ -78,7 +78,7 @@ scene-chain-scale =
         [one] una celda es una escritura
        *[other] una celda son { $count } escrituras
     }
-scene-chain-in-flight = aún no están en la cola
+scene-chain-in-flight = guardadas hasta llegar a la cola
 scene-chain-no-snapshot = espera un snapshot
 scene-chain-skipped = { $count } nunca llegaron
 scene-chain-committed = Confirmadas
@@ -96,3 +96,6 @@ scene-chain-reads = Lecturas atendidas
 scene-chain-queries = Consultas de versión
 scene-chain-legend-clean = Limpia: confirmada
 scene-chain-legend-dirty = Sucia: espera a la cola
+scene-chain-commit-point = Punto de commit
+scene-chain-monitors = vigila la cadena
+scene-chain-not-removed = aún no ha retirado a { $node }

@@ -30,7 +30,7 @@ pub(super) fn draw(chain: &Chain<'_>, scene: &mut Scene) {
         .axis(text!("scene-chain-axis"))
         .scale("scene-chain-scale");
     board.rows = chain.servers.iter().map(|server| row(chain, server, committed, newest)).collect();
-    board.markers.push(Marker::line(committed, text!("scene-committed")).id("committed"));
+    board.markers.push(Marker::line(committed, text!("scene-chain-commit-point")).id("committed"));
     let in_flight = newest.saturating_sub(committed);
     let tone = if in_flight < BACKLOG { Tone::Normal } else { Tone::Warning };
     board.brackets.push(Bracket::new(

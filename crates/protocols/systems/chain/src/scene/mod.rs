@@ -8,6 +8,7 @@ mod versions;
 
 use netsplit_sim::scene::{BoardKind, Counter, Flow, Group, NodeLabel, Note, Scene, SceneContext, Tone};
 use netsplit_sim::text;
+use netsplit_sim::view::Mark;
 
 use super::{Member, Plan, Server};
 
@@ -34,8 +35,8 @@ pub(super) fn build(nodes: &[(usize, &Member)], context: &SceneContext<'_>) -> S
     let chain = Chain { servers: in_chain_order(&servers, plan), plan, context };
 
     scene.control.push(master_node);
-    let order: Vec<&str> = plan.seats.iter().map(|seat| context.name(seat.node.0)).collect();
-    scene.labels.push(NodeLabel::new(master_node, text!("scene-chain-master")).state(order.join(" ")));
+
+    scene.labels.push(NodeLabel::new(master_node, text!("scene-chain-master")).state(chain.master_state()));
     chain.draw_map(&mut scene);
     scene.counters.push(chain.length());
     if context.wants(BoardKind::Versions) {
@@ -63,11 +64,22 @@ impl Chain<'_> {
         scene.columns.push(group.nodes(nodes).row());
         for server in &self.servers {
             let label = NodeLabel::new(server.me.0, text!("scene-kind-server"));
-            scene.labels.push(label.state(self.role(server)).hue(HUE));
+            scene.labels.push(label.state(self.role(server)).hue(HUE).mark(Mark::None));
         }
         for pair in self.plan.seats.windows(2) {
             let (from, to) = (pair[0].node.0, pair[1].node.0);
             scene.flows.push(Flow::new(from, to).id(format!("from-{}", self.context.name(from))).hue(HUE));
+        }
+    }
+
+    /// Names a server that has stopped but is still in the chain.
+    fn master_state(&self) -> Note {
+        match self.plan.seats.iter().find(|seat| !self.context.is_running(seat.node.0)) {
+            Some(seat) => Note::new(
+                text!("scene-chain-not-removed", node = self.context.name(seat.node.0)),
+                Tone::Waiting,
+            ),
+            None => text!("scene-chain-monitors").into(),
         }
     }
 
