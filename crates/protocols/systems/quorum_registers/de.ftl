@@ -72,12 +72,12 @@ scene-quorum-stale = veraltet
 scene-quorum-fresh = aktuell
 scene-quorum-no-value = kein Wert
 scene-quorum-client-stale = veraltet: { $key } = { $value }
-scene-quorum-read-quorum = Lesequorum
-scene-quorum-write-quorum = Schreibquorum
+scene-quorum-read-quorum = Lesequorum von { $client }
+scene-quorum-write-quorum = Schreibquorum von { $client }
 scene-quorum-current = Aktuelle Replikate
 scene-quorum-latest-read = Letzter Read
 scene-quorum-missed-writes = Eigener Write verpasst
-scene-quorum-title = Letzte Operationen auf { $key }
+scene-quorum-title = Operationen auf { $key }, chronologisch
 scene-quorum-stored = Gespeichert
 scene-quorum-writes = { $client } schreibt { $value }
 scene-quorum-reads = { $client } liest
@@ -91,7 +91,8 @@ scene-quorum-no-response = keine Antwort
 scene-quorum-tag = Tag { $tag }
 scene-quorum-legend-response = Antwort im Quorum
 scene-quorum-legend-waiting = Noch keine Antwort
-scene-quorum-legend-stored = Gespeicherte Version
+scene-quorum-legend-stored = Gespeichert, Farbe nach Tag (Versionsnummer)
 scene-quorum-latest-write = Letzter Write
 scene-quorum-lost = verloren
 scene-quorum-saved = gespeichert
+scene-quorum-sizes = N = { $n } Replikate, R = { $r } je Read, W = { $w } je Write

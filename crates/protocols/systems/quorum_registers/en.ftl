@@ -72,12 +72,12 @@ scene-quorum-stale = stale
 scene-quorum-fresh = fresh
 scene-quorum-no-value = no value
 scene-quorum-client-stale = stale read: { $key } = { $value }
-scene-quorum-read-quorum = Read quorum
-scene-quorum-write-quorum = Write quorum
+scene-quorum-read-quorum = { $client }’s read quorum
+scene-quorum-write-quorum = { $client }’s write quorum
 scene-quorum-current = Replicas up to date
 scene-quorum-latest-read = Latest read
 scene-quorum-missed-writes = Own write missed
-scene-quorum-title = Latest operations on { $key }
+scene-quorum-title = Operations on { $key }, in time order
 scene-quorum-stored = Stored now
 scene-quorum-writes = { $client } writes { $value }
 scene-quorum-reads = { $client } reads
@@ -91,7 +91,8 @@ scene-quorum-no-response = no reply
 scene-quorum-tag = tag { $tag }
 scene-quorum-legend-response = Response in the quorum
 scene-quorum-legend-waiting = No reply yet
-scene-quorum-legend-stored = Stored version
+scene-quorum-legend-stored = Stored version, colored by tag (version number)
 scene-quorum-latest-write = Latest write
 scene-quorum-lost = lost
 scene-quorum-saved = stored
+scene-quorum-sizes = N = { $n } replicas, R = { $r } per read, W = { $w } per write

@@ -72,12 +72,12 @@ scene-quorum-stale = obsoleta
 scene-quorum-fresh = al día
 scene-quorum-no-value = sin valor
 scene-quorum-client-stale = obsoleto: { $key } = { $value }
-scene-quorum-read-quorum = Quórum de lectura
-scene-quorum-write-quorum = Quórum de escritura
+scene-quorum-read-quorum = Quórum de lectura de { $client }
+scene-quorum-write-quorum = Quórum de escritura de { $client }
 scene-quorum-current = Réplicas al día
 scene-quorum-latest-read = Última lectura
 scene-quorum-missed-writes = Escritura propia no vista
-scene-quorum-title = Últimas operaciones sobre { $key }
+scene-quorum-title = Operaciones sobre { $key }, en orden
 scene-quorum-stored = Guardado
 scene-quorum-writes = { $client } escribe { $value }
 scene-quorum-reads = { $client } lee
@@ -91,7 +91,8 @@ scene-quorum-no-response = sin respuesta
 scene-quorum-tag = tag { $tag }
 scene-quorum-legend-response = Respuesta del quórum
 scene-quorum-legend-waiting = Aún sin respuesta
-scene-quorum-legend-stored = Versión guardada
+scene-quorum-legend-stored = Guardada, color por tag (número de versión)
 scene-quorum-latest-write = Última escritura
 scene-quorum-lost = perdida
 scene-quorum-saved = guardada
+scene-quorum-sizes = N = { $n } réplicas, R = { $r } al leer, W = { $w } al escribir

@@ -20,7 +20,7 @@ pub(super) fn table(register: &Register<'_>) -> Table {
     columns.push(Column::new(Header::new(text!("scene-quorum-stored"))));
     let title = text!("scene-quorum-title", key = format_key(register.recent.key));
     let (n, (r, w)) = (register.servers[0].homes().len(), register.servers[0].quorums);
-    let mut table = Table::new(title, columns).subtitle(format!("N = {n}, R = {r}, W = {w}"));
+    let mut table = Table::new(title, columns).subtitle(text!("scene-quorum-sizes", n = n, r = r, w = w));
     for (node, _) in (0..).zip(&register.servers).filter(|(_, server)| server.keeps || server.config.sloppy) {
         let mut cells: Vec<Vec<Chip>> =
             records.iter().map(|record| response(register, record, node).into_iter().collect()).collect();
@@ -88,7 +88,7 @@ fn version(register: &Register<'_>, held: Option<Held>, fill: Fill) -> Chip {
         Tags::Query => held.tag.time.to_string(),
         Tags::Clock => time(held.tag.time),
     };
-    Chip::new(format_value(held.value))
+    Chip::new(format!("{} = {}", format_key(register.recent.key), format_value(held.value)))
         .detail(text!("scene-quorum-tag", tag = tag))
         .hue(hue(&held))
         .fill(fill)

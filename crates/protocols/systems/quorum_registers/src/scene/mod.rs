@@ -122,16 +122,19 @@ impl Register<'_> {
     fn outlines(&self) -> Vec<Outline> {
         let (read, write) = (self.recent.latest_read(), self.recent.latest_write());
         let read = read.filter(|read| write.is_none_or(|write| write.began <= read.began));
-        let outline = |record: Option<&Record>, id: &str, label: String, hue: u32| {
-            let responses = &record.filter(|record| record.ended.is_some())?.responses;
-            let nodes = responses.iter().map(|(node, _)| *node).collect();
+        let outline = |record: Option<&Record>, id: &str, hue: u32| {
+            let record = record.filter(|record| record.ended.is_some())?;
+            let client = self.context.name(record.client);
+            let label = if record.is_write() {
+                text!("scene-quorum-write-quorum", client = client)
+            } else {
+                text!("scene-quorum-read-quorum", client = client)
+            };
+            let nodes = record.responses.iter().map(|(node, _)| *node).collect();
             Some(Outline::new(id, label, nodes).hue(hue))
         };
-        let write = outline(write, "write-quorum", text!("scene-quorum-write-quorum"), WRITE_HUE);
-        write
-            .into_iter()
-            .chain(outline(read, "read-quorum", text!("scene-quorum-read-quorum"), READ_HUE))
-            .collect()
+        let write = outline(write, "write-quorum", WRITE_HUE);
+        write.into_iter().chain(outline(read, "read-quorum", READ_HUE)).collect()
     }
 
     /// Says whether the latest completed operation was a stale read or a lost write.
