@@ -34,7 +34,9 @@ impl SentIds {
 pub(super) fn build(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Scene {
     let nodes = 0..servers.len() as u32;
     let mut scene = Scene::default();
-    scene.columns.push(Group::boxed("ring", text!("scene-ring-box")).nodes(nodes.clone()).circle());
+    scene.columns.push(
+        Group::boxed("ring", text!("scene-ring-box")).note(order(servers)).nodes(nodes.clone()).circle(),
+    );
     for (node, (_, server)) in nodes.zip(servers) {
         let kind = text!("scene-ring-id", id = server.number());
         scene.labels.push(NodeLabel::new(node, kind).state(state(server, context)));
@@ -46,10 +48,23 @@ pub(super) fn build(servers: &[(usize, &Server)], context: &SceneContext<'_>) ->
     scene.board = Some(Board::Views(board(servers, context)));
     scene.legend = vec![
         Chip::new(text!("scene-ring-legend-sent")).fill(Fill::Tinted),
-        Chip::new(text!("scene-ring-legend-elected")),
+        Chip::new(text!("scene-ring-legend-elected")).hue(servers.len() as u32),
+        Chip::new(text!("scene-ring-discarded")).fill(Fill::Lost),
     ];
     scene.counters = counters(servers, context);
     scene
+}
+
+/// Describes the order of the IDs, if it is the best or the worst case.
+fn order(servers: &[(usize, &Server)]) -> Note {
+    let ids = || servers.iter().map(|(_, server)| server.number());
+    if ids().is_sorted() {
+        text!("scene-ring-rising").into()
+    } else if ids().rev().is_sorted() {
+        text!("scene-ring-falling").into()
+    } else {
+        Note::default()
+    }
 }
 
 fn state(server: &Server, context: &SceneContext<'_>) -> Note {
@@ -72,7 +87,9 @@ fn board(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Table {
         .subtitle(text!("scene-ring-board-scale"))
         .corner(text!("scene-ring-sent-by"));
     for (node, (_, server)) in (0..).zip(servers) {
-        let cells = ids.clone().map(|id| Vec::from_iter(sent_chip(server, id)));
+        let predecessor = servers[(node as usize + servers.len() - 1) % servers.len()].1;
+        let chip = |id| sent_chip(server, id).or_else(|| discarded_chip(server, predecessor, id));
+        let cells = ids.clone().map(|id| Vec::from_iter(chip(id)));
         let note = if context.is_up(node) { state(server, context) } else { Note::default() };
         let header =
             Header::node(node).label(context.name(node)).note(text!("scene-ring-id", id = server.number()));
@@ -84,9 +101,17 @@ fn board(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Table {
 fn sent_chip(server: &Server, id: u32) -> Option<Chip> {
     let is_elected =
         !server.participant && server.coordinator.is_some_and(|node| server.number_of(node) == id);
-    let chip = Chip::new(id.to_string()).hue(id).fill(if is_elected { Fill::Solid } else { Fill::Tinted });
+    let chip = Chip::new(id.to_string());
+    let chip = if is_elected { chip.hue(id) } else { chip.fill(Fill::Tinted) };
     let chip = if is_elected && server.coordinates() { chip.id("coordinators") } else { chip };
     (is_elected || server.sent_ids.0.contains(id)).then_some(chip)
+}
+
+/// Marks a lower ID that a server received and did not forward. Until the election ends, it may be in flight.
+fn discarded_chip(server: &Server, predecessor: &Server, id: u32) -> Option<Chip> {
+    let has_finished = !server.participant && server.sent_ids.0.messages > 0;
+    let was_received = predecessor.ahead == 1 && predecessor.sent_ids.0.contains(id);
+    (has_finished && was_received && id < server.number()).then(|| Chip::new("").fill(Fill::Lost))
 }
 
 fn counters(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Vec<Counter> {
@@ -97,8 +122,10 @@ fn counters(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Vec<Cou
         1 => Tone::Good,
         _ => Tone::Bad,
     };
+    let worst_case = servers.len() * (servers.len() + 1) / 2;
     vec![
         Counter::count(text!("scene-ring-coordinators"), coordinators).tone(tone),
-        Counter::count(text!("scene-ring-messages"), live().map(|server| server.sent_ids.0.messages).sum()),
+        Counter::count(text!("scene-ring-messages"), live().map(|server| server.sent_ids.0.messages).sum())
+            .unit(text!("scene-ring-worst-case", count = worst_case)),
     ]
 }
