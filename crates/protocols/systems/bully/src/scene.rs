@@ -22,11 +22,14 @@ pub(super) fn build(servers: &[(usize, &Server)], context: &SceneContext<'_>) ->
 
     // The board has one row per observer, and one column per possible coordinator.
     let columns = nodes.clone().map(|node| Column::new(Header::node(node).label(context.name(node))));
-    let mut table =
-        Table::new(text!("scene-bully-board"), columns.collect()).corner(text!("scene-bully-seen-by"));
+    let mut table = Table::new(text!("scene-bully-board"), columns.collect())
+        .corner(text!("scene-bully-seen-by"))
+        .subtitle(text!("scene-bully-rule"));
     for (node, (_, server)) in nodes.clone().zip(servers) {
         let cells = nodes.clone().map(|other| Vec::from_iter(belief(server, node, other, context)));
-        table.rows.push(Row::new(Header::node(node), cells.collect()).note(remark(server, context)));
+        table
+            .rows
+            .push(Row::new(Header::node(node), cells.collect()).note(remark(server, nodes.end, context)));
     }
     scene.board = Some(Board::Views(table));
     scene.legend = vec![
@@ -61,9 +64,15 @@ fn belief(server: &Server, node: u32, other: u32, context: &SceneContext<'_>) ->
     }
 }
 
-/// Points out a node that follows a coordinator which it cannot reach. The node itself does not know that.
-fn remark(server: &Server, context: &SceneContext<'_>) -> Note {
+/// Points out a node that follows a coordinator which it cannot reach, and a coordinator that is cut off
+/// from a higher node. Neither of them knows that.
+fn remark(server: &Server, total: u32, context: &SceneContext<'_>) -> Note {
+    let me = server.me.0;
+    let is_cut_off = |higher| context.is_running(higher) && !context.can_reach(higher, me);
     match server.coordinator {
+        _ if server.coordinates() && context.is_running(me) && (me + 1..total).any(is_cut_off) => {
+            Note::new(text!("scene-bully-cut-off"), Tone::Warning)
+        }
         Some(coordinator) if !context.can_reach(coordinator.0, server.me.0) && !server.coordinates() => {
             Note::new(text!("scene-bully-unreachable", node = context.name(coordinator.0)), Tone::Warning)
         }
@@ -84,6 +93,10 @@ fn counters(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Vec<Cou
     let agreeing = live().filter(|server| server.coordinator == highest).count() as u64;
     vec![
         Counter::count(text!("scene-bully-coordinators"), coordinators).tone(tone),
-        Counter::part(text!("scene-bully-agreeing"), agreeing, live().count() as u64),
+        Counter::part(
+            text!("scene-bully-agreeing", node = highest.map_or("–", |node| context.name(node.0))),
+            agreeing,
+            live().count() as u64,
+        ),
     ]
 }
