@@ -32,7 +32,7 @@ pub(super) fn draw(
         in_spotlight.filter(|_| context.is_subject("ping"))
     };
     if let Some(prober) = prober {
-        draw_probe(prober, scene);
+        draw_probe(prober, context, scene);
     }
 }
 
@@ -59,7 +59,7 @@ fn state(member: &Member, reputation: Reputation, context: &SceneContext<'_>) ->
     Note::new(text, tone)
 }
 
-fn draw_probe(prober: &Member, scene: &mut Scene) {
+fn draw_probe(prober: &Member, context: &SceneContext<'_>, scene: &mut Scene) {
     let Some(probe) = prober.probe else { return };
     let ping = Flow::new(prober.me, probe.target).id("ping");
     scene.flows.push(match (probe.asked, probe.answered) {
@@ -69,12 +69,12 @@ fn draw_probe(prober: &Member, scene: &mut Scene) {
     });
     let tone = if probe.answered { Tone::Good } else { Tone::Normal };
     for (index, helper) in prober.helpers.0.iter().enumerate() {
-        let request = Flow::new(prober.me, *helper).id("indirect").tone(tone);
-        scene.flows.push(if index == 0 {
-            request.label(text!("scene-membership-ping-req"))
-        } else {
-            request
-        });
-        scene.flows.push(Flow::new(*helper, probe.target).id("indirect").tone(tone));
+        let mut request = Flow::new(prober.me, *helper).id("indirect").tone(tone);
+        let mut ping = Flow::new(*helper, probe.target).id("indirect").tone(tone);
+        if index == 0 {
+            request.label = text!("scene-membership-ping-req", target = context.name(probe.target));
+            ping.label = text!("scene-membership-ping-for", node = context.name(prober.me));
+        }
+        scene.flows.extend([request, ping]);
     }
 }

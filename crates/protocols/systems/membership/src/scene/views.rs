@@ -70,14 +70,20 @@ fn chip(state: State) -> Chip {
     }
 }
 
-/// Names the members that an observer considers dead, or else those that it suspects.
+/// Names the members that an observer considers dead, or else those that it suspects, or else one whose
+/// ack it has just received through another member.
 fn worst_view(observer: &Member, context: &SceneContext<'_>) -> Note {
     let worst = observer.opinions.iter().map(|opinion| opinion.state).max().unwrap_or_default();
     let nodes = (0..).zip(&observer.opinions).filter(|(_, opinion)| opinion.state == worst);
     let names: Vec<&str> = nodes.map(|(node, _)| context.name(node)).collect();
     let names = if names.len() > MAX_NAMES { names.len().to_string() } else { names.join(" & ") };
     match worst {
-        State::Alive => Note::default(),
+        State::Alive => match observer.probe.filter(|probe| probe.asked > 0 && probe.answered) {
+            Some(probe) => {
+                Note::new(text!("scene-membership-relayed", target = context.name(probe.target)), Tone::Good)
+            }
+            None => Note::default(),
+        },
         State::Suspect => Note::new(text!("scene-membership-suspects", names = names), Tone::Warning),
         State::Dead => Note::new(text!("scene-membership-marks-dead", names = names), Tone::Bad),
     }
