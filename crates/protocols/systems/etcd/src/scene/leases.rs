@@ -1,6 +1,9 @@
 //! The board of the lock over time: what each contender believes, and the lease that the leader honors.
 
-use netsplit_sim::scene::{Chip, Fill, Header, Marker, Note, SceneContext, Span, Tone, Track, Tracks};
+use netsplit_sim::fault::{Entry, FaultKind, Selector};
+use netsplit_sim::scene::{
+    Bracket, Chip, Fill, Header, Marker, Note, SceneContext, Span, Tone, Track, Tracks,
+};
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
 
@@ -16,8 +19,8 @@ pub(super) fn board(nodes: &Nodes<'_>, context: &SceneContext<'_>) -> Tracks {
     // The axis moves in steps of one TTL, and always includes the end of a lease that was just renewed.
     let ttl = nodes.contenders.iter().map(|(_, session)| session.ttl.max(session.config.ttl)).max();
     let step = ttl.unwrap_or(0).max(SECOND);
-    let from = (now / step).saturating_sub(1) * step;
-    let mut board = Tracks::new(text!("scene-etcd-leases"), from, from + 3 * step);
+    let from = (now / step).saturating_sub(2) * step;
+    let mut board = Tracks::new(text!("scene-etcd-leases"), from, from + 4 * step);
     for (node, session) in nodes.contenders.iter().take(MAX_CONTENDER_ROWS) {
         board.rows.push(contender_row(*node, session, hue(*node, nodes), context));
     }
@@ -26,6 +29,7 @@ pub(super) fn board(nodes: &Nodes<'_>, context: &SceneContext<'_>) -> Tracks {
         Some(lease) => leader_row.with(lease),
         None => leader_row,
     });
+    board.brackets.extend(last_pause(nodes, context).filter(|pause| pause.to > from));
     board.markers.push(Marker::line(now, text!("scene-etcd-now")));
     board
 }
@@ -82,5 +86,18 @@ fn owner_lease(nodes: &Nodes<'_>, context: &SceneContext<'_>) -> Option<Span> {
         bar.label(text!("scene-etcd-lease", node = name))
     } else {
         bar.label(text!("scene-etcd-abandoned", node = name)).tone(Tone::Warning)
+    })
+}
+
+/// Returns the last time that a contender was paused.
+fn last_pause(nodes: &Nodes<'_>, context: &SceneContext<'_>) -> Option<Bracket> {
+    let now = context.now();
+    context.core.entries.iter().rev().find_map(|entry| {
+        let Entry::Fault(fault) = entry else { return None };
+        let (FaultKind::Pause, [Selector::Node(node)]) = (&fault.kind, &fault.from[..]) else { return None };
+        let until = fault.duration.map_or(now, |duration| now.min(fault.at.saturating_add(duration)));
+        let note = Note::new(text!("scene-etcd-paused", node = context.name(node.0)), Tone::Warning);
+        let is_contender = nodes.contenders.iter().any(|(contender, _)| *contender == node.0);
+        (fault.at <= now && is_contender).then(|| Bracket::new("pause", fault.at, until, note))
     })
 }

@@ -5,7 +5,8 @@
 //! - On the map: `cluster`, `votes` and `stale-read`.
 //! - On the revisions (`logs`): `revision`, `missing`, `pending`, `compacted`, `gap`, and `write-x` for the
 //!   writes to a named key `x`.
-//! - On the leases (`clocks`): `lock-p1` for the time in which p1 has held the lock, `expired` and `lease`.
+//! - On the leases (`clocks`): `lock-p1` for the time in which p1 has held the lock, `expired`, `lease` and
+//!   `pause`.
 
 mod leases;
 mod revisions;
@@ -14,6 +15,7 @@ use netsplit_sim::scene::{
     Board, BoardKind, Counter, Flow, Group, NodeLabel, Note, Scene, SceneContext, Tone, count,
 };
 use netsplit_sim::text;
+use netsplit_sim::view::Mark;
 
 use crate::{Member, Server, Session, Step};
 use netsplit_parts::client::Client;
@@ -94,7 +96,7 @@ fn add_sessions(scene: &mut Scene, nodes: &Nodes<'_>, context: &SceneContext<'_>
         scene.columns.push(column);
     }
     for (node, session) in &nodes.contenders {
-        let label = NodeLabel::new(*node, text!("scene-etcd-contender")).card(true);
+        let label = NodeLabel::new(*node, text!("scene-etcd-contender")).card(true).mark(Mark::None);
         scene.labels.push(label.state(contender_state(session)));
         if session.holds {
             let flow = Flow::new(*node, session.server().0).hue(leases::hue(*node, nodes));
@@ -104,7 +106,7 @@ fn add_sessions(scene: &mut Scene, nodes: &Nodes<'_>, context: &SceneContext<'_>
     for (node, session) in &nodes.watchers {
         let label = NodeLabel::new(*node, text!("scene-etcd-watcher")).card(true);
         scene.labels.push(label.state(watcher_state(*node, session, nodes, context)));
-        if nodes.watchers.len() <= MAX_WATCH_FLOWS {
+        if nodes.watchers.len() <= MAX_WATCH_FLOWS && !context.wants(BoardKind::Clocks) {
             scene.flows.push(Flow::new(session.server().0, *node).label(text!("scene-etcd-watch")));
         }
     }
