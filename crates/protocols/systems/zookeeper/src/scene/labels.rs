@@ -4,6 +4,7 @@ use netsplit_sim::history::Outcome;
 use netsplit_sim::scene::{NodeLabel, Note, Tone};
 use netsplit_sim::text;
 use netsplit_sim::time::{MILLISECOND, Nanos};
+use netsplit_sim::view::Mark;
 
 use super::LOCK_HUE;
 use super::ensemble::Ensemble;
@@ -22,8 +23,8 @@ pub(super) fn all(ensemble: &Ensemble<'_>, clients: &[(usize, &Client)]) -> Vec<
         );
     }
     for (node, contender) in &ensemble.contenders {
-        let label = NodeLabel::new(*node, text!("scene-kind-client")).card(true);
-        let hue = if contender.holds { LOCK_HUE } else { 0 };
+        let label = NodeLabel::new(*node, text!("scene-kind-client")).card(true).mark(Mark::None);
+        let hue = if contender.holds && !ensemble.has_ended(contender.session) { LOCK_HUE } else { 0 };
         labels.push(label.hue(hue).state(contender_state(ensemble, *node, contender)));
     }
     labels.extend(clients.iter().filter_map(|(node, client)| stale_read(ensemble, *node as u32, client)));

@@ -1,6 +1,9 @@
 //! The clocks board: when each contender believed that it held the lock, and when watch events woke it up.
 
-use netsplit_sim::scene::{Board, Chip, Fill, Header, Marker, Scene, Span, Tone, Track, Tracks};
+use netsplit_sim::fault::{Entry, FaultKind};
+use netsplit_sim::scene::{
+    Board, Bracket, Chip, Fill, Header, Marker, Note, Scene, Span, Tone, Track, Tracks,
+};
 use netsplit_sim::text;
 use netsplit_sim::time::Nanos;
 
@@ -22,12 +25,31 @@ pub(super) fn add_board(scene: &mut Scene, ensemble: &Ensemble<'_>) {
     if let Some((_, at)) = expiry {
         tracks.markers.push(Marker::line(at, text!("scene-zk-expiry")).id("expiry").tone(Tone::Bad));
     }
+    tracks.markers.push(Marker::line(now, text!("scene-zk-now")));
+    tracks.brackets.extend(last_isolation(ensemble).filter(|bracket| bracket.to > from));
     scene.board = Some(Board::Clocks(tracks));
     scene.legend = vec![
         Chip::new(text!("scene-zk-legend-holds")).hue(LOCK_HUE),
         Chip::new(text!("scene-zk-legend-expired")).fill(Fill::Hatched).tone(Tone::Bad),
         Chip::new(text!("scene-zk-legend-wakeup")).tone(Tone::Warning),
     ];
+}
+
+/// Returns the last time that a partition separated a contender from all servers.
+fn last_isolation(ensemble: &Ensemble<'_>) -> Option<Bracket> {
+    let (core, now) = (ensemble.context.core, ensemble.context.now());
+    core.entries.iter().rev().find_map(|entry| {
+        let Entry::Fault(fault) = entry else { return None };
+        let FaultKind::Partition(sides) = &fault.kind else { return None };
+        let node = sides.iter().map(|side| core.selected(side)).find_map(|side| {
+            let contains = |node: &u32| side.iter().any(|member| member.0 == *node);
+            let has_server = ensemble.servers.iter().any(|(node, _)| contains(node));
+            ensemble.contenders.iter().map(|(node, _)| *node).find(|node| !has_server && contains(node))
+        })?;
+        let until = fault.duration.map_or(now, |duration| now.min(fault.at.saturating_add(duration)));
+        let note = Note::new(text!("scene-zk-cut-off", node = ensemble.context.name(node)), Tone::Warning);
+        (fault.at <= now).then(|| Bracket::new("cut-off", fault.at, until, note))
+    })
 }
 
 /// Returns the session that expired last, and the true time of its expiry.

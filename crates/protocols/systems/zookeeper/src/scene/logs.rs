@@ -25,7 +25,7 @@ pub(super) fn add_board(scene: &mut Scene, ensemble: &Ensemble<'_>) {
         ensemble.servers.iter().map(|(node, server)| row(ensemble, *node, server, &columns)).collect();
     tracks.brackets.extend(bracket(ensemble, &columns));
     if let Some(last) = columns.iter().rposition(|txn| txn.is_some_and(|txn| is_committed(ensemble, &txn))) {
-        tracks.markers.push(Marker::line(last as u64 + 1, text!("scene-committed")).id("committed"));
+        tracks.markers.push(Marker::line(last as u64 + 1, text!("scene-zk-commit-point")).id("committed"));
     }
     scene.board = Some(Board::Logs(tracks));
     let hue = ensemble.latest.1.current.max(1) as u32;

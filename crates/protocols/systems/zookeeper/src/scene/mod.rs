@@ -4,7 +4,7 @@
 //!
 //! - Boxes: `ensemble` and `contenders`.
 //! - Logs board: `committed`, `only-on-one`, `discarded`, and `log-n1` and so on for the rows.
-//! - Clocks board: `expiry`, `expired-holder`, `wakeups`, and `lock-p1` and so on for the rows.
+//! - Clocks board: `cut-off`, `expiry`, `expired-holder`, `wakeups`, and `lock-p1` and so on for the rows.
 
 mod ensemble;
 mod labels;
@@ -39,7 +39,10 @@ pub(super) fn build(
     }
     let contenders = ensemble.contenders.iter().map(|(node, _)| *node);
     scene.columns = vec![
-        Group::boxed("ensemble", text!("scene-zk-ensemble")).nodes(servers).circle(),
+        Group::boxed("ensemble", text!("scene-zk-ensemble"))
+            .note(text!("scene-zk-ensemble-note"))
+            .nodes(servers)
+            .circle(),
         Group::boxed("contenders", text!("scene-zk-contenders")).nodes(contenders),
     ];
     scene.labels = labels::all(&ensemble, clients);
