@@ -43,12 +43,13 @@ scene-anti-entropy-repair =
     }
 scene-anti-entropy-title = Was jedes Replikat speichert
 scene-anti-entropy-subtitle = der höhere Zeitstempel gewinnt
-scene-anti-entropy-timestamp = bei { $time }
+scene-anti-entropy-timestamp = Stempel { $time }
 scene-anti-entropy-no-value = kein Wert
-scene-anti-entropy-lost = { $value } ist verloren
+scene-anti-entropy-lost = { $value } ist verloren, hier um { $time } geschrieben
 scene-anti-entropy-current = Aktuelle Replikate
 scene-anti-entropy-divergent = Abweichende Schlüssel
 scene-anti-entropy-legend-highest = Höchster Zeitstempel
 scene-anti-entropy-legend-stale = Veraltet
 scene-anti-entropy-legend-lost = Bestätigt, dann verloren
 scene-anti-entropy-recently-lost = Zuletzt verloren
+scene-anti-entropy-won = { $value } gewinnt, hier um { $time } geschrieben

@@ -43,12 +43,13 @@ scene-anti-entropy-repair =
     }
 scene-anti-entropy-title = What each replica stores
 scene-anti-entropy-subtitle = the higher timestamp wins
-scene-anti-entropy-timestamp = at { $time }
+scene-anti-entropy-timestamp = stamped { $time }
 scene-anti-entropy-no-value = no value
-scene-anti-entropy-lost = { $value } is lost
+scene-anti-entropy-lost = { $value } is lost, written here at { $time }
 scene-anti-entropy-current = Replicas up to date
 scene-anti-entropy-divergent = Keys that differ
 scene-anti-entropy-legend-highest = Highest timestamp
 scene-anti-entropy-legend-stale = Stale
 scene-anti-entropy-legend-lost = Acknowledged, then lost
 scene-anti-entropy-recently-lost = Recent writes lost
+scene-anti-entropy-won = { $value } wins, written here at { $time }

@@ -43,12 +43,13 @@ scene-anti-entropy-repair =
     }
 scene-anti-entropy-title = Qué guarda cada réplica
 scene-anti-entropy-subtitle = gana la marca de tiempo mayor
-scene-anti-entropy-timestamp = a los { $time }
+scene-anti-entropy-timestamp = marca { $time }
 scene-anti-entropy-no-value = sin valor
-scene-anti-entropy-lost = { $value } se ha perdido
+scene-anti-entropy-lost = { $value } se pierde, escrito aquí a los { $time }
 scene-anti-entropy-current = Réplicas al día
 scene-anti-entropy-divergent = Claves distintas
 scene-anti-entropy-legend-highest = Marca de tiempo mayor
 scene-anti-entropy-legend-stale = Obsoleto
 scene-anti-entropy-legend-lost = Confirmado y perdido
 scene-anti-entropy-recently-lost = Pérdidas recientes
+scene-anti-entropy-won = { $value } gana, escrito aquí a los { $time }

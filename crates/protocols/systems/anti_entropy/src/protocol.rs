@@ -156,6 +156,7 @@ impl Replica {
                 let item = Held { version, value: op.value };
                 let previous = self.items.get(&op.key).map(|kept| kept.version);
                 self.trail.0.writes.insert(op.key, (item, previous));
+                self.trail.0.written_at.insert(op.key, ctx.elapsed());
                 if !self.merge(op.key, item, ctx) {
                     self.discarded += 1;
                     let kept = self.items.get(&op.key).map_or(0, |kept| kept.version.time);

@@ -21,6 +21,8 @@ const MAX_KEYS: usize = 20;
 const MAX_DETAILED_KEYS: usize = 4;
 /// How long the arrow for a repair stays on the map.
 const REPAIR_VISIBLE_FOR: Nanos = SECOND / 2;
+/// A clock that is off by more than this is faulty.
+const CLOCK_TOLERANCE: Nanos = SECOND / 10;
 const CURRENT_HUE: u32 = 2;
 
 /// What a replica remembers for the scene.
@@ -28,6 +30,8 @@ const CURRENT_HUE: u32 = 2;
 pub(crate) struct Trail {
     /// The latest client write to each key, with the version that the replica stored before it.
     pub writes: Map<u64, (Held, Option<Version>)>,
+    /// The elapsed time of each of those writes.
+    pub written_at: Map<u64, Nanos>,
     /// The peer that last repaired this replica, the number of keys, and the elapsed time.
     pub repair: Option<(u32, u64, Nanos)>,
 }
@@ -48,7 +52,11 @@ pub(crate) fn scene(
     let mut scene = Scene::default();
     scene.columns.push(boxes(servers.len(), clients));
     for (node, replica) in (0..).zip(&replicas.all) {
-        let state = replicas.state(replica);
+        // The stage reports a faulty clock in red, which "up to date" should not share.
+        let is_clock_faulty = context.status(node).clock.abs_diff(context.now()) > CLOCK_TOLERANCE;
+        let state = Some(replicas.state(replica))
+            .filter(|state| state.tone != Tone::Normal || !is_clock_faulty)
+            .unwrap_or_default();
         let hue = if state.tone == Tone::Normal { CURRENT_HUE } else { 0 };
         scene.labels.push(NodeLabel::new(node, text!("scene-kind-replica")).state(state).hue(hue));
     }
@@ -121,6 +129,20 @@ impl<'a> Replicas<'a> {
         (is_replaced && (previous > version || self.all.iter().any(is_concurrent_winner))).then_some(write)
     }
 
+    /// Says when a replica's latest write to a key really arrived, if it was lost or made another write lose.
+    fn conflict(&self, node: u32, key: u64) -> Option<Note> {
+        let replica = self.all[node as usize];
+        let (write, _) = replica.trail.0.writes.get(&key)?;
+        let age = self.context.status(node).elapsed.saturating_sub(*replica.trail.0.written_at.get(&key)?);
+        let (value, at) = (format_value(write.value), time(self.context.now().saturating_sub(age)));
+        if self.lost_write(replica, key).is_some() {
+            return Some(Note::new(text!("scene-anti-entropy-lost", value = value, time = at), Tone::Bad));
+        }
+        let has_won = self.highest.get(&key) == Some(&write.version)
+            && self.all.iter().any(|other| self.lost_write(other, key).is_some());
+        has_won.then(|| text!("scene-anti-entropy-won", value = value, time = at).into())
+    }
+
     fn table(&self) -> Table {
         let (named, numbered): (Vec<u64>, Vec<u64>) = self.highest.keys().partition(|key| is_name(**key));
         let keys: Vec<u64> = named.into_iter().chain(numbered).take(MAX_KEYS).collect();
@@ -130,13 +152,8 @@ impl<'a> Replicas<'a> {
             .subtitle(text!("scene-anti-entropy-subtitle"));
         for (node, replica) in (0..).zip(&self.all) {
             let cells = keys.iter().map(|key| self.cell(node, *key, is_detailed));
-            let lost = keys.iter().filter(|_| is_detailed).find_map(|key| self.lost_write(replica, *key));
-            let note = lost.map_or_else(
-                || self.state(replica),
-                |held| {
-                    Note::new(text!("scene-anti-entropy-lost", value = format_value(held.value)), Tone::Bad)
-                },
-            );
+            let conflict = keys.iter().filter(|_| is_detailed).find_map(|key| self.conflict(node, *key));
+            let note = conflict.unwrap_or_else(|| self.state(replica));
             table.rows.push(Row::new(Header::node(node), cells.collect()).note(note));
         }
         table
