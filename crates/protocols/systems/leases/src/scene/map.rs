@@ -8,6 +8,7 @@ use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::{Cluster, hue, summary, true_time};
+use crate::Guard;
 use crate::node::Node;
 use crate::recent::LateRequest;
 use crate::worker::Worker;
@@ -22,19 +23,24 @@ pub(super) fn add_to(
     clients: &[(usize, &Client)],
 ) {
     let store = cluster.store.0;
+    let guard = if cluster.config.guard == Guard::Fencing {
+        text!("scene-leases-checks-tokens")
+    } else {
+        text!("scene-leases-ignores-tokens")
+    };
     scene.control =
         nodes.iter().filter(|(_, it)| it.lock().is_some()).map(|(node, _)| *node as u32).collect();
     scene.columns = vec![
         Group::boxed("workers", text!("scene-leases-workers"))
             .nodes(cluster.workers.iter().map(|(node, _)| *node))
             .column(),
-        Group::boxed("storage", text!("scene-leases-storage")).nodes([store]),
+        Group::boxed("storage", text!("scene-leases-storage")).note(guard).nodes([store]),
     ];
     scene.labels =
         scene.control.iter().map(|node| NodeLabel::new(*node, text!("scene-leases-lock-server"))).collect();
-    scene
-        .labels
-        .push(NodeLabel::new(store, text!("scene-leases-store")).card(true).state(store_state(cluster)));
+    let (label, state) =
+        (NodeLabel::new(store, text!("scene-leases-store")).card(true), store_state(cluster));
+    scene.labels.push(if state.tone == Tone::Bad { label.hue(0) } else { label }.state(state));
     for &(node, worker) in &cluster.workers {
         scene.labels.push(
             NodeLabel::new(node, text!("scene-leases-worker")).state(worker_state(cluster, node, worker)),
@@ -61,9 +67,8 @@ fn worker_state(cluster: &Cluster<'_>, node: u32, worker: &Worker) -> Note {
     let is_superseded = |token| cluster.grants.last().is_some_and(|grant| grant.token > token);
     match (worker.token, late) {
         (Some(token), _) if !is_superseded(token) => text!("scene-leases-holds", token = token).into(),
-        (Some(token), _) | (None, Some(&LateRequest { token, .. })) => {
-            Note::new(text!("scene-leases-expired-token", token = token), Tone::Bad)
-        }
+        (None, Some(_)) => Note::new(text!("scene-leases-expired"), Tone::Bad),
+        (Some(token), _) => Note::new(text!("scene-leases-expired-token", token = token), Tone::Bad),
         (None, None) => text!("scene-leases-standby").into(),
     }
 }

@@ -42,8 +42,8 @@ fn worker_row(cluster: &Cluster<'_>, node: u32, worker: &Worker) -> Track {
             Span::bar(from, to).id(format!("lease-{}", cluster.context.name(node))).hue(hue(grant.token))
         };
         let (label, reached) = (text!("scene-leases-lease-with", token = grant.token), now.min(grant.until));
-        // The label goes into the longer part.
-        let is_young = reached.saturating_sub(grant.from) < grant.until - reached;
+        // The label moves into the elapsed part once that is a quarter of the lease.
+        let is_young = 3 * reached.saturating_sub(grant.from) < grant.until - reached;
         let (past_label, future_label) =
             if is_young { (String::new(), label) } else { (label, String::new()) };
         row.push(bar(grant.from, reached).label(past_label));
