@@ -64,11 +64,11 @@ scene-multi-leader-behind =
 scene-multi-leader-diverged = divergiert
 scene-multi-leader-accepted = Writes angenommen
 scene-multi-leader-agreeing = Gleiche Standorte
-scene-multi-leader-versions = Was jeder Leader speichert
+scene-multi-leader-versions = Versionen bei jedem Leader
 scene-multi-leader-last-writer = der höhere Zeitstempel gewinnt
 scene-multi-leader-precedence = die höhere Standortnummer gewinnt
 scene-multi-leader-merge = mit Versionsvektoren
-scene-multi-leader-timestamp = bei { $time }
+scene-multi-leader-timestamp = Stempel { $time }
 scene-multi-leader-no-value = kein Wert
 scene-multi-leader-dropped = Write von { $client } verworfen
 scene-multi-leader-siblings = Konflikt, Versionen behalten
@@ -79,7 +79,8 @@ scene-multi-leader-scale =
         [one] eine Zelle ist ein Write
        *[other] eine Zelle sind { $count } Writes
     }
-scene-multi-leader-legend-dropped = Im Konflikt verworfen
+scene-multi-leader-legend-dropped = Bestätigt, dann im Konflikt verworfen
 scene-multi-leader-legend-applied = Angewendet
 scene-multi-leader-legend-missing = Noch nicht empfangen
-scene-multi-leader-client-lost = bestätigter Write verloren
+scene-multi-leader-client-lost = verloren: { $key } = { $value }
+scene-multi-leader-replication = Replikation

@@ -64,11 +64,11 @@ scene-multi-leader-behind =
 scene-multi-leader-diverged = diverged
 scene-multi-leader-accepted = Writes accepted
 scene-multi-leader-agreeing = Sites that agree
-scene-multi-leader-versions = What each leader stores
+scene-multi-leader-versions = Versions at each leader
 scene-multi-leader-last-writer = the higher timestamp wins
 scene-multi-leader-precedence = the higher site number wins
 scene-multi-leader-merge = with version vectors
-scene-multi-leader-timestamp = at { $time }
+scene-multi-leader-timestamp = stamped { $time }
 scene-multi-leader-no-value = no value
 scene-multi-leader-dropped = dropped { $client }'s write
 scene-multi-leader-siblings = conflict, versions kept
@@ -79,7 +79,8 @@ scene-multi-leader-scale =
         [one] one cell is one write
        *[other] one cell is { $count } writes
     }
-scene-multi-leader-legend-dropped = Dropped in a conflict
+scene-multi-leader-legend-dropped = Acknowledged, then dropped in a conflict
 scene-multi-leader-legend-applied = Applied
 scene-multi-leader-legend-missing = Not received yet
-scene-multi-leader-client-lost = confirmed write lost
+scene-multi-leader-client-lost = lost write: { $key } = { $value }
+scene-multi-leader-replication = replication

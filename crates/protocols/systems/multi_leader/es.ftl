@@ -64,11 +64,11 @@ scene-multi-leader-behind =
 scene-multi-leader-diverged = divergente
 scene-multi-leader-accepted = Escrituras aceptadas
 scene-multi-leader-agreeing = Sitios iguales
-scene-multi-leader-versions = Qué guarda cada líder
+scene-multi-leader-versions = Versiones en cada líder
 scene-multi-leader-last-writer = gana la marca de tiempo mayor
 scene-multi-leader-precedence = gana el sitio de número mayor
 scene-multi-leader-merge = con vectores de versiones
-scene-multi-leader-timestamp = a los { $time }
+scene-multi-leader-timestamp = marca { $time }
 scene-multi-leader-no-value = sin valor
 scene-multi-leader-dropped = descartó lo de { $client }
 scene-multi-leader-siblings = conflicto, versiones guardadas
@@ -79,7 +79,8 @@ scene-multi-leader-scale =
         [one] una celda es una escritura
        *[other] una celda son { $count } escrituras
     }
-scene-multi-leader-legend-dropped = Descartada en un conflicto
+scene-multi-leader-legend-dropped = Confirmada y descartada en un conflicto
 scene-multi-leader-legend-applied = Aplicada
 scene-multi-leader-legend-missing = Aún no recibida
-scene-multi-leader-client-lost = escritura perdida
+scene-multi-leader-client-lost = se perdió { $key } = { $value }
+scene-multi-leader-replication = replicación

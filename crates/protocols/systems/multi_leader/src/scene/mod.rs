@@ -8,8 +8,11 @@ mod progress;
 mod versions;
 
 use netsplit_parts::client::Client;
+use netsplit_parts::names::{format_key, format_value};
 use netsplit_sim::history::Outcome;
-use netsplit_sim::scene::{BoardKind, Counter, Flow, Group, NodeLabel, Note, Scene, SceneContext, Tone};
+use netsplit_sim::scene::{
+    BoardKind, Counter, Flow, FlowKind, Group, NodeLabel, Note, Scene, SceneContext, Tone,
+};
 use netsplit_sim::text;
 
 use crate::Topology;
@@ -32,6 +35,12 @@ pub(crate) fn scene(
         if site.config.topology != Topology::AllToAll {
             scene.flows.extend(site.channels.sources().map(|source| Flow::new(source, node)));
         }
+    }
+    if sites.len() == 2 && scene.flows.is_empty() {
+        // Writes travel both ways, so the line has no arrowhead.
+        scene
+            .flows
+            .push(Flow::new(0, 1).kind(FlowKind::Heartbeat).label(text!("scene-multi-leader-replication")));
     }
     if context.wants(BoardKind::Logs) {
         progress::add(&mut scene, &sites, context);
@@ -74,7 +83,8 @@ fn lost_write_label(node: u32, client: &Client, sites: &[&Site]) -> Option<NodeL
             (lost.site, lost.client.0, lost.key, lost.value) == (index, node, operation.key, operation.value)
         })
     };
-    let state = || Note::new(text!("scene-multi-leader-client-lost"), Tone::Bad);
+    let (key, value) = (format_key(operation.key), format_value(operation.value));
+    let state = || Note::new(text!("scene-multi-leader-client-lost", key = key, value = value), Tone::Bad);
     (0..).zip(sites).any(is_lost).then(|| NodeLabel::new(node, text!("scene-kind-client")).state(state()))
 }
 

@@ -26,7 +26,7 @@ pub(super) fn add(scene: &mut Scene, sites: &[&Site], context: &SceneContext<'_>
     let mut table = Table::new(text!("scene-multi-leader-versions"), keys.iter().map(column).collect())
         .subtitle(subtitle);
     for (node, site) in (0..).zip(sites) {
-        let cells = keys.iter().map(|key| cell(site, node, *key, context));
+        let cells = keys.iter().map(|key| cell(site, node, *key, keys.len() == 1, context));
         table.rows.push(Row::new(Header::node(node), cells.collect()).note(remark(site, sites, context)));
     }
     scene.board = Some(Board::Versions(table));
@@ -54,7 +54,7 @@ pub(super) fn dropped(site: &Site) -> Option<Change> {
     (site.state.shown(loser.key) == Some(&winner)).then_some(loser)
 }
 
-fn cell(site: &Site, node: u32, key: u64, context: &SceneContext<'_>) -> Vec<Chip> {
+fn cell(site: &Site, node: u32, key: u64, names_key: bool, context: &SceneContext<'_>) -> Vec<Chip> {
     let chip = |change: &Change| {
         let detail = match site.config.conflicts {
             Conflicts::LastWriter => text!("scene-multi-leader-timestamp", time = time(change.time)),
@@ -64,7 +64,9 @@ fn cell(site: &Site, node: u32, key: u64, context: &SceneContext<'_>) -> Vec<Chi
                 format!("[{}]", vector.join(", "))
             }
         };
-        Chip::new(format_value(change.value)).detail(detail).hue(change.site + 1)
+        let value = format_value(change.value);
+        let label = if names_key { format!("{} = {value}", format_key(key)) } else { value };
+        Chip::new(label).detail(detail).hue(change.site + 1)
     };
     let id = format!("held-{}", context.name(node));
     let loser = dropped(site).filter(|loser| loser.key == key);
