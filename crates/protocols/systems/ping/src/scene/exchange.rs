@@ -40,6 +40,7 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
     let estimate = exchange.map(|exchange| exchange.ntp(cluster.machines[sender as usize].config.drift));
     if let Some(ping) = &ping {
         add_ping(&mut board, ping, (sender + 1, receiver + 1));
+        board.rows[1].note = true_travel_time(ping, cluster.true_offset(sender, receiver));
     }
     if let Some((exchange, estimate)) = exchange.zip(estimate) {
         let (midpoint, answered) = (exchange.t1.midpoint(exchange.t4), exchange.t2.midpoint(exchange.t3));
@@ -99,7 +100,17 @@ fn add_ping(board: &mut Tracks, ping: &Ping, (sender_hue, receiver_hue): (u32, u
             board.rows[0].push(entry(t4, sender_hue, text!("scene-ping-answered", time = time(t4))));
             board.rows[3].push(travel(t3, t4).id("reply"));
         }
-        None => board.rows[3].note = Note::new(text!("scene-ping-on-its-way"), Tone::Waiting),
+        None => board.rows[3].header.note = Note::new(text!("scene-ping-on-its-way"), Tone::Waiting),
+    }
+}
+
+/// States how long a ping really took, if the logs say that it arrived before it was sent.
+fn true_travel_time(ping: &Ping, offset: i64) -> Note {
+    match ping.received.saturating_add_signed(-offset).checked_sub(ping.sent) {
+        Some(took) if ping.received < ping.sent => {
+            text!("scene-ping-really-took", time = duration(took)).into()
+        }
+        _ => Note::default(),
     }
 }
 

@@ -91,7 +91,7 @@ impl Cluster<'_> {
             Some(estimate) => Counter::new(label, signed_milliseconds(estimate.offset))
                 .unit(format!("± {}", duration(estimate.error)))
                 .tone(if estimate.allows(truth) { Tone::Normal } else { Tone::Bad }),
-            None => Counter::new(label, "–".to_owned()),
+            None => Counter::new(label, "–".to_owned()).unit(text!("scene-ping-needs-reply")),
         };
         vec![Counter::new(text!("scene-ping-true-offset"), signed_milliseconds(truth)).unit("ms"), estimated]
     }
