@@ -139,9 +139,10 @@ fn counters(snapshot: &Snapshot<'_>) -> Vec<Counter> {
     let in_doubt = participants().filter(|participant| !participant.doubt.is_empty()).count();
     let prepared = participants().flat_map(|participant| participant.books.prepared.values());
     let locked = prepared.map(|prepared| prepared.after.len() as u64).sum();
-    let initial = participants().next().map_or(0, |participant| participant.accounts * FIRST);
+    let accounts = participants().next().map_or(0, |participant| participant.accounts);
+    let initial = accounts * FIRST;
     let total = initial.saturating_add_signed(participants().map(|it| net_change(snapshot, it)).sum());
-    let money = Counter::part(text!("scene-two-phase-total"), total, initial);
+    let money = Counter::part(text!("scene-two-phase-total", accounts = accounts), total, initial);
     vec![
         Counter::problem(text!("scene-two-phase-in-doubt-count"), in_doubt as u64, Tone::Warning),
         Counter::new(text!("scene-two-phase-locked-count"), count(locked)),
