@@ -77,3 +77,4 @@ scene-raft-timeout = Timeout von { $duration }
 scene-raft-now = jetzt
 scene-raft-lease = Lease des Leaders
 scene-raft-legend-timer = Wartet auf einen Heartbeat
+scene-raft-newest-in-contact = Neuester Leader erreicht

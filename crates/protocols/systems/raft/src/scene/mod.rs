@@ -16,6 +16,7 @@ use netsplit_sim::text;
 use crate::server::Server;
 use netsplit_parts::client::Client;
 use netsplit_parts::names::format_key;
+use netsplit_parts::raft::Role;
 use netsplit_parts::raft::scene::{RaftScene, log_legend, mark_stale_reads};
 
 pub(crate) fn build(
@@ -25,7 +26,14 @@ pub(crate) fn build(
 ) -> Scene {
     let group = RaftScene::new(servers.iter().map(|(_, server)| &server.replica), context);
     let mut scene = group.map(&text!("scene-kind-server"));
-    scene.counters = vec![group.leaders_counter(), group.term_counter(), group.contact_counter()];
+    let mut contact = group.contact_counter();
+    let leaders = servers
+        .iter()
+        .filter(|(node, server)| server.replica.role == Role::Leader && context.is_up(*node as u32));
+    if leaders.count() > 1 {
+        contact.label = text!("scene-raft-newest-in-contact");
+    }
+    scene.counters = vec![group.leaders_counter(), group.term_counter(), contact];
     if context.wants(BoardKind::Clocks) {
         scene.board = Some(Board::Clocks(timers::board(servers, context)));
         scene.legend = timers::legend();
