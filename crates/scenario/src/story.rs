@@ -83,6 +83,12 @@ impl Scenario {
         })
     }
 
+    /// Removes the story's conclusion and its replay. Call this after changing the run that they describe.
+    pub fn remove_ending(&mut self) {
+        let stored = Stored { ending: Params::default(), ..take_stored(&mut self.lesson) };
+        put_stored(&mut self.lesson, &stored);
+    }
+
     /// Returns the ending's replay as a complete story: this run with the fix applied, the replay's moments,
     /// and the replay's headline and cause as its ending.
     ///
@@ -101,11 +107,16 @@ impl Scenario {
 }
 
 /// Replaces the scenario's `lesson`, spotlights and ending with those of its translation. The settings of the
-/// replay stay as they are, so the translation does not have to be validated.
+/// replay stay as they are, so the translation does not have to be validated. A scenario without an ending does
+/// not gain one, because its run may have been changed.
 pub fn translate_presentation(scenario: &mut Scenario, translation: &Scenario) {
     let pointer = format!("/{RESERVED_KEY}/ending/replay");
+    let has_ending = scenario.ending().is_some();
     let Some(original) = scenario.lesson.take() else { return };
     scenario.lesson.clone_from(&translation.lesson);
+    if !has_ending {
+        scenario.remove_ending();
+    }
     let translated = scenario.lesson.as_mut().and_then(|lesson| lesson.pointer_mut(&pointer));
     if let (Some(Value::Object(translated)), Some(replay)) = (translated, original.pointer(&pointer)) {
         for name in REPLAY_SETTINGS {
@@ -211,10 +222,15 @@ pub(crate) fn visit_fields(scenario: &mut Scenario, visitor: &mut FieldVisitor<'
     if stored.spotlights.iter().all(|spotlight| *spotlight == Spotlight::default()) {
         stored.spotlights.clear();
     }
-    if stored != Stored::default()
-        && let Value::Object(lesson) = scenario.lesson.get_or_insert(json!({}))
+    put_stored(&mut scenario.lesson, &stored);
+}
+
+/// Stores the values under the reserved key, unless there are none.
+fn put_stored(lesson: &mut Option<Value>, stored: &Stored) {
+    if *stored != Stored::default()
+        && let Value::Object(fields) = lesson.get_or_insert(json!({}))
     {
-        lesson.insert(RESERVED_KEY.to_owned(), to_value(&stored));
+        fields.insert(RESERVED_KEY.to_owned(), to_value(stored));
     }
 }
 

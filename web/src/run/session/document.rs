@@ -14,7 +14,8 @@ pub enum LinkTarget {
 }
 
 impl Session {
-    /// Opens a new session at time zero, with the setup changed by `change`. Injected faults are kept.
+    /// Opens a new session at time zero, with the setup changed by `change`. Injected faults are kept, but a
+    /// story loses its ending.
     ///
     /// # Errors
     /// Returns the validation problems of the changed scenario.
@@ -25,6 +26,9 @@ impl Session {
         scenario.semantics = None;
         let before = scenario.clone();
         change(&mut scenario);
+        if scenario != before {
+            scenario.remove_ending();
+        }
         difference::carry_over_setup(&before, &mut scenario);
         let mut next = Self::open(scenario)?;
         next.playback = self.playback.clone();
@@ -34,24 +38,36 @@ impl Session {
 
     /// Returns the scenario with the user's edits, all branches, the cursor and the trace hash.
     pub fn document(&self) -> Scenario {
-        let mut scenario = self.branches.scenario();
-        scenario.view.compare = self.comparing;
-        scenario
+        self.prepare_for_export(self.branches.scenario())
     }
 
     /// Like [`Self::document`], but without the cursor, which would take a partial replay to compute.
     pub fn document_without_cursor(&self) -> Scenario {
-        let mut scenario = self.branches.document();
-        scenario.view.compare = self.comparing;
-        scenario
+        self.prepare_for_export(self.branches.document())
     }
 
     /// Returns the current branch as a standalone scenario.
     pub fn current_branch_document(&self) -> Scenario {
         let mut scenario = self.branches.current().scenario();
         scenario.compare = self.branches.compare().cloned();
+        self.prepare_for_export(scenario)
+    }
+
+    /// Records whether the comparison is on, and removes a story's ending if the user's edits have made it false.
+    fn prepare_for_export(&self, mut scenario: Scenario) -> Scenario {
         scenario.view.compare = self.comparing;
+        if !self.has_original_timeline(&scenario) {
+            scenario.remove_ending();
+        }
         scenario
+    }
+
+    /// Returns whether `run` has the faults, actions and operations with which this session was opened.
+    pub(super) fn has_original_timeline(&self, run: &Scenario) -> bool {
+        let original = &self.scenario;
+        run.faults == original.faults
+            && run.actions == original.actions
+            && run.operations == original.operations
     }
 
     /// Returns the URL fragment (`#s=…`) that reopens this run, with the named selection and the charts' time

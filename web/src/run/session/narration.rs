@@ -46,10 +46,7 @@ impl Session {
 
     /// Returns the story's conclusion, unless the user has changed the events that it describes.
     pub fn ending(&self) -> Option<Ending> {
-        let (run, story) = (self.branches.current().document(), &self.scenario);
-        let is_unchanged =
-            run.faults == story.faults && run.actions == story.actions && run.operations == story.operations;
-        story.ending().filter(|_| is_unchanged)
+        self.scenario.ending().filter(|_| self.has_original_timeline(self.branches.current().document()))
     }
 
     /// Pauses and moves to the story's next or previous moment. The end of the run follows the last moment.
@@ -231,5 +228,15 @@ mod tests {
         }
         assert!(session.console_replies().len() == 1 && session.now() < 2 * SECOND, "{}", session.now());
         assert_eq!(session.ending(), None);
+        assert_eq!(Session::open(session.document()).expect("valid").ending(), None);
+    }
+
+    #[test]
+    fn a_changed_setting_voids_the_ending_and_keeps_the_spotlights() {
+        let session = open(&[]);
+        assert!(session.reopen_with(&mut |_| {}).expect("valid").ending().is_some());
+        let changed = session.reopen_with(&mut |scenario| scenario.workload.clients += 1).expect("valid");
+        assert_eq!(changed.ending(), None);
+        assert_eq!(changed.scenario.spotlight(0).callout, "Still up");
     }
 }
