@@ -4,7 +4,7 @@
 
 use netsplit_lab::i18n::text::lookup;
 use netsplit_lab::scenario::{Catalogue, json};
-use netsplit_lab::{GalleryEntry, gallery};
+use netsplit_lab::{GalleryEntry, gallery, small};
 use serde_json::Value;
 
 use super::query::{GalleryQuery, PLANTED_BUGS};
@@ -50,14 +50,18 @@ const MAX_ICONS: usize = 3;
 /// Topics with fewer scenarios are left out of the topic filter. A text search still finds them.
 const MIN_SCENARIOS_PER_TOPIC: usize = 3;
 
-/// The best introductions to each pattern, which are listed first. Other scenarios follow in order of id.
-const FEATURED: [&str; 21] = [
+/// The best introductions to each pattern, which are listed first. The introductions to other systems
+/// follow, and then the remaining scenarios in order of id.
+const FEATURED: [&str; 25] = [
+    "load-balancer-basics",
     "slow-backend",
     "outage-outlives-cause",
     "fastest-is-broken",
     "tail-at-scale",
+    "ring-node-restarts",
     "one-more-shard",
     "hot-key",
+    "leader-fails-over",
     "acknowledged-then-gone",
     "sync-waits",
     "try-a-copy",
@@ -65,6 +69,7 @@ const FEATURED: [&str; 21] = [
     "minority-leader",
     "late-client-none",
     "no-quorum",
+    "replica-catches-up",
     "drift-apart",
     "fast-clock",
     "try-both-sides",
@@ -113,6 +118,11 @@ impl GalleryItem {
     /// Returns whether the scenario is meant to be run with many seeds.
     pub fn suggests_sweep(&self) -> bool {
         self.topics.iter().any(|topic| topic == "many seeds")
+    }
+
+    /// Returns whether the scenario shows how its system normally works.
+    fn is_introduction(&self) -> bool {
+        self.topics.iter().any(|topic| topic == "introduction")
     }
 
     /// Builds the search document. Matches count most in the title and least in the notes.
@@ -165,15 +175,21 @@ impl GalleryIndex {
             |item: &GalleryItem| catalog.patterns.iter().position(|pattern| pattern.id == item.pattern);
         let featured_rank =
             |item: &GalleryItem| FEATURED.iter().position(|id| *id == item.id).unwrap_or(FEATURED.len());
-        items.sort_by_key(|item| (item.category, pattern_rank(item), featured_rank(item)));
+        items.sort_by_key(|item| {
+            (item.category, pattern_rank(item), featured_rank(item), !item.is_introduction())
+        });
         let documents = items.iter().map(|item| item.to_document(catalog)).collect();
         Self { items, documents }
     }
 
     /// Finds the items that match `query`. They are ranked by relevance if it has text.
     pub fn search(&self, query: &GalleryQuery, concepts: &[Concept]) -> SearchResults {
-        let candidates: Vec<usize> =
+        let mut candidates: Vec<usize> =
             (0..self.items.len()).filter(|index| self.items[*index].matches_filters(query)).collect();
+        if !query.text.trim().is_empty() {
+            // Equally relevant results keep this order, so an introduction wins a tie.
+            small::sort_by_key(&mut candidates, |index| u64::from(!self.items[*index].is_introduction()));
+        }
         let documents: Vec<Document> =
             candidates.iter().map(|index| self.documents[*index].clone()).collect();
         let results = find(&documents, concepts, &query.text);
@@ -219,8 +235,7 @@ mod tests {
     use super::*;
     use crate::pages::terms::{self, Term};
 
-    fn top_results(question: &str) -> Vec<&'static str> {
-        let index = GalleryIndex::new(catalog());
+    fn top_results(index: &GalleryIndex, question: &str) -> Vec<&'static str> {
         let concepts: Vec<Concept> = terms::parse(include_str!("../../../static/glossary.json"))
             .iter()
             .map(Term::to_concept)
@@ -234,17 +249,17 @@ mod tests {
     #[test]
     fn typical_student_queries_find_the_right_scenario() {
         let questions = [
-            ("sharding", "one-more-shard"),
+            ("sharding", "ring-node-restarts"),
             ("stale", "deposed-leader-reads"),
-            ("stale reads", "etcd-stale-read"),
+            ("stale reads", "deposed-leader-reads"),
             ("split brain", "minority-leader"),
             ("splitbrain", "minority-leader"),
             ("two leaders", "minority-leader"),
             ("retries", "outage-outlives-cause"),
             ("retry storm", "outage-outlives-cause"),
-            ("CAP", "spanner-partition"),
+            ("CAP", "drift-apart"),
             ("cap theorem", "drift-apart"),
-            ("failover", "first-in-line"),
+            ("failover", "leader-fails-over"),
             ("lag", "try-a-copy"),
             ("hot key", "hot-key"),
             ("hotspot", "hot-key"),
@@ -254,14 +269,19 @@ mod tests {
             ("what happens when a server joins", "membership"),
             ("fencing", "late-client-fencing"),
             ("garbage collection", "late-client-none"),
-            ("load balancing", "slow-backend"),
+            ("load balancing", "load-balancer-basics"),
             ("p99", "slow-backend"),
-            ("consistant hashing", "one-more-shard"),
+            ("consistant hashing", "ring-node-restarts"),
+            ("Kafka", "kafka-failover"),
+            ("HDFS", "hdfs-rack"),
+            ("Paxos", "paxos-two-phases"),
+            ("two-phase commit", "two-phase-commits"),
             ("crash leader", "leader-crash"),
         ];
+        let index = GalleryIndex::new(catalog());
         let describe_miss = |(question, expected): &(&str, &str)| {
-            let results = top_results(question);
-            (!results.contains(expected)).then(|| format!("{question}: {results:?}, not {expected}"))
+            let results = top_results(&index, question);
+            (results.first() != Some(expected)).then(|| format!("{question}: {results:?}, not {expected}"))
         };
         let misses: Vec<String> = questions.iter().filter_map(describe_miss).collect();
         assert!(misses.is_empty(), "{misses:#?}");

@@ -244,8 +244,8 @@ fn term_scores(document: &Document, terms: &[QueryTerm], mentioned: &[MentionedC
 /// document scores by the heaviest field that contains one of the concept's names.
 fn concept_score(concept: &Concept, document: &Document) -> u32 {
     if let Some(rank) = concept.document_ids.iter().position(|id| *id == document.id) {
-        // The best example scores 40, and each later one 4 less, down to 20.
-        return 40_u32.saturating_sub(4 * rank as u32).max(20);
+        // In the gallery, a match scores 48 in a title and 42 in a topic. The best two examples beat both.
+        return 52_u32.saturating_sub(3 * rank as u32).max(43);
     }
     let field_score = |(weight, words): &(u32, Vec<String>)| {
         let occurs = |name: &Vec<String>| {
