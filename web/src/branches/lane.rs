@@ -30,11 +30,11 @@ fn visible_branches(branches: &[BranchFrame]) -> Vec<&BranchFrame> {
 
 /// Returns the lane's height (px). A run with only its main branch has no such lane.
 pub fn branch_lane_height(branches: &[BranchFrame]) -> f64 {
-    if branches.len() > 1 { 10.0 + ROW_HEIGHT * visible_branches(branches).len() as f64 } else { 0.0 }
+    if branches.len() > 1 { 6.0 + ROW_HEIGHT * visible_branches(branches).len() as f64 } else { 0.0 }
 }
 
 fn row_y(lane_top: f64, row: usize) -> f64 {
-    lane_top + 12.0 + ROW_HEIGHT * row as f64
+    lane_top + 10.0 + ROW_HEIGHT * row as f64
 }
 
 /// Draws the branches in the lane with index `lane`.

@@ -29,7 +29,7 @@ use crate::widgets::icons::icon;
 use crate::widgets::svg::run_marker_icon;
 
 /// Matches windows with room for the results below the stages. Smaller ones use the metrics panel.
-pub const RESULTS_BELOW_STAGES_QUERY: &str = "(min-width:1180px) and (min-height:820px)";
+pub const RESULTS_BELOW_STAGES_QUERY: &str = "(min-width:1180px) and (min-height:1020px)";
 
 /// Returns whether both stages are visible. Sheets and the space-time diagram show only run A.
 pub fn shows_two_runs(run: &Run, ui: &Ui) -> bool {

@@ -7,6 +7,7 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson::{self, Solution};
 use serde_json::{Value, json};
+use web_sys::Element;
 
 use super::model::{ActiveLesson, LessonMsg};
 use super::progress::{PROGRESS_STORAGE_KEY, Progress, Score};
@@ -19,13 +20,7 @@ use crate::playback::model::PlaybackMsg;
 use crate::run::actions::RunMsg;
 use crate::run::session::document::LinkTarget;
 use crate::stage::model::StageMsg;
-use crate::stage::render::{Framing, Overlay, Renderer};
-
-/// The size of the goal preview (CSS px).
-const PREVIEW_WIDTH: f64 = 272.0;
-const PREVIEW_HEIGHT: f64 = 150.0;
-/// The scale of the goal preview relative to the stage.
-const PREVIEW_SCALE: f64 = 0.75;
+use crate::stage::render::{Overlay, Renderer};
 
 /// Starts the lesson in `document`, if it has one, at the first step that the learner has not completed.
 pub fn resume_lesson(document: &Scenario) -> Option<ActiveLesson> {
@@ -137,9 +132,13 @@ impl App {
             return;
         };
         let Some((frame, snapshot)) = active.goal_preview.as_deref() else { return };
-        // Lay out a larger stage and shrink it through the pixel ratio.
-        let (width, height) = (PREVIEW_WIDTH / PREVIEW_SCALE, PREVIEW_HEIGHT / PREVIEW_SCALE);
-        let pixel_ratio = self.surfaces.pixel_ratio * PREVIEW_SCALE;
+        let Some(canvas) = self.refs.preview_lower.cast::<Element>() else { return };
+        let (width, height) = (f64::from(canvas.client_width()), f64::from(canvas.client_height()));
+        if width < 2.0 {
+            // The preview is hidden by a style sheet.
+            return;
+        }
+        let pixel_ratio = self.surfaces.pixel_ratio;
         let canvases = (&self.refs.preview_lower, &self.refs.preview_upper);
         let mut renderer = Renderer::default();
         let Some(layers) =
@@ -151,7 +150,6 @@ impl App {
             reduced_motion: true,
             hues_are_shards: self.stage.overlay.hues_are_shards,
             wall_ms,
-            framing: Framing { hides_board: true, ..Framing::default() },
             ..Overlay::default()
         };
         renderer.set_theme(self.stage.renderer.theme().clone());

@@ -9,7 +9,7 @@ use crate::widgets::dom::{El, fragment};
 use crate::widgets::svg::{estimate_text_width, path, px, svg_text};
 
 pub(super) const RULER_HEIGHT: f64 = 22.0;
-const LANE_HEIGHT: f64 = 24.0;
+const LANE_HEIGHT: f64 = 20.0;
 /// Overlapping faults are stacked in rows of this height, which make their lane taller.
 const FAULT_ROW_HEIGHT: f64 = 18.0;
 const MAX_FAULT_ROWS: usize = 6;
@@ -82,7 +82,7 @@ impl Axis {
 
     /// Returns the part of a lane that bands and bars fill.
     pub(super) fn lane_area(&self, lane: usize) -> LaneArea {
-        LaneArea { top: self.lane_top(lane) + 4.0, height: 16.0 }
+        LaneArea { top: self.lane_top(lane) + 2.5, height: 16.0 }
     }
 
     /// Returns the top of the row that holds the fault at `position` in `Panels::faults`.
@@ -111,7 +111,7 @@ impl Axis {
 pub fn lane_label(axis: &Axis, label: &str, lane: usize) -> El {
     let y = axis.lane_top(lane);
     let text =
-        svg_text("ax", "16".to_owned(), px(y + 16.0)).attr("fill", "var(--ink-2)").child(label.to_owned());
+        svg_text("ax", "16".to_owned(), px(y + 14.5)).attr("fill", "var(--ink-2)").child(label.to_owned());
     fragment().child(path("gridl", format!("M16 {:.1}H{:.0}", y + 0.5, axis.total_width - 16.0))).child(text)
 }
 

@@ -28,7 +28,7 @@ const MIN_KEY_STEP_NS: u64 = 1_000_000;
 pub(super) fn fault_block(axis: &Axis, position: usize, faults: &[FaultBlock]) -> El {
     let fault = &faults[position];
     let Extent { x, width } = fault_extent(axis, fault);
-    let y = axis.fault_row_top(position) + 4.0;
+    let y = axis.fault_row_top(position) + 2.0;
     // The start of the next block in the same row, or `f64::MAX` if there is none.
     let next_fault_x = faults
         .iter()
@@ -63,7 +63,7 @@ pub(super) fn fault_button(
     fault: &FaultBlock,
 ) -> El {
     let Extent { x, width } = fault_extent(axis, fault);
-    let top = axis.fault_row_top(position) + 3.0;
+    let top = axis.fault_row_top(position) + 1.0;
     let index = fault.index;
     let is_selected = ui.selection == Selection::Fault(index);
     let remove_button = || {

@@ -170,7 +170,7 @@ pub(super) fn compact_markers(run: &Run, axis: &Axis, y: f64) -> El {
 
 /// Draws one run's markers and their summary in the lane with index `lane`.
 pub(super) fn lane(axis: &Axis, findings: &RunFindings<'_>, lane: usize) -> El {
-    let y = axis.lane_top(lane) + 12.0;
+    let y = axis.lane_top(lane) + 10.5;
     let draw_marker = |&Marker { x, grade, .. }: &Marker| {
         let (shape, symbol_class) = match findings.role {
             RunRole::B => (MarkerShape::for_run_b(grade, x, y), "vcross b"),
@@ -223,7 +223,7 @@ pub(super) fn buttons(
     findings: &RunFindings<'_>,
     lane: usize,
 ) -> Vec<El> {
-    let top = axis.lane_top(lane) + 2.0;
+    let top = axis.lane_top(lane) + 0.5;
     let markers = findings.markers(axis);
     let mut buttons: Vec<El> =
         markers.iter().map(|marker| marker_button(ui, dispatch, findings, marker, top)).collect();
