@@ -198,15 +198,15 @@ test('two runs that differ in a parameter, and in a branch, by keyboard', async 
   await page.keyboard.press('m');
   await page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);
   const differs = page.getByRole('combobox', { name: 'What the runs differ in' });
-  await differs.selectOption({ label: 'Heartbeat' });
-  const value = page.getByRole('textbox', { name: 'Heartbeat of B' });
+  await differs.selectOption({ label: 'Heartbeat interval' });
+  const value = page.getByRole('textbox', { name: 'Heartbeat interval of B' });
   await value.focus();
   await page.keyboard.press('Control+a');
   await page.keyboard.type('20');
   await page.keyboard.press('Enter');
-  await page.waitForFunction(() => document.querySelector('[aria-label="Heartbeat of B"]').value === '20');
+  await page.waitForFunction(() => document.querySelector('[aria-label="Heartbeat interval of B"]').value === '20');
   const title = (want) => page.waitForFunction((want) => document.querySelector('.title .sub').textContent === want, want);
-  await title('Raft: Heartbeat 50\u00a0ms against 20\u00a0ms');
+  await title('Raft: Heartbeat interval 50\u00a0ms against 20\u00a0ms');
   await page.keyboard.press('Escape');
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press('Shift+ArrowRight');
@@ -286,9 +286,9 @@ test('what the second run violates is marked on the time line, stops the playbac
   await two(page);
   // The other way round: the first run makes no mistake. With none in either, it is still what they differ in.
   await page.evaluate(() => document.querySelectorAll('.rail details').forEach((part) => { part.open = true; }));
-  await page.locator('.rail').getByLabel('Mistake', { exact: true }).first().selectOption('none');
-  await page.waitForFunction(() => /Nothing/.test(document.querySelector('.sh').textContent));
-  const mistake = page.getByRole('combobox', { name: 'Mistake of B' });
+  await page.locator('.rail').getByLabel('Planted bug', { exact: true }).first().selectOption('none');
+  await page.waitForFunction(() => /None/.test(document.querySelector('.sh').textContent));
+  const mistake = page.getByRole('combobox', { name: 'Planted bug of B' });
   assert.equal(await mistake.inputValue(), 'none');
   await mistake.selectOption('log_not_persisted');
   await page.evaluate(() => document.activeElement.blur());
@@ -338,7 +338,7 @@ test('at the size of a tablet no tool lies over a node of two runs, and bars hav
   await page.waitForTimeout(300);
   const covered = await page.evaluate(() => {
     const tools = document.querySelector('.palette').getBoundingClientRect();
-    return [...document.querySelectorAll('.nodes button')].filter((node) => node.getBoundingClientRect().bottom > tools.top).length;
+    return [...document.querySelectorAll('.nodes button')].filter((node) => node.getBoundingClientRect().top < tools.bottom).length;
   });
   assert.equal(covered, 0);
   await audit(page, 'two runs on a tablet');

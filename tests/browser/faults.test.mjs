@@ -116,7 +116,7 @@ test('servers join and leave by the tools of the stage, and what does nothing he
 
   // Where none can join, the field for their number says why.
   await page.locator('[data-pattern=replication]').click();
-  await page.getByText(/so none joins later\.$/).waitFor();
+  await page.getByText(/so none can join during a run\.$/).waitFor();
   assert.equal(await tools.getByRole('button', { name: /^(Add|Remove)/ }).count(), 0);
   errors.none();
 });

@@ -92,7 +92,7 @@ test('Back leads to the run before, whichever way the next one was opened, and t
   const file = story('hot-key');
   const link = execFileSync(CLI, ['link', 'encode', file]).toString().trim().split('#')[1];
   await page.evaluate((hash) => { location.hash = hash; }, link);
-  await heading(page, 'One hot key');
+  await heading(page, 'Another node does not help with a hot key');
   await page.goBack();
   await heading(page, 'Two leaders at once');
   await page.waitForFunction((want) => document.querySelectorAll('button[data-fault]').length === want, broken);
@@ -102,7 +102,7 @@ test('Back leads to the run before, whichever way the next one was opened, and t
   await heading(visitor.page, 'Six servers share the work');
   await visitor.page.getByRole('link', { name: 'Gallery' }).click();
   await visitor.page.locator('[data-scenario=hot-key]').click();
-  await heading(visitor.page, 'One hot key');
+  await heading(visitor.page, 'Another node does not help with a hot key');
   await visitor.page.goBack();
   await heading(visitor.page, 'Scenarios');
   await visitor.page.goBack();

@@ -245,7 +245,7 @@ test("a product's defaults are chosen, and say where they come from", async () =
   for (const link of await links.all()) assert.match(await link.getAttribute('rel'), /noopener/);
   // A value of one's own, and back.
   await fold('Health checks').locator('summary').click();
-  const fall = fold('Health checks').getByRole('textbox', { name: 'Fall, value' });
+  const fall = fold('Health checks').getByRole('textbox', { name: 'Unhealthy threshold, value' });
   await fall.fill('5');
   await fall.press('Enter');
   await becomes('custom');

@@ -34,7 +34,7 @@ test('a setting out of bounds gives way to what was there, and its bounds are sa
   await page.locator('.nodes button[data-name=n7]').waitFor({ state: 'attached' });
   assert.equal(await under(nodes, '.prow'), '');
   assert.equal(await said(page), '');
-  const heartbeat = page.getByRole('textbox', { name: /^Heartbeat, value/ });
+  const heartbeat = page.getByRole('textbox', { name: /^Heartbeat interval, value/ });
   await heartbeat.fill('soon');
   await heartbeat.press('Enter');
   assert.match(await said(page), /^“soon” does not fit: \S+ \S+ to \S+ \S+\.$/);
