@@ -144,7 +144,7 @@ test('what is made of a branch is made of it, not of the line that it left', asy
 });
 
 test('two runs beside each other, by pointer: algorithm, numbers, the first difference, a fault in both', async () => {
-  const { page, errors } = await site.open('?scenario=closed-loop-hides&autoplay=0');
+  const { page, errors } = await site.open('?scenario=closed-loop-hides&autoplay=0', { viewport: { width: 1440, height: 1080 } });
   await page.getByRole('button', { name: 'Compare', exact: true }).click();
   await page.getByRole('combobox', { name: 'Algorithm of B' }).selectOption({ label: 'Two choices' });
   await page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);

@@ -81,7 +81,7 @@ test('Escape and Back return to the run as it was, a card opens another one', as
   await page.locator('.pagefind').fill('hot key');
   await page.locator('[data-scenario=hot-key]').click();
   await heading(page, 'Another node does not help with a hot key');
-  assert.match(page.url(), /\?scenario=hot-key&story=1$/);
+  assert.match(page.url(), /\?scenario=hot-key$/);
   // The way back leads to what had been found.
   await page.goBack();
   await heading(page, 'Scenarios');
