@@ -25,6 +25,7 @@ pub mod timers;
 mod update;
 mod view;
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use web_sys::{Element, HtmlCanvasElement};
@@ -101,6 +102,8 @@ pub struct App {
     work_finished_ms: f64,
     /// Forces a redraw on the next animation frame, even if playback is paused.
     pub needs_redraw: bool,
+    /// Whether the page has rendered since [`Self::finish_render`] last ran.
+    has_unfinished_render: Cell<bool>,
     /// Whether the app's iframe is scrolled out of view, which suspends playback.
     offscreen: bool,
     /// The id of the browser history entry that stores this run.
@@ -148,6 +151,7 @@ impl Component for App {
             nodes_updated_ms: 0.0,
             work_finished_ms: browser::now_ms(),
             needs_redraw: true,
+            has_unfinished_render: Cell::new(false),
             offscreen: false,
             history_id: browser::saved_run().map_or_else(browser::new_history_id, |saved| saved.history_id),
             resume_after_dialog: false,
@@ -164,7 +168,9 @@ impl Component for App {
     }
 
     /// Handles a message, and returns whether the page needs to render.
-    fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        // Yew handles messages before it calls `rendered`, so a series of slow frames would postpone that forever.
+        self.finish_render(ctx);
         match msg {
             Msg::AnimationFrame(time) => self.on_animation_frame(time),
             Msg::TimerFired(timer) => out_of_line(|| self.on_timer(timer)),
@@ -185,6 +191,7 @@ impl Component for App {
     }
 
     fn view(&self, _ctx: &Context<Self>) -> Html {
+        self.has_unfinished_render.set(true);
         self.view_page()
     }
 
@@ -207,6 +214,16 @@ impl Component for App {
             self.listeners.extend(listeners);
             self.surfaces.watch(&stage);
         }
+        self.finish_render(ctx);
+    }
+}
+
+impl App {
+    /// Applies what the virtual DOM cannot express to the latest render's elements, unless that is already done.
+    fn finish_render(&mut self, ctx: &Context<Self>) {
+        if !self.has_unfinished_render.take() {
+            return;
+        }
         self.sync_surfaces();
         if let Some(root) = self.refs.root.cast::<Element>() {
             // Views put inline styles in `data-css`, because the content security policy forbids `style`.
@@ -216,9 +233,7 @@ impl Component for App {
         self.attach_diagram_wheel(ctx.link());
         self.restore_focus();
     }
-}
 
-impl App {
     /// Opens the run that the URL or the history entry asks for, at its saved cursor position.
     fn open_initial_run(&mut self) {
         let autoplay = self.ui.options.autoplay;
