@@ -97,8 +97,10 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
     }
     let needs = boards::needs(board);
     let heights = [needs.roomy_height, (needs.roomy_height + needs.min_height) / 2.0, needs.min_height];
+    // A frontend that stacks lets the user work on the map, which therefore keeps about half of the height.
+    let max_share = if options.stacks { 0.52 } else { 0.62 };
     let mut candidates: Vec<Split> =
-        heights.iter().map(|height| below(area, height.min(area.height * 0.62))).collect();
+        heights.iter().map(|height| below(area, height.min(area.height * max_share))).collect();
     let max_height = if matches!(board, Board::Ring(_)) { area.height } else { needs.roomy_height * 1.6 };
     if area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE && !options.stacks {
         candidates.extend([0.6, 0.5, 0.42].map(|share| beside(area, share, max_height)));

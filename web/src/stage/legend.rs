@@ -17,7 +17,7 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::{decorative_svg, lost_message_glyph, message_glyph};
 use crate::widgets::terms::link_first_term;
 
-/// Renders the legend: the picture's symbols, a crowd's node states, and the message kinds that are currently visible.
+/// Renders the legend: a crowd's node states, the picture's symbols, and the message kinds that are currently visible.
 pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
     let Some(session) = run.session.as_ref() else { return fragment() };
     let is_crowd = is_crowd(&run.frame);
@@ -28,6 +28,7 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
     if is_crowd {
         // The symbols that follow the board's samples belong to the map, which a crowd does not use.
         symbols.truncate(stage.renderer.snapshot().scene.legend.len());
+        symbols.retain(|item| !groups.iter().any(|group| group.state == item.label));
     }
     let hues_are_shards = hues_are_shards(&run.scenario);
     // A huge graph does not draw its messages.
@@ -38,8 +39,8 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
         .class("legend")
         .optional_attr("tabindex", (ui.compact && !ui.narrates(run)).then_some("0"))
         .attr("aria-label", raw_message("label-legend"))
-        .children(symbols.iter().enumerate().map(symbol_item))
         .children(groups.iter().map(|group| state_group_item(group, hues_are_shards)))
+        .children(symbols.iter().enumerate().map(symbol_item))
         .children((0..kind_count).filter_map(|index| message_kind_item(&session.legend, index, stage)))
         .child(stage.legend_shows_lost().then(lost_item))
 }
