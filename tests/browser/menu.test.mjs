@@ -31,14 +31,14 @@ test('the right button offers what fits a node, and a link, and it happens', asy
   assert.equal(await page.getByRole('menuitem', { name: 'Pause' }).count(), 0);
   await page.keyboard.press('Escape');
   await page.getByRole('menu').waitFor({ state: 'detached' });
-  // Halfway between two nodes, where no message is.
-  const [a, b] = [await middle(page, 'n4'), await middle(page, 'n5')];
+  // On the line from the leader to a follower, where no message is.
+  const [a, b] = [await middle(page, 'n1'), await middle(page, 'n5')];
   const between = [a[0] * 0.4 + b[0] * 0.6, a[1] * 0.4 + b[1] * 0.6];
   await page.mouse.click(...between, { button: 'right' });
-  await page.getByRole('menu', { name: /Link n4 – n5/ }).waitFor();
+  await page.getByRole('menu', { name: /Link n1 – n5/ }).waitFor();
   await page.getByRole('menuitem', { name: 'Look into it' }).click();
   const panel = page.getByRole('tabpanel');
-  await panel.getByText('n4 to n5').waitFor();
+  await panel.getByText('n1 to n5').waitFor();
   await panel.getByRole('button', { name: 'Cut', exact: false }).first().click();
   await panel.getByText(/cut/).first().waitFor();
   await shot(page, 'link');

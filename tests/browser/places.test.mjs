@@ -43,13 +43,13 @@ for (const [width, height] of SIZES) {
 
 test('the legend has the kinds of message that are on the stage', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
-  const entries = () => page.locator('.bar .legend li').allInnerTexts();
+  const entries = () => page.locator('.bar .legend li:not(:has(.sample))').allInnerTexts();
   await page.keyboard.press('Home');
   await page.waitForFunction(() => document.querySelector('[data-time]').dataset.time === '0');
   await page.waitForFunction(() => document.querySelector('[data-messages]').dataset.messages === '0');
   assert.deepEqual(await entries(), []);
   await page.keyboard.press('Space');
-  await page.waitForFunction(() => document.querySelectorAll('.bar .legend li').length > 0);
+  await page.waitForFunction(() => document.querySelectorAll('.bar .legend li:not(:has(.sample))').length > 0);
   errors.none();
 });
 

@@ -105,20 +105,26 @@ test('the line of a partition is drawn, and one end of it dragged elsewhere', as
     await page.mouse.move(...to, { steps: 3 });
     await page.mouse.up();
   };
-  // Between n1, n2 at the left and n3, n5 to the right of them, from top to bottom.
-  const x = (now.n1[0] + now.n3[0]) / 2;
-  const top = [x, box.y + 60];
-  const bottom = [x, box.y + box.height - 110];
+  // The fault names the nodes on the smaller side of the line.
+  const smallerSide = ([x0, y0], [x1, y1]) => {
+    const isLeft = (name) => (x1 - x0) * (now[name][1] - y0) > (y1 - y0) * (now[name][0] - x0);
+    const sides = [true, false].map((side) => Object.keys(now).filter((name) => isLeft(name) === side));
+    return `Partition ${sides.sort((a, b) => a.length - b.length)[0].join(' ')},`;
+  };
+  // Between n1 and the other servers, from the top of the map to its bottom.
+  const x = (now.n1[0] + now.n2[0]) / 2;
+  const top = [x, box.y + 10];
+  const bottom = [x, (await page.locator('.divider').boundingBox()).y - 16];
   await page.keyboard.press('p');
   await drag(top, bottom);
   await page.keyboard.press('Escape');
-  const cut = page.locator('button[data-fault="1"]');
-  assert.match(await cut.getAttribute('aria-label'), /n1 n2 c2 c4/);
-  // Its lower end to the far side of n3, which is with them now.
+  await page.locator(`button[data-fault="1"][aria-label*="${smallerSide(top, bottom)}"]`).waitFor();
+  // Its lower end to the right, so that more servers are with n1.
   await drawn(page);
-  await drag(bottom, [(now.n3[0] + now.n4[0]) / 2, bottom[1]]);
-  // The smaller side is named.
-  await page.waitForFunction(() => /n4 n5 c1 c3/.test(document.querySelector('button[data-fault="1"]').ariaLabel));
+  const moved = [now.n4[0], bottom[1]];
+  assert.notEqual(smallerSide(top, moved), smallerSide(top, bottom));
+  await drag(bottom, moved);
+  await page.locator(`button[data-fault="1"][aria-label*="${smallerSide(top, moved)}"]`).waitFor();
   await shot(page, 'dragged-cut');
   errors.none();
 });
@@ -152,8 +158,8 @@ test('a crowd is counted by what its nodes know, and drawn beside the theory', a
   const counts = await legend.locator('b').allInnerTexts();
   const all = counts.reduce((sum, count) => sum + Number(count.replaceAll(',', '')), 0);
   assert.equal(all, 1000, counts.join(' and '));
-  assert.match(await legend.first().innerText(), /^Not told/);
+  assert.match(await legend.first().innerText(), /^Not reached/);
   const plot = page.locator('[data-plot=missed]');
-  assert.match(await plot.getAttribute('aria-label'), /^Never told, against traffic: [\d.]+ %, [\d.]+ copies/);
+  assert.match(await plot.getAttribute('aria-label'), /^Sites missed versus traffic: [\d.]+ %, [\d.]+ copies/);
   errors.none();
 });

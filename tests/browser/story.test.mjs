@@ -17,9 +17,9 @@ const withoutEnding = () => `?autoplay=0${linkTo({ ...gallery().find(({ id }) =>
 
 test('a story opens just before its first moment, which comes within five seconds', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', STORY);
-  await page.locator('.moments').getByText('5 moments').waitFor();
+  await page.locator('.moments').getByText('6 moments').waitFor();
   const opens = await now(page);
-  assert.ok(opens >= 3e9 && opens < 4e9, String(opens));
+  assert.ok(opens >= 2.7e9 && opens < 3.7e9, String(opens));
   const told = page.getByRole('region', { name: 'Story' });
   await told.getByRole('heading', { name: 'About to happen' }).waitFor();
   assert.ok((await told.getByRole('status').innerText()).length > 20);
@@ -28,7 +28,7 @@ test('a story opens just before its first moment, which comes within five second
   await shot(page, 'story');
   const start = Date.now();
   await page.keyboard.press('Space');
-  await reached(page, 4e9);
+  await reached(page, 3.7e9);
   assert.ok(Date.now() - start < 8_000, `${Date.now() - start} ms on a busy machine`);
   await page.locator('.pacing').filter({ hasText: /^Time to read/ }).waitFor();
   await told.getByRole('heading', { name: 'What just happened' }).waitFor();
@@ -39,15 +39,15 @@ test('a story opens just before its first moment, which comes within five second
 test('one goes from moment to moment, and the end says what clients lived through', async () => {
   const { page, errors } = await site.open(withoutEnding(), STORY);
   const next = page.getByRole('button', { name: 'Next moment' });
-  for (const at of [1, 2, 3, 4, 5]) {
+  for (const at of [1, 2, 3, 4, 5, 6]) {
     await next.focus();
     await page.keyboard.press('Enter');
-    await page.locator('.moments').getByText(`Moment ${at} of 5`).waitFor();
+    await page.locator('.moments').getByText(`Moment ${at} of 6`).waitFor();
   }
   await page.getByRole('button', { name: 'Previous moment' }).click();
-  await page.locator('.moments').getByText('Moment 4 of 5').waitFor();
+  await page.locator('.moments').getByText('Moment 5 of 6').waitFor();
   await next.click();
-  await page.locator('.moments').getByText('Moment 5 of 5').waitFor();
+  await page.locator('.moments').getByText('Moment 6 of 6').waitFor();
   await next.click();
   const end = page.getByRole('region', { name: 'What clients lived through' });
   await end.getByRole('heading', { name: /^Nobody was served for .+ No acknowledged write was lost\.$/ }).waitFor();
@@ -57,7 +57,7 @@ test('one goes from moment to moment, and the end says what clients lived throug
   assert.deepEqual(await audit(page), []);
   await shot(page, 'story-end');
   await end.getByRole('button', { name: 'Watch again' }).click();
-  await page.locator('.moments').getByText('5 moments').waitFor();
+  await page.locator('.moments').getByText('6 moments').waitFor();
   assert.equal(await end.count(), 0);
   errors.none();
 });
@@ -66,7 +66,7 @@ test('the workbench is one click away, and stays for who wants it', async () => 
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', STORY);
   await page.getByRole('button', { name: 'Open the workbench' }).click();
   await page.getByRole('tab', { name: 'Metrics' }).waitFor();
-  assert.equal(await page.locator('.line-area .smark').count(), 5, 'the moments are on the time line');
+  assert.equal(await page.locator('.line-area .smark').count(), 6, 'the moments are on the time line');
   await page.reload();
   await page.getByRole('tab', { name: 'Metrics' }).waitFor();
   await page.getByRole('button', { name: 'Story', exact: true }).click();
@@ -91,14 +91,14 @@ test('who sets the speed has it, and can give it back', async () => {
 
 test('a phone has the sentence, the moments and the end as well', async () => {
   const { page, errors } = await site.open(withoutEnding(), { ...STORY, ...PHONE, colorScheme: 'light' });
-  await page.locator('.moments').getByText('5 moments').waitFor();
+  await page.locator('.moments').getByText('6 moments').waitFor();
   await shot(page, 'story-phone');
   const next = page.getByRole('button', { name: 'Next moment' });
   const box = await next.boundingBox();
   assert.ok(box.width >= 44 && box.height >= 44, JSON.stringify(box));
-  for (let at = 1; at <= 5; at += 1) {
+  for (let at = 1; at <= 6; at += 1) {
     await next.tap();
-    await page.locator('.moments').getByText(`Moment ${at} of 5`).waitFor();
+    await page.locator('.moments').getByText(`Moment ${at} of 6`).waitFor();
   }
   await next.tap();
   await page.getByRole('region', { name: 'What clients lived through' }).waitFor();
@@ -109,7 +109,7 @@ test('a phone has the sentence, the moments and the end as well', async () => {
 
 test('without motion the pace becomes steps', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', { ...STORY, reducedMotion: 'reduce' });
-  await page.locator('.moments').getByText('5 moments').waitFor();
+  await page.locator('.moments').getByText('6 moments').waitFor();
   const seen = new Set([await now(page)]);
   await page.keyboard.press('Space');
   for (let look = 0; look < 30; look += 1) {
@@ -117,6 +117,6 @@ test('without motion the pace becomes steps', async () => {
     await page.waitForTimeout(100);
   }
   assert.ok(seen.size > 1 && seen.size < 20, `${seen.size} pictures in three seconds`);
-  await reached(page, 4e9);
+  await reached(page, 3.7e9);
   errors.none();
 });

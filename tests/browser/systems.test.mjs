@@ -79,10 +79,11 @@ for (const [order, system] of systems.entries()) {
     await drawn(page);
     await shot(page, `system-${system}`);
 
-    const stage = page.locator('.stage[data-problems]');
+    const stage = page.locator('.stage[data-problems]').first();
     const { report, size } = await stage.evaluate((element) => ({
       report: { ...element.dataset },
-      size: [element.clientWidth, element.clientHeight],
+      // A story that compares two runs divides the space between two stages.
+      size: [element.closest('.stages').clientWidth, (element.closest('.two .stages') ?? element).clientHeight],
     }));
     assert.ok(size[0] >= layout.stage[0] && size[1] >= layout.stage[1], `the stage is only ${size.join(' × ')} px`);
     assert.equal(report.problems, '0', 'something overlaps or is cut off');
@@ -96,7 +97,7 @@ for (const [order, system] of systems.entries()) {
     assert.deepEqual(await page.evaluate(findClippedText), []);
 
     assert.notEqual(report.board, '', 'the board is drawn');
-    const rows = await page.locator('.board-text').getByRole('listitem').allTextContents();
+    const rows = await stage.locator('.board-text').getByRole('listitem').allTextContents();
     assert.ok(rows.length > 0, 'the board is available as text');
     assert.doesNotMatch(rows.join('\n'), /scene-|\{ ?\$/, 'the text of the board is translated');
 

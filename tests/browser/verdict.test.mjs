@@ -167,7 +167,7 @@ test('on a phone a touch tells all of a cell, and a scenario says at first what 
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0', { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   const toast = page.locator('.toast');
   const notes = page.getByRole('note', { name: 'Notes' });
-  assert.match(await notes.innerText(), /^At 5 s a partition/);
+  assert.match(await notes.innerText(), /^At 5 s a network partition/);
   await notes.getByRole('button', { name: 'Close the notes' }).tap();
   await notes.waitFor({ state: 'detached' });
   await page.locator('.verdict .whole').first().tap();
