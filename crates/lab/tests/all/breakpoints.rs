@@ -32,6 +32,19 @@ fn stops(experiment: &mut Experiment, condition: StopCondition) -> Vec<(u64, u64
 }
 
 #[test]
+fn a_saved_breakpoint_still_matches_a_state_by_its_former_wording() {
+    let mut scenario = default_scenario("eventual_consistency", "epidemics");
+    scenario.duration = Duration(END);
+    let mut experiment = Experiment::open(&scenario).expect("valid");
+    let mut stops_at =
+        |state: &str| stops(&mut experiment, StopCondition::Fact(1, "state".to_owned(), state.to_owned()));
+    let expected = stops_at("Spreading");
+    assert!(!expected.is_empty());
+    assert_eq!(stops_at("Spreads it"), expected);
+    assert_eq!(stops_at("Never a state"), []);
+}
+
+#[test]
 fn a_run_stops_at_times_events_and_messages() {
     let mut reference = raft();
     reference.seek(END);
