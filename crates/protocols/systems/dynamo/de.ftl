@@ -146,15 +146,15 @@ phrase-carts = { $number } Warenkörbe
 phrase-does-not-answer = antwortet nicht
 phrase-empty-cart-version = leer [{ $clock }] bei { $time } s
 
-scene-dynamo-cluster = Cluster, N = { $n }, R = { $r }, W = { $w }
-scene-dynamo-preference-list = Präferenzliste
+scene-dynamo-cluster = N = { $n } Replikate, R = { $r } zum Lesen, W = { $w } zum Schreiben
+scene-dynamo-preference-list = Präferenzliste: { $nodes }
 scene-dynamo-forwarded = weitergeleitet
 scene-dynamo-handoff = Hinted Handoff
 scene-dynamo-read-repair = Read Repair
 scene-dynamo-anti-entropy = Anti-Entropie
 scene-dynamo-up-to-date = Aktuelle Replikate
 scene-dynamo-versions = Aktuelle Versionen
-scene-dynamo-items-back = Gelöschtes zurück
+scene-dynamo-items-back = Löschungen aufgehoben
 scene-dynamo-items-lost = Verlorene Artikel
 scene-dynamo-hints-stored = Offene Hints
 scene-dynamo-empty = leer
@@ -177,16 +177,16 @@ scene-dynamo-reading = liest den Warenkorb
 scene-dynamo-added = { $item } hinzugefügt
 scene-dynamo-added-lost = { $item } hinzugefügt, verloren
 scene-dynamo-removed = { $item } entfernt
-scene-dynamo-read = las { $items }
+scene-dynamo-read = sieht { $items }
 scene-dynamo-read-empty = las leeren Warenkorb
 scene-dynamo-versions-of = Versionen von „{ $key }“
-scene-dynamo-with-dots = mit [Dotted Version Vectors]
-scene-dynamo-with-clocks = mit [Vektoruhren]
+scene-dynamo-with-dots = in Klammern: ein Dotted Version Vector, der die Schreibvorgänge je Koordinator zählt
+scene-dynamo-with-clocks = in Klammern: eine Vektoruhr, die die Schreibvorgänge je Koordinator zählt
 scene-dynamo-with-timestamps = der höchste Zeitstempel gewinnt
 scene-dynamo-stored = Gespeichert
 scene-dynamo-overwritten = Überschrieben
 scene-dynamo-merkle-root = Merkle-Wurzel
-scene-dynamo-next-in-line = Vertreter
+scene-dynamo-next-in-line = springt ein, wenn ein Replikat fehlt
 scene-dynamo-item-back = { $items } ist zurück
 scene-dynamo-item-lost = { $items } ist verloren
 scene-dynamo-diverged = weicht ab
@@ -200,3 +200,17 @@ scene-dynamo-legend-stale = Veraltet
 scene-dynamo-legend-hint = Replikat mit Hint
 scene-dynamo-legend-owned = Eigene Partition
 scene-dynamo-legend-replicated = Replizierte Partition
+scene-dynamo-with-tombstone = { $items }, Tombstone für { $removed }
+scene-dynamo-merge-of = Wie „{ $key }“ zusammengeführt wurde
+scene-dynamo-concurrent = die Schreibvorgänge kannten einander nicht, daher behielt Dynamo sie als Siblings
+scene-dynamo-column-read = Gelesen
+scene-dynamo-column-wrote = Geschrieben
+scene-dynamo-earlier-write = Früher geschrieben
+scene-dynamo-merged = hat die Siblings vereinigt
+scene-dynamo-merged-back = Vereinigung: { $items } ist zurück
+scene-dynamo-legend-sibling = Sibling, über { $node } geschrieben
+scene-dynamo-got-siblings =
+    { $count ->
+        [one] erhielt { $count } Sibling
+       *[other] erhielt { $count } Siblings
+    }

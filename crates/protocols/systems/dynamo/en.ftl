@@ -130,15 +130,15 @@ phrase-does-not-answer = does not answer
 phrase-empty-cart-version = nothing [{ $clock }] at { $time } s
 
 # The scene.
-scene-dynamo-cluster = Cluster, N = { $n }, R = { $r }, W = { $w }
-scene-dynamo-preference-list = Preference list
+scene-dynamo-cluster = N = { $n } replicas, R = { $r } to read, W = { $w } to write
+scene-dynamo-preference-list = Preference list: { $nodes }
 scene-dynamo-forwarded = forwarded
 scene-dynamo-handoff = hinted handoff
 scene-dynamo-read-repair = read repair
 scene-dynamo-anti-entropy = anti-entropy
 scene-dynamo-up-to-date = Replicas up to date
 scene-dynamo-versions = Current versions
-scene-dynamo-items-back = Deleted items back
+scene-dynamo-items-back = Removals undone
 scene-dynamo-items-lost = Items lost
 scene-dynamo-hints-stored = Hints stored
 scene-dynamo-empty = empty
@@ -165,16 +165,16 @@ scene-dynamo-reading = reading the cart
 scene-dynamo-added = added { $item }
 scene-dynamo-added-lost = added { $item }, now lost
 scene-dynamo-removed = removed { $item }
-scene-dynamo-read = read { $items }
+scene-dynamo-read = sees { $items }
 scene-dynamo-read-empty = read an empty cart
 scene-dynamo-versions-of = Versions of “{ $key }”
-scene-dynamo-with-dots = with [dotted version vectors]
-scene-dynamo-with-clocks = with [vector clocks]
+scene-dynamo-with-dots = in brackets: a dotted version vector, which counts the writes that each node coordinated
+scene-dynamo-with-clocks = in brackets: a vector clock, which counts the writes that each node coordinated
 scene-dynamo-with-timestamps = the highest timestamp wins
 scene-dynamo-stored = Stored
 scene-dynamo-overwritten = Overwritten
 scene-dynamo-merkle-root = Merkle root
-scene-dynamo-next-in-line = stand-in
+scene-dynamo-next-in-line = stands in if a replica is unreachable
 scene-dynamo-item-back = deleted { $items } is back
 scene-dynamo-item-lost = { $items } is lost
 scene-dynamo-diverged = diverged
@@ -188,3 +188,17 @@ scene-dynamo-legend-stale = Stale
 scene-dynamo-legend-hint = Hinted replica
 scene-dynamo-legend-owned = Owned partition
 scene-dynamo-legend-replicated = Replicated partition
+scene-dynamo-with-tombstone = { $items }, tombstone for { $removed }
+scene-dynamo-merge-of = How “{ $key }” was merged
+scene-dynamo-concurrent = the writes did not see each other, so Dynamo kept them as siblings
+scene-dynamo-column-read = Read
+scene-dynamo-column-wrote = Wrote
+scene-dynamo-earlier-write = Earlier write
+scene-dynamo-merged = merged the siblings
+scene-dynamo-merged-back = took their union, so the removed { $items } is back
+scene-dynamo-legend-sibling = Sibling written through { $node }
+scene-dynamo-got-siblings =
+    { $count ->
+        [one] got { $count } sibling
+       *[other] got { $count } siblings
+    }

@@ -146,15 +146,15 @@ phrase-carts = { $number } carritos
 phrase-does-not-answer = no responde
 phrase-empty-cart-version = vacío [{ $clock }] a los { $time } s
 
-scene-dynamo-cluster = Clúster, N = { $n }, R = { $r }, W = { $w }
-scene-dynamo-preference-list = Lista de preferencia
+scene-dynamo-cluster = N = { $n } réplicas, R = { $r } para leer, W = { $w } para escribir
+scene-dynamo-preference-list = Lista de preferencia: { $nodes }
 scene-dynamo-forwarded = reenvío
 scene-dynamo-handoff = hinted handoff
 scene-dynamo-read-repair = read repair
 scene-dynamo-anti-entropy = antientropía
 scene-dynamo-up-to-date = Réplicas al día
 scene-dynamo-versions = Versiones vigentes
-scene-dynamo-items-back = Borrados que vuelven
+scene-dynamo-items-back = Borrados deshechos
 scene-dynamo-items-lost = Artículos perdidos
 scene-dynamo-hints-stored = Hints guardados
 scene-dynamo-empty = vacío
@@ -181,16 +181,16 @@ scene-dynamo-reading = leyendo el carrito
 scene-dynamo-added = añadió { $item }
 scene-dynamo-added-lost = añadió { $item }, perdido
 scene-dynamo-removed = quitó { $item }
-scene-dynamo-read = leyó { $items }
+scene-dynamo-read = ve { $items }
 scene-dynamo-read-empty = leyó un carrito vacío
 scene-dynamo-versions-of = Versiones de «{ $key }»
-scene-dynamo-with-dots = con [dotted version vectors]
-scene-dynamo-with-clocks = con [relojes vectoriales]
+scene-dynamo-with-dots = entre corchetes: un dotted version vector, que cuenta las escrituras de cada coordinador
+scene-dynamo-with-clocks = entre corchetes: un reloj vectorial, que cuenta las escrituras de cada coordinador
 scene-dynamo-with-timestamps = gana el timestamp más alto
 scene-dynamo-stored = Guardado
 scene-dynamo-overwritten = Sobrescrito
 scene-dynamo-merkle-root = Raíz de Merkle
-scene-dynamo-next-in-line = suplente
+scene-dynamo-next-in-line = sustituye a una réplica inaccesible
 scene-dynamo-item-back = { $items } ha vuelto
 scene-dynamo-item-lost = { $items } se perdió
 scene-dynamo-diverged = diverge
@@ -204,3 +204,17 @@ scene-dynamo-legend-stale = Obsoleta
 scene-dynamo-legend-hint = Réplica con hint
 scene-dynamo-legend-owned = Partición propia
 scene-dynamo-legend-replicated = Partición replicada
+scene-dynamo-with-tombstone = { $items }, tombstone de { $removed }
+scene-dynamo-merge-of = Cómo se fusionó «{ $key }»
+scene-dynamo-concurrent = las escrituras no se vieron entre sí, así que Dynamo las guardó como siblings
+scene-dynamo-column-read = Leyó
+scene-dynamo-column-wrote = Escribió
+scene-dynamo-earlier-write = Escritura anterior
+scene-dynamo-merged = fusionó los siblings
+scene-dynamo-merged-back = hizo la unión y { $items } volvió
+scene-dynamo-legend-sibling = Sibling escrito a través de { $node }
+scene-dynamo-got-siblings =
+    { $count ->
+        [one] recibió { $count } sibling
+       *[other] recibió { $count } siblings
+    }

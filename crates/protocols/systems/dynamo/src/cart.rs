@@ -147,6 +147,7 @@ impl Server {
                 return;
             }
         }
+        self.recent.0.record_rewrite(asked, &versions, &cart);
         // Write the merged cart back, even for a read-only operation.
         if let Some(errand) = self.errands.get_mut(&tag) {
             errand.there = there;

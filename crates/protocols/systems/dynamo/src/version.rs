@@ -190,6 +190,11 @@ pub fn shown(cart: &[u64]) -> Vec<u64> {
     cart.iter().filter(there).copied().collect()
 }
 
+/// The items that a cart has tombstones for.
+pub(crate) fn tombstones(cart: &[u64]) -> Vec<u64> {
+    cart.iter().filter(|item| **item >= DELETED).map(|item| item & !DELETED).collect()
+}
+
 /// Formats a version's clock, such as "n1:2 n3:1".
 #[must_use]
 pub fn told(version: &Version) -> String {

@@ -9,7 +9,7 @@ use super::recent::{Edit, Repair};
 use crate::params::Config;
 use crate::ring::{Ring, place};
 use crate::server::Server;
-use crate::version::{Versions, digest_of, merged, shown, union};
+use crate::version::{Versions, digest_of, merged, shown, tombstones, union};
 use crate::view;
 use netsplit_parts::client::Client;
 use netsplit_parts::names::{format_value, is_name};
@@ -80,7 +80,7 @@ impl<'a> Cart<'a> {
             }
             match (edit.is_removal, stored.contains(&edit.item)) {
                 (false, false) => self.lost_items.push(edit.item),
-                (true, true) if is_merged && self.latest[0].items.contains(&edit.item) => {
+                (true, true) if is_merged && shown(&self.latest[0].items).contains(&edit.item) => {
                     self.returned_items.push(edit.item);
                 }
                 _ => {}
@@ -146,6 +146,15 @@ pub(super) fn describe(items: &[u64]) -> String {
         1..=MAX_LISTED_ITEMS => list(&items),
         count => text!("scene-dynamo-items", count = count),
     }
+}
+
+/// Describes a cart together with its tombstones.
+pub(super) fn describe_stored(items: &[u64]) -> String {
+    let (visible, removed) = (shown(items), tombstones(items));
+    if removed.is_empty() || visible.is_empty() || items.len() > MAX_LISTED_ITEMS {
+        return describe(items);
+    }
+    text!("scene-dynamo-with-tombstone", items = list(&visible), removed = list(&removed))
 }
 
 pub(super) fn list(items: &[u64]) -> String {

@@ -5,10 +5,12 @@
 //! - Map: `cluster`, `preference-list` and `repair`.
 //! - Versions board: `current`, `stale`, `siblings`, `hint`, `overwritten`, `item-back`, `merkle-root`, and
 //!   `cart-n1` and so on for the rows.
+//! - After a merge, the versions board has only `merged-siblings`, and `current` or `item-back`.
 //! - Key space board: `key`.
 
 mod cart;
 mod labels;
+mod merge;
 mod partitions;
 mod recent;
 mod versions;
@@ -35,17 +37,21 @@ pub(super) fn build(
     let mut scene = Scene::default();
     let Some(cart) = Cart::choose(servers, clients, context) else { return scene };
     let config = cart.config;
-    let title = text!("scene-dynamo-cluster", n = config.copies, r = config.read, w = config.write);
-    scene.columns = vec![Group::boxed("cluster", title).nodes(cart.nodes().map(|(node, _)| node)).circle()];
+    let quorums = text!("scene-dynamo-cluster", n = config.copies, r = config.read, w = config.write);
+    let cluster = Group::boxed("cluster", text!("scene-cluster")).note(quorums);
+    scene.columns = vec![cluster.nodes(cart.nodes().map(|(node, _)| node)).circle()];
     scene.labels = labels::all(&cart, clients);
     if is_name(cart.key) {
-        let homes = cart.homes.to_vec();
-        scene.outlines.push(Outline::new("preference-list", text!("scene-dynamo-preference-list"), homes));
+        let names: Vec<&str> = cart.homes.iter().map(|node| context.name(*node)).collect();
+        let label = text!("scene-dynamo-preference-list", nodes = names.join(" "));
+        scene.outlines.push(Outline::new("preference-list", label, cart.homes.to_vec()));
         scene.flows = flows(&cart);
     }
     scene.counters = counters(&cart);
     if context.wants(BoardKind::KeySpace) {
         partitions::add_board(&mut scene, &cart);
+    } else if let Some(merge) = merge::latest(&cart) {
+        merge::add_board(&mut scene, &cart, merge);
     } else {
         versions::add_board(&mut scene, &cart);
     }

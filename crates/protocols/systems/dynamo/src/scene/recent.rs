@@ -1,5 +1,7 @@
 //! The past events that nodes and client libraries remember for the scene.
 
+use std::sync::Arc;
+
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::text;
@@ -23,6 +25,16 @@ pub(crate) struct Recent {
     pub edits: Vec<Edit>,
     /// The clock's reading when a client's last read was answered.
     pub read_at: Nanos,
+    /// The last cart that a client read and wrote back.
+    pub rewrite: Option<Arc<Rewrite>>,
+}
+
+/// A client's get, and the put that followed it.
+#[derive(Debug)]
+pub(crate) struct Rewrite {
+    pub operation: Operation,
+    pub read: Versions,
+    pub written: Vec<u64>,
 }
 
 /// The mechanism that brought a replica up to date.
@@ -76,6 +88,14 @@ impl Recent {
         let mut versions = inputs.into_iter().flat_map(|versions| versions.iter());
         if let Some(version) = versions.find(|version| !version.items.iter().all(is_kept)) {
             self.dropped = Some((key, version.clone()));
+        }
+    }
+
+    /// Records that a client has read these versions and is about to write this cart.
+    pub fn record_rewrite(&mut self, operation: Operation, read: &Versions, written: &[u64]) {
+        if is_name(operation.key) {
+            let (read, written) = (Arc::clone(read), written.to_vec());
+            self.rewrite = Some(Arc::new(Rewrite { operation, read, written }));
         }
     }
 

@@ -3,7 +3,7 @@
 use netsplit_sim::scene::{Board, Chip, Column, Fill, Header, Note, Row, Scene, Table, Tone, duration};
 use netsplit_sim::text;
 
-use super::cart::{Cart, describe, list};
+use super::cart::{Cart, describe_stored, list};
 use crate::params::Versioning;
 use crate::server::Server;
 use crate::version::{Version, told};
@@ -37,10 +37,11 @@ pub(super) fn add_board(scene: &mut Scene, cart: &Cart<'_>) {
         add_column(header, &|server| merkle_root(cart, server));
     }
     scene.board = Some(Board::Versions(table.subtitle(subtitle)));
+    let hue = cart.latest.first().map_or(1, |version| version.own.name.node + 1);
     scene.legend = vec![
-        Chip::new(text!("scene-dynamo-legend-version")).hue(1).fill(Fill::Tinted),
+        Chip::new(text!("scene-dynamo-legend-version")).hue(hue).fill(Fill::Tinted),
         Chip::new(text!("scene-dynamo-legend-stale")).fill(Fill::Tinted),
-        Chip::new(text!("scene-dynamo-legend-hint")).hue(1).fill(Fill::Pending),
+        Chip::new(text!("scene-dynamo-legend-hint")).hue(hue).fill(Fill::Pending),
         Chip::new(text!("scene-dynamo-overwritten")).fill(Fill::Lost),
     ];
 }
@@ -128,5 +129,8 @@ fn chip(cart: &Cart<'_>, version: &Version) -> Chip {
         Versioning::Timestamps => text!("scene-dynamo-timestamp", time = duration(version.own.time)),
         Versioning::Dots | Versioning::Clocks => format!("[{}]", told(version)),
     };
-    Chip::new(describe(&version.items)).detail(detail).hue(version.own.name.node + 1).fill(Fill::Tinted)
+    Chip::new(describe_stored(&version.items))
+        .detail(detail)
+        .hue(version.own.name.node + 1)
+        .fill(Fill::Tinted)
 }
