@@ -16,6 +16,7 @@ use netsplit_sim::scene::{
 };
 use netsplit_sim::small::{self, Map};
 use netsplit_sim::text;
+use netsplit_sim::view::Mark;
 
 use crate::slots::SLOTS;
 use crate::{Server, Slots, Span, view};
@@ -45,6 +46,14 @@ impl Cluster<'_> {
         owner
             .and_then(|node| self.server(node))
             .is_some_and(|server| server.fine && self.context.is_running(server.me))
+    }
+
+    /// Returns whether a running master still claims slots that all belong to others by now.
+    fn is_replaced(&self, server: &Server) -> bool {
+        self.context.is_up(server.me)
+            && server.leads()
+            && server.slots.count(server.me) > 0
+            && self.owners.count(server.me) == 0
     }
 
     /// Counts the writes that a master has executed since it lost contact with the rest of its shard.
@@ -88,9 +97,8 @@ pub(crate) fn build(nodes: &[(usize, &Server)], context: &SceneContext<'_>) -> O
     scene.columns.push(shard_boxes(&cluster));
     for server in &cluster.servers {
         let hue = cluster.shard_number(server);
-        scene
-            .labels
-            .push(NodeLabel::new(server.me, "Redis".into()).hue(hue).state(server_state(&cluster, server)));
+        let label = NodeLabel::new(server.me, "Redis".into()).hue(hue).mark(crown(&cluster, server));
+        scene.labels.push(label.state(server_state(&cluster, server)));
         scene.flows.extend(server.own.master.map(|master| Flow::new(master, server.me).hue(hue)));
         for (_, source) in server.importing.parts(Span::ALL) {
             let pipe = |source| Flow::new(source, server.me).id("migration").kind(FlowKind::Pipe).hue(hue);
@@ -118,17 +126,26 @@ fn shard_boxes(cluster: &Cluster<'_>) -> Group {
     }))
 }
 
+/// Returns a solid crown for the owner of slots, and a hollow one for a master that has been replaced.
+fn crown(cluster: &Cluster<'_>, server: &Server) -> Option<Mark> {
+    if cluster.is_replaced(server) {
+        return Some(Mark::LeaderInDoubt);
+    }
+    let is_owner = cluster.context.is_up(server.me) && server.leads() && cluster.owners.count(server.me) > 0;
+    is_owner.then_some(Mark::Leader)
+}
+
 fn server_state(cluster: &Cluster<'_>, server: &Server) -> Note {
     let has_slots = server.slots.count(server.me) > 0;
+    let is_predecessor = |other: &&Server| other.own.shard == server.own.shard && cluster.is_replaced(other);
     match server.own.master {
         _ if !cluster.context.is_up(server.me) => Note::default(),
         Some(_) if server.candidacy.is_some() => Note::new(text!("scene-redis-candidate"), Tone::Waiting),
         Some(master) => text!("scene-redis-replica-of", master = cluster.context.name(master)).into(),
         None if !has_slots => text!("scene-redis-no-slots").into(),
-        None if !server.fine => Note::new("CLUSTERDOWN".into(), Tone::Bad),
-        None if cluster.owners.count(server.me) == 0 => {
-            Note::new(text!("scene-redis-old-master"), Tone::Warning)
-        }
+        None if cluster.is_replaced(server) => Note::new(text!("scene-redis-old-master"), Tone::Warning),
+        None if !server.fine => Note::new(text!("scene-redis-refuses"), Tone::Bad),
+        None if cluster.servers.iter().any(is_predecessor) => text!("scene-redis-new-master").into(),
         None => text!("scene-redis-master").into(),
     }
 }

@@ -16,6 +16,9 @@ fn extent(span: Span) -> (u64, u64) {
 
 pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
     let mut tracks = Tracks::new(text!("scene-redis-slots"), 0, SLOTS.into()).axis(text!("scene-redis-slot"));
+    if cluster.servers.first().is_some_and(|server| server.plan.config.replicas > 0) {
+        tracks.subtitle = text!("scene-redis-asynchronous");
+    }
     tracks.ticks =
         (0..=4).map(|quarter| quarter * u64::from(SLOTS) / 4).map(|slot| (slot, count(slot))).collect();
     tracks.rows = cluster.servers.iter().map(|server| row(cluster, server)).collect();
@@ -48,11 +51,17 @@ fn row(cluster: &Cluster<'_>, server: &Server) -> Track {
         row.push(match (is_up, server.leads()) {
             (false, _) => bar.fill(Fill::Lost).label(text!("scene-crashed")),
             (true, false) => bar.fill(Fill::Tinted).label(text!("scene-redis-replica")),
-            (true, true) if !server.fine => bar.fill(Fill::Hatched).label(text!("scene-redis-refuses")),
+            (true, true) if !server.fine => bar.fill(Fill::Hatched).label(refusal(server)),
             (true, true) => bar.label(text!("scene-redis-slot-count", slots = count(span.width().into()))),
         });
     }
     row
+}
+
+/// Says why a master answers every command with CLUSTERDOWN.
+fn refusal(server: &Server) -> String {
+    let (masters, reachable) = server.size();
+    if reachable > masters / 2 { text!("scene-redis-cluster-down") } else { text!("scene-redis-in-minority") }
 }
 
 fn row_note(cluster: &Cluster<'_>, server: &Server) -> Note {
