@@ -392,3 +392,14 @@ scene-lb-now = Jetzt
 scene-lb-moved = Umgezogen
 scene-lb-legend-moved = Zu anderem Balancer umgezogen
 scene-lb-legend-dead-balancer = Balancer ausgefallen
+scene-lb-retrying =
+    { $count ->
+        [one] wiederholt { $count } Anfrage
+       *[other] wiederholt { $count } Anfragen
+    }
+scene-lb-being-retried = In Wiederholung
+scene-lb-past-slowdown = eine Verlangsamung von { $nodes } für { $length } endete vor { $ago }
+scene-lb-overdue = Fällig, nicht gesendet
+scene-lb-paced = jeder Client wartet auf seine letzte Antwort
+scene-lb-not-measured = etwa { $count }, und kein Client misst diese Wartezeit
+scene-lb-behind-schedule = { $time } im Rückstand

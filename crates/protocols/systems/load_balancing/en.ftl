@@ -389,3 +389,14 @@ scene-lb-now = Now
 scene-lb-moved = Moved
 scene-lb-legend-moved = Moved to another balancer
 scene-lb-legend-dead-balancer = Its balancer is down
+scene-lb-retrying =
+    { $count ->
+        [one] retrying { $count } request
+       *[other] retrying { $count } requests
+    }
+scene-lb-being-retried = Being retried
+scene-lb-past-slowdown = a { $length } slowdown of { $nodes } ended { $ago } ago
+scene-lb-overdue = Due but not sent
+scene-lb-paced = each client waits for its previous response
+scene-lb-not-measured = about { $count }, and no client measures this wait
+scene-lb-behind-schedule = { $time } behind schedule

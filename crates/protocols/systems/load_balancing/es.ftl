@@ -395,3 +395,14 @@ scene-lb-now = Ahora
 scene-lb-moved = Movidos
 scene-lb-legend-moved = Pasó a otro balanceador
 scene-lb-legend-dead-balancer = Balanceador caído
+scene-lb-retrying =
+    { $count ->
+        [one] reintenta { $count } petición
+       *[other] reintenta { $count } peticiones
+    }
+scene-lb-being-retried = En reintento
+scene-lb-past-slowdown = una ralentización de { $length } en { $nodes } terminó hace { $ago }
+scene-lb-overdue = Pendientes de envío
+scene-lb-paced = cada cliente espera su respuesta anterior
+scene-lb-not-measured = unas { $count }, y ningún cliente mide esta espera
+scene-lb-behind-schedule = { $time } de retraso

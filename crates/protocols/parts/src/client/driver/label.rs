@@ -8,6 +8,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos};
 use super::Client;
 use crate::client::is_manual;
 use crate::names::{format_key, format_value};
+use crate::workload::Arrivals;
 
 /// A busy client always has a request in flight. It counts as waiting only after this long without a result.
 const PATIENT_WAIT: Nanos = 150 * MILLISECOND;
@@ -23,6 +24,22 @@ impl Client {
     #[must_use]
     pub fn oldest_open(&self) -> Option<(Operation, u32)> {
         self.pending.iter().next().map(|(_, pending)| (pending.operation, pending.target.0))
+    }
+
+    /// Returns the number of operations in flight whose first attempt has failed, or `None` if the client
+    /// never retries.
+    #[must_use]
+    pub fn retries_in_flight(&self) -> Option<u64> {
+        let retries = self.pending.iter().filter(|(_, pending)| pending.attempt > 0);
+        (self.config.workload.retries > 0).then(|| retries.count() as u64)
+    }
+
+    /// Returns how far a paced client is behind its schedule, and an estimate of the operations that are
+    /// overdue. Other clients have no such backlog.
+    #[must_use]
+    pub fn schedule_backlog(&self, elapsed: Nanos) -> Option<(Nanos, u64)> {
+        let lag = elapsed.min(self.stop_time).saturating_sub(self.next_arrival);
+        (self.config.workload.arrivals == Arrivals::Paced).then(|| (lag, (lag as f64 / self.mean_gap) as u64))
     }
 
     /// Describes what the client is doing, given the time since it started.

@@ -35,6 +35,11 @@ impl Balancer {
         self.peers.recent_attempts.0[backend].last_second(now)
     }
 
+    /// Returns the number of open requests that the balancer has retried.
+    pub(in crate::system) fn retries_in_flight(&self) -> u64 {
+        self.calls.iter().filter(|(_, call)| call.retries > 0).count() as u64
+    }
+
     /// Returns whether both the balancer and the client are still waiting for this attempt.
     pub(in crate::system) fn awaits(&self, ticket: u64, now: Nanos) -> bool {
         self.calls.get(ticket >> TICKETS).is_some_and(|call| {

@@ -4,22 +4,23 @@ use netsplit_sim::scene::{Counter, Tone, duration};
 use netsplit_sim::text;
 use netsplit_sim::time::SECOND;
 
+use super::demand::Demand;
 use super::pool::Pool;
 use crate::system::params::Hedge;
 
-pub(super) fn all(pool: &Pool<'_>) -> Vec<Counter> {
+pub(super) fn all(pool: &Pool<'_>, demand: &Demand) -> Vec<Counter> {
     let tally = &pool.context.core.tally;
     let (answered, failed) = tally.last_second(pool.context.now());
     let tone = if failed > answered { Tone::Bad } else { Tone::Normal };
     vec![
         Counter::count(text!("scene-lb-answered-per-second"), answered).tone(tone),
         Counter::problem(text!("scene-requests-failed"), tally.failed, Tone::Bad),
-        for_settings(pool),
+        for_settings(pool, demand),
     ]
 }
 
 /// Returns the counter for the feature that the run uses.
-fn for_settings(pool: &Pool<'_>) -> Counter {
+fn for_settings(pool: &Pool<'_>, demand: &Demand) -> Counter {
     let settings = &pool.config.set;
     if !pool.routers.is_empty() {
         let moved = pool.router().map_or(0, |router| router.moved);
@@ -39,6 +40,10 @@ fn for_settings(pool: &Pool<'_>) -> Counter {
     } else if settings.hedge != Hedge::Off {
         let hedges = pool.balancers.iter().map(|(_, balancer)| balancer.ledger().hedges).sum();
         Counter::count(text!("scene-lb-hedged-requests"), hedges)
+    } else if let Some(overdue) = demand.overdue {
+        Counter::problem(text!("scene-lb-overdue"), overdue, Tone::Warning)
+    } else if let Some(retries) = demand.retries {
+        Counter::problem(text!("scene-lb-being-retried"), retries, Tone::Warning)
     } else {
         let oldest = pool.context.core.tally.open_start_times().min();
         let wait = oldest.map_or(0, |start| pool.context.now().saturating_sub(start));

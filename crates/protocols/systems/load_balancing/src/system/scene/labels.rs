@@ -2,6 +2,7 @@
 
 use netsplit_sim::scene::{NodeLabel, Note, Tone, count, duration};
 use netsplit_sim::text;
+use netsplit_sim::time::{Nanos, SECOND};
 
 use super::REQUEST_HUE;
 use super::pool::{Member, Pool};
@@ -10,13 +11,15 @@ use crate::system::router::Router;
 use netsplit_parts::client::Client;
 
 /// A queue of this length is a warning, unless it is short for the number of workers.
-const LONG_QUEUE: u64 = 10;
+pub(super) const LONG_QUEUE: u64 = 10;
 /// A request is slow once it has taken this many mean service times.
 const SLOW_FACTOR: f64 = 5.0;
 /// A client is pointed out if it sends this many times its even share of the requests.
 const BUSY_CLIENT_FACTOR: u64 = 3;
 /// The number of requests after which the clients' shares are meaningful.
 const MIN_REQUESTS_FOR_SHARES: u64 = 100;
+/// A paced client is pointed out once it is this far behind its schedule.
+const NOTICEABLE_LAG: Nanos = SECOND / 2;
 
 pub(super) fn all(pool: &Pool<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabel> {
     let mut labels = client_labels(pool, clients);
@@ -102,11 +105,13 @@ fn load(pool: &Pool<'_>, member: &Member<'_>) -> Note {
 }
 
 fn balancer_state(pool: &Pool<'_>, node: u32, balancer: &Balancer) -> Note {
-    let ledger = balancer.ledger();
+    let (ledger, retries) = (balancer.ledger(), balancer.retries_in_flight());
     if balancer.is_in_panic() {
         Note::new(text!("scene-lb-panic"), Tone::Warning)
     } else if pool.present().all(|backend| backend.ejected_by.contains(&node)) {
         Note::new(text!("scene-lb-no-backend"), Tone::Bad)
+    } else if retries >= LONG_QUEUE {
+        Note::new(text!("scene-lb-retrying", count = count(retries)), Tone::Warning)
     } else if ledger.waiting > 0 {
         Note::new(text!("scene-lb-queued", count = count(ledger.waiting)), Tone::Waiting)
     } else if let Some(missing) = balancer.missing_parts() {
@@ -129,11 +134,21 @@ fn client_labels(pool: &Pool<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabel
             None if is_busy && total >= MIN_REQUESTS_FOR_SHARES => {
                 text!("scene-lb-busy-client", percent = sent(client) * 100 / total)
             }
-            None => return None,
+            None => client_backlog(client, pool.context.status(*node as u32).elapsed)?,
         };
         Some(NodeLabel::new(*node as u32, String::new()).state(Note::new(text, Tone::Warning)))
     };
     clients.iter().enumerate().filter_map(label).collect()
+}
+
+/// Describes a client that is behind its schedule, or whose open requests are mostly retries.
+fn client_backlog(client: &Client, elapsed: Nanos) -> Option<String> {
+    if let Some((lag, _)) = client.schedule_backlog(elapsed).filter(|(lag, _)| *lag >= NOTICEABLE_LAG) {
+        return Some(text!("scene-lb-behind-schedule", time = duration(lag)));
+    }
+    let retries = client.retries_in_flight()?;
+    (retries > 1 && retries * 2 >= client.in_flight() as u64)
+        .then(|| text!("scene-lb-retrying", count = count(retries)))
 }
 
 /// Returns a client's balancer, if the router's last change moved the client there.

@@ -4,11 +4,12 @@
 //!
 //! - Boxes: `clients`, `front-tier`, `balancers`, `backends` and `database`.
 //! - Flows: `ejected`, `hot-backend` and `hedge`.
-//! - Queue board: `balancer-queue`, and `queue-b1`, `queue-db1` and so on for the trays.
+//! - Queue board: `overdue`, `balancer-queue`, and `queue-b1`, `queue-db1` and so on for the trays.
 //! - Views board: `actual-load`, and `view-lb1` and so on for the rows.
 //! - Key space board, which needs a router: `moved-clients`.
 
 mod counters;
+mod demand;
 mod flows;
 mod labels;
 mod pool;
@@ -20,6 +21,7 @@ use netsplit_sim::scene::{BoardKind, Group, Scene, SceneContext};
 use netsplit_sim::text;
 
 use super::Tier;
+use demand::Demand;
 use netsplit_parts::client::Client;
 use pool::Pool;
 
@@ -38,11 +40,12 @@ pub(super) fn build(
     scene.columns = columns(&pool, clients);
     scene.labels = labels::all(&pool, clients);
     scene.flows = flows::all(&pool);
-    scene.counters = counters::all(&pool);
+    let demand = Demand::new(&pool, clients);
+    scene.counters = counters::all(&pool, &demand);
     match pool.router() {
         Some(router) if context.wants(BoardKind::KeySpace) => routing::add_board(&mut scene, &pool, router),
         _ if context.wants(BoardKind::Views) => views::add_board(&mut scene, &pool),
-        _ => queues::add_board(&mut scene, &pool),
+        _ => queues::add_board(&mut scene, &pool, &demand),
     }
     scene
 }

@@ -1,16 +1,17 @@
 //! The queue board: one tray for each backend, between the balancers' queue and the database.
 
-use netsplit_sim::scene::{Board, Chip, Fill, Header, Phase, Queue, Scene, Tone, Tray, count};
+use netsplit_sim::scene::{Board, Chip, Fill, Header, Note, Phase, Queue, Scene, Tone, Tray, count};
 use netsplit_sim::text;
 
+use super::demand::Demand;
 use super::pool::{Member, Pool};
 use super::{REQUEST_HUE, labels};
 
 /// The width of the backends' trays, relative to the other columns.
 const BACKEND_WEIGHT: u32 = 3;
 
-pub(super) fn add_board(scene: &mut Scene, pool: &Pool<'_>) {
-    let mut phases = Vec::new();
+pub(super) fn add_board(scene: &mut Scene, pool: &Pool<'_>, demand: &Demand) {
+    let mut phases = Vec::from_iter(demand.overdue.map(overdue_requests));
     if pool.config.set.maxconn > 0 {
         phases.push(balancer_queue(pool));
     }
@@ -20,13 +21,22 @@ pub(super) fn add_board(scene: &mut Scene, pool: &Pool<'_>) {
     if let Some(database) = &pool.database {
         phases.push(Phase::new(Header::node(database.node), vec![tray(pool, database, Header::default())]));
     }
-    scene.board = Some(Board::Queue(Queue::new(text!("scene-lb-queues"), "scene-lb-scale", phases)));
+    let queue = Queue::new(text!("scene-lb-queues"), "scene-lb-scale", phases);
+    scene.board = Some(Board::Queue(queue.subtitle(demand.past_slowdown(pool).unwrap_or_default())));
     scene.legend = vec![
         Chip::new(text!("scene-lb-legend-serving")).hue(REQUEST_HUE).fill(Fill::Tinted),
         Chip::new(text!("scene-lb-legend-queued")).hue(REQUEST_HUE),
         Chip::new(text!("scene-lb-legend-failed")).tone(Tone::Bad),
         Chip::new(text!("scene-lb-legend-unanswered")).hue(REQUEST_HUE).fill(Fill::Pending),
     ];
+}
+
+fn overdue_requests(overdue: u64) -> Phase<Tray> {
+    let tone = if overdue >= labels::LONG_QUEUE { Tone::Warning } else { Tone::Normal };
+    let tray = Tray::new(Header::default().id("overdue")).with(overdue, 0, Fill::Solid);
+    let tray = tray.note(Note::new(text!("scene-lb-not-measured", count = count(overdue)), tone));
+    let header = Header::new(text!("scene-lb-overdue")).note(text!("scene-lb-paced"));
+    Phase::new(header, vec![tray]).weight(BACKEND_WEIGHT)
 }
 
 fn balancer_queue(pool: &Pool<'_>) -> Phase<Tray> {
