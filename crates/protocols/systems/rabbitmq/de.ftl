@@ -205,7 +205,6 @@ scene-rabbitmq-backlog = Arbeit für { $time }
 scene-rabbitmq-working = arbeitet an #{ $message }
 scene-rabbitmq-idle = untätig, nichts erhalten
 scene-rabbitmq-processed = { $count } verarbeitet
-scene-rabbitmq-no-deliveries = keine Zustellung
 scene-rabbitmq-board = Wo die Nachrichten sind
 scene-rabbitmq-scale =
     { $count ->
@@ -245,3 +244,14 @@ scene-rabbitmq-index = Index
 scene-rabbitmq-cannot-commit = kann nicht committen
 scene-rabbitmq-legend-publish = Gesendete Nachricht
 scene-rabbitmq-legend-other = Ack oder anderer Befehl
+scene-rabbitmq-nothing-ready = untätig, nichts ist bereit
+scene-rabbitmq-no-prefetch = kein Prefetch-Limit, daher sendet der Broker, ohne auf Acks zu warten
+scene-rabbitmq-prefetch = Prefetch-Limit: { $limit } unbestätigt je Consumer
+scene-rabbitmq-joined-late = kam { $delay } später und bekam nichts, braucht { $time } je Nachricht
+scene-rabbitmq-preloaded =
+    { $count ->
+        [one] mit einer Nachricht gestartet
+       *[other] mit { $count } Nachrichten gestartet
+    }
+scene-rabbitmq-no-limit = Prefetch: ∞
+scene-rabbitmq-limit = Prefetch { $limit }

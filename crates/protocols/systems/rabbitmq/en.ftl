@@ -199,7 +199,6 @@ scene-rabbitmq-backlog = { $time } of work piled up
 scene-rabbitmq-working = working on #{ $message }
 scene-rabbitmq-idle = idle, has received nothing
 scene-rabbitmq-processed = { $count } processed
-scene-rabbitmq-no-deliveries = no deliveries
 scene-rabbitmq-board = Where the messages are
 scene-rabbitmq-scale =
     { $count ->
@@ -239,3 +238,14 @@ scene-rabbitmq-index = Index
 scene-rabbitmq-cannot-commit = cannot commit
 scene-rabbitmq-legend-publish = Published message
 scene-rabbitmq-legend-other = Ack or other command
+scene-rabbitmq-nothing-ready = idle, no message is ready
+scene-rabbitmq-no-prefetch = no prefetch limit, so the broker pushes messages without waiting for acks
+scene-rabbitmq-prefetch = prefetch limit: { $limit } unacknowledged per consumer
+scene-rabbitmq-joined-late = subscribed { $delay } late and got nothing, needs { $time } per message
+scene-rabbitmq-preloaded =
+    { $count ->
+        [one] started with one message
+       *[other] started with { $count } messages
+    }
+scene-rabbitmq-no-limit = no prefetch limit
+scene-rabbitmq-limit = prefetch { $limit }

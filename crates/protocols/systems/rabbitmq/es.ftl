@@ -205,7 +205,6 @@ scene-rabbitmq-backlog = { $time } de trabajo
 scene-rabbitmq-working = procesa el #{ $message }
 scene-rabbitmq-idle = inactivo, sin entregas
 scene-rabbitmq-processed = { $count } procesados
-scene-rabbitmq-no-deliveries = sin entregas
 scene-rabbitmq-board = Dónde están los mensajes
 scene-rabbitmq-scale =
     { $count ->
@@ -245,3 +244,14 @@ scene-rabbitmq-index = Índice
 scene-rabbitmq-cannot-commit = no puede confirmar
 scene-rabbitmq-legend-publish = Mensaje publicado
 scene-rabbitmq-legend-other = Ack u otro comando
+scene-rabbitmq-nothing-ready = inactivo, no hay mensajes
+scene-rabbitmq-no-prefetch = sin límite de prefetch, el broker envía mensajes sin esperar acks
+scene-rabbitmq-prefetch = límite de prefetch: { $limit } sin confirmar por consumidor
+scene-rabbitmq-joined-late = llegó { $delay } tarde y no recibió nada, necesita { $time } por mensaje
+scene-rabbitmq-preloaded =
+    { $count ->
+        [one] empezó con un mensaje
+       *[other] empezó con { $count } mensajes
+    }
+scene-rabbitmq-no-limit = prefetch: ∞
+scene-rabbitmq-limit = prefetch { $limit }

@@ -87,6 +87,16 @@ impl Consumer {
         self.held.len() + usize::from(self.work.is_some_and(|(session, _)| self.session == Some(session)))
     }
 
+    /// The prefetch limit that the consumer asks for, or 0 for none.
+    pub(super) fn prefetch(&self) -> u32 {
+        self.own.prefetch
+    }
+
+    /// How long the consumer waits before it first subscribes.
+    pub(super) fn join_delay(&self) -> Nanos {
+        self.own.join
+    }
+
     /// The effective prefetch limit.
     #[must_use]
     pub fn most(&self) -> usize {

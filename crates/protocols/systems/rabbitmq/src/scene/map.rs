@@ -24,7 +24,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     }
     if !snapshot.consumers.is_empty() {
         let nodes = snapshot.consumers.iter().map(|(node, _)| *node);
-        scene.columns.push(Group::boxed("consumers", text!("scene-rabbitmq-consumers")).nodes(nodes));
+        scene.columns.push(consumer_box(snapshot).nodes(nodes));
     }
     for (node, consumer) in &snapshot.consumers {
         let label = NodeLabel::new(*node, text!("scene-rabbitmq-consumer")).card(true);
@@ -41,6 +41,10 @@ pub(super) fn hue_of_term(term: u64) -> u32 {
 fn queue_box(snapshot: &Snapshot<'_>) -> Group {
     let config = &snapshot.plan.config;
     let (label, note) = match (config.kind, config.delivery_mode) {
+        (Kind::Quorum, _) if config.waiting > 0 => (
+            text!("scene-rabbitmq-quorum"),
+            text!("scene-rabbitmq-preloaded", count = count(config.waiting.into())),
+        ),
         (Kind::Quorum, _) => {
             (text!("scene-rabbitmq-quorum"), text!("scene-rabbitmq-replicas", count = snapshot.plan.brokers))
         }
@@ -52,6 +56,15 @@ fn queue_box(snapshot: &Snapshot<'_>) -> Group {
         }
     };
     Group::boxed("queue", label).note(note)
+}
+
+fn consumer_box(snapshot: &Snapshot<'_>) -> Group {
+    let note = match snapshot.common_prefetch() {
+        None => String::new(),
+        Some(0) => text!("scene-rabbitmq-no-limit"),
+        Some(limit) => text!("scene-rabbitmq-limit", limit = count(limit.into())),
+    };
+    Group::boxed("consumers", text!("scene-rabbitmq-consumers")).note(note)
 }
 
 fn broker_state(snapshot: &Snapshot<'_>, broker: &Broker) -> Note {
@@ -124,6 +137,9 @@ fn consumer_state(snapshot: &Snapshot<'_>, node: u32, consumer: &Consumer) -> No
             Note::new(text!("scene-rabbitmq-backlog", time = duration(work)), Tone::Warning)
         }
         (_, Some((_, message)), None) => text!("scene-rabbitmq-working", message = message.place).into(),
+        (_, None, _) if consumer.processed == 0 && snapshot.fifo.is_some_and(|fifo| fifo.waiting() == 0) => {
+            Note::new(text!("scene-rabbitmq-nothing-ready"), Tone::Waiting)
+        }
         (_, None, _) if consumer.processed == 0 => Note::new(text!("scene-rabbitmq-idle"), Tone::Waiting),
         (_, None, _) => {
             Note::new(text!("scene-rabbitmq-processed", count = count(consumer.processed)), Tone::Good)
@@ -137,9 +153,5 @@ fn consumer_flow(snapshot: &Snapshot<'_>, node: u32, consumer: &Consumer) -> Opt
     }
     let flow = consumer.session.map(|_| Flow::new(consumer.broker, node))?;
     let has_received = consumer.processed > 0 || consumer.work.is_some();
-    Some(if has_received {
-        flow
-    } else {
-        flow.kind(FlowKind::Heartbeat).label(text!("scene-rabbitmq-no-deliveries"))
-    })
+    Some(if has_received { flow } else { flow.kind(FlowKind::Heartbeat) })
 }

@@ -76,6 +76,12 @@ impl<'a> Snapshot<'a> {
         Some(held.saturating_mul(consumer.processing_time())).filter(|work| held > 1 && *work >= HOARD)
     }
 
+    /// Returns the prefetch limit, if all consumers have the same. 0 stands for none.
+    fn common_prefetch(&self) -> Option<u32> {
+        let prefetch = self.consumers.first()?.1.prefetch();
+        self.consumers.iter().all(|(_, consumer)| consumer.prefetch() == prefetch).then_some(prefetch)
+    }
+
     /// Returns the broker that has stopped reading from a node's connection.
     fn blocked_at(&self, node: u32) -> Option<u32> {
         let blocks = |broker: &&&Broker| broker.gate.blocks(NodeId(node));

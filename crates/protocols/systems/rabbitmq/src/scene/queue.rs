@@ -23,8 +23,13 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
         phases.push(delivered(snapshot));
     }
     phases.push(finished(snapshot));
-    scene.board =
-        Some(Board::Queue(Queue::new(text!("scene-rabbitmq-board"), "scene-rabbitmq-scale", phases)));
+    let subtitle = match snapshot.common_prefetch() {
+        None => String::new(),
+        Some(0) => text!("scene-rabbitmq-no-prefetch"),
+        Some(limit) => text!("scene-rabbitmq-prefetch", limit = count(limit.into())),
+    };
+    let board = Queue::new(text!("scene-rabbitmq-board"), "scene-rabbitmq-scale", phases);
+    scene.board = Some(Board::Queue(board.subtitle(subtitle)));
     scene.legend = vec![
         Chip::new(text!("scene-rabbitmq-legend-message")).hue(HUE),
         Chip::new(text!("scene-rabbitmq-legend-requeued")).hue(REDELIVERED_HUE),
@@ -89,6 +94,9 @@ fn consumer_tray(snapshot: &Snapshot<'_>, node: u32, consumer: &Consumer) -> Tra
             Note::new(text!("scene-rabbitmq-holds", count = count(held), time = pace), tone)
         }
         None if consumer.session.is_none() => text!("scene-rabbitmq-not-subscribed").into(),
+        None if consumer.processed == 0 && consumer.join_delay() > 0 => {
+            text!("scene-rabbitmq-joined-late", delay = duration(consumer.join_delay()), time = pace).into()
+        }
         None => text!("scene-rabbitmq-holds-nothing", time = pace).into(),
     };
     let tray = Tray::new(Header::node(node).label(name).id(format!("held-by-{name}"))).note(note);
