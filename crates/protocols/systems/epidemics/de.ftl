@@ -110,13 +110,13 @@ scene-epidemics-missed = hat es verpasst
 scene-epidemics-anti-entropy = Anti-Entropy
 scene-epidemics-reached = Erreichte Standorte
 scene-epidemics-still-spreading = Verbreiten noch
-scene-epidemics-copies = Kopien je Standort
+scene-epidemics-copies = Update gesendet
 scene-epidemics-spread = Wie viele Standorte das neueste Update haben
 scene-epidemics-cycle = Zyklus
 scene-epidemics-row-new = Neu erreicht
 scene-epidemics-row-reached = Erreicht
 scene-epidemics-row-missed = Nicht erreicht
-scene-epidemics-died = Gerücht erloschen
+scene-epidemics-died = niemand verbreitet es mehr
 scene-epidemics-versions = Was jeder Standort speichert
 scene-epidemics-nothing = nichts
 scene-epidemics-certificate = Death Certificate
@@ -126,8 +126,26 @@ scene-epidemics-resurrected = Eintrag ist zurück
 scene-epidemics-missed-deletion = Löschung verpasst
 scene-epidemics-saw-deletion = Löschung gesehen
 scene-epidemics-holders = Ungelöschte Kopien
-scene-epidemics-legend-spreading = Verbreitet das Gerücht
+scene-epidemics-legend-spreading = Verbreitet das Update
 scene-epidemics-legend-item = Eintrag
 scene-epidemics-legend-certificate = Death Certificate
 scene-epidemics-legend-deleted = Gelöscht, aber gespeichert
 scene-epidemics-timestamp = bei { $time }
+scene-epidemics-per-site = Mal je Standort
+scene-epidemics-stops-counter =
+    { $count ->
+        [one] ein Standort hört auf, sobald ein Partner es schon hat
+       *[other] ein Standort hört auf, wenn { $count } Partner in Folge es schon hatten
+    }
+scene-epidemics-stops-blind-counter =
+    { $count ->
+        [one] ein Standort hört nach einem Kontakt auf
+       *[other] ein Standort hört nach { $count } Kontakten auf
+    }
+scene-epidemics-stops-coin = ein Standort hört mit Wahrscheinlichkeit 1/{ $k } auf, wenn ein Partner es schon hat
+scene-epidemics-stops-blind-coin = ein Standort hört nach jedem Kontakt mit Wahrscheinlichkeit 1/{ $k } auf
+scene-epidemics-lacking =
+    { $count ->
+        [one] dem grauen fehlt das Update
+       *[other] den { $count } grauen fehlt das Update
+    }

@@ -103,13 +103,13 @@ scene-epidemics-missed = missed it
 scene-epidemics-anti-entropy = anti-entropy
 scene-epidemics-reached = Sites reached
 scene-epidemics-still-spreading = Still spreading
-scene-epidemics-copies = Copies per site
+scene-epidemics-copies = Update sent
 scene-epidemics-spread = How many sites have the newest update
 scene-epidemics-cycle = Cycle
 scene-epidemics-row-new = Newly reached
 scene-epidemics-row-reached = Reached
 scene-epidemics-row-missed = Not reached
-scene-epidemics-died = rumor has died
+scene-epidemics-died = no site spreads it anymore
 scene-epidemics-versions = What each site stores
 scene-epidemics-nothing = nothing
 scene-epidemics-certificate = death certificate
@@ -119,8 +119,26 @@ scene-epidemics-resurrected = item is back
 scene-epidemics-missed-deletion = missed the delete
 scene-epidemics-saw-deletion = Saw the deletion
 scene-epidemics-holders = Copies not deleted
-scene-epidemics-legend-spreading = Spreading the rumor
+scene-epidemics-legend-spreading = Spreading the update
 scene-epidemics-legend-item = Item
 scene-epidemics-legend-certificate = Death certificate
 scene-epidemics-legend-deleted = Deleted, but still stored
 scene-epidemics-timestamp = at { $time }
+scene-epidemics-per-site = times per site
+scene-epidemics-stops-counter =
+    { $count ->
+        [one] a site stops spreading it as soon as it meets a peer that already has it
+       *[other] a site stops spreading it after { $count } peers in a row already had it
+    }
+scene-epidemics-stops-blind-counter =
+    { $count ->
+        [one] a site stops spreading it after one contact
+       *[other] a site stops spreading it after { $count } contacts
+    }
+scene-epidemics-stops-coin = a site stops spreading it with probability 1/{ $k } when a peer already has it
+scene-epidemics-stops-blind-coin = a site stops spreading it with probability 1/{ $k } after each contact
+scene-epidemics-lacking =
+    { $count ->
+        [one] the gray one lacks the update
+       *[other] the { $count } gray ones lack the update
+    }

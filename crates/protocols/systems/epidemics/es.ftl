@@ -110,13 +110,13 @@ scene-epidemics-missed = no lo recibió
 scene-epidemics-anti-entropy = antientropía
 scene-epidemics-reached = Sitios alcanzados
 scene-epidemics-still-spreading = Aún difunden
-scene-epidemics-copies = Copias por sitio
+scene-epidemics-copies = Envíos
 scene-epidemics-spread = Cuántos sitios tienen el último cambio
 scene-epidemics-cycle = Ciclo
 scene-epidemics-row-new = Nuevos
 scene-epidemics-row-reached = Alcanzados
 scene-epidemics-row-missed = Sin alcanzar
-scene-epidemics-died = rumor extinguido
+scene-epidemics-died = ya nadie la difunde
 scene-epidemics-versions = Qué guarda cada sitio
 scene-epidemics-nothing = nada
 scene-epidemics-certificate = certificado de defunción
@@ -126,8 +126,26 @@ scene-epidemics-resurrected = el dato ha vuelto
 scene-epidemics-missed-deletion = no vio el borrado
 scene-epidemics-saw-deletion = Vieron el borrado
 scene-epidemics-holders = Copias sin borrar
-scene-epidemics-legend-spreading = Difunde el rumor
+scene-epidemics-legend-spreading = Difunde la actualización
 scene-epidemics-legend-item = Dato
 scene-epidemics-legend-certificate = Certificado de defunción
 scene-epidemics-legend-deleted = Borrado, pero guardado
 scene-epidemics-timestamp = a los { $time }
+scene-epidemics-per-site = por sitio
+scene-epidemics-stops-counter =
+    { $count ->
+        [one] un sitio deja de difundirla en cuanto un par ya la tiene
+       *[other] un sitio deja de difundirla cuando { $count } pares seguidos ya la tenían
+    }
+scene-epidemics-stops-blind-counter =
+    { $count ->
+        [one] un sitio deja de difundirla tras un contacto
+       *[other] un sitio deja de difundirla tras { $count } contactos
+    }
+scene-epidemics-stops-coin = un sitio deja de difundirla con probabilidad 1/{ $k } si un par ya la tiene
+scene-epidemics-stops-blind-coin = un sitio deja de difundirla con probabilidad 1/{ $k } tras cada contacto
+scene-epidemics-lacking =
+    { $count ->
+        [one] al gris le falta la actualización
+       *[other] a los { $count } grises les falta la actualización
+    }

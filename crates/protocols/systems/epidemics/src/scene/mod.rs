@@ -66,7 +66,7 @@ pub(crate) fn scene(sites: &Sites<'_>, context: &SceneContext<'_>) -> Scene {
     let mut scene = Scene::default();
     let update = Update::newest(sites);
     let field = Group::boxed("sites", text!("scene-epidemics-sites", number = count(sites.len() as u64)));
-    let field = field.nodes(0..sites.len() as u32);
+    let field = field.note(missed_note(sites, update)).nodes(0..sites.len() as u32);
     scene.columns.push(if sites.len() <= MAX_SITES_WITH_ARROWS { field.circle() } else { field });
     if sites.len() <= MAX_LABELED_SITES {
         scene.labels.extend(sites.iter().map(|(node, site)| label(*node as u32, site, update)));
@@ -82,6 +82,14 @@ pub(crate) fn scene(sites: &Sites<'_>, context: &SceneContext<'_>) -> Scene {
         spread::add(&mut scene, sites, update, context);
     }
     scene
+}
+
+/// Counts the sites that lack an update that no site is spreading anymore.
+fn missed_note(sites: &Sites<'_>, update: Option<Update>) -> Note {
+    match update.filter(|update| update.spreading == 0).map(|update| sites.len() as u64 - update.reached) {
+        None | Some(0) => Note::default(),
+        Some(missed) => Note::new(text!("scene-epidemics-lacking", count = count(missed)), Tone::Warning),
+    }
 }
 
 fn label(node: u32, site: &Site, update: Option<Update>) -> NodeLabel {
@@ -110,6 +118,7 @@ fn counters(sites: &Sites<'_>, update: Update) -> Vec<Counter> {
     vec![
         Counter::part(text!("scene-epidemics-reached"), update.reached, sites.len() as u64),
         Counter::count(text!("scene-epidemics-still-spreading"), update.spreading),
-        Counter::new(text!("scene-epidemics-copies"), decimal(sent as f64 / sites.len().max(1) as f64, 1)),
+        Counter::new(text!("scene-epidemics-copies"), decimal(sent as f64 / sites.len().max(1) as f64, 1))
+            .unit(text!("scene-epidemics-per-site")),
     ]
 }

@@ -8,6 +8,7 @@ use netsplit_sim::time::Nanos;
 
 use super::{MAX_LABELED_SITES, REACHED_HUE, SPREADING_HUE, Sites, Update};
 use crate::site::Site;
+use crate::{Config, Interest, Way};
 
 const COLUMNS: u64 = 12;
 
@@ -73,13 +74,30 @@ pub(super) fn add(scene: &mut Scene, sites: &Sites<'_>, update: Option<Update>, 
     if is_dead {
         table.rows[2].note = Note::new(text!("scene-epidemics-died"), Tone::Warning);
     }
-    scene.board = Some(Board::Views(table));
+    scene.board = Some(Board::Views(
+        table.subtitle(sites.first().map_or_else(String::new, |(_, site)| stop_rule(&site.config))),
+    ));
+    let is_labeled = sites.len() <= MAX_LABELED_SITES;
+    let fill = if is_labeled { Fill::Tinted } else { Fill::Solid };
     scene.legend = vec![
-        Chip::new(text!("scene-epidemics-row-reached")).hue(REACHED_HUE),
-        Chip::new(text!("scene-epidemics-row-missed")),
+        Chip::new(text!("scene-epidemics-row-reached")).hue(REACHED_HUE).fill(fill),
+        Chip::new(text!("scene-epidemics-row-missed")).fill(fill),
     ];
-    if sites.len() <= MAX_LABELED_SITES {
-        scene.legend.insert(0, Chip::new(text!("scene-epidemics-legend-spreading")).hue(SPREADING_HUE));
+    if is_labeled {
+        scene
+            .legend
+            .insert(0, Chip::new(text!("scene-epidemics-legend-spreading")).hue(SPREADING_HUE).fill(fill));
+    }
+}
+
+/// Says when a site stops spreading a rumor.
+fn stop_rule(config: &Config) -> String {
+    match (config.interest, config.feedback) {
+        _ if config.rumors == Way::Off => String::new(),
+        (Interest::Counter, true) => text!("scene-epidemics-stops-counter", count = config.k),
+        (Interest::Counter, false) => text!("scene-epidemics-stops-blind-counter", count = config.k),
+        (Interest::Coin, true) => text!("scene-epidemics-stops-coin", k = config.k),
+        (Interest::Coin, false) => text!("scene-epidemics-stops-blind-coin", k = config.k),
     }
 }
 
