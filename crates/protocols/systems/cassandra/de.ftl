@@ -206,7 +206,7 @@ scene-cassandra-datacenter = Rechenzentrum { $name }
 scene-cassandra-replicas-of = Replikate von { $key }
 scene-cassandra-hint-replay = Hint-Zustellung
 scene-cassandra-nodes-up = Aktive Knoten
-scene-cassandra-without-quorum = Ring ohne Quorum
+scene-cassandra-without-quorum = Zeilen ohne Quorum
 scene-cassandra-day = Tag
 scene-cassandra-tombstones = Tombstones
 scene-cassandra-resurrected-copies = Zombie-Kopien
@@ -242,11 +242,11 @@ scene-cassandra-no-rows = Noch keine Zeilen
 scene-cassandra-highest-wins = der höchste Zeitstempel gewinnt
 scene-cassandra-stored = Gespeichert
 scene-cassandra-thrown-away = Verworfen
-scene-cassandra-lower-timestamp = neuerer Write verloren
+scene-cassandra-lower-timestamp = später geschrieben, aber kleinerer Zeitstempel
 scene-cassandra-purged = Tombstone entfernt
 scene-cassandra-stale = veraltet
 scene-cassandra-nothing = keine Zeile
-scene-cassandra-was-deleted = gelöschte Daten
+scene-cassandra-was-deleted = gelöscht, aber hier noch gespeichert
 scene-cassandra-hint-on = Hint auf { $node }
 scene-cassandra-waiting-for = wartet auf { $node }
 scene-cassandra-timestamp = Zeitstempel { $time }
@@ -269,3 +269,10 @@ scene-cassandra-legend-down = Replikat ausgefallen
 scene-cassandra-legend-owned = Eigener Bereich
 scene-cassandra-legend-replicated = Replizierter Bereich
 scene-cassandra-legend-no-quorum = Kein Quorum
+scene-cassandra-ignores-racks = SimpleStrategy verteilt Replikate ohne Rücksicht auf Racks
+scene-cassandra-back-after-purge = Tombstone entfernt, Zeile wieder da
+scene-cassandra-grace =
+    { $count ->
+        [one] Tombstones werden nach einem Tag entfernt (gc_grace_seconds)
+       *[other] Tombstones werden nach { $count } Tagen entfernt (gc_grace_seconds)
+    }

@@ -190,7 +190,7 @@ scene-cassandra-datacenter = Datacenter { $name }
 scene-cassandra-replicas-of = Replicas of { $key }
 scene-cassandra-hint-replay = hint replay
 scene-cassandra-nodes-up = Nodes up
-scene-cassandra-without-quorum = Ring without quorum
+scene-cassandra-without-quorum = Rows without quorum
 scene-cassandra-day = Day
 scene-cassandra-tombstones = Tombstones
 scene-cassandra-resurrected-copies = Zombie copies
@@ -226,11 +226,11 @@ scene-cassandra-no-rows = No rows yet
 scene-cassandra-highest-wins = the highest timestamp wins
 scene-cassandra-stored = Stored
 scene-cassandra-thrown-away = Discarded
-scene-cassandra-lower-timestamp = newer write lost
+scene-cassandra-lower-timestamp = later write lost: its timestamp is lower
 scene-cassandra-purged = tombstone purged
 scene-cassandra-stale = stale
 scene-cassandra-nothing = no row
-scene-cassandra-was-deleted = deleted data
+scene-cassandra-was-deleted = deleted, but still stored here
 scene-cassandra-hint-on = Hint on { $node }
 scene-cassandra-waiting-for = waiting for { $node }
 scene-cassandra-timestamp = timestamp { $time }
@@ -253,3 +253,10 @@ scene-cassandra-legend-down = Replica down
 scene-cassandra-legend-owned = Owned range
 scene-cassandra-legend-replicated = Replicated range
 scene-cassandra-legend-no-quorum = No quorum
+scene-cassandra-ignores-racks = SimpleStrategy places replicas without regard to racks
+scene-cassandra-back-after-purge = tombstone purged, so the row came back
+scene-cassandra-grace =
+    { $count ->
+        [one] tombstones are purged after one day (gc_grace_seconds)
+       *[other] tombstones are purged after { $count } days (gc_grace_seconds)
+    }

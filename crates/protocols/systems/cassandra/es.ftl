@@ -206,7 +206,7 @@ scene-cassandra-datacenter = Centro de datos { $name }
 scene-cassandra-replicas-of = Réplicas de { $key }
 scene-cassandra-hint-replay = envío de hints
 scene-cassandra-nodes-up = Nodos activos
-scene-cassandra-without-quorum = Anillo sin quórum
+scene-cassandra-without-quorum = Filas sin quórum
 scene-cassandra-day = Día
 scene-cassandra-tombstones = Tombstones
 scene-cassandra-resurrected-copies = Copias zombi
@@ -242,11 +242,11 @@ scene-cassandra-no-rows = Aún no hay filas
 scene-cassandra-highest-wins = gana el timestamp más alto
 scene-cassandra-stored = Guardado
 scene-cassandra-thrown-away = Descartado
-scene-cassandra-lower-timestamp = escritura perdida
+scene-cassandra-lower-timestamp = escritura posterior con timestamp menor
 scene-cassandra-purged = tombstone purgado
 scene-cassandra-stale = obsoleta
 scene-cassandra-nothing = sin fila
-scene-cassandra-was-deleted = dato borrado
+scene-cassandra-was-deleted = borrada, pero sigue aquí
 scene-cassandra-hint-on = Hint en { $node }
 scene-cassandra-waiting-for = espera a { $node }
 scene-cassandra-timestamp = timestamp { $time }
@@ -269,3 +269,10 @@ scene-cassandra-legend-down = Réplica caída
 scene-cassandra-legend-owned = Rango propio
 scene-cassandra-legend-replicated = Rango replicado
 scene-cassandra-legend-no-quorum = Sin quórum
+scene-cassandra-ignores-racks = SimpleStrategy coloca las réplicas sin tener en cuenta los racks
+scene-cassandra-back-after-purge = tombstone purgado, la fila volvió
+scene-cassandra-grace =
+    { $count ->
+        [one] los tombstones se purgan tras un día (gc_grace_seconds)
+       *[other] los tombstones se purgan tras { $count } días (gc_grace_seconds)
+    }

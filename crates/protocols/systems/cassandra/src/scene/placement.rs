@@ -31,6 +31,10 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
         table.rows.push(row(cluster, &nodes, key, id));
     }
     scene.board = Some(Board::Placement(table));
+    // This board does not color the nodes, so the map need not either.
+    for label in scene.labels.iter_mut().filter(|label| nodes.contains(&label.node)) {
+        label.hue = Some(REPLICA_HUE);
+    }
     scene.legend = vec![
         Chip::new(text!("scene-kind-replica")).hue(REPLICA_HUE),
         Chip::new(text!("scene-cassandra-legend-down")).fill(Fill::Lost),
@@ -40,6 +44,9 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
 /// Names the settings that decide where replicas go.
 pub(super) fn layout(cluster: &Cluster<'_>) -> String {
     let config = &cluster.plan.config;
+    if config.strategy == Strategy::Simple && cluster.plan.zones.windows(2).any(|pair| pair[0] != pair[1]) {
+        return text!("scene-cassandra-ignores-racks");
+    }
     let strategy = match config.strategy {
         Strategy::Network => "NetworkTopologyStrategy",
         Strategy::Simple => "SimpleStrategy",

@@ -2,7 +2,9 @@
 
 use netsplit_sim::scene::{Board, Chip, Column, Fill, Header, Note, Row, Scene, Table, Tone, duration};
 use netsplit_sim::text;
+use netsplit_sim::time::SECOND;
 
+use super::SECONDS_PER_DAY;
 use super::cluster::{Cluster, FocusRow};
 use crate::cells::Cell;
 use crate::server::Server;
@@ -15,6 +17,10 @@ const HINTS_SEARCHED: usize = 64;
 
 pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, row: &FocusRow) {
     let mut table = table(text!("scene-cassandra-versions", key = format_key(row.key)));
+    let config = &cluster.plan.config;
+    if config.days > 1 {
+        table.subtitle = text!("scene-cassandra-grace", count = config.gc_grace / SECOND / SECONDS_PER_DAY);
+    }
     let (replicas, others): (Vec<_>, Vec<_>) =
         cluster.members().partition(|(node, _)| row.replicas.contains(node));
     table.rows.extend(replicas.iter().map(|(node, server)| replica_row(*node, server, row)));
@@ -60,7 +66,9 @@ fn replica_row(node: u32, server: &Server, row: &FocusRow) -> Row {
         note = Note::new(text!("scene-cassandra-lower-timestamp"), Tone::Bad);
     } else if let Some(tombstone) = row.purged_by(server) {
         thrown_away.push(chip(&tombstone).id("purged").fill(Fill::Lost));
-        if note.text.is_empty() {
+        if server.store.cells.get(&row.key).is_some_and(|cell| row.is_resurrected(cell)) {
+            note = Note::new(text!("scene-cassandra-back-after-purge"), Tone::Bad);
+        } else if note.text.is_empty() {
             note = text!("scene-cassandra-purged").into();
         }
     }
