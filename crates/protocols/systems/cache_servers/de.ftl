@@ -94,7 +94,7 @@ scene-cache-list-of =
         [one] { $client }: { $count } Server
        *[other] { $client }: { $count } Server
     }
-scene-cache-lookup = Nächster Read
+scene-cache-lookup = In diesem Cache?
 scene-cache-hit = Hit
 scene-cache-miss = Miss
 scene-cache-hot-key = Hot Key: { $percent } % der Anfragen
@@ -109,3 +109,5 @@ scene-cache-scheme =
         [jump] Jump-Hashing
     }, { $visible } von { $total } Schlüsseln
 scene-cache-overloaded = { $queries } warten
+scene-cache-refilled = neu geladen
+scene-cache-new = neu dabei, { $rate } Lesezugriffe/s

@@ -93,7 +93,7 @@ scene-cache-list-of =
         [one] { $client }: { $count } server
        *[other] { $client }: { $count } servers
     }
-scene-cache-lookup = Next read
+scene-cache-lookup = In that cache?
 scene-cache-hit = hit
 scene-cache-miss = miss
 scene-cache-hot-key = hot key: { $percent }% of requests
@@ -108,3 +108,5 @@ scene-cache-scheme =
         [jump] jump hashing
     }, { $visible } of { $total } keys
 scene-cache-overloaded = { $queries } queued
+scene-cache-refilled = refilled
+scene-cache-new = newly added, { $rate } reads/s

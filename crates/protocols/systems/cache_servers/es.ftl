@@ -97,7 +97,7 @@ scene-cache-list-of =
         [one] { $client }: { $count } servidor
        *[other] { $client }: { $count } servidores
     }
-scene-cache-lookup = Próxima lectura
+scene-cache-lookup = ¿En esa caché?
 scene-cache-hit = hit
 scene-cache-miss = miss
 scene-cache-hot-key = clave caliente: { $percent } % de las peticiones
@@ -112,3 +112,5 @@ scene-cache-scheme =
         [jump] hashing jump
     }, { $visible } de { $total } claves
 scene-cache-overloaded = { $queries } en cola
+scene-cache-refilled = recargada
+scene-cache-new = recién añadido, { $rate } lecturas/s

@@ -58,7 +58,7 @@ pub(super) fn add_board(
         tracks.rows.push(placement_row(Header::new(label), &library.placing, plan, context));
     }
     let placement = lists.first().map_or(&plan.placing, |(_, library)| &library.placing);
-    tracks.rows.push(lookup_row(nodes, placement, keys, context));
+    tracks.rows.push(lookup_row(nodes, placement, plan, context));
     let traffic = &context.core.traffic;
     if traffic.hot_permille > 0 && traffic.hot_key < keys {
         let label = text!("scene-cache-hot-key", percent = traffic.hot_permille / 10);
@@ -111,15 +111,18 @@ fn placement_row(header: Header, placement: &Placement, plan: &Plan, context: &S
 fn lookup_row(
     nodes: &[(usize, &Member)],
     placement: &Placement,
-    keys: u64,
+    plan: &Plan,
     context: &SceneContext<'_>,
 ) -> Track {
     let mut row = Track::new(Header::new(text!("scene-cache-lookup")).id("lookup"));
-    for key in 0..keys {
+    for key in 0..plan.keys.min(VISIBLE_KEYS) {
         let server = first_server(placement, key).filter(|server| context.is_up(*server));
         let cache =
             nodes.iter().filter_map(|(_, node)| node.cache()).find(|cache| Some(cache.me.0) == server);
         row.spans.push(match cache.is_some_and(|cache| cache.items.contains_key(&key)) {
+            true if server != first_server(&plan.placing, key) => {
+                cell(key).label(text!("scene-cache-refilled")).fill(Fill::Tinted)
+            }
             true => cell(key).label(text!("scene-cache-hit")).fill(Fill::Tinted),
             false => cell(key).label(text!("scene-cache-miss")).fill(Fill::Lost).id("misses"),
         });

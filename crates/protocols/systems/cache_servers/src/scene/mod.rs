@@ -13,7 +13,7 @@ mod key_sample;
 use netsplit_sim::scene::{Counter, Group, NodeLabel, Note, Scene, SceneContext, Tone, count};
 use netsplit_sim::text;
 
-use crate::{Cache, Database, Member};
+use crate::{Cache, Database, Member, Plan};
 
 /// A queue of this length marks a server as overloaded.
 const LONG_QUEUE: u32 = 10;
@@ -38,7 +38,7 @@ pub(crate) fn build(nodes: &[(usize, &Member)], context: &SceneContext<'_>) -> O
         Group::boxed("cache-tier", text!("scene-cache-tier")).nodes(plan.caches.iter().map(|node| node.0));
     scene.columns = vec![tier, Group::default().nodes([plan.database.0])];
     for cache in &caches {
-        let state = cache_state(cache, is_hot(cache), context);
+        let state = cache_state(cache, plan, is_hot(cache), context);
         scene.labels.push(NodeLabel::new(cache.me.0, text!("scene-cache-server")).state(state));
     }
     let label = NodeLabel::new(plan.database.0, text!("scene-cache-database")).card(true);
@@ -79,12 +79,18 @@ fn percent(part: u64, total: u64) -> String {
     rounded.map_or_else(|| "–".to_owned(), |percent| text!("scene-cache-percent", percent = percent))
 }
 
-fn cache_state(cache: &Cache, is_hot: bool, context: &SceneContext<'_>) -> Note {
+fn cache_state(cache: &Cache, plan: &Plan, is_hot: bool, context: &SceneContext<'_>) -> Note {
     if cache.left {
         return text!("scene-cache-removed").into();
     }
     let tone = if is_hot { Tone::Warning } else { Tone::Normal };
-    Note::new(text!("scene-cache-reads", rate = count(reads(cache, context))), tone)
+    let rate = count(reads(cache, context));
+    let text = if plan.there().any(|node| node == cache.me.0) {
+        text!("scene-cache-reads", rate = rate)
+    } else {
+        text!("scene-cache-new", rate = rate)
+    };
+    Note::new(text, tone)
 }
 
 fn database_state(database: &Database, context: &SceneContext<'_>) -> Note {
