@@ -132,7 +132,7 @@ phrase-down-in-full = down, in, full
 phrase-down-out-full = down, out, full
 
 # Karte und Tafel.
-scene-ceph-monitors = Monitore
+scene-ceph-monitors = Monitor
 scene-ceph-rack = Rack { $number }
 scene-ceph-host = Host { $number }
 scene-ceph-no-power = kein Strom
@@ -161,12 +161,12 @@ scene-ceph-pgs =
        *[other] { $count } PGs
     }
 scene-ceph-placement = { $visible } von { $total } Placement Groups
-scene-ceph-sizes = size { $size }, min_size { $min }
+scene-ceph-sizes = je size = { $size } Replikate; eine PG mit weniger als min_size = { $min } bedient keine Anfragen
 scene-ceph-object-in = { $object } in PG { $group }
 scene-ceph-replica = Replikat (P: Primary)
 scene-ceph-being-copied = Wird kopiert
 scene-ceph-unreachable = Unerreichbar
-scene-ceph-osds-running = Laufende OSDs
+scene-ceph-osds-running = OSDs (Platten) aktiv
 scene-ceph-degraded-pgs = Degradierte PGs
 scene-ceph-blocked-pgs = Blockierte PGs
 scene-ceph-usage = Füllstand der Platten

@@ -129,7 +129,7 @@ phrase-root = root
 phrase-weight = weight { $weight }
 
 # The map and the board.
-scene-ceph-monitors = Monitors
+scene-ceph-monitors = Monitor
 scene-ceph-rack = Rack { $number }
 scene-ceph-host = Host { $number }
 scene-ceph-no-power = no power
@@ -158,12 +158,12 @@ scene-ceph-pgs =
        *[other] { $count } PGs
     }
 scene-ceph-placement = { $visible } of { $total } placement groups (PGs)
-scene-ceph-sizes = size { $size }, min_size { $min }
+scene-ceph-sizes = size = { $size } replicas each; a PG with fewer than min_size = { $min } serves no requests
 scene-ceph-object-in = { $object } in PG { $group }
 scene-ceph-replica = Replica (P: primary)
 scene-ceph-being-copied = Being copied
 scene-ceph-unreachable = Unreachable
-scene-ceph-osds-running = OSDs running
+scene-ceph-osds-running = OSDs (disks) up
 scene-ceph-degraded-pgs = Degraded PGs
 scene-ceph-blocked-pgs = Blocked PGs
 scene-ceph-usage = How full each disk is

@@ -132,7 +132,7 @@ phrase-down-in-full = down, in, full
 phrase-down-out-full = down, out, full
 
 # El mapa y el tablero.
-scene-ceph-monitors = Monitores
+scene-ceph-monitors = Monitor
 scene-ceph-rack = Rack { $number }
 scene-ceph-host = Host { $number }
 scene-ceph-no-power = sin corriente
@@ -161,12 +161,12 @@ scene-ceph-pgs =
        *[other] { $count } PG
     }
 scene-ceph-placement = { $visible } de { $total } placement groups
-scene-ceph-sizes = size { $size }, min_size { $min }
+scene-ceph-sizes = size = { $size } réplicas cada uno; un PG con menos de min_size = { $min } no atiende peticiones
 scene-ceph-object-in = { $object } en PG { $group }
 scene-ceph-replica = Réplica (P: primaria)
 scene-ceph-being-copied = Copiándose
 scene-ceph-unreachable = Inaccesible
-scene-ceph-osds-running = OSD en marcha
+scene-ceph-osds-running = OSD (discos) activos
 scene-ceph-degraded-pgs = PG degradados
 scene-ceph-blocked-pgs = PG bloqueados
 scene-ceph-usage = Ocupación de cada disco
