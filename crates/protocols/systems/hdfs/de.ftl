@@ -118,7 +118,7 @@ scene-hdfs-awaits =
         [one] vermisst { $count } Heartbeat
        *[other] vermisst { $count } Heartbeats
     }
-scene-hdfs-repairs = repliziert neu
+scene-hdfs-repairs = ordnet neue Kopien an
 scene-hdfs-safe-mode = Safe Mode
 scene-hdfs-standby = Standby
 scene-hdfs-fenced = ausgesperrt, beendet
@@ -126,7 +126,7 @@ scene-hdfs-aborted = beendet
 scene-hdfs-taking-over = übernimmt
 scene-hdfs-no-reply = { $node } antwortet nicht
 scene-hdfs-placement = Wo jeder Block liegt
-scene-hdfs-factor = Replikationsfaktor { $count }
+scene-hdfs-factor = Replikationsfaktor { $count }; Blöcke mit den wenigsten Replikaten werden zuerst kopiert
 scene-hdfs-block = Block { $number }
 scene-hdfs-file = Datei { $name }
 scene-hdfs-on-disk = Replikat auf Platte
@@ -143,3 +143,5 @@ scene-hdfs-old-epoch = abgelehnt: Epoche { $epoch } ist veraltet
 scene-hdfs-active-namenodes = Aktive NameNodes
 scene-hdfs-edits-committed = Bestätigte Edits
 scene-hdfs-edits-rejected = Abgelehnte Edits
+scene-hdfs-wrote-file = schrieb Datei { $name }
+scene-hdfs-read-file = las Datei { $name }

@@ -99,7 +99,7 @@ scene-hdfs-awaits =
         [one] waits for { $count } heartbeat
        *[other] waits for { $count } heartbeats
     }
-scene-hdfs-repairs = re-replicating
+scene-hdfs-repairs = orders new copies
 scene-hdfs-safe-mode = safe mode
 scene-hdfs-standby = standby
 scene-hdfs-fenced = fenced, aborted
@@ -107,7 +107,7 @@ scene-hdfs-aborted = aborted
 scene-hdfs-taking-over = taking over
 scene-hdfs-no-reply = no reply from { $node }
 scene-hdfs-placement = Where each block is stored
-scene-hdfs-factor = replication factor { $count }
+scene-hdfs-factor = replication factor { $count }; blocks with the fewest replicas are copied first
 scene-hdfs-block = Block { $number }
 scene-hdfs-file = file { $name }
 scene-hdfs-on-disk = Replica on disk
@@ -124,3 +124,5 @@ scene-hdfs-old-epoch = rejected: epoch { $epoch } is too old
 scene-hdfs-active-namenodes = Active NameNodes
 scene-hdfs-edits-committed = Edits committed
 scene-hdfs-edits-rejected = Edits rejected
+scene-hdfs-wrote-file = wrote file { $name }
+scene-hdfs-read-file = read file { $name }

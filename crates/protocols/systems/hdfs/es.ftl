@@ -118,7 +118,7 @@ scene-hdfs-awaits =
         [one] espera { $count } heartbeat
        *[other] espera { $count } heartbeats
     }
-scene-hdfs-repairs = replicando de nuevo
+scene-hdfs-repairs = ordena copias nuevas
 scene-hdfs-safe-mode = modo seguro
 scene-hdfs-standby = standby
 scene-hdfs-fenced = bloqueado, abortado
@@ -126,7 +126,7 @@ scene-hdfs-aborted = abortado
 scene-hdfs-taking-over = tomando el relevo
 scene-hdfs-no-reply = { $node } no responde
 scene-hdfs-placement = Dónde está cada bloque
-scene-hdfs-factor = factor de replicación { $count }
+scene-hdfs-factor = factor de replicación { $count }; los bloques con menos réplicas se copian primero
 scene-hdfs-block = Bloque { $number }
 scene-hdfs-file = archivo { $name }
 scene-hdfs-on-disk = Réplica en disco
@@ -143,3 +143,5 @@ scene-hdfs-old-epoch = rechazada: época { $epoch } obsoleta
 scene-hdfs-active-namenodes = NameNodes activos
 scene-hdfs-edits-committed = Ediciones confirmadas
 scene-hdfs-edits-rejected = Ediciones rechazadas
+scene-hdfs-wrote-file = escribió el archivo { $name }
+scene-hdfs-read-file = leyó el archivo { $name }

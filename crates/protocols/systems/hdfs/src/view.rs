@@ -108,8 +108,8 @@ fn newest<'a>(nodes: &'a [(usize, &'a Member)], up: &[bool]) -> Option<(usize, &
 }
 
 impl Overview for Member {
-    fn scene(nodes: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
-        crate::scene::build(nodes, context).unwrap_or_default()
+    fn scene(nodes: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(nodes, clients, context).unwrap_or_default()
     }
 
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {

@@ -1,6 +1,9 @@
 //! The map: racks, the state of each node, and the transfers between DataNodes.
 
-use netsplit_sim::scene::{Chip, Flow, FlowKind, Group, NodeLabel, Note, Scene, Tone};
+use netsplit_parts::client::Client;
+use netsplit_parts::names::format_key;
+use netsplit_sim::history::{Function, Outcome};
+use netsplit_sim::scene::{Chip, Flow, FlowKind, Group, NodeLabel, Note, Scene, SceneContext, Tone};
 use netsplit_sim::{NodeId, text};
 
 use super::placement::{StoredBlock, VISIBLE_BLOCKS, replica_chip};
@@ -45,6 +48,23 @@ pub(super) fn build(cluster: &Cluster<'_>, blocks: &[StoredBlock], centers_on_jo
         }
     }
     scene
+}
+
+/// Names the file that each client last wrote or read. Its contents would look like a block number.
+pub(super) fn label_clients(scene: &mut Scene, clients: &[(usize, &Client)], context: &SceneContext<'_>) {
+    for (index, client) in clients {
+        let node = *index as u32;
+        let has_succeeded = client.activity(context.status(node).elapsed).tone == Tone::Good;
+        let latest = client.latest_result().filter(|_| has_succeeded && scene.label_of(node).is_none());
+        let Some((operation, outcome)) = latest else { continue };
+        let name = format_key(operation.key);
+        let text = match (operation.function, outcome) {
+            (Function::Write, _) => text!("scene-hdfs-wrote-file", name = name),
+            (Function::Read, Outcome::Ok(Some(_))) => text!("scene-hdfs-read-file", name = name),
+            _ => continue,
+        };
+        scene.labels.push(NodeLabel::new(node, String::new()).state(Note::new(text, Tone::Good)));
+    }
 }
 
 fn rack(cluster: &Cluster<'_>, number: u32, nodes: Vec<u32>) -> Group {

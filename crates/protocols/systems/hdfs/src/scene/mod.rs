@@ -12,6 +12,7 @@ mod edit_log;
 mod map;
 mod placement;
 
+use netsplit_parts::client::Client;
 use netsplit_sim::NodeId;
 use netsplit_sim::scene::{BoardKind, Scene, SceneContext};
 
@@ -52,13 +53,18 @@ impl<'a> Cluster<'a> {
     }
 }
 
-pub(crate) fn build(nodes: &[(usize, &Member)], context: &SceneContext<'_>) -> Option<Scene> {
+pub(crate) fn build(
+    nodes: &[(usize, &Member)],
+    clients: &[(usize, &Client)],
+    context: &SceneContext<'_>,
+) -> Option<Scene> {
     let namenodes = nodes.iter().filter_map(|(_, node)| node.namenode());
     let namenode = namenodes.rev().max_by_key(|node| (node.applied, node.is_active(), node.epoch))?;
     let cluster = Cluster { nodes, plan: &namenode.plan, namenode, context };
     let blocks = placement::blocks(&cluster);
     let shows_edit_log = context.wants(BoardKind::Logs);
     let mut scene = map::build(&cluster, &blocks, shows_edit_log);
+    map::label_clients(&mut scene, clients, context);
     if shows_edit_log {
         edit_log::add_board(&mut scene, &cluster);
     } else {
