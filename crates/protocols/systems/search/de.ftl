@@ -119,8 +119,8 @@ scene-search-legend-waiting = Steht noch aus
 scene-search-legend-failed = Keine Antwort
 scene-search-open =
     { $count ->
-        [one] { $count } Suche
-       *[other] { $count } Suchen
+        [one] { $count } offene Suche
+       *[other] { $count } offene Suchen
     }
 scene-search-others-done = { $count } weitere: ≤ { $time }
 scene-search-others-open = { $done } von { $count } weiteren
@@ -149,4 +149,11 @@ scene-search-task-role =
         [hedged] Hedged Request
         [failover] Ersatz für Shard { $shard }
         [shadow] Testanfrage
+    }
+scene-search-no-timeout = der Root hat keinen Timeout und wartet daher auf jeden Shard
+scene-search-timeout = der Root wartet höchstens { $time } auf die Shards
+scene-search-result-so-far =
+    { $count ->
+        [one] auf { $count } Shard, seit { $time }
+       *[other] auf { $count } Shards, seit { $time }
     }

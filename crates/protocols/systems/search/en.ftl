@@ -114,8 +114,8 @@ scene-search-legend-waiting = Still waiting
 scene-search-legend-failed = No answer
 scene-search-open =
     { $count ->
-        [one] { $count } search
-       *[other] { $count } searches
+        [one] { $count } open search
+       *[other] { $count } open searches
     }
 scene-search-others-done = { $count } more: ≤ { $time }
 scene-search-others-open = { $done } of { $count } more
@@ -144,4 +144,11 @@ scene-search-task-role =
         [hedged] hedged query
         [failover] retry for shard { $shard }
         [shadow] shadow query
+    }
+scene-search-no-timeout = the root has no timeout, so it waits for every shard
+scene-search-timeout = the root waits at most { $time } for the shards
+scene-search-result-so-far =
+    { $count ->
+        [one] for { $count } shard, { $time } so far
+       *[other] for { $count } shards, { $time } so far
     }

@@ -119,8 +119,8 @@ scene-search-legend-waiting = Pendiente
 scene-search-legend-failed = Sin respuesta
 scene-search-open =
     { $count ->
-        [one] { $count } búsqueda
-       *[other] { $count } búsquedas
+        [one] { $count } búsqueda abierta
+       *[other] { $count } búsquedas abiertas
     }
 scene-search-others-done = { $count } más: ≤ { $time }
 scene-search-others-open = { $done } de { $count } más
@@ -149,4 +149,11 @@ scene-search-task-role =
         [hedged] consulta duplicada
         [failover] reintento del shard { $shard }
         [shadow] consulta de prueba
+    }
+scene-search-no-timeout = la raíz no tiene timeout, así que espera a todos los shards
+scene-search-timeout = la raíz espera a los shards { $time } como máximo
+scene-search-result-so-far =
+    { $count ->
+        [one] a { $count } shard, desde hace { $time }
+       *[other] a { $count } shards, desde hace { $time }
     }

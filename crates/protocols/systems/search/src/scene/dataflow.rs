@@ -108,7 +108,11 @@ pub(super) fn add_board(
         Phase::new(shards, tasks).weight(6),
         Phase::new(Header::new(text!("scene-search-phase-gather")), gather).weight(4),
     ];
-    scene.board = Some(Board::Dataflow(Dataflow::new(title, phases, edges)));
+    let subtitle = match root.plan.config.timeout {
+        0 => text!("scene-search-no-timeout"),
+        timeout => text!("scene-search-timeout", time = duration(timeout)),
+    };
+    scene.board = Some(Board::Dataflow(Dataflow::new(title, phases, edges).subtitle(subtitle)));
     scene.legend = vec![
         Chip::new(text!("scene-search-legend-answered")).hue(QUERY_HUE),
         Chip::new(text!("scene-search-legend-waiting")).fill(Fill::Pending),
@@ -189,6 +193,9 @@ fn result_chip(progress: &Progress<'_>) -> Chip {
     };
     let detail = match missing {
         0 => text!("scene-search-result-time", time = time),
+        _ if progress.outcome == Outcome::Running => {
+            text!("scene-search-result-so-far", time = time, count = missing)
+        }
         _ => text!("scene-search-result-missing", time = time, count = missing),
     };
     Chip::new(label).detail(detail).tone(tone).fill(if progress.outcome == Outcome::Running {
