@@ -65,14 +65,14 @@ scene-hash-ring-copying = kopiert Schlüssel
 scene-hash-ring-requests = { $rate } Anfragen/s
 scene-hash-ring-percent = { $percent } %
 scene-hash-ring-keys-moved = Verschobene Schlüssel
-scene-hash-ring-modulo = Mit Hash mod N
+scene-hash-ring-modulo = Mod N verschöbe
 scene-hash-ring-load-on = Last auf { $node }
 scene-hash-ring-nodes-up = Laufende Knoten
 scene-hash-ring-board = Hash-Ring
 scene-hash-ring-points =
     { $count ->
-        [one] { $count } Punkt pro Knoten
-       *[other] { $count } virtuelle Knoten pro Knoten
+        [one] { $count } Punkt je Knoten
+       *[other] { $count } Punkte (virtuelle Knoten) je Knoten
     }
 scene-hash-ring-owner = Ganzer Ring
 scene-hash-ring-hot-key = Hot Key { $key }: { $percent } % der Anfragen
@@ -80,3 +80,4 @@ scene-hash-ring-legend-owned = Eigener Bereich
 scene-hash-ring-legend-copying = Wird kopiert
 scene-hash-ring-legend-handed-over = Abgegeben
 scene-hash-ring-legend-unavailable = Nicht verfügbar
+scene-hash-ring-sending = bedient und sendet Keys

@@ -58,14 +58,14 @@ scene-hash-ring-copying = copying keys
 scene-hash-ring-requests = { $rate } requests/s
 scene-hash-ring-percent = { $percent }%
 scene-hash-ring-keys-moved = Keys that move
-scene-hash-ring-modulo = With hash mod N
+scene-hash-ring-modulo = Mod N would move
 scene-hash-ring-load-on = Load on { $node }
 scene-hash-ring-nodes-up = Nodes up
 scene-hash-ring-board = Hash ring
 scene-hash-ring-points =
     { $count ->
         [one] { $count } point per node
-       *[other] { $count } virtual nodes per node
+       *[other] each node has { $count } points (virtual nodes)
     }
 scene-hash-ring-owner = Whole ring
 scene-hash-ring-hot-key = hot key { $key }: { $percent }% of requests
@@ -73,3 +73,4 @@ scene-hash-ring-legend-owned = Owned range
 scene-hash-ring-legend-copying = Being copied
 scene-hash-ring-legend-handed-over = Handed over
 scene-hash-ring-legend-unavailable = Unavailable
+scene-hash-ring-sending = serves and sends keys

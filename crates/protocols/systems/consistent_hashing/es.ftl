@@ -65,14 +65,14 @@ scene-hash-ring-copying = copia claves
 scene-hash-ring-requests = { $rate } pet./s
 scene-hash-ring-percent = { $percent } %
 scene-hash-ring-keys-moved = Claves movidas
-scene-hash-ring-modulo = Con hash mod N
+scene-hash-ring-modulo = Mod N movería
 scene-hash-ring-load-on = Carga de { $node }
 scene-hash-ring-nodes-up = Nodos activos
 scene-hash-ring-board = Anillo hash
 scene-hash-ring-points =
     { $count ->
         [one] { $count } punto por nodo
-       *[other] { $count } nodos virtuales por nodo
+       *[other] { $count } puntos (nodos virtuales) por nodo
     }
 scene-hash-ring-owner = Todo el anillo
 scene-hash-ring-hot-key = clave caliente { $key }: { $percent } % de las peticiones
@@ -80,3 +80,4 @@ scene-hash-ring-legend-owned = Rango propio
 scene-hash-ring-legend-copying = Copiándose
 scene-hash-ring-legend-handed-over = Traspasado
 scene-hash-ring-legend-unavailable = No disponible
+scene-hash-ring-sending = atiende y envía claves

@@ -46,7 +46,7 @@ pub(crate) fn build(
     for server in &servers {
         let node = server.chart.me;
         let label = NodeLabel::new(node, text!("scene-kind-node"));
-        scene.labels.push(label.state(server_state(server, total_requests, context)));
+        scene.labels.push(label.state(server_state(server, &servers, total_requests, context)));
         let pipe = |source: &u32| Flow::new(*source, node).id("transfer").kind(FlowKind::Pipe).hue(node + 1);
         scene.flows.extend(server.phases.keys().map(pipe));
     }
@@ -75,7 +75,7 @@ fn key_count(server: &Shard) -> String {
     text!("scene-hash-ring-keys", keys = count(server.items.len().saturating_sub(server.gone) as u64))
 }
 
-fn server_state(server: &Shard, total_requests: u64, context: &SceneContext<'_>) -> Note {
+fn server_state(server: &Shard, servers: &[&Shard], total_requests: u64, context: &SceneContext<'_>) -> Note {
     let rate = requests(server, context);
     if server.left() {
         text!("scene-hash-ring-left").into()
@@ -83,6 +83,8 @@ fn server_state(server: &Shard, total_requests: u64, context: &SceneContext<'_>)
         Note::new(text!("scene-hash-ring-leaving"), Tone::Waiting)
     } else if !server.phases.is_empty() {
         Note::new(text!("scene-hash-ring-copying"), Tone::Waiting)
+    } else if servers.iter().any(|other| other.phases.contains_key(&server.chart.me)) {
+        text!("scene-hash-ring-sending").into()
     } else if context.core.traffic.hot_permille > 0 {
         let is_hot = total_requests >= MIN_REQUESTS_FOR_SHARES && rate * 2 > total_requests;
         Note::new(
