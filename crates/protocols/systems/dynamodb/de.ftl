@@ -192,8 +192,8 @@ scene-dynamodb-whole-table = Ganze Tabelle
 scene-dynamodb-hot-key = Hot Key { $key }
 scene-dynamodb-writes-rejected =
     { $count ->
-        [one] { $count } Write/s
-       *[other] { $count } Writes/s
+        [one] { $count } Write/s abgelehnt
+       *[other] { $count } Writes/s abgelehnt
     }
 scene-dynamodb-table-usage = Tabellenauslastung
 scene-dynamodb-busiest = Vollste Partition
@@ -227,3 +227,6 @@ scene-dynamodb-copies-behind = Veraltete Kopien
 scene-dynamodb-latest-version = Neueste Version
 scene-dynamodb-older-version = Ältere Version
 scene-dynamodb-overwritten = Ungesehen überschrieben
+scene-dynamodb-directory = findet Partitionen
+scene-dynamodb-throttled-total = Bisher gedrosselt
+scene-dynamodb-units-used = { $part } von { $total } genutzt

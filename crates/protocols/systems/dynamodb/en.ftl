@@ -180,8 +180,8 @@ scene-dynamodb-whole-table = Whole table
 scene-dynamodb-hot-key = hot key { $key }
 scene-dynamodb-writes-rejected =
     { $count ->
-        [one] { $count } write/s
-       *[other] { $count } writes/s
+        [one] { $count } write/s rejected
+       *[other] { $count } writes/s rejected
     }
 scene-dynamodb-table-usage = Table capacity used
 scene-dynamodb-busiest = Busiest partition
@@ -215,3 +215,6 @@ scene-dynamodb-copies-behind = Copies behind
 scene-dynamodb-latest-version = Latest version
 scene-dynamodb-older-version = Older version
 scene-dynamodb-overwritten = Overwritten unseen
+scene-dynamodb-directory = locates partitions
+scene-dynamodb-throttled-total = Throttled so far
+scene-dynamodb-units-used = { $part } of { $total } used

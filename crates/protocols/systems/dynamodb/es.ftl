@@ -192,8 +192,8 @@ scene-dynamodb-whole-table = Toda la tabla
 scene-dynamodb-hot-key = clave caliente { $key }
 scene-dynamodb-writes-rejected =
     { $count ->
-        [one] { $count } escritura/s
-       *[other] { $count } escrituras/s
+        [one] { $count } escritura/s rechazada
+       *[other] { $count } escrituras/s rechazadas
     }
 scene-dynamodb-table-usage = Uso de la tabla
 scene-dynamodb-busiest = Partición más cargada
@@ -227,3 +227,6 @@ scene-dynamodb-copies-behind = Copias atrasadas
 scene-dynamodb-latest-version = Última versión
 scene-dynamodb-older-version = Versión anterior
 scene-dynamodb-overwritten = Sobrescrita sin verla
+scene-dynamodb-directory = localiza particiones
+scene-dynamodb-throttled-total = Limitadas en total
+scene-dynamodb-units-used = { $part } de { $total } en uso

@@ -64,7 +64,7 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
     scene.counters = vec![
         percentage(text!("scene-dynamodb-table-usage"), used, config.write_units),
         percentage(text!("scene-dynamodb-busiest"), busiest, LIMIT),
-        Counter::problem(text!("scene-dynamodb-throttled"), throttled.sum(), Tone::Bad),
+        Counter::problem(text!("scene-dynamodb-throttled-total"), throttled.sum(), Tone::Bad),
     ];
     scene.legend = vec![
         Chip::new(text!("scene-dynamodb-used")).hue(1),
@@ -81,7 +81,7 @@ fn percentage(label: String, used: u64, limit: u64) -> Counter {
 /// Fills `bar` in proportion to `used`, and labels the longer of its two parts.
 fn push_gauge(row: &mut Track, bar: Span, used: u64, limit: u64) {
     let (to, level) = (bar.to, bar.from + (bar.to - bar.from) * used.min(limit) / limit.max(1));
-    let label = text!("scene-part", part = count(used), total = count(limit));
+    let label = text!("scene-dynamodb-units-used", part = count(used), total = count(limit));
     let (used_label, unused_label) =
         if used * 2 >= limit { (label, String::new()) } else { (String::new(), label) };
     let mut filled = bar.label(used_label);

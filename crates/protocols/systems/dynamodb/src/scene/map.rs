@@ -19,7 +19,9 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>, clients: &[(usize
     scene.columns = columns(cluster);
     for region in &cluster.plan.regions {
         scene.control.push(region.directory.0);
-        scene.labels.push(NodeLabel::new(region.directory.0, "MemDS".to_owned()));
+        scene.labels.push(
+            NodeLabel::new(region.directory.0, "MemDS".to_owned()).state(text!("scene-dynamodb-directory")),
+        );
         scene.labels.extend(
             numbers(&region.routers).map(|node| NodeLabel::new(node, text!("scene-dynamodb-router"))),
         );
