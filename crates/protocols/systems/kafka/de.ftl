@@ -309,7 +309,7 @@ scene-kafka-single-copy = Nur auf einem Broker
 scene-kafka-lost = Bestätigt, verloren
 scene-kafka-legend-disk = Auf der Platte
 scene-kafka-legend-cache = Im Page Cache
-scene-kafka-legend-epoch = Neue Farbe: neuer Leader
+scene-kafka-legend-epoch = Vom nächsten Leader geschrieben
 scene-kafka-progress = Was die Gruppe verarbeitet hat
 scene-kafka-no-consumer = kein Consumer
 scene-kafka-waiting = { $count } warten
@@ -336,3 +336,4 @@ scene-kafka-duplicates = Duplikate
 scene-kafka-legend-readable = Lesbar
 scene-kafka-legend-held-back = Hinter offener Transaktion
 scene-kafka-legend-aborted = Abgebrochene Transaktion
+scene-kafka-acks-all = acks=all wartet nur auf die Replikate in der ISR

@@ -286,7 +286,7 @@ scene-kafka-single-copy = On one broker only
 scene-kafka-lost = Acknowledged, lost
 scene-kafka-legend-disk = On disk
 scene-kafka-legend-cache = In the page cache
-scene-kafka-legend-epoch = New color: new leader
+scene-kafka-legend-epoch = Written by the next leader
 scene-kafka-progress = What the group has processed
 scene-kafka-no-consumer = no consumer
 scene-kafka-waiting = { $count } waiting
@@ -313,3 +313,4 @@ scene-kafka-duplicates = Duplicates
 scene-kafka-legend-readable = Readable
 scene-kafka-legend-held-back = Behind an open transaction
 scene-kafka-legend-aborted = Aborted transaction
+scene-kafka-acks-all = acks=all waits only for the replicas in the ISR

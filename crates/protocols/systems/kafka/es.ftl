@@ -313,7 +313,7 @@ scene-kafka-single-copy = En un solo broker
 scene-kafka-lost = Confirmados perdidos
 scene-kafka-legend-disk = En disco
 scene-kafka-legend-cache = En la page cache
-scene-kafka-legend-epoch = Otro color: otro líder
+scene-kafka-legend-epoch = Escrito por el siguiente líder
 scene-kafka-progress = Lo que ha procesado el grupo
 scene-kafka-no-consumer = sin consumidor
 scene-kafka-waiting = { $count } en espera
@@ -340,3 +340,4 @@ scene-kafka-duplicates = Duplicados
 scene-kafka-legend-readable = Legible
 scene-kafka-legend-held-back = Tras una transacción abierta
 scene-kafka-legend-aborted = Transacción abortada
+scene-kafka-acks-all = acks=all solo espera a las réplicas del ISR

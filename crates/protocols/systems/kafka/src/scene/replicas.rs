@@ -7,7 +7,7 @@ use netsplit_sim::text;
 
 use super::copies::common_prefix;
 use super::{FIRST_HUE, Snapshot, axis, map};
-use crate::{Broker, Log, Replica};
+use crate::{Acks, Broker, Log, Replica};
 
 /// Ranges below this fraction of the axis are ordinary replication lag, and are not pointed out.
 const NOTICEABLE: u64 = 25;
@@ -29,6 +29,9 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     let mut board = Tracks::new(text!("scene-kafka-log", number = partition), from, to)
         .axis(text!("scene-kafka-offset"))
         .scale("scene-kafka-scale");
+    if snapshot.seen.plan.config.acks == Acks::All {
+        board.subtitle = text!("scene-kafka-acks-all");
+    }
     let brokers =
         snapshot.seen.brokers().filter(|it| snapshot.partition(partition).replicas.contains(&it.me));
     board.rows = brokers.map(|broker| replica_row(snapshot, broker, partition, noticeable)).collect();
