@@ -323,7 +323,11 @@ scene-mongodb-shard = Shard { $shard }
 scene-mongodb-donor = Quelle
 scene-mongodb-recipient = Ziel
 scene-mongodb-insert-share = { $percent } % der Inserts
-scene-mongodb-migration = Migration { $keys }
+scene-mongodb-migration =
+    { $count ->
+        [one] verschiebt { $count } Dokument
+       *[other] verschiebt { $count } Dokumente
+    }
 scene-mongodb-waits-for = wartet, Shard { $shard } fehlt
 scene-mongodb-ranges = Bereiche
 scene-mongodb-copied = Dokumente kopiert
@@ -339,7 +343,7 @@ scene-mongodb-scale =
     }
 scene-mongodb-hash-order = nach Hash sortiert
 scene-mongodb-owner = Besitzer
-scene-mongodb-on-record = Config-Server
+scene-mongodb-on-record = laut Routing-Tabelle
 scene-mongodb-cache = Cache
 scene-mongodb-still-shard = { $keys } noch auf Shard { $shard }
 scene-mongodb-table-one-owner = Routing-Tabelle: alles gehört Shard { $shard }

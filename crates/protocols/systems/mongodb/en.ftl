@@ -309,7 +309,11 @@ scene-mongodb-shard = Shard { $shard }
 scene-mongodb-donor = donor
 scene-mongodb-recipient = recipient
 scene-mongodb-insert-share = { $percent }% of inserts
-scene-mongodb-migration = Migration { $keys }
+scene-mongodb-migration =
+    { $count ->
+        [one] moving { $count } document
+       *[other] moving { $count } documents
+    }
 scene-mongodb-waits-for = waiting, shard { $shard } is down
 scene-mongodb-ranges = Ranges
 scene-mongodb-copied = Documents copied
@@ -325,7 +329,7 @@ scene-mongodb-scale =
     }
 scene-mongodb-hash-order = ordered by hash
 scene-mongodb-owner = Owner
-scene-mongodb-on-record = config servers
+scene-mongodb-on-record = in the routing table
 scene-mongodb-cache = cache
 scene-mongodb-still-shard = { $keys } still on shard { $shard }
 scene-mongodb-table-one-owner = routing table: shard { $shard } owns every range

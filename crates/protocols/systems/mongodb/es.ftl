@@ -326,7 +326,11 @@ scene-mongodb-shard = Shard { $shard }
 scene-mongodb-donor = donante
 scene-mongodb-recipient = receptor
 scene-mongodb-insert-share = { $percent } % de inserts
-scene-mongodb-migration = Migración { $keys }
+scene-mongodb-migration =
+    { $count ->
+        [one] mueve { $count } documento
+       *[other] mueve { $count } documentos
+    }
 scene-mongodb-waits-for = espera, shard { $shard } caído
 scene-mongodb-ranges = Rangos
 scene-mongodb-copied = Docs. copiados
@@ -342,7 +346,7 @@ scene-mongodb-scale =
     }
 scene-mongodb-hash-order = ordenado por hash
 scene-mongodb-owner = Dueño
-scene-mongodb-on-record = config servers
+scene-mongodb-on-record = según la tabla de rutas
 scene-mongodb-cache = caché
 scene-mongodb-still-shard = { $keys } aún en el shard { $shard }
 scene-mongodb-table-one-owner = tabla de rutas: todo es del shard { $shard }

@@ -111,10 +111,10 @@ fn shard_note(snapshot: &Snapshot<'_>, shard: u8) -> Note {
 
 fn draw_migrations(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     for migration in snapshot.migrations.iter().filter(|it| it.is_open() && it.ends.0 != it.ends.1) {
-        let keys = snapshot.describe(&snapshot.positions(&migration.range));
+        let (_, documents) = snapshot.progress(&migration.range);
         let tone = if migration.status == Status::Interrupted { Tone::Bad } else { Tone::Normal };
         let pipe = Flow::new(migration.ends.0, migration.ends.1).id("migration").kind(FlowKind::Pipe);
-        let label = text!("scene-mongodb-migration", keys = keys);
+        let label = text!("scene-mongodb-migration", count = documents);
         scene.flows.push(pipe.label(label).hue(shard_hue(migration.range.donor)).tone(tone));
     }
 }
