@@ -146,5 +146,5 @@ scene-crdt-operations = Operationen: { $size }
 scene-crdt-one-update = Ein Update
 scene-crdt-legend-message = Replikationsnachricht
 scene-crdt-legend-edit = Update von { $node }
-scene-crdt-legend-older = Schon auf allen Replikaten
+scene-crdt-legend-older = Schon vorher gemeinsam
 scene-crdt-value-at = { $key } auf { $node }

@@ -141,5 +141,5 @@ scene-crdt-operations = operations: { $size }
 scene-crdt-one-update = One update
 scene-crdt-legend-message = Replication message
 scene-crdt-legend-edit = Update made at { $node }
-scene-crdt-legend-older = Already on all replicas
+scene-crdt-legend-older = Shared before the latest edits
 scene-crdt-value-at = { $key } at { $node }

@@ -146,5 +146,5 @@ scene-crdt-operations = operaciones: { $size }
 scene-crdt-one-update = Un cambio
 scene-crdt-legend-message = Mensaje de replicación
 scene-crdt-legend-edit = Cambio hecho en { $node }
-scene-crdt-legend-older = Ya en todas las réplicas
+scene-crdt-legend-older = Ya compartido antes
 scene-crdt-value-at = { $key } en { $node }
