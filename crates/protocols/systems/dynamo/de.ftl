@@ -207,7 +207,7 @@ scene-dynamo-column-read = Gelesen
 scene-dynamo-column-wrote = Geschrieben
 scene-dynamo-earlier-write = Früher geschrieben
 scene-dynamo-merged = hat die Siblings vereinigt
-scene-dynamo-merged-back = Vereinigung: { $items } ist zurück
+scene-dynamo-merged-back = vereinigt: { $items } ist zurück
 scene-dynamo-legend-sibling = Sibling, über { $node } geschrieben
 scene-dynamo-got-siblings =
     { $count ->

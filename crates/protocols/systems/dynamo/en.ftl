@@ -195,7 +195,7 @@ scene-dynamo-column-read = Read
 scene-dynamo-column-wrote = Wrote
 scene-dynamo-earlier-write = Earlier write
 scene-dynamo-merged = merged the siblings
-scene-dynamo-merged-back = took their union, so the removed { $items } is back
+scene-dynamo-merged-back = union: { $items } is back
 scene-dynamo-legend-sibling = Sibling written through { $node }
 scene-dynamo-got-siblings =
     { $count ->

@@ -211,7 +211,7 @@ scene-dynamo-column-read = Leyó
 scene-dynamo-column-wrote = Escribió
 scene-dynamo-earlier-write = Escritura anterior
 scene-dynamo-merged = fusionó los siblings
-scene-dynamo-merged-back = hizo la unión y { $items } volvió
+scene-dynamo-merged-back = unión: { $items } volvió
 scene-dynamo-legend-sibling = Sibling escrito a través de { $node }
 scene-dynamo-got-siblings =
     { $count ->
