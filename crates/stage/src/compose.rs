@@ -101,7 +101,11 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
     let max_share = if options.stacks { 0.52 } else { 0.62 };
     let mut candidates: Vec<Split> =
         heights.iter().map(|height| below(area, height.min(area.height * max_share))).collect();
-    let max_height = if matches!(board, Board::Ring(_)) { area.height } else { needs.roomy_height * 1.6 };
+    let max_height = match board {
+        Board::Ring(_) => area.height,
+        Board::Versions(table) if table.over_time => area.height,
+        _ => needs.roomy_height * 1.6,
+    };
     if area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE && !options.stacks {
         candidates.extend([0.6, 0.5, 0.42].map(|share| beside(area, share, max_height)));
     }

@@ -110,7 +110,7 @@ fn draw_heading(painter: &mut Painter<'_>, board: &Board, remarks: &Remarks, are
         .collect();
     let x = title.map_or(at.x, |title| title.right() + 8.0);
     let font = regular((font.size - 1.5).max(11.0));
-    painter.fitted(point(x, at.y), Align::Left, area.right() - x, font, Color::FAINT, &clauses.join(", "));
+    painter.fitted(point(x, at.y), Align::Left, area.right() - x, font, Color::MUTED, &clauses.join(", "));
 }
 
 /// Returns the smallest of 1, 2, 5, 10, 20 and so on that is at least `minimum`.

@@ -89,11 +89,11 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
         trays.iter().map(ratio).fold(0.0, f64::max)
     };
     let fits_every_tray = |pitch: f64| trays.iter().all(|placed| placed.squares.height >= pitch);
-    let pitch = PITCHES
-        .into_iter()
-        .find(|pitch| fits_every_tray(*pitch) && fullness(*pitch) <= 1.0)
-        .unwrap_or(PITCHES[3]);
-    let per_square = round_step(fullness(pitch));
+    let largest_pitch = |per_square: u64| {
+        PITCHES.into_iter().find(|pitch| fits_every_tray(*pitch) && fullness(*pitch) <= per_square as f64)
+    };
+    let per_square = if largest_pitch(1).is_some() { 1 } else { round_step(fullness(PITCHES[3])) };
+    let pitch = largest_pitch(per_square).unwrap_or(PITCHES[3]);
     for placed in &trays {
         draw_tray(painter, placed, pitch, per_square);
     }

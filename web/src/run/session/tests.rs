@@ -64,7 +64,11 @@ fn landmarks_include_story_moments_faults_and_violations() {
     let experiment = lost.experiment();
     let violations = experiment.checks().violations();
     assert!(!violations.is_empty() && violations.iter().all(|(_, time)| landmarks.contains(time)));
-    for text in ["discards an acknowledged write", "acknowledged writes are gone", "takes over as the leader of epoch 2"] {
+    for text in [
+        "discards an acknowledged write",
+        "acknowledged writes are gone",
+        "takes over as the leader of epoch 2",
+    ] {
         assert!(landmarks.contains(&time_of_log_entry(experiment, text)), "{text}");
     }
     assert!(

@@ -21,7 +21,11 @@ scene-client-locked = obtuvo el lock
 scene-client-unlocked = liberó el lock
 scene-client-declined = sin transferir
 scene-client-committed = confirmado
-scene-client-answered = { $count } respondidas
+scene-client-answered =
+    { $count ->
+        [one] { $count } respuesta
+       *[other] { $count } respuestas
+    }
 scene-client-reading = leyendo { $key }
 scene-client-writing = escribe { $key } = { $value }
 scene-client-locking = espera el lock
