@@ -266,7 +266,7 @@ mod tests {
             ("quorom", "no-quorum"),
             ("What happens when a leader crashes?", "leader-crash"),
             ("Why can a write vanish?", "acknowledged-then-gone"),
-            ("what happens when a server joins", "membership"),
+            ("what happens when a server joins", "one-more-shard"),
             ("fencing", "late-client-fencing"),
             ("garbage collection", "late-client-none"),
             ("load balancing", "load-balancer-basics"),

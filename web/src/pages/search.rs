@@ -235,7 +235,9 @@ fn term_scores(document: &Document, terms: &[QueryTerm], mentioned: &[MentionedC
             .zip(&concept_scores)
             .filter(|(mention, _)| mention.covers_term[index])
             .map(|(_, score)| *score);
-        direct.max().unwrap_or(0).max(via_concept.max().unwrap_or(0))
+        let (direct, via_concept) = (direct.max().unwrap_or(0), via_concept.max().unwrap_or(0));
+        // The weaker match adds at most 3, which is enough to break a tie.
+        direct.max(via_concept) + direct.min(via_concept) / 16
     };
     terms.iter().enumerate().map(score_term).collect()
 }
