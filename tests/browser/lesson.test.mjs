@@ -220,6 +220,14 @@ test('a phone has the setting of a step in its card', async () => {
   errors.none();
 });
 
+test('on a phone, a partition is made by tapping its nodes and Apply', async () => {
+  const { page, errors } = await site.open('?scenario=challenge-two-leaders', PHONE);
+  await does(page, false, LESSONS.find(({ id }) => id === 'challenge-two-leaders').lesson.steps[0].goal.solution.faults[0]);
+  await page.getByRole('button', { name: 'Run', exact: true }).tap();
+  await page.locator('.tracker').getByText(/reached at/).waitFor({ timeout: 60_000 });
+  errors.none();
+});
+
 test('time waits for an answer, tools come one after the other, and a reload finds the step', async () => {
   const { page, errors } = await site.open('?scenario=lesson-leader-crashes');
   const panel = page.getByRole('complementary', { name: 'Lesson' });
