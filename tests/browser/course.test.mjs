@@ -7,6 +7,8 @@ import { ready, skip, suite } from './support.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+/** A window with room for the results below two stages. */
+const TALL = { viewport: { width: 1440, height: 1080 } };
 const RAFT = '?scenario=minority-leader&autoplay=0';
 
 const hash = (page) => page.locator('[data-hash]').first().getAttribute('data-hash');
@@ -144,7 +146,7 @@ test('what is made of a branch is made of it, not of the line that it left', asy
 });
 
 test('two runs beside each other, by pointer: algorithm, numbers, the first difference, a fault in both', async () => {
-  const { page, errors } = await site.open('?scenario=closed-loop-hides&autoplay=0', { viewport: { width: 1440, height: 1080 } });
+  const { page, errors } = await site.open('?scenario=closed-loop-hides&autoplay=0', TALL);
   await page.getByRole('button', { name: 'Compare', exact: true }).click();
   await page.getByRole('combobox', { name: 'Algorithm of B' }).selectOption({ label: 'Two choices' });
   await page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);
@@ -194,7 +196,7 @@ test('two runs beside each other, by pointer: algorithm, numbers, the first diff
 });
 
 test('two runs that differ in a parameter, and in a branch, by keyboard', async () => {
-  const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0');
+  const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', TALL);
   await page.keyboard.press('m');
   await page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);
   const differs = page.getByRole('combobox', { name: 'What the runs differ in' });
@@ -251,7 +253,9 @@ test('the nodes of both runs have buttons: one that is picked in either is picke
     const stage = half.querySelector('canvas').getBoundingClientRect();
     const boxes = [...half.querySelectorAll('.nodes button')].map((node) => node.getBoundingClientRect());
     const places = new Set(boxes.map((box) => `${Math.round(box.x)} ${Math.round(box.y)}`));
-    return places.size === boxes.length && boxes.every((box) => box.x >= stage.x && box.right <= stage.right && box.y >= stage.y && box.bottom <= stage.bottom && box.width > 10);
+    // A small node's button is enlarged for touch, so it may reach a few pixels past the edge.
+    const inside = (box) => Math.min(box.x - stage.x, stage.right - box.right, box.y - stage.y, stage.bottom - box.bottom) > -8;
+    return places.size === boxes.length && boxes.every((box) => inside(box) && box.width > 10);
   });
   assert.ok(over);
   const picked = (name) => page.waitForFunction((name) => {
