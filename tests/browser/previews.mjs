@@ -20,7 +20,7 @@ try {
   for (const [at, id] of ids.entries()) {
     const svg = await next;
     if (at + 1 < ids.length) next = stage(ids[at + 1]);
-    await page.setContent(`<!doctype html><style>body{margin:0;background:#fff}svg{display:block;margin:auto;width:auto;height:630px}</style>${svg}`);
+    await page.setContent(`<!doctype html><style>body{margin:0;background:#fff}svg{display:block;width:1200px;height:630px}</style>${svg}`);
     await page.screenshot({ path: join(folder, id, 'stage.png') });
   }
 } finally {

@@ -15,7 +15,7 @@ const LESSON = `<!doctype html><meta charset="utf-8"><title>A lesson</title>
   <h2>6.3 Two leaders, one log</h2>
   <p>A partition can leave the old leader running. Press play, then watch which of the two can still fill its log with
   solid cells. Why does the other one stop at the dashed cell?</p>
-  <iframe sandbox="allow-scripts" width="720" height="420" style="border:1px solid #c9c9c1;border-radius:8px"
+  <iframe sandbox="allow-scripts" width="720" height="560" style="border:1px solid #c9c9c1;border-radius:8px"
     src="${BASE}?embed=1&theme=light&scenario=minority-leader"></iframe>
   <p>The left side holds two replicas of five. Its leader may append, but an entry counts only once three replicas store
   it, so nothing there is ever acknowledged.</p>`;
@@ -52,6 +52,7 @@ const node = (name) => async (page) => {
 const wait = (page) => page.waitForTimeout(1500);
 
 const RAFT = '?scenario=minority-leader';
+const WORKBENCH = `${RAFT}&story=0`;
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 
 /** Name, what the address says, what is done, and how the window is. */
@@ -66,15 +67,15 @@ const SHOTS = [
   ['first-visit', '', wait, { first: true }],
   ['first-visit-light', '', wait, { first: true, colorScheme: 'light' }],
   ['first-visit-phone', '', wait, { first: true, ...PHONE }],
-  ['embed', null, at(8.4, (page) => page.frames()[1]), { viewport: { width: 840, height: 740 }, colorScheme: 'light' }],
+  ['embed', null, at(8.4, (page) => page.frames()[1]), { viewport: { width: 840, height: 880 }, colorScheme: 'light' }],
   ['mobile', RAFT, at(8.4), PHONE],
-  ['mobile-metrics', RAFT, then(at(8.4), click('button', 'Metrics'), wait), PHONE],
-  ['inspector', RAFT, then(at(8.4), node('n1'), wait)],
-  ['events', RAFT, then(at(8.4), click('tab', 'Events'), wait)],
-  ['why', '?scenario=acknowledged-then-gone', then(at(12), click('button', 'Show why'), wait)],
-  ['why-light', '?scenario=acknowledged-then-gone', then(at(12), click('button', 'Show why'), wait), { colorScheme: 'light' }],
-  ['why-phone', '?scenario=acknowledged-then-gone', then(at(12), click('button', 'Show why'), wait), PHONE],
-  ['given-up', '?scenario=drift-apart', then(at(16), click('button', 'What it cost'), wait, wait, wait)],
+  ['mobile-metrics', WORKBENCH, then(at(8.4), click('button', 'Metrics'), wait), PHONE],
+  ['inspector', WORKBENCH, then(at(8.4), node('n1'), wait)],
+  ['events', WORKBENCH, then(at(8.4), click('tab', 'Events'), wait)],
+  ['why', '?scenario=acknowledged-then-gone&story=0', then(at(12), click('button', 'Show why'), wait)],
+  ['why-light', '?scenario=acknowledged-then-gone&story=0', then(at(12), click('button', 'Show why'), wait), { colorScheme: 'light' }],
+  ['why-phone', '?scenario=acknowledged-then-gone&story=0', then(at(12), click('button', 'Show why'), wait), PHONE],
+  ['given-up', '?scenario=drift-apart&story=0', then(at(16), click('button', 'What it cost'), wait, wait, wait)],
   ['try-a-copy', '?scenario=try-a-copy', at(2.3)],
   ['gallery', '#gallery', wait],
   ['gallery-light', '#gallery', wait, { colorScheme: 'light' }],
