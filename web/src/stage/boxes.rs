@@ -1,7 +1,7 @@
 //! The map's labeled boxes as targets for faults, so that one click crashes a rack or cuts off a region.
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::stage::{BoxPlace, Point, Snapshot};
+use netsplit_lab::stage::{BoxPlace, Point, Rect, Snapshot};
 use yew::prelude::*;
 
 use super::model::StageMsg;
@@ -31,6 +31,17 @@ pub fn box_at(renderer: &Renderer, x: f64, y: f64) -> Option<Hit> {
     let (x, y) = renderer.camera.to_layout((x, y));
     let index = renderer.picture().boxes.iter().rposition(|place| place.area.contains(Point { x, y }))?;
     box_by_index(renderer, index)
+}
+
+/// Returns the box whose title is at a point on the screen, unless a node covers that point.
+pub fn title_at(renderer: &Renderer, x: f64, y: f64) -> Option<Hit> {
+    let (x, y) = renderer.camera.to_layout((x, y));
+    let (picture, point) = (renderer.picture(), Point { x, y });
+    if picture.nodes.iter().any(|node| node.body.contains(point)) {
+        return None;
+    }
+    let is_on_title = |place: &BoxPlace| Rect { height: place.header.height, ..place.area }.contains(point);
+    box_by_index(renderer, picture.boxes.iter().rposition(is_on_title)?)
 }
 
 /// Renders the transparent buttons that make boxes available to the keyboard and to screen readers.

@@ -249,16 +249,20 @@ impl StageState {
         if x > layout.width || y > layout.height {
             return None;
         }
+        // These tools cannot act on messages or links, so a click passes through them.
+        let targets_nodes_or_boxes = self
+            .tool
+            .as_ref()
+            .is_some_and(|tool| matches!(tool.decl.target, TargetKind::Node | TargetKind::Groups));
+        // A title is so close to the first node that a click on it would count as a near miss.
+        if targets_nodes_or_boxes && let Some(hit) = boxes::title_at(&self.renderer, x, y) {
+            return Some(hit);
+        }
         if let Some(node) = hit::node_at(layout, x, y).and_then(|index| nodes.get(index)) {
             return Some(Hit::Node(node.name.clone()));
         }
         let hit_box = || boxes::box_at(&self.renderer, x, y);
-        // These tools cannot act on messages or links, so a click passes through them.
-        if self
-            .tool
-            .as_ref()
-            .is_some_and(|tool| matches!(tool.decl.target, TargetKind::Node | TargetKind::Groups))
-        {
+        if targets_nodes_or_boxes {
             return hit_box();
         }
         if let Some(message) = hit::message_at(message_positions, x, y).and_then(|index| messages.get(index))
