@@ -133,7 +133,7 @@ pub struct PointerHandlers {
 /// Captures the pointer if its primary button was pressed on a canvas or the divider, and returns whether it was.
 pub fn capture_canvas_press(event: &PointerEvent) -> bool {
     let target: Option<Element> = event.target().and_then(|target| target.dyn_into().ok());
-    let is_surface = |target: &Element| target.tag_name() == "CANVAS" || target.class_name() == "divider";
+    let is_surface = |target: &Element| target.matches("canvas, .divider").unwrap_or(false);
     let Some(surface) = target.filter(|target| is_surface(target) && event.button() == 0) else {
         return false;
     };
