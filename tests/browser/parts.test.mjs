@@ -53,7 +53,7 @@ test('a first visit fetches the page alone, whatever it does there', async () =>
 test('another system, a sheet and a link fetch their systems, each once', async () => {
   const { page, pieces, errors } = await open('');
   await moves(page);
-  assert.deepEqual(took(pieces), ['bg', 'board_tracks', 'raft', 'shared']);
+  assert.deepEqual(took(pieces), ['bg', 'raft', 'shared']);
   for (const [pattern, ...parts] of [['sharding', 'consistent_hashing'], ['time', 'ping'], ['replication', 'single_leader'],
     ['load_balancing'], ['sharding'], ['leader_election']]) {
     await page.locator(`[data-pattern=${pattern}]`).click();
@@ -63,7 +63,7 @@ test('another system, a sheet and a link fetch their systems, each once', async 
   }
   await page.locator('body').press('g');
   await page.getByRole('region', { name: 'What was given up' }).waitFor();
-  assert.deepEqual(took(pieces), ['board_table', 'multi_leader']);
+  assert.deepEqual(took(pieces), ['multi_leader']);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Share' }).click();
   await page.locator('#share-link').waitFor();
@@ -71,9 +71,16 @@ test('another system, a sheet and a link fetch their systems, each once', async 
   const link = await page.locator('#share-link').inputValue();
   const again = await open(link.slice(link.indexOf('#')));
   await moves(again.page);
-  assert.deepEqual(took(again.pieces), ['bg', 'board_tracks', 'raft', 'shared']);
+  assert.deepEqual(took(again.pieces), ['bg', 'raft', 'shared']);
   errors.none();
   again.errors.none();
+});
+
+test('a board that the first system does not use is fetched with the system that does', async () => {
+  const { page, pieces, errors } = await open('?scenario=search-failover');
+  await moves(page, 0);
+  assert.deepEqual(took(pieces), ['bg', 'board_dataflow', 'search', 'shared']);
+  errors.none();
 });
 
 test('no algorithm needs a part that was not brought', async (t) => {
@@ -99,7 +106,7 @@ test('a sandboxed embed on another origin fetches what its scenario needs', asyn
   await page.goto(host.origin + '/lesson');
   const frame = page.frames().find((candidate) => candidate.url().includes(BASE));
   await ready(frame);
-  assert.deepEqual(took(pieces), ['bg', 'board_tracks', 'consistent_hashing', 'shared']);
+  assert.deepEqual(took(pieces), ['bg', 'consistent_hashing', 'shared']);
   errors.none(/iframe which has both|sandbox/);
 });
 
