@@ -56,7 +56,7 @@ test('the first touch explains, the second one leads on', async () => {
   await said(page).getByText('I am alive').waitFor();
   const box = await said(page).boundingBox();
   assert.ok(box.x >= 0 && box.x + box.width <= 390 && box.y >= 0 && box.y + box.height <= 844, JSON.stringify(box));
-  await page.touchscreen.tap(200, 300);
+  await page.getByRole('heading', { level: 1 }).tap();
   await gone(page);
   await word.tap();
   await said(page).getByRole('link', { name: 'In the glossary' }).tap();
