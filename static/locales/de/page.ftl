@@ -125,9 +125,6 @@ cell-down = { $count } Knoten ausgefallen
 
 ## On the stage
 
-stage-majority = Mehrheit, { $count } von { $all }
-stage-minority = Minderheit, { $count } von { $all }
-stage-half = { $count } von { $all }
 
 ## The armed tool
 

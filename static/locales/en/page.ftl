@@ -123,9 +123,6 @@ cell-down = { $count ->
 
 ## On the stage
 
-stage-majority = Majority, { $count } of { $all }
-stage-minority = Minority, { $count } of { $all }
-stage-half = { $count } of { $all }
 
 ## The armed tool
 

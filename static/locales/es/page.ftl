@@ -131,9 +131,6 @@ cell-down = { $count ->
 
 ## On the stage
 
-stage-majority = Mayoría, { $count } de { $all }
-stage-minority = Minoría, { $count } de { $all }
-stage-half = { $count } de { $all }
 
 ## The armed tool
 

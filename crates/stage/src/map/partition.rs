@@ -214,9 +214,9 @@ fn side_labels(painter: &Painter<'_>, partition: &Partition) -> Vec<(usize, Stri
     let label = |(side, nodes): (usize, &Vec<u32>)| {
         let count = nodes.iter().filter(|node| all.contains(node)).count();
         let id = match (count * 2).cmp(&all.len()) {
-            std::cmp::Ordering::Greater => "stage-majority",
-            std::cmp::Ordering::Less => "stage-minority",
-            std::cmp::Ordering::Equal => "stage-half",
+            std::cmp::Ordering::Greater => "scene-side-majority",
+            std::cmp::Ordering::Less => "scene-side-minority",
+            std::cmp::Ordering::Equal => "scene-side-half",
         };
         (count > 0 && count < all.len())
             .then(|| (side, painter.translate(&text!(id, count = count, all = all.len()))))
