@@ -17,7 +17,7 @@ pub const BOARDS: [&str; 8] =
 /// The key of [`Scenario::lesson`] that holds a [`Stored`].
 const RESERVED_KEY: &str = "$story";
 
-/// What the stage emphasizes at one moment.
+/// The elements that the stage emphasizes at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Spotlight {
@@ -44,11 +44,11 @@ impl Record for Spotlight {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Ending {
-    /// What happened, in one short sentence.
+    /// The outcome, in one short sentence.
     pub headline: String,
     /// Why it happened, or why the system survived.
     pub cause: String,
-    /// What prevents it, and at what price. Empty if nothing went wrong.
+    /// The fix and its cost. Empty if nothing went wrong.
     pub fix: String,
     /// The real product's name for the setting or mechanism. May be empty.
     pub setting: String,

@@ -5,7 +5,7 @@ use crate::route::Route;
 use crate::shape::{Figure, Shape};
 use crate::snapshot::Snapshot;
 
-/// What matters now. Everything else is dimmed, except faults.
+/// The elements that stay bright. Everything else is dimmed, except faults.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Spotlight {
     /// The names of nodes, and the ids of other elements.

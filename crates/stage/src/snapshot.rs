@@ -8,7 +8,7 @@ use netsplit_sim::view::Mark;
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Snapshot {
-    /// What the system declares. Its groups must list every node in `actors` once, and no other node.
+    /// The system's scene. Its groups must list every node in `actors` once, and no other node.
     pub scene: Scene,
     /// The nodes that are part of the cluster, ordered by id.
     pub actors: Vec<Actor>,

@@ -9,7 +9,7 @@ use netsplit_lab::scenario::url_params::parameter;
 use crate::browser;
 use crate::shell::mode::UrlOptions;
 
-/// What a link's fragment ends with if it opens in story mode.
+/// The suffix of a link's fragment that opens it in story mode.
 pub const STORY_SUFFIX: &str = "&story=1";
 
 /// The `localStorage` key that is `"1"` if the user last chose the workbench over story mode.

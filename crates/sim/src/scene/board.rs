@@ -7,21 +7,21 @@ use super::{Dataflow, Note, Queue, Table, Tracks};
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Board {
-    /// Who has which entries, and which are committed? The axis counts entries.
+    /// Each replica's entries, and the commit point. The axis counts entries.
     Logs(Tracks),
-    /// Who owns which keys, and what is moving? The axis is the key space.
+    /// The owner of each key range, and the ranges that are moving. The axis is the key space.
     KeySpace(Tracks),
     /// A key space that wraps around. The first row is also drawn as a ring.
     Ring(Tracks),
-    /// Where are the copies, and are there enough? One row per item, and one column per node.
+    /// The location and the number of replicas. One row per item, and one column per node.
     Placement(Table),
-    /// What is waiting, and who is working on it?
+    /// The items that are waiting or being processed.
     Queue(Queue),
-    /// What time might it be, and who holds the lease? The axis is in nanoseconds.
+    /// Clock readings, their uncertainty, and leases. The axis is in nanoseconds.
     Clocks(Tracks),
-    /// What does each replica hold, and do they agree? One row per replica, and one column per key or time.
+    /// The versions that each replica holds. One row per replica, and one column per key or time.
     Versions(Table),
-    /// Who believes what about whom? One row per observer.
+    /// Each node's view of the others. One row per observer.
     Views(Table),
     /// Which tasks are done, and which hold up the rest?
     Dataflow(Dataflow),

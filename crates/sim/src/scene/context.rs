@@ -1,4 +1,4 @@
-//! What a system may consult while it builds its scene.
+//! The inputs from which a system builds its scene.
 
 use std::hash::{Hash, Hasher};
 

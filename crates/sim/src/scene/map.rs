@@ -93,7 +93,7 @@ impl Group {
     setters!([note: Note], [hue: u32]);
 }
 
-/// What a node is, and what it is doing.
+/// A node's kind and state.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct NodeLabel {
@@ -187,7 +187,7 @@ pub struct StripeCell {
     pub leads: bool,
     /// Its state in the replica group, such as "follower".
     pub state: Note,
-    /// What it holds, such as the latest write.
+    /// The data that it holds, such as the latest write.
     pub chip: Option<Chip>,
 }
 
@@ -228,7 +228,7 @@ pub struct Flow {
     pub to: u32,
     /// The style.
     pub kind: FlowKind,
-    /// What flows, such as "writes, acks=all". It is dropped if space is short.
+    /// The label, such as "writes, acks=all". It is dropped if space is short.
     pub label: String,
     /// The color.
     pub hue: u32,

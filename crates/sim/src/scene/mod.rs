@@ -1,4 +1,4 @@
-//! What a system shows on the stage: a map of its nodes, a board with its data, and a few counters.
+//! A system's scene: a map of its nodes, a board with its data, and a few counters.
 //!
 //! [`Node::scene`](crate::Node::scene) builds a [`Scene`] from the current state of all nodes. It names no
 //! coordinates: `netsplit-stage` lays it out for any screen, and adds what the engine knows, such as crashes,
@@ -84,7 +84,7 @@ pub struct Scene {
     pub flows: Vec<Flow>,
     /// The picture of the system's data.
     pub board: Option<Board>,
-    /// What the colors and fills on the board mean, as one sample each. The first few are always visible.
+    /// One labeled sample for each color and fill on the board. The first few are always visible.
     pub legend: Vec<Chip>,
     /// The two or three numbers that matter most.
     pub counters: Vec<Counter>,
@@ -102,7 +102,7 @@ impl Scene {
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Counter {
-    /// What is counted, in at most three words.
+    /// The label, in at most three words.
     pub label: String,
     /// The number, or a short word.
     pub value: String,

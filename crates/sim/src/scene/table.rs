@@ -88,7 +88,7 @@ pub struct Arrow {
     pub to: (usize, usize),
     /// The color.
     pub hue: u32,
-    /// What is sent. It is dropped if space is short.
+    /// The label. It is dropped if space is short.
     pub label: String,
 }
 

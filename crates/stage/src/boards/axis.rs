@@ -11,7 +11,7 @@ use crate::shape::Color;
 
 const MIN_TICK_SPACING: f64 = 74.0;
 
-/// What the positions on an axis are.
+/// The unit of an axis.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Unit {
     Entries,

@@ -35,7 +35,7 @@ pub(crate) struct Needs {
     pub width: f64,
 }
 
-/// What a board adds to its heading.
+/// The remarks that a board adds to its heading.
 #[derive(Default)]
 struct Remarks {
     /// The scale, as the id of a message and the number of items per cell.

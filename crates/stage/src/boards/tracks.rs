@@ -103,7 +103,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
     Remarks { scale: has_cells.then_some((scale, rows.per_cell)), hidden: tracks.rows.len() - visible.len() }
 }
 
-/// What all rows share.
+/// The data that all rows share.
 struct Rows<'a> {
     tracks: &'a Tracks,
     axis: Axis,

@@ -13,7 +13,7 @@ const TEXT_MARGIN: f64 = 2.0;
 /// The opacity of a message between two nodes that are outside the spotlight.
 const DIMMED_OPACITY: f64 = 0.45;
 
-/// What messages have to give way to in the current picture.
+/// The parts of the current picture that messages must not obscure.
 #[derive(Default)]
 pub(super) struct Foreground {
     /// The bounds of the map's texts and cards on the screen.

@@ -94,7 +94,7 @@ pub struct Renderer {
     options: Options,
     /// Whether `snapshot` has changed since `picture` was laid out.
     picture_stale: bool,
-    /// Whether the next picture shows something else, so that the space has to be divided anew.
+    /// Whether the next picture shows something else, so that the space has to be divided again.
     needs_new_split: bool,
     /// The layout on screen, with `camera` and `moved_nodes` applied.
     pub layout: Layout,

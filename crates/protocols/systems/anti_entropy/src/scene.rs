@@ -25,7 +25,7 @@ const REPAIR_VISIBLE_FOR: Nanos = SECOND / 2;
 const CLOCK_TOLERANCE: Nanos = SECOND / 10;
 const CURRENT_HUE: u32 = 2;
 
-/// What a replica remembers for the scene.
+/// A replica's recent history, kept only for the scene.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Trail {
     /// The latest client write to each key, with the version that the replica stored before it.

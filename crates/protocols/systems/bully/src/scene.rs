@@ -1,4 +1,4 @@
-//! What the stage shows: the nodes in order of their IDs, and whom each one takes for the coordinator.
+//! The scene: the nodes in order of their IDs, and the coordinator that each one follows.
 //!
 //! Stories can spotlight nodes, the box `cluster`, and the board's `coordinators`.
 

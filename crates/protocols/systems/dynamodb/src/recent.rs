@@ -24,7 +24,7 @@ pub struct Term {
     pub until: Nanos,
 }
 
-/// What a replica remembers.
+/// A replica's recent history.
 #[derive(Clone, Debug, Default)]
 pub struct ReplicaEvents {
     pub terms: Vec<Term>,

@@ -103,7 +103,7 @@ pub struct Server {
     pub events: u64,
     /// The member's incarnation number.
     pub life: u32,
-    /// What the member did during the current event.
+    /// The member's actions during the current event.
     pub deeds: Vec<Deed>,
     /// The changes applied during the current event.
     pub fresh: Vec<Event>,

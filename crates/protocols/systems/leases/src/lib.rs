@@ -99,7 +99,7 @@ parameters! {
 }
 
 choices! {
-    /// What stops a former lease holder from writing.
+    /// The mechanism that stops a former lease holder from writing.
     pub enum Guard {
         /// The store checks fencing tokens. The holder also stops when its clock says that the lease has
         /// expired.

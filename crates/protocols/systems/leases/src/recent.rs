@@ -67,7 +67,7 @@ pub struct LateRequest {
     pub overwritten: Option<Arc<Document>>,
 }
 
-/// What the store remembers.
+/// The store's recent history.
 #[derive(Clone, Debug, Default)]
 pub struct StoreEvents {
     pub versions: Vec<Version>,

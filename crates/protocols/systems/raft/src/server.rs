@@ -52,7 +52,7 @@ pub struct Server {
     turn: u32,
     /// The number of events handled.
     pub events: u64,
-    /// What the server did during the current event.
+    /// The server's actions during the current event.
     pub deeds: Vec<Deed>,
 }
 

@@ -1,4 +1,4 @@
-//! What the stage shows: the ring, and how far each ID has traveled in the latest election.
+//! The scene: the ring, and how far each ID has traveled in the latest election.
 //!
 //! Stories can spotlight nodes, the box `ring`, a link such as `from-n1`, a column such as `id-8`, and the
 //! board's `coordinators`.

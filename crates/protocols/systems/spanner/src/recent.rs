@@ -67,7 +67,7 @@ pub struct Term {
     pub until: Nanos,
 }
 
-/// What a replica remembers.
+/// A replica's recent history.
 #[derive(Clone, Debug, Default)]
 pub struct ReplicaEvents {
     pub commit: Option<Commit>,
@@ -176,7 +176,7 @@ pub struct Period {
     pub service: Service,
 }
 
-/// What a client's library remembers.
+/// The recent history of a client's library.
 #[derive(Clone, Debug, Default)]
 pub struct ClientEvents {
     pub finished: Option<Finished>,

@@ -85,7 +85,7 @@ fn common_prefix(a: &Replica, b: &Replica) -> u64 {
     low
 }
 
-/// What the board shows about one log.
+/// One log, as the board shows it.
 struct LogRow<'a> {
     replica: &'a Replica,
     /// The last entry that is committed, whether or not the replica knows it.

@@ -1,4 +1,4 @@
-//! What each node and client is doing.
+//! The labels that describe each node's and client's activity.
 
 use netsplit_sim::history::{Cause, Function, Outcome};
 use netsplit_sim::scene::{NodeLabel, Note, Tone};

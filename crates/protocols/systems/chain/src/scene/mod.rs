@@ -1,4 +1,4 @@
-//! What the stage shows: the chain from head to tail, and how far the writes have traveled along it.
+//! The scene: the chain from head to tail, and how far the writes have traveled along it.
 //!
 //! Stories can spotlight nodes, the box `chain`, and a link such as `from-n2`. The logs board adds
 //! `committed` and `in-flight`, and the versions board `dirty` and `version-query`.

@@ -1,4 +1,4 @@
-//! What each node holds, and what each client has done.
+//! The labels for each node's data and each client's latest outcome.
 
 use netsplit_sim::history::{Function, Operation, Outcome};
 use netsplit_sim::scene::{NodeLabel, Note, Tone};

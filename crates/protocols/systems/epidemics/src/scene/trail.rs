@@ -1,4 +1,4 @@
-//! What a site remembers for the scene.
+//! A site's recent history, kept only for the scene.
 
 use netsplit_sim::time::Nanos;
 

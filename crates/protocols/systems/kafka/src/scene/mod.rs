@@ -1,4 +1,4 @@
-//! What the stage shows: producers, the brokers with their partitions, and consumers.
+//! The scene: producers, the brokers with their partitions, and consumers.
 //!
 //! The board depends on the settings. It shows the results topic if consumers use transactions, the group's
 //! progress if they form a group, and otherwise the replicas of one partition.
@@ -27,7 +27,7 @@ const FIRST_HUE: u32 = 2;
 /// The number of partitions that a board lists.
 const MAX_ROWS: u32 = 12;
 
-/// What a replica remembers for the board.
+/// A replica's recent history, kept only for the board.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct ReplicaHistory {
     /// The log end offset at the last write-back. Later records are only in the page cache.

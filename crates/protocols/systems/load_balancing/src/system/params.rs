@@ -120,7 +120,7 @@ choices! {
 }
 
 choices! {
-    /// What a backend does with a request that its sender has abandoned.
+    /// A backend's policy for requests that their senders have abandoned.
     pub enum Abandoned {
         /// It finishes the request anyway.
         Finish = "finish",

@@ -14,7 +14,7 @@ use crate::server::Server;
 /// The number of operations that each coordinator remembers, and that the scene compares.
 const CAPACITY: usize = 8;
 
-/// What the scene needs to know about an operation in progress.
+/// An operation in progress, as the scene shows it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Progress {
     /// The coordinator's elapsed time when the operation began.

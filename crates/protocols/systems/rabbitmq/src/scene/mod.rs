@@ -1,4 +1,4 @@
-//! What the stage shows: publishers, the brokers that hold the queue, and consumers.
+//! The scene: publishers, the brokers that hold the queue, and consumers.
 //!
 //! Stories can spotlight nodes and these ids:
 //! - map: the boxes `queue` and `consumers`, and `blocked` for blocked connections;

@@ -184,7 +184,7 @@ impl Followed<'_> {
         Header::new(text!("scene-spanner-at", time = time(self.true_time(reading))))
     }
 
-    /// What the leader concludes about the timestamp from a reading.
+    /// The leader's conclusion about the timestamp, given a clock reading.
     fn verdict(&self, interval: Interval) -> Note {
         let timestamp = time(self.commit.timestamp);
         if interval.after(self.commit.timestamp) {

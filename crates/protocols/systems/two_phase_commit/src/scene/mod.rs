@@ -26,7 +26,7 @@ use super::server::Server;
 use netsplit_parts::client::Client;
 use transaction::{Decision, Progress, Transaction};
 
-/// What a participant remembers only for the stage.
+/// A participant's recent history, kept only for the stage.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Recent {
     /// The last transfer that it was asked to prepare.

@@ -1,4 +1,4 @@
-//! What adds to the load or hides it: retries, requests that clients hold back, and a past slowdown.
+//! Shows the things that add to the load or hide it: retries, requests that clients hold back, and a past slowdown.
 
 use netsplit_sim::fault::{Entry, Fault, FaultKind, Selector};
 use netsplit_sim::scene::duration;
