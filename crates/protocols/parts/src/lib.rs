@@ -12,7 +12,7 @@
 //! | Clients | [`workload`], [`client`], [`host`], [`names`], [`corpus`] |
 //! | Replicated logs and storage | [`raft`], [`paxos`], [`store`], [`durable`] |
 //! | Sharding and anti-entropy | [`hashing`], [`keyhash`], [`placement`], [`maglev`], [`shard_map`], [`merkle`] |
-//! | Time | [`truetime`], [`deadlines`], [`stability`] |
+//! | Time | [`truetime`], [`deadlines`], [`stability`], [`rate`] |
 //! | Collections | [`chunked`], [`slab`]; ordered maps and sets are in [`netsplit_sim::small`] |
 //!
 //! # Writing a system
@@ -247,6 +247,7 @@ pub mod operations;
 pub mod paxos;
 pub mod placement;
 pub mod raft;
+pub mod rate;
 pub mod record;
 pub mod shard_map;
 pub mod slab;

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use netsplit_parts::rate::Rate;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
 use netsplit_sim::scene::DisplayOnly;
@@ -11,7 +12,6 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::database::Disk;
 use super::message::{Cached, Row};
-use super::rate::Rate;
 use super::{Member, Plan, Timer, hash, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use netsplit_parts::rate::Rate;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
 use netsplit_sim::scene::DisplayOnly;
@@ -10,7 +11,6 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
 
 use super::message::{Cached, Row};
-use super::rate::Rate;
 use super::{Member, Plan, Timer, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;

@@ -19,7 +19,6 @@ mod cache;
 mod database;
 mod library;
 mod message;
-mod rate;
 mod scene;
 mod view;
 mod watch;

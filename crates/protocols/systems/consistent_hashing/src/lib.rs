@@ -22,7 +22,6 @@
 mod chart;
 mod message;
 mod moves;
-mod rate;
 mod scene;
 mod server;
 mod view;

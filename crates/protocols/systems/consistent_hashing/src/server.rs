@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use netsplit_parts::rate::Rate;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus};
@@ -12,7 +13,6 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::chart::{Chart, Rings, STOCK, Title};
 use super::message::{Disk, Move, Write};
-use super::rate::Rate;
 use super::{Config, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;

@@ -7,12 +7,13 @@ const BUCKET_WIDTH: Nanos = SECOND / BUCKETS;
 
 /// The number of events in about the last second.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Rate {
+pub struct Rate {
     /// A ring buffer of `(bucket number, events)`.
     buckets: [(u64, u64); BUCKETS as usize + 1],
 }
 
 impl Rate {
+    /// Counts one event.
     pub fn record(&mut self, now: Nanos) {
         let number = now / BUCKET_WIDTH;
         let bucket = &mut self.buckets[(number % (BUCKETS + 1)) as usize];
@@ -20,6 +21,7 @@ impl Rate {
     }
 
     /// Sums the buckets of the last second, without the one that is still filling.
+    #[must_use]
     pub fn per_second(&self, now: Nanos) -> u64 {
         let current = now / BUCKET_WIDTH;
         let recent = current.saturating_sub(BUCKETS)..current;
