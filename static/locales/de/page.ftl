@@ -123,9 +123,6 @@ cell-faults = { $count ->
 }
 cell-down = { $count } Knoten ausgefallen
 
-## On the stage
-
-
 ## The armed tool
 
 aim-receiver = Von { $nodes }. Klicke auf den Empfänger.

@@ -121,9 +121,6 @@ cell-down = { $count ->
    *[other] { $count } nodes down
 }
 
-## On the stage
-
-
 ## The armed tool
 
 aim-receiver = From { $nodes }. Click the receiver.

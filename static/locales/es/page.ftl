@@ -129,9 +129,6 @@ cell-down = { $count ->
    *[other] { $count } nodos caídos
 }
 
-## On the stage
-
-
 ## The armed tool
 
 aim-receiver = Desde { $nodes }. Haz clic en el receptor.

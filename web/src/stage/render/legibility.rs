@@ -12,6 +12,8 @@ const ERASED_FRACTION: f64 = 0.93;
 const TEXT_MARGIN: f64 = 2.0;
 /// The opacity of a message between two nodes that are outside the spotlight.
 const DIMMED_OPACITY: f64 = 0.45;
+/// The opacity of a held message while there is a spotlight. These pile up in front of a fault and would hide it.
+const HELD_OPACITY: f64 = 0.25;
 
 /// The parts of the current picture that messages must not obscure.
 #[derive(Default)]
@@ -46,7 +48,11 @@ impl Foreground {
     /// Returns the opacity of a message that is not lost.
     pub fn opacity(&self, message: &MessageFrame) -> f64 {
         let is_spotlit = self.spotlit_nodes.iter().any(|id| [message.from, message.to].contains(id));
-        if is_spotlit || self.spotlit_nodes.is_empty() { 1.0 } else { DIMMED_OPACITY }
+        match (self.spotlit_nodes.is_empty(), message.held, is_spotlit) {
+            (true, ..) | (_, false, true) => 1.0,
+            (_, true, _) => HELD_OPACITY,
+            _ => DIMMED_OPACITY,
+        }
     }
 
     /// Fades what the upper canvas has drawn over the texts and cards.

@@ -28,6 +28,7 @@ const MIN_RADIUS_FOR_LABEL: f64 = 15.0;
 /// The distance from a circle's outline to the inner ring that marks a leader or a candidate.
 const INNER_RING_INSET: f64 = 5.0;
 const BOX_CORNER_RADIUS: f64 = 6.0;
+const NEUTRAL_OPACITY: f64 = 0.5;
 const HATCH_SPACING: f64 = 6.0;
 const MAX_BADGES: usize = 2;
 const BADGE_SPACING: f64 = 24.0;
@@ -73,7 +74,11 @@ pub fn draw_node(canvas: &Canvas, style: &NodeStyle<'_>, node: &NodeFrame, posit
         color: if crashed { &gray } else { theme.hue_color(node.hue, style.hues_are_shards) },
         crashed,
     };
+    // Neutral nodes recede, so that the ones that hold something stand out.
+    let is_neutral = node.hue == 0 && node.status() == NodeStatus::Up && position.card_aspect.is_none();
+    canvas.set_global_alpha(if is_neutral { NEUTRAL_OPACITY } else { 1.0 });
     painter.draw();
+    canvas.set_global_alpha(1.0);
 }
 
 /// The values that all parts of a node's drawing share.
