@@ -44,7 +44,7 @@ const ask = async (page, by, node, line) => {
 for (const by of ['pointer', 'keys']) {
   test(`a stale read by hand in primary-backup: found, explained, shared, reopened (${by})`, async () => {
     const { page, context, errors } = await site.open('?scenario=try-a-copy&autoplay=0');
-    await page.getByText('Now you. Click n2').waitFor();
+    await page.getByText('Now cut off n1 and c1').waitFor();
     await until(page, 3);
     await ask(page, by, 'n1', 'put x 7');
     await until(page, 4);
