@@ -47,7 +47,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
         None => page_cache(snapshot, partition).filter(|bracket| bracket.to >= bracket.from + noticeable),
     });
     scene.board = Some(Board::Logs(board));
-    scene.legend = legend();
+    scene.legend = legend(snapshot, partition);
     scene.counters = counters(snapshot, partition, lost, single_copy.map_or(0, |(_, from, to)| to - from));
 }
 
@@ -132,13 +132,20 @@ fn page_cache(snapshot: &Snapshot<'_>, partition: u32) -> Option<Bracket> {
     ))
 }
 
-fn legend() -> Vec<Chip> {
-    vec![
+fn legend(snapshot: &Snapshot<'_>, partition: u32) -> Vec<Chip> {
+    let mut legend = vec![
         Chip::new(text!("scene-kafka-legend-disk")).hue(FIRST_HUE),
         Chip::new(text!("scene-kafka-legend-cache")).hue(FIRST_HUE).fill(Fill::Tinted),
         Chip::new(text!("scene-uncommitted")).hue(FIRST_HUE).fill(Fill::Pending),
-        Chip::new(text!("scene-kafka-legend-epoch")).hue(FIRST_HUE + 1),
-    ]
+    ];
+    let latest_epoch = snapshot.seen.log(partition).and_then(|log| log.epoch_at(log.end().checked_sub(1)?));
+    if let Some(epoch) = latest_epoch.filter(|epoch| *epoch > 0) {
+        legend.push(Chip::new(text!("scene-kafka-legend-epoch")).hue(FIRST_HUE + epoch));
+    }
+    if snapshot.diverged(partition).is_some_and(|(from, to)| from < to) {
+        legend.push(Chip::new(text!("scene-kafka-legend-diverged")).tone(Tone::Warning));
+    }
+    legend
 }
 
 fn counters(snapshot: &Snapshot<'_>, partition: u32, lost: u64, single_copy: u64) -> Vec<Counter> {

@@ -140,7 +140,9 @@ fn discarded_row(
 fn bracket(snapshot: &Snapshot<'_>, leader: &Server) -> Option<Bracket> {
     let Range { start, end } = uncopied(leader);
     let count = leader.waiting.len() as u64;
-    if start < end {
+    // A follower may hold the writes although its confirmation is still on its way.
+    let has_copy = |other: &&Server| other.me != leader.me && common_prefix(leader, other) >= end;
+    if start < end && !snapshot.servers.iter().any(has_copy) {
         let text = text!("scene-sl-only-on", count = end - start, node = snapshot.name(leader));
         Some(Bracket::new("uncopied", start, end, Note::new(text, Tone::Warning)))
     } else if count > 0 && leader.needed() > 0 {
