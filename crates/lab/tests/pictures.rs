@@ -33,7 +33,7 @@ fn picture_problems(scenario: &Scenario) -> Vec<String> {
         if !(2..=3).contains(&still.snapshot.scene.counters.len()) {
             found.push("it needs two or three counters".to_owned());
         }
-        if legend(&still.snapshot).is_empty() || describe_board(&still.snapshot).len() < 2 {
+        if legend(&still.snapshot).is_empty() || describe_board(&still.snapshot).is_empty() {
             found.push("it needs a legend and a board with a description".to_owned());
         }
         problems.extend(

@@ -4,7 +4,7 @@ use crate::geometry::{Point, Rect, point, rect};
 use crate::metrics::bold;
 use crate::painter::{Align, Painter};
 use crate::picture::Picture;
-use crate::shape::Color;
+use crate::shape::{Color, Figure};
 
 const PADDING: f64 = 10.0;
 const POINTER_LENGTH: f64 = 7.0;
@@ -44,7 +44,7 @@ pub(crate) fn draw(painter: &mut Painter<'_>, picture: &Picture, max_cost: f64) 
     let (base, tip) = pointer(area, target);
     let direction = base.direction(tip);
     if base.distance(tip) > POINTER_LENGTH + 5.0 {
-        painter.line(vec![base, tip], Color::INK.stroke(1.3));
+        painter.draw(Figure::Paths(visible_parts(picture, base, tip)), None, Some(Color::INK.stroke(1.3)));
         painter.circle(tip, 2.6, Some(Color::INK.into()), None);
     }
     painter.arrowhead(base, base.step(direction, POINTER_LENGTH, 0.0), POINTER_LENGTH + 5.0, Color::INK);
@@ -54,6 +54,20 @@ pub(crate) fn draw(painter: &mut Painter<'_>, picture: &Picture, max_cost: f64) 
         painter.text(at, Align::Center, font, Color::INVERSE, line);
     }
     Some(area)
+}
+
+/// Returns the parts of a line that do not cross any of the picture's text.
+fn visible_parts(picture: &Picture, from: Point, to: Point) -> Vec<Vec<Point>> {
+    let is_free = |at: &Point| {
+        !picture
+            .shapes()
+            .any(|shape| matches!(shape.figure, Figure::Text(bounds, ..) if bounds.grow(2.0).contains(*at)))
+    };
+    let steps = (from.distance(to) / 2.0).ceil().max(1.0) as u32;
+    let points: Vec<Point> =
+        (0..=steps).map(|step| from.mix(to, f64::from(step) / f64::from(steps))).collect();
+    let runs = points.split(|at| !is_free(at));
+    runs.filter_map(|run| Some(vec![*run.first()?, *run.last()?])).collect()
 }
 
 /// Returns the ends of the shortest line from the callout to its target, avoiding the callout's corners.
@@ -98,4 +112,20 @@ fn closest_free_area(
         }
     }
     best
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::shape::Shape;
+
+    #[test]
+    fn a_pointer_is_interrupted_where_it_would_cross_text() {
+        let figure = Figure::Text(rect(0.0, 40.0, 100.0, 12.0), bold(12.0), Align::Left, "Title".to_owned());
+        let picture =
+            Picture { board: vec![Shape { figure, fill: None, stroke: None }], ..Picture::default() };
+        let parts = visible_parts(&picture, point(50.0, 0.0), point(50.0, 100.0));
+        assert_eq!(parts.len(), 2);
+        assert!(parts[0][1].y < 40.0 && parts[1][0].y > 52.0, "{parts:?}");
+    }
 }

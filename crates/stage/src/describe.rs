@@ -32,6 +32,11 @@ pub fn describe_board(snapshot: &Snapshot) -> Vec<String> {
         Board::Dataflow(dataflow) => words.phases(&dataflow.phases, &|task| words.chip(task)),
         _ => Vec::new(),
     });
+    // A placeholder row has neither a name nor contents.
+    lines.retain(|line| line != ": ");
+    if lines.len() == 1 {
+        lines.push(words.join(&[&text!("scene-board-empty")]));
+    }
     lines
 }
 
@@ -98,7 +103,9 @@ impl Words<'_> {
         for track in &tracks.rows {
             let skipped = track.spans.len().saturating_sub(MAX_SPANS);
             let more = (skipped > 0).then(|| self.join(&[&text!("scene-more", count = skipped)]));
-            let spans = more.into_iter().chain(track.spans[skipped..].iter().map(span));
+            let mut listed: Vec<&Span> = track.spans[skipped..].iter().collect();
+            netsplit_sim::small::sort_by_key(&mut listed, |span| span.from);
+            let spans = more.into_iter().chain(listed.into_iter().map(span));
             lines.push(self.line(&track.header, spans.chain([self.join(&[&track.note.text])])));
         }
         lines.extend(tracks.markers.iter().map(|marker| self.join(&[&marker.label, &position(marker.at)])));

@@ -30,6 +30,7 @@ scene-scale-entries =
        *[other] eine Zelle sind { $count } Einträge
     }
 scene-more = { $count } weitere ausgeblendet
+scene-board-empty = Noch keine Daten
 scene-live-replicas = Aktive Replikate
 scene-part = { $part } von { $total }
 scene-range = { $from } bis { $to }

@@ -30,6 +30,7 @@ scene-scale-entries =
        *[other] one cell is { $count } entries
     }
 scene-more = { $count } more not shown
+scene-board-empty = Nothing to show yet
 scene-live-replicas = Live replicas
 scene-part = { $part } of { $total }
 scene-range = { $from } to { $to }

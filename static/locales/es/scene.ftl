@@ -30,6 +30,7 @@ scene-scale-entries =
        *[other] una celda son { $count } entradas
     }
 scene-more = { $count } más sin mostrar
+scene-board-empty = Aún no hay datos
 scene-live-replicas = Réplicas activas
 scene-part = { $part } de { $total }
 scene-range = de { $from } a { $to }

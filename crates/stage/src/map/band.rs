@@ -32,9 +32,45 @@ pub(super) struct Band<'a> {
     area: Rect,
     /// The band's name, or empty if it does not fit.
     title: String,
-    shows_kinds: bool,
-    /// The nodes with their cells.
-    nodes: Vec<(&'a Actor, Rect)>,
+    nodes: Vec<BandNode<'a>>,
+}
+
+struct BandNode<'a> {
+    actor: &'a Actor,
+    cell: Rect,
+    /// The name, with the kind if there is room.
+    label: String,
+}
+
+fn equal_cells<'a>(actors: &[&'a Actor], room: Rect, shows_kinds: bool) -> Vec<BandNode<'a>> {
+    let count = actors.len().max(1) as f64;
+    let width = (room.width / count).min(if actors.len() == 1 { 480.0 } else { 280.0 });
+    let start = room.center().x - width * count / 2.0;
+    let node = |(index, actor): (usize, &&'a Actor)| BandNode {
+        actor,
+        cell: rect(start + width * index as f64, room.y, width, room.height),
+        label: if shows_kinds { actor.title() } else { actor.name.clone() },
+    };
+    actors.iter().enumerate().map(node).collect()
+}
+
+/// Names the kind only at its first node. The nodes of the first kind get most of the space for states.
+fn cells_with_each_kind_once<'a>(actors: &[&'a Actor], room: Rect) -> Option<Vec<BandNode<'a>>> {
+    let label = |(index, actor): (usize, &&Actor)| {
+        let repeats_kind = index > 0 && actors[index - 1].kind == actor.kind;
+        if repeats_kind { actor.name.clone() } else { actor.title() }
+    };
+    let labels: Vec<String> = actors.iter().enumerate().map(label).collect();
+    let weight = |actor: &Actor| if actor.kind == actors[0].kind { 4.0 } else { 1.0 };
+    let spare = room.width - labels.iter().map(|label| NODE_OVERHEAD + NAME_FONT.width(label)).sum::<f64>();
+    let unit = spare / actors.iter().map(|actor| weight(actor)).sum::<f64>();
+    let mut x = room.x;
+    let node = |(actor, label): (&&'a Actor, String)| {
+        let width = NODE_OVERHEAD + NAME_FONT.width(&label) + unit * weight(actor);
+        x += width;
+        BandNode { actor, cell: rect(x - width, room.y, width, room.height), label }
+    };
+    (unit * 4.0 >= STATE_WIDTH).then(|| actors.iter().zip(labels).map(node).collect())
 }
 
 impl<'a> Band<'a> {
@@ -51,12 +87,12 @@ impl<'a> Band<'a> {
         }
         let left = if title.is_empty() { 6.0 } else { NAME_FONT.width(&title) + 24.0 };
         let room = area.trim(left, 0.0, 4.0, 0.0);
-        let width = (room.width / count).min(if actors.len() == 1 { 480.0 } else { 280.0 });
-        let start = room.center().x - width * count / 2.0;
-        let cell = |index: usize| rect(start + width * index as f64, area.y, width, area.height);
-        let shows_kinds = widest(Actor::title) + STATE_WIDTH <= width;
-        let nodes = actors.iter().enumerate().map(|(index, actor)| (*actor, cell(index))).collect();
-        Self { area, title, shows_kinds, nodes }
+        let nodes = if widest(Actor::title) + STATE_WIDTH <= room.width / count {
+            equal_cells(&actors, room, true)
+        } else {
+            cells_with_each_kind_once(&actors, room).unwrap_or_else(|| equal_cells(&actors, room, false))
+        };
+        Self { area, title, nodes }
     }
 
     fn body(cell: Rect) -> Rect {
@@ -65,7 +101,7 @@ impl<'a> Band<'a> {
     }
 
     pub fn places(&self) -> impl Iterator<Item = NodePlace> {
-        self.nodes.iter().map(|(actor, cell)| NodePlace {
+        self.nodes.iter().map(|BandNode { actor, cell, .. }| NodePlace {
             id: actor.id,
             body: Self::body(*cell),
             is_round: true,
@@ -83,7 +119,7 @@ impl<'a> Band<'a> {
         let y = self.area.center().y;
         painter.focus(true);
         painter.text(point(self.area.x + 12.0, y), Align::Left, NAME_FONT, Color::FAINT, &self.title);
-        for (actor, cell) in &self.nodes {
+        for BandNode { actor, cell, label } in &self.nodes {
             let (body, is_subject) = (Self::body(*cell), bright_nodes.contains(&actor.id));
             painter.focus(is_subject || actor.has_fault() || painter.is_subject("control-plane"));
             let color = draw_body(painter, actor, body, true);
@@ -95,10 +131,9 @@ impl<'a> Band<'a> {
             painter.taken.push(body);
             painter.anchor(&actor.name, body);
 
-            let name = if self.shows_kinds { actor.title() } else { actor.name.clone() };
             let (x, ink) = (body.right() + 5.0, if is_subject { Color::INK } else { Color::MUTED });
             let Some(name) =
-                painter.fitted(point(x, y), Align::Left, cell.right() - x - 2.0, NAME_FONT, ink, &name)
+                painter.fitted(point(x, y), Align::Left, cell.right() - x - 2.0, NAME_FONT, ink, label)
             else {
                 continue;
             };
