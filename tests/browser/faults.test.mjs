@@ -112,7 +112,7 @@ test('servers join and leave by the tools of the stage, and what does nothing he
   await dialog.getByText(/^Does nothing in this run\. These clients wait/).waitFor();
   await dialog.getByRole('button', { name: 'Apply now' }).click();
   // It is not in force: at most the story's own partition is.
-  await page.getByRole('region', { name: 'Verdict' }).getByText(/^(Every node and link works|Partitioned for .*)$/).waitFor();
+  await page.getByRole('region', { name: 'Verdict' }).getByTitle(/^(No active faults|Partitioned for .*)$/).waitFor();
 
   // Where none can join, the field for their number says why.
   await page.locator('[data-pattern=replication]').click();

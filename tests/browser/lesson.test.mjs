@@ -192,7 +192,7 @@ test('a lost write is seen, so is what success looks like, and a speed by hand e
   await shot(page, 'lesson-success');
   await answer(panel, press, step.question, true);
   const pace = (name) => page.getByRole('button', { name, pressed: true });
-  await pace('Its own pace').waitFor();
+  await pace('Auto pace').waitFor();
   await blur(page);
   await page.keyboard.press(']');
   await pace('My pace').waitFor();
@@ -201,7 +201,7 @@ test('a lost write is seen, so is what success looks like, and a speed by hand e
   await says('saved writes lost');
   await shot(page, 'lesson-lost');
   await press(panel.getByRole('button', { name: 'Next step' }));
-  await pace('Its own pace').waitFor();
+  await pace('Auto pace').waitFor();
   // Of the set-up the step shows what it asks for, and nothing else.
   await panel.getByRole('combobox', { name: 'Replication' }).waitFor();
   assert.equal(await panel.getByRole('combobox').count(), 1);

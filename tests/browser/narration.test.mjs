@@ -121,3 +121,12 @@ test('a story that pauses at a violation says why', async () => {
   await page.locator(`[data-time]:not([data-time="${pausedTime}"])`).waitFor();
   errors.none();
 });
+
+test('the verdict under a story that loses data reports the loss', async () => {
+  const { page, errors } = await site.open('?scenario=kafka-three-copies&embed=1', { viewport: { width: 720, height: 644 } });
+  await page.locator('.play').focus();
+  await stepTo(page, 4, 6, 25, 31, 39, 42, 48);
+  await page.locator('.verdict .short', { hasText: 'Data lost' }).waitFor();
+  await page.locator('.verdict .short', { hasText: 'No active faults' }).waitFor();
+  errors.none();
+});

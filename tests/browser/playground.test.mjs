@@ -155,7 +155,7 @@ test('every tool of the palette breaks something, and each fault can be taken ou
     await page.keyboard.press('Escape');
   }
   await page.locator('body').press('h');
-  await page.getByText('Every node and link works').waitFor();
+  await page.getByTitle('No active faults').waitFor();
   for (let left = count; left > 0; left -= 1) {
     const block = page.getByRole('button', { name: /^Fault: / }).first();
     await block.focus();

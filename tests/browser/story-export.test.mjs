@@ -102,6 +102,8 @@ for (const [name, edit] of Object.entries(EDITS)) {
     await edit(page);
     await page.getByRole('button', { name: 'Undo', disabled: false }).first().waitFor();
     await page.getByRole('banner').getByRole('button', { name: 'Story' }).click();
+    await page.getByRole('heading', { name: 'Run changed: captions describe the original' }).waitFor();
+    await page.locator('.bar .legend').waitFor();
     assert.ok(!(await endCardText(page)).includes(galleryStory().ending.headline));
     await page.getByRole('button', { name: 'Share' }).click();
     const link = new URL(await page.locator('#share-link').inputValue());

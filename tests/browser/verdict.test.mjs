@@ -151,7 +151,7 @@ test('what is typed at one node is read at another, and travels in the link', as
   await audit(page);
 
   await at('n3', 'drop table');
-  await page.getByText(/^Try put x 1/).waitFor();
+  await page.getByText(/^Unknown command\. Try put x 1/).waitFor();
 
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();

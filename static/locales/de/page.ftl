@@ -110,8 +110,12 @@ cell-waiting = { $count ->
 cell-parted = Seit { $time } geteilt
 cell-parted-short = Geteilt { $time }
 cell-also = { $sides }; außerdem { $faults }
-cell-works = Knoten und Netz laufen
-cell-works-short = Alles läuft
+cell-no-faults = Keine aktive Störung
+cell-data-lost = Daten verloren
+cell-lost-writes = { $count ->
+    [one] 1 Schreibvorgang verloren
+   *[other] { $number } Schreibvorgänge verloren
+}
 cell-messages = { $count ->
     [0] Keine Nachricht ist unterwegs.
     [one] 1 Nachricht ist unterwegs.
@@ -127,7 +131,7 @@ cell-down = { $count } Knoten ausgefallen
 
 aim-receiver = Von { $nodes }. Klicke auf den Empfänger.
 aim-other-end = { $nodes } ist gewählt. Klicke auf das andere Ende, oder noch einmal auf { $nodes } für alle seine Verbindungen.
-aim-line = Zieh eine Linie, oder wähle eine Seite.
+aim-line = Zieh eine Linie, oder wähle Kasten oder Knoten.
 aim-side = { $nodes } auf der einen Seite, der Rest auf der anderen.
 aim-side-clients = { $nodes } auf der einen Seite; der Rest, auch die Clients, auf der anderen.
 aim-parts-nothing = Alle Knoten liegen auf derselben Seite der Linie.
@@ -160,12 +164,12 @@ anew-of-many = Einer der vielen Läufe, mit Seed { $seed }.
 
 ## The console of a node
 
-console-usage = { $others }, { $last }; für später mit at 12s dahinter
-console-usage-one = { $one }; für später mit at 12s dahinter
-console-try = Versuch es mit { $usage }.
+console-usage = { $others } oder { $last }
+console-try = Unbekannter Befehl. Versuch es mit { $usage }. Um einen Befehl später zu senden, hänge eine Zeit wie „at 12s“ an.
 console-no-instant = „{ $when }“ ist kein Zeitpunkt wie 12.5s
 console-no-node = { $node } gibt es nicht.
 console-no-client = Es gibt keinen Client, der fragen könnte.
+console-run-ended = Der Lauf ist zu Ende. Spule zurück oder verlängere ihn, um weitere Anfragen zu senden.
 
 ## Where the playback stops
 

@@ -41,7 +41,7 @@ ring-title = Ring aus Sicht dieses Knotens
 entry-fault-begins = { $what }
 entry-fault-ends = Vorbei: { $what }
 entry-action = { $what }
-entry-operation = Angefragt: { $what }
+entry-operation = Anfrage: { $what }
 entry-no-effect = Ohne Wirkung: { $what }
 entry-lost = { $message } von { $from } an { $to } ging verloren
 entry-answered-read = { $client } las { $key } = { $value }
@@ -188,7 +188,7 @@ idle-here = Bewirkt in diesem Lauf nichts.
 
 ## Servers that come and go
 
-members-start = Mit einer anderen Anzahl beginnt der Lauf von vorn.
+members-start = Eine Änderung startet den Lauf neu.
 members-by-hand = Mit den Werkzeugen auf der Bühne kannst du Server während des Laufs dazunehmen oder entfernen.
 members-click = Klicke auf den Server, der gehen soll.
 
@@ -538,7 +538,7 @@ svg-stage = Bei { $at } { $messages ->
 
 ## What the playback's speed follows, and what clients lived through
 
-pace-quiet = alles ruhig
+pace-quiet = es passiert wenig
 pace-outage = Clients warten
 pace-silent = keine neuen Anfragen
 pace-usual = nichts steht bevor
@@ -581,8 +581,8 @@ ending-lost = { $count ->
    *[other] { $count } bestätigte Schreibvorgänge gingen verloren.
 }
 
-pace-slow = Langsamer: { $why }
-pace-fast = Schneller: { $why }
+pace-slow = Verlangsamt ({ $why })
+pace-fast = Beschleunigt ({ $why })
 pace-reading = Zeit zum Lesen
 pace-by-hand = Von Hand
 pace-end = Das Ende
@@ -598,6 +598,7 @@ story-name = Geschichte
 story-ahead = Gleich passiert es
 story-past = Was gerade passiert ist
 story-with-fix = Mit der Lösung
+story-changed = Lauf geändert: Die Texte gelten fürs Original
 story-original = Zurück zum Original
 story-continue = Fortsetzen
 story-moments = { $count ->

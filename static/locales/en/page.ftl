@@ -92,11 +92,11 @@ cell-unanswered = No answer in { $span ->
    *[second] the last second
 }
 cell-unanswered-short = No answer
-cell-unasked = Nothing asked in { $span ->
+cell-unasked = No requests in { $span ->
     [run] the whole run
    *[second] the last second
 }
-cell-unasked-short = Nothing asked
+cell-unasked-short = No requests
 cell-waiting = { $count ->
     [0] No client is waiting.
     [one] 1 operation waiting.
@@ -105,8 +105,12 @@ cell-waiting = { $count ->
 cell-parted = Partitioned for { $time }
 cell-parted-short = Split { $time }
 cell-also = { $sides }; also { $faults }
-cell-works = Every node and link works
-cell-works-short = All works
+cell-no-faults = No active faults
+cell-data-lost = Data lost
+cell-lost-writes = { $count ->
+    [one] 1 write lost
+   *[other] { $number } writes lost
+}
 cell-messages = { $count ->
     [0] No message is on the way.
     [one] 1 message on the way.
@@ -125,7 +129,7 @@ cell-down = { $count ->
 
 aim-receiver = From { $nodes }. Click the receiver.
 aim-other-end = { $nodes } picked. Click the other end, or { $nodes } again for all its links.
-aim-line = Drag a line, or pick the nodes of one side.
+aim-line = Drag a line, or pick a box or the nodes of one side.
 aim-side = { $nodes } on one side, the rest on the other.
 aim-side-clients = { $nodes } on one side; the rest, clients too, on the other.
 aim-parts-nothing = The line has all nodes on one side.
@@ -158,12 +162,12 @@ anew-of-many = The run of the sweep with seed { $seed }.
 
 ## The console of a node
 
-console-usage = { $others }, or { $last }; at 12s behind it for later
-console-usage-one = { $one }; at 12s behind it for later
-console-try = Try { $usage }.
+console-usage = { $others } or { $last }
+console-try = Unknown command. Try { $usage }. To schedule a command, end it with a time such as “at 12s”.
 console-no-instant = "{ $when }" is no instant such as 12.5s
 console-no-node = There is no { $node }.
 console-no-client = There is no client that could ask.
+console-run-ended = The run has ended. Rewind or extend it to send more requests.
 
 ## Where the playback stops
 

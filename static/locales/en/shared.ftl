@@ -41,7 +41,7 @@ ring-title = Ring as this node sees it
 entry-fault-begins = { $what }
 entry-fault-ends = { $what } ended
 entry-action = { $what }
-entry-operation = Asked: { $what }
+entry-operation = Request: { $what }
 entry-no-effect = { $what } had no effect
 entry-lost = { $message } from { $from } to { $to } was lost
 entry-answered-read = { $client } read { $key } = { $value }
@@ -188,7 +188,7 @@ idle-here = Does nothing in this run.
 
 ## Servers that come and go
 
-members-start = Another number starts the run anew.
+members-start = Changing this restarts the run.
 members-by-hand = To let servers join or leave a run, use the tools on the stage.
 members-click = Click the one that is to go.
 
@@ -538,7 +538,7 @@ svg-stage = At { $at }, { $messages ->
 
 ## What the playback's speed follows, and what clients lived through
 
-pace-quiet = quiet
+pace-quiet = little is happening
 pace-outage = clients are waiting
 pace-silent = no new requests
 pace-usual = nothing is ahead
@@ -581,8 +581,8 @@ ending-lost = { $count ->
    *[other] { $count } acknowledged writes were lost.
 }
 
-pace-slow = Slower here: { $why }
-pace-fast = Faster here: { $why }
+pace-slow = Slowed down ({ $why })
+pace-fast = Sped up ({ $why })
 pace-reading = Time to read
 pace-by-hand = By hand
 pace-end = The end
@@ -592,12 +592,13 @@ pace-watched = watched in { $count ->
  }
 pace-whose = Who sets the speed
 pace-storys = Story's pace
-pace-runs = Its own pace
+pace-runs = Auto pace
 pace-mine = My pace
 story-name = Story
 story-ahead = About to happen
 story-past = What just happened
 story-with-fix = With the fix
+story-changed = Run changed: captions describe the original
 story-original = Back to the original
 story-continue = Continue
 story-moments = { $count ->

@@ -113,8 +113,12 @@ cell-waiting = { $count ->
 cell-parted = Red dividida hace { $time }
 cell-parted-short = Dividida { $time }
 cell-also = { $sides }; además { $faults }
-cell-works = Nodos y red funcionan
-cell-works-short = Todo bien
+cell-no-faults = Sin fallos activos
+cell-data-lost = Datos perdidos
+cell-lost-writes = { $count ->
+    [one] 1 escritura perdida
+   *[other] { $number } escrituras perdidas
+}
 cell-messages = { $count ->
     [0] No hay mensajes en camino.
     [one] 1 mensaje en camino.
@@ -133,7 +137,7 @@ cell-down = { $count ->
 
 aim-receiver = Desde { $nodes }. Haz clic en el receptor.
 aim-other-end = Has elegido { $nodes }. Haz clic en el otro extremo, o en { $nodes } otra vez para todos sus enlaces.
-aim-line = Traza una línea, o elige un lado.
+aim-line = Traza una línea, o elige un recuadro o nodos.
 aim-side = { $nodes } en un lado, los demás en el otro.
 aim-side-clients = { $nodes } en un lado; los demás, también los clientes, en el otro.
 aim-parts-nothing = La línea deja todos los nodos en el mismo lado.
@@ -163,12 +167,12 @@ anew-of-many = Una de las muchas ejecuciones, con la semilla { $seed }.
 
 ## The console of a node
 
-console-usage = { $others }, { $last }; para más tarde, con at 12s detrás
-console-usage-one = { $one }; para más tarde, con at 12s detrás
-console-try = Prueba { $usage }.
+console-usage = { $others } o { $last }
+console-try = Comando desconocido. Prueba { $usage }. Para programar un comando, añade al final un instante como “at 12s”.
 console-no-instant = “{ $when }” no es un instante como 12.5s
 console-no-node = No existe { $node }.
 console-no-client = No hay ningún cliente que pueda preguntar.
+console-run-ended = La ejecución ha terminado. Rebobínala o alárgala para enviar más peticiones.
 
 ## Where the playback stops
 

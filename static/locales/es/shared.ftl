@@ -188,7 +188,7 @@ idle-here = No hace nada en esta ejecución.
 
 ## Servers that come and go
 
-members-start = Con otro número, la ejecución empieza de nuevo.
+members-start = Si lo cambias, la ejecución se reinicia.
 members-by-hand = Para que entren o salgan servidores durante la ejecución, usa las herramientas de la escena.
 members-click = Haz clic en el que debe irse.
 
@@ -538,7 +538,7 @@ svg-stage = A los { $at } hay { $messages ->
 
 ## What the playback's speed follows, and what clients lived through
 
-pace-quiet = tranquilo
+pace-quiet = hay poca actividad
 pace-outage = los clientes esperan
 pace-silent = sin peticiones nuevas
 pace-usual = no viene nada especial
@@ -581,8 +581,8 @@ ending-lost = { $count ->
    *[other] Se perdieron { $count } escrituras confirmadas.
 }
 
-pace-slow = Más lento: { $why }
-pace-fast = Más rápido: { $why }
+pace-slow = Más lento ({ $why })
+pace-fast = Más rápido ({ $why })
 pace-reading = Tiempo para leer
 pace-by-hand = A mano
 pace-end = Fin
@@ -598,6 +598,7 @@ story-name = Historia
 story-ahead = A punto de pasar
 story-past = Lo que acaba de pasar
 story-with-fix = Con la solución
+story-changed = Ejecución modificada: se narra la original
 story-original = Volver al original
 story-continue = Continuar
 story-moments = { $count ->

@@ -41,6 +41,8 @@ enum KeyAction {
     /// Moves the node with this id, or pans the stage if no node has the focus.
     MoveNodeOrPan(Option<u32>),
     OpenGallery,
+    /// Only prevents the browser's default action.
+    Suppress,
 }
 
 impl App {
@@ -75,7 +77,7 @@ impl App {
             }
             Some(KeyAction::OpenGallery) => browser::navigate_to_fragment("#gallery"),
             // `captures_key` has already moved the focus.
-            Some(KeyAction::Focus { click: false, .. }) | None => {}
+            Some(KeyAction::Focus { click: false, .. } | KeyAction::Suppress) | None => {}
         }
         false
     }
@@ -127,7 +129,9 @@ impl App {
             return if key == "Tab" { trap_focus_in_dialog(event.shift_key()) } else { None };
         }
         if in_form_field && !in_slider {
-            return None;
+            // After a tutorial has focused the console, a clicker's next press would scroll it out of view.
+            let in_console = target.is_some_and(|element| browser::is_inside(&element, ".console"));
+            return (in_console && key.starts_with("Page")).then_some(KeyAction::Suppress);
         }
         let on_button = matches!(tag.as_str(), "BUTTON" | "A" | "SUMMARY");
         let role = target.as_ref().and_then(|element| element.get_attribute("role")).unwrap_or_default();

@@ -51,13 +51,16 @@ impl App {
             first_overlay.selected_node.and_then(|id| self.run.frame.nodes.iter().find(|node| node.id == id));
         let selected_in_b = selected_in_a
             .and_then(|selected| self.comparison.frame.nodes.iter().find(|node| node.name == selected.name));
+        // A story's callout describes run A, and may be false for run B.
+        let mut framing = first_overlay.framing.clone();
+        framing.spotlight.callout.clear();
         let overlay = Overlay {
             picked_nodes: first_overlay.picked_nodes.clone(),
             tool_targets_nodes: first_overlay.tool_targets_nodes,
             reduced_motion: first_overlay.reduced_motion,
             hues_are_shards: first_overlay.hues_are_shards,
             playing: first_overlay.playing,
-            framing: first_overlay.framing.clone(),
+            framing,
             selected_node: selected_in_b.map(|node| node.id),
             drawn_lines: first_overlay.drawn_lines.clone(),
             wall_ms,

@@ -62,7 +62,7 @@ pub fn usage(supported: &[String]) -> String {
     let mut examples = examples(supported);
     let last = examples.pop().unwrap_or_default().to_owned();
     if examples.is_empty() {
-        translate("console-usage-one", &[("one", last)])
+        last
     } else {
         translate("console-usage", &[("others", examples.join(", ")), ("last", last)])
     }
@@ -164,8 +164,8 @@ mod tests {
         assert_eq!(transaction.value, Some(json!([["r", "x"], ["append", "y", "1"]])));
         let mixed = ["poll", "read", "write", "put", "append"].map(str::to_owned);
         assert_eq!(parse("put x 1", "n1", "c1", &mixed).expect("the system supports writes").f, "write");
-        assert_eq!(usage(&mixed), "put x 1, poll l, or read x; at 12s behind it for later");
+        assert_eq!(usage(&mixed), "put x 1, poll l or read x");
         let error = parse("put x 1", "n1", "c1", &supported[2..4]).expect_err("a queue has no keys");
-        assert_eq!(error, "Try enqueue q 1, or dequeue q; at 12s behind it for later.");
+        assert!(error.starts_with("Unknown command. Try enqueue q 1 or dequeue q. "), "{error}");
     }
 }

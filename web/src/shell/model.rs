@@ -118,6 +118,8 @@ pub struct Toast {
     pub text: String,
     /// Whether the toast has an Undo button.
     pub undoable: bool,
+    /// Whether the toast appears over the timeline instead of the toolbar.
+    pub at_bottom: bool,
     /// How long the toast stays visible (wall-clock ms).
     pub duration_ms: f64,
 }
@@ -125,12 +127,12 @@ pub struct Toast {
 impl Toast {
     /// A toast with a close button.
     pub fn notice(text: impl Into<String>, duration_ms: f64) -> Self {
-        Self { text: text.into(), undoable: false, duration_ms }
+        Self { text: text.into(), undoable: false, at_bottom: false, duration_ms }
     }
 
     /// A toast with an Undo button.
     pub fn undoable(text: impl Into<String>, duration_ms: f64) -> Self {
-        Self { text: text.into(), undoable: true, duration_ms }
+        Self { text: text.into(), undoable: true, at_bottom: false, duration_ms }
     }
 }
 

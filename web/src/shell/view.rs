@@ -63,7 +63,11 @@ pub fn toast_view(ui: &Ui, dispatch: &Callback<Msg>) -> El {
             .emit_on_click(dispatch, ShellMsg::DismissToast)
             .child(icon("i-x", "i16"))
     };
-    el("div").class("toast").attr("role", "status").child(el("span").child(&toast.text)).child(button)
+    el("div")
+        .class(if toast.at_bottom { "toast at-bottom" } else { "toast" })
+        .attr("role", "status")
+        .child(el("span").child(&toast.text))
+        .child(button)
 }
 
 /// Renders the bottom navigation bar for phones.

@@ -9,6 +9,7 @@ use super::update::StoryMsg;
 use crate::app::msg::Msg;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
+use crate::run::session::Session;
 use crate::stage::counters::counters;
 use crate::widgets::dom::{El, el};
 
@@ -21,8 +22,10 @@ pub fn narration(run: &Run, snapshot: &Snapshot, dispatch: &Callback<Msg>) -> El
     let text = moment.map_or("", |moment| moment.text.as_str());
     let upcoming = cue.is_none_or(|cue| cue.upcoming);
     let is_replay = session.is_some_and(|session| session.original_story.is_some());
+    let is_changed = session.is_some_and(Session::differs_from_story);
 
     let heading_id = match (is_replay, upcoming) {
+        _ if is_changed => "story-changed",
         (true, _) => "story-with-fix",
         (false, true) => "story-ahead",
         (false, false) => "story-past",
@@ -31,7 +34,9 @@ pub fn narration(run: &Run, snapshot: &Snapshot, dispatch: &Callback<Msg>) -> El
         let label = translate("story-original", &[]);
         el("button").class("link").emit_on_click(dispatch, StoryMsg::BackToOriginal).child(label)
     });
-    let heading = el("div").class("caption-head").child(el("h2").child(translate(heading_id, &[])));
+    let heading = el("div")
+        .class(if is_changed { "caption-head changed" } else { "caption-head" })
+        .child(el("h2").child(translate(heading_id, &[])));
     // The style sheet chooses the font size from the caption's length.
     let length = format!("--chars:{}", text.chars().count().max(1));
     let caption = el("div")

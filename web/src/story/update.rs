@@ -31,7 +31,7 @@ pub enum StoryMsg {
     ReplayWithFix,
     /// Returns from the replay to the original story.
     BackToOriginal,
-    /// Opens the workbench at the start of the story.
+    /// Opens the workbench at the start of the story, before its first fault.
     TryIt,
 }
 
@@ -61,7 +61,7 @@ impl App {
     pub fn update_story(&mut self, msg: StoryMsg) {
         let Some(session) = self.run.session.as_mut() else { return };
         if msg == StoryMsg::TryIt {
-            session.rewind_story();
+            session.rewind_before_faults();
             return self.set_story_mode(false);
         }
         let Some(scenario) = msg.scenario(session) else { return };
@@ -98,7 +98,9 @@ impl App {
             self.set_story_mode(false);
             // The workbench shows no captions.
             let caption = self.run.scenario.moments.last().map(|moment| moment.text.clone());
-            self.show_toast(Toast::notice(caption.unwrap_or_default(), TURN_NOTICE_MS));
+            let notice = Toast::notice(caption.unwrap_or_default(), TURN_NOTICE_MS);
+            // The caption asks the user to pick a tool, so it must not cover the toolbar.
+            self.show_toast(Toast { at_bottom: true, ..notice });
             self.focus.pending_selector = Some("#console");
         }
         if let Some(server) = self.run.frame.nodes.iter().find(|node| !node.client && node.is_present()) {
@@ -115,6 +117,7 @@ impl App {
             session.seek_to_story_start(FIND_START_BUDGET_MS, browser::now_ms);
         }
         session.original_story = original_in_gallery(&session.scenario);
+        session.detect_changed_story();
         if self.ui.mode == Mode::Story && !has_moments {
             self.ui.mode = Mode::Workbench;
         }
@@ -137,6 +140,10 @@ impl App {
             return;
         }
         self.ui.mode = to;
+        if story_mode {
+            // A story has no toolbar, and an active tool's options would replace the legend.
+            self.stage.tool = None;
+        }
         self.save_run_to_history();
         // Move the focus to the play button, which exists in both modes.
         self.focus.pending_selector = Some(".play");

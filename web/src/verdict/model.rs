@@ -4,6 +4,7 @@
 //! cell counts operations instead.
 
 use netsplit_lab::check::invariants::ViolationText;
+use netsplit_lab::i18n::numbers::format_count;
 use netsplit_lab::i18n::text::{invariant_name, translate, translate_count};
 use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::{Consistency, FaultBlock, Frame, Grade, InvariantViolation, LinkFrame, PartitionFrame};
@@ -133,10 +134,24 @@ pub fn invariant_cell(violation: &InvariantViolation, text: ViolationText, count
         tone,
         icon,
         title,
-        short_title: translate_count("cell-breaches", count),
+        short_title: if violation.is_lost_write() {
+            translate("cell-data-lost", &[])
+        } else {
+            translate_count("cell-breaches", count)
+        },
         detail,
         // Only the grades that excuse the violation get a qualifier.
         grade_label_id: if violation.grade == Grade::Broken { "" } else { grade_label_id(violation.grade) },
+    }
+}
+
+/// Replaces a cell's headline with the number of acknowledged writes that the whole run has lost.
+pub fn with_lost_writes(cell: VerdictCell, count: u64) -> VerdictCell {
+    let args = [("count", count.to_string()), ("number", format_count(count))];
+    VerdictCell {
+        title: translate("cell-lost-writes", &args),
+        short_title: translate("cell-data-lost", &[]),
+        ..cell
     }
 }
 
@@ -241,11 +256,13 @@ fn network_cell(frame: &Frame, faults: &[FaultBlock]) -> VerdictCell {
     let has_cut_link = frame.links.iter().any(LinkFrame::is_cut);
     if active_faults.is_empty() && crashed_nodes == 0 && !has_cut_link {
         let messages_in_flight = frame.messages.iter().filter(|message| !message.lost).count();
+        let title = translate("cell-no-faults", &[]);
+        // This is not good news by itself, because an earlier fault may have done lasting damage.
         return VerdictCell {
-            tone: Tone::Ok,
-            icon: "i-ok",
-            title: translate("cell-works", &[]),
-            short_title: translate("cell-works-short", &[]),
+            tone: Tone::Plain,
+            icon: "i-net",
+            short_title: title.clone(),
+            title,
             detail: translate_count("cell-messages", messages_in_flight as u64),
             grade_label_id: "",
         };
@@ -331,7 +348,7 @@ mod tests {
         let cells = verdict_cells(None, &OperationCounts::default(), None, &Frame::default(), &[]);
         assert_eq!(cells[0].title, "0 operations answered");
         assert_eq!(cells[1].tone, Tone::Plain);
-        assert_eq!(cells[2].title, "Every node and link works");
+        assert_eq!((cells[2].tone, cells[2].title.as_str()), (Tone::Plain, "No active faults"));
     }
 
     #[test]
@@ -408,6 +425,6 @@ mod tests {
             is_fault_active(&partition, frame.time) && !is_fault_active(&no_op, frame.time),
             "there is nothing to heal"
         );
-        assert_eq!(network_cell(&frame, &[no_op]).title, "Every node and link works");
+        assert_eq!(network_cell(&frame, &[no_op]).title, "No active faults");
     }
 }

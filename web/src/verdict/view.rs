@@ -4,7 +4,7 @@ use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::{Consistency, FaultType, Grade, InvariantViolation};
 use yew::prelude::*;
 
-use super::model::{Tone, VerdictCell, invariant_cell, is_fault_active, verdict_cells};
+use super::model::{Tone, VerdictCell, invariant_cell, is_fault_active, verdict_cells, with_lost_writes};
 use crate::app::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
@@ -80,7 +80,20 @@ fn latest_invariant_cell(run: &Run) -> Option<(usize, VerdictCell)> {
     }
     let text = checks.invariant_violation_text(index)?;
     let violations_so_far = index as u64 + 1;
-    Some((index, invariant_cell(&violation, text, violations_so_far)))
+    let cell = invariant_cell(&violation, text, violations_so_far);
+    // Some systems, such as Kafka, report only the consequences of lost writes as violations.
+    let cell = match writes_lost_in_story(run) {
+        Some(count) if !violation.is_lost_write() => with_lost_writes(cell, count),
+        _ => cell,
+    };
+    Some((index, cell))
+}
+
+/// Returns the number of acknowledged writes that were lost, if a narrated run has ended and has lost any.
+fn writes_lost_in_story(run: &Run) -> Option<u64> {
+    let session =
+        run.session.as_ref().filter(|session| session.narration.is_visible && session.finished())?;
+    session.lookahead.as_ref()?.ending()?.lost.filter(|count| *count > 0)
 }
 
 /// Returns whether to report an invariant violation instead of the consistency verdict.

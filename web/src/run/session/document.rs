@@ -26,11 +26,13 @@ impl Session {
         scenario.semantics = None;
         let before = scenario.clone();
         change(&mut scenario);
-        if scenario != before {
+        let has_changed = scenario != before;
+        if has_changed {
             scenario.remove_ending();
         }
         difference::carry_over_setup(&before, &mut scenario);
         let mut next = Self::open(scenario)?;
+        next.narration.opened_changed = has_changed || self.differs_from_story();
         next.playback = self.playback.clone();
         next.chosen_difference.clone_from(&self.chosen_difference);
         Ok(next)

@@ -57,9 +57,11 @@ impl Session {
         let supported = command::supported_operations(self.branches.current().document());
         let operation = command::parse(line, node, &client.name, supported)?;
         let is_immediate = operation.at.nanos() <= self.now();
-        let index = self
-            .apply_edit(|experiment| experiment.inject_operation(operation))
-            .map_err(|problems| problems.to_string())?;
+        let explain = |problems: Problems| match problems.list.first() {
+            Some(problem) if problem.message.id == "problem-over" => translate("console-run-ended", &[]),
+            _ => problems.to_string(),
+        };
+        let index = self.apply_edit(|experiment| experiment.inject_operation(operation)).map_err(explain)?;
         self.reveal_edit();
         if is_immediate && !self.playback.playing {
             self.play_until_reply();

@@ -1,6 +1,8 @@
 //! Follows a story's moments: the current caption, stepping between moments, and the time to read each one.
 
+use netsplit_lab::gallery;
 use netsplit_lab::scenario::{Ending, Spotlight};
+use netsplit_lab::teach::story::opening_time;
 
 use super::Session;
 use crate::navigation::request::has_guided_steps;
@@ -26,6 +28,8 @@ pub struct Narration {
     reading_ms_left: f64,
     /// Whether the user has been given control at the cursor's position.
     turn_taken: bool,
+    /// Whether the user had already changed the story's run when this session was opened.
+    pub(super) opened_changed: bool,
 }
 
 impl Session {
@@ -49,6 +53,18 @@ impl Session {
         self.scenario.ending().filter(|_| self.has_original_timeline(self.branches.current().document()))
     }
 
+    /// Returns whether the user has changed the faults or settings of the run that the captions describe.
+    pub fn differs_from_story(&self) -> bool {
+        self.narration.opened_changed || !self.has_original_timeline(self.branches.current().document())
+    }
+
+    /// Recognizes a gallery story that was changed before it was saved or linked, by its missing ending.
+    pub fn detect_changed_story(&mut self) {
+        let original = self.scenario.view.story.as_deref().and_then(gallery::document);
+        self.narration.opened_changed |= original.is_some_and(|document| document.contains("\"ending\":"))
+            && self.scenario.ending().is_none();
+    }
+
     /// Pauses and moves to the story's next or previous moment. The end of the run follows the last moment.
     pub fn jump_to_moment(&mut self, direction: Direction) {
         let (now, end) = (self.seek_target.unwrap_or(self.now()), self.duration());
@@ -68,6 +84,17 @@ impl Session {
     pub fn rewind_story(&mut self) {
         self.playback.set_playing(false);
         self.seek(self.lookahead.as_ref().map_or(0, Lookahead::start_time));
+    }
+
+    /// Like [`Self::rewind_story`], but goes back further if a fault has begun by then. A replay's first moment
+    /// is often in the middle of an outage.
+    pub fn rewind_before_faults(&mut self) {
+        self.rewind_story();
+        let story_start = self.seek_target.unwrap_or(self.now());
+        let first_fault = self.scenario.faults.iter().map(|fault| fault.at.nanos()).min();
+        if let Some(time) = first_fault.filter(|time| *time <= story_start) {
+            self.seek(opening_time(time));
+        }
     }
 
     /// Limits a frame's target to the next moment, so that playback shows the picture that its caption describes.
@@ -237,6 +264,7 @@ mod tests {
         assert!(session.reopen_with(&mut |_| {}).expect("valid").ending().is_some());
         let changed = session.reopen_with(&mut |scenario| scenario.workload.clients += 1).expect("valid");
         assert_eq!(changed.ending(), None);
+        assert!(changed.differs_from_story() && !session.differs_from_story());
         assert_eq!(changed.scenario.spotlight(0).callout, "Still up");
     }
 }
