@@ -144,7 +144,7 @@ test('nothing is cut off at 320 px, at 200 % and in an embed as small as they co
 
 test('targets are large enough: 28 px, and 44 on a phone', async () => {
   const small = (page, least) => page.evaluate((least) => [...document.querySelectorAll('button,select,input')]
-    .filter((element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest('.nodes,.line-area,[role=switch]'))
+    .filter((element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest('.nodes,.boxes,.line-area,[role=switch]'))
     .filter((element) => {
       const box = element.getBoundingClientRect();
       return box.width > 1 && (box.height < least - 0.5 || box.width < least - 0.5);

@@ -8,7 +8,7 @@ import { BASE, ready, startBrowser, startServer } from './support.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const folder = join(here, 'shots');
-const README = 'raft-partition';
+const README = 'kafka-story';
 
 const LESSON = `<!doctype html><meta charset="utf-8"><title>A lesson</title>
   <body style="margin:0 auto;width:720px;background:#fbfaf6;color:#22211d;font:17px/1.6 Georgia,serif">
@@ -57,6 +57,13 @@ const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch:
 
 /** Name, what the address says, what is done, and how the window is. */
 const SHOTS = [
+  ['kafka-story', '?scenario=kafka-three-copies&story=1&autoplay=0', async (page) => {
+    await page.locator('.play').focus();
+    for (let step = 0; step < 3; step += 1) await page.keyboard.press('PageDown');
+    await page.getByText('2,560', { exact: true }).first().waitFor();
+    await page.evaluate(() => document.activeElement.blur());
+    await page.waitForTimeout(800);
+  }],
   ['raft-partition', RAFT, at(8.4)],
   ['raft-partition-light', RAFT, at(8.4), { colorScheme: 'light' }],
   ['sharding-ring', '?scenario=one-more-shard', at(9)],

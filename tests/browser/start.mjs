@@ -69,7 +69,7 @@ function watch() {
     return clearRect.apply(this, args);
   };
   const look = () => {
-    const nodes = document.querySelector('.stage .nodes button, .still .node');
+    const nodes = document.querySelector('.stage .nodes button, .still');
     if (nodes?.checkVisibility()) requestAnimationFrame(() => note('picture'));
     else requestAnimationFrame(look);
   };

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { suite } from './support.mjs';
+import { drawn, suite } from './support.mjs';
 
 const site = suite();
 
@@ -63,6 +63,10 @@ test('on a phone, undo and redo stand among the tools once something was done, a
   assert.equal(await undo.count() + await redo.count(), 0);
   const first = await hash(page);
   await tools.getByRole('button', { name: /^Kill the process/ }).tap();
+  // The tool's options change the height of the stage, which moves the nodes.
+  await page.locator('.bar.aims').waitFor();
+  await drawn(page);
+  await drawn(page);
   await page.locator('.nodes button[data-name=n3]').click({ force: true });
   await undo.and(page.getByRole('button', { name: /^Undo: crash n3 \(\d\.\d+ s\)$/ })).waitFor();
   const box = await undo.boundingBox();
