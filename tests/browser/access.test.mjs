@@ -98,7 +98,7 @@ for (const theme of ['dark', 'light']) {
     await small.page.close();
     const embed = await site.open(`?embed=1&scenario=minority-leader&panels=metrics&theme=${theme}`, { viewport: { width: 720, height: 420 } });
     await audit(embed.page, 'embed');
-    await embed.page.getByRole('button', { name: 'Faults' }).click();
+    await embed.page.getByRole('button', { name: 'Faults', exact: true }).click();
     await audit(embed.page, 'embed, faults');
     await embed.page.getByRole('button', { name: 'Analysis' }).click();
     await audit(embed.page, 'embed, a panel');

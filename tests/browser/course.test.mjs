@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
-import { ready, skip, suite } from './support.mjs';
+import { clickNode, ready, skip, suite } from './support.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -17,7 +17,7 @@ const lanes = (page) => page.locator('.bbtn');
 const shown = (page) => page.locator('.bbtn[aria-pressed=true]').getAttribute('title');
 const timeIs = (page, want) =>
   page.waitForFunction((value) => Number(document.querySelector('[data-time]').dataset.time) === value, want);
-const node = (page, name) => page.locator(`.nodes button[data-name=${name}]`).click({ force: true });
+const node = (page, name) => clickNode(page.locator(`.nodes button[data-name=${name}]`));
 /** The button of a node in the first or the second of two runs. */
 const of = (page, run, name) => page.locator('.half').nth(run).locator(`.nodes button[data-name=${name}]`);
 const two = (page) => page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);

@@ -54,7 +54,7 @@ test('it waits until it is asked, in a sandbox where storage throws', async () =
   await frame.getByRole('button', { name: 'Play', exact: true }).click();
   await frame.waitForFunction((since) =>
     Number(document.querySelector('[aria-label="Time line"]').getAttribute('aria-valuenow')) > since, before);
-  await frame.getByRole('button', { name: 'Faults' }).click();
+  await frame.getByRole('button', { name: 'Faults', exact: true }).click();
   await frame.locator('.palette [data-tool=crash]').click();
   await frame.locator('.nodes [data-name=n1]').press('Enter');
   await frame.locator('.verdict .short', { hasText: '1 node down' }).waitFor();
@@ -161,7 +161,7 @@ test('controls, editing and panels can be left out or put in', async () => {
   const bare = await site.open('?embed=1&scenario=slow-backend&controls=0&editable=0', { viewport: { width: 480, height: 320 } });
   assert.ok(await bare.page.getByRole('button', { name: 'Play', exact: true }).isVisible());
   assert.equal(await bare.page.getByRole('slider', { name: 'Time line' }).isVisible(), false);
-  assert.equal(await bare.page.getByRole('button', { name: 'Faults' }).count(), 0);
+  assert.equal(await bare.page.getByRole('button', { name: 'Faults', exact: true }).count(), 0);
   await bare.page.locator('.play').focus();
   await bare.page.keyboard.press('c');
   await bare.page.waitForTimeout(200);
@@ -178,7 +178,7 @@ test('after loading it asks the network for nothing', async () => {
   const { page, frame } = await open('/plays');
   const requests = [];
   page.on('request', (request) => requests.push(request.url()));
-  await frame.getByRole('button', { name: 'Faults' }).click();
+  await frame.getByRole('button', { name: 'Faults', exact: true }).click();
   await waits(page);
   assert.deepEqual(requests, []);
 });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
-import { CLI, drawn, ready, story, suite } from './support.mjs';
+import { clickNode, CLI, drawn, ready, story, suite } from './support.mjs';
 
 const site = suite({}, { serviceWorker: true });
 
@@ -16,7 +16,7 @@ test('a crash by hand is still there after a reload, and after going elsewhere a
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   const before = await faults(page);
   await page.keyboard.press('c');
-  await page.locator('.nodes button[data-name=n3]').click({ force: true });
+  await clickNode(page.locator('.nodes button[data-name=n3]'));
   await page.keyboard.press('Escape');
   await page.keyboard.press('Shift+ArrowRight');
   assert.equal(await faults(page), before + 1);
@@ -54,7 +54,7 @@ test('a crash by hand is still there after a reload, and after going elsewhere a
 
 const crash = async (page, name) => {
   await page.keyboard.press('c');
-  await page.locator(`.nodes button[data-name=${name}]`).click({ force: true });
+  await clickNode(page.locator(`.nodes button[data-name=${name}]`));
   await page.keyboard.press('Escape');
 };
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();

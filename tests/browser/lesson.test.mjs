@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { SOAK, framed, ready, shot, skip, suite } from './support.mjs';
+import { clickNode, SOAK, framed, ready, shot, skip, suite } from './support.mjs';
 
 const site = suite({ '/host': '' });
 const FOLDER = new URL('../../crates/lab/lessons/', import.meta.url);
@@ -53,7 +53,7 @@ const pick = async (page, keys, names, stay) => {
     const button = page.locator(`.nodes button[data-name=${name}]`);
     const marked = page.locator(`.nodes button[data-name=${name}][aria-pressed=true]`);
     for (let tries = 0; tries < 3; tries += 1) {
-      await (keys ? button.press('Space') : button.click({ force: true }));
+      await (keys ? button.press('Space') : clickNode(button));
       if (!stay || await marked.waitFor({ timeout: 4000 }).then(() => true, () => false)) break;
     }
   }

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { suite } from './support.mjs';
+import { clickNode, suite } from './support.mjs';
 
 const site = suite();
 const RAFT = '?scenario=minority-leader&autoplay=0';
@@ -52,7 +52,7 @@ test('so do the amounts of a tool, of a fault and of the run beside', async () =
   await factor.fill('4');
   await factor.press('Enter');
   assert.equal(await said(page), '');
-  await page.locator('.nodes button[data-name=n3]').click({ force: true });
+  await clickNode(page.locator('.nodes button[data-name=n3]'));
   await page.keyboard.press('Escape');
   // The fault itself.
   await page.locator('button[data-fault]').first().click();
@@ -83,7 +83,7 @@ test('what is being typed stays while the run plays, and the page is made anew a
   assert.equal(await factor.inputValue(), '12');
   await factor.press('Enter');
   assert.equal(await factor.inputValue(), '12');
-  await page.locator('.nodes button[data-name=n3]').click({ force: true });
+  await clickNode(page.locator('.nodes button[data-name=n3]'));
   await page.keyboard.press('Escape');
   await page.locator('button[data-fault]').last().click();
   const panel = page.getByRole('complementary', { name: 'Analysis' });

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { linkTo } from './links.mjs';
-import { gallery, listen, ready, suite } from './support.mjs';
+import { clickNode, gallery, listen, ready, suite } from './support.mjs';
 
 const site = suite();
 const STORY_ID = 'leader-crash';
@@ -92,7 +92,7 @@ const EDITS = {
   },
   async 'the faults'(page) {
     await page.locator('.palette [data-tool=crash]').click();
-    await page.locator('.nodes button[data-name=n4]').click({ force: true });
+    await clickNode(page.locator('.nodes button[data-name=n4]'));
   },
 };
 

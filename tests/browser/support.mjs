@@ -274,6 +274,22 @@ export async function framed(page) {
 export const drawn = (page) => page.evaluate(() => new Promise((next) => { requestAnimationFrame(() => requestAnimationFrame(next)); }));
 
 /**
+ * Clicks the canvas at a node's button, once the node has stood still for four frames. Choosing a tool changes the
+ * height of the stage, and a click at the node's old position would hit its box.
+ */
+export async function clickNode(button) {
+  await button.evaluate((element) => new Promise((resolve) => {
+    const check = (previous, stillFrames) => {
+      const position = JSON.stringify(element.getBoundingClientRect());
+      if (stillFrames === 4 && position === previous) resolve();
+      else requestAnimationFrame(() => check(position, position === previous ? stillFrames + 1 : 0));
+    };
+    check('', 0);
+  }));
+  await button.click({ force: true });
+}
+
+/**
  * Asks for so many tenths of a second on, or back, as Shift and an arrow do. All at once: the page is made anew for the last of
  * them only.
  */

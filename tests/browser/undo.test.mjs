@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { drawn, suite } from './support.mjs';
+import { clickNode, suite } from './support.mjs';
 
 const site = suite();
 
@@ -20,7 +20,7 @@ test('a crash, a parameter and another algorithm are undone and done again, by k
   const before = await faults(page);
   // Something breaks, and time goes on.
   await page.keyboard.press('c');
-  await page.locator('.nodes button[data-name=n3]').click({ force: true });
+  await clickNode(page.locator('.nodes button[data-name=n3]'));
   await page.keyboard.press('Escape');
   assert.equal(await faults(page), before + 1);
   await page.keyboard.press('Shift+ArrowRight');
@@ -63,11 +63,7 @@ test('on a phone, undo and redo stand among the tools once something was done, a
   assert.equal(await undo.count() + await redo.count(), 0);
   const first = await hash(page);
   await tools.getByRole('button', { name: /^Kill the process/ }).tap();
-  // The tool's options change the height of the stage, which moves the nodes.
-  await page.locator('.bar.aims').waitFor();
-  await drawn(page);
-  await drawn(page);
-  await page.locator('.nodes button[data-name=n3]').click({ force: true });
+  await clickNode(page.locator('.nodes button[data-name=n3]'));
   await undo.and(page.getByRole('button', { name: /^Undo: crash n3 \(\d\.\d+ s\)$/ })).waitFor();
   const box = await undo.boundingBox();
   assert.ok(box.width >= 44 && box.height >= 44, JSON.stringify(box));
@@ -106,7 +102,7 @@ test('what was done in a branch is named by the button that undoes it, and when 
   };
   const crash = async (node) => {
     await page.keyboard.press('c');
-    await page.locator(`.nodes button[data-name=${node}]`).click({ force: true });
+    await clickNode(page.locator(`.nodes button[data-name=${node}]`));
     await page.keyboard.press('Escape');
   };
   const moved = async (key, from) => {
