@@ -1,19 +1,15 @@
-//! The lesson panel to the left of the stage, and the goal tracker that replaces the verdict bar.
+//! The lesson panel to the left of the stage.
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::run::breakpoints;
-use netsplit_lab::teach::lesson::{Answer, Solution};
+use netsplit_lab::teach::lesson::Answer;
 use yew::prelude::*;
 
+use super::footer::footer;
 use super::model::{ActiveLesson, LessonMsg};
 use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
-use crate::breakpoints::model::describe_goal_condition;
-use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
-use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
-use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::terms::link_first_term;
@@ -133,7 +129,7 @@ fn question_form(active: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El> 
 }
 
 /// Explains why the attempt failed: it broke a rule, or the run ended before the goal was reached.
-fn stuck_notice(run: &Run, active: &ActiveLesson) -> Option<El> {
+pub fn stuck_notice(run: &Run, active: &ActiveLesson) -> Option<El> {
     let run_ended = run.session.as_ref().is_some_and(|session| session.finished());
     let out_of_time = (run_ended && !active.goal_satisfied()).then(|| translate("lesson-over", &[]));
     let reason = active.rejection_reason.clone().or(out_of_time)?;
@@ -144,46 +140,6 @@ fn stuck_notice(run: &Run, active: &ActiveLesson) -> Option<El> {
             .child(icon("i-warn", "c-warn"))
             .child(el("span").child(reason)),
     )
-}
-
-/// Renders the navigation buttons. The primary one is whatever the learner should do next.
-fn footer(run: &Run, ui: &Ui, active: &ActiveLesson, dispatch: &Callback<Msg>) -> El {
-    let button = |class: &'static str, label_id: &str, msg: Msg| {
-        el("button").class(class).emit_on_click(dispatch, msg).child(translate(label_id, &[]))
-    };
-    let playing = run.session.as_ref().is_some_and(|session| session.playback.playing);
-    let restart = |class| button(class, "lesson-restart", LessonMsg::GoToStep(active.step_index).into());
-    let (secondary, primary) = if stuck_notice(run, active).is_some() {
-        (None, restart("btn solid"))
-    } else if active.awaits_answer() {
-        // An empty solution means that the learner reaches the goal just by watching.
-        let watch_only = active.goal().is_some_and(|goal| goal.solution == Solution::default());
-        let label_id = if watch_only && !active.goal_satisfied() { "lesson-keep-run" } else { "lesson-keep" };
-        let submit = button("btn solid", label_id, LessonMsg::SubmitAnswer.into());
-        (None, submit.bool_attr("disabled", active.selected_answer.is_none()))
-    } else if !active.is_step_complete() {
-        let label_id = if playing { "lesson-pause" } else { "lesson-run" };
-        // Do not highlight the play button while the learner still has to inject a fault.
-        let needs_fault = active.goal().is_some_and(|goal| !goal.solution.faults.is_empty());
-        let class = if needs_fault && active.fault_count == 0 && !playing { "btn line" } else { "btn solid" };
-        (Some(restart("btn line")), button(class, label_id, PlaybackMsg::TogglePlay.into()))
-    } else if !active.is_last_step() {
-        (None, button("btn solid", "lesson-next", LessonMsg::GoToStep(active.step_index + 1).into()))
-    } else if ui.mode == Mode::Embed {
-        (None, restart("btn line"))
-    } else {
-        let course_link =
-            el("a").class("btn solid").attr("href", "#course").child(translate("lesson-course", &[]));
-        (Some(button("btn line", "lesson-hand", LessonMsg::CopyLink.into())), course_link)
-    };
-    let back = (active.step_index > 0).then(|| {
-        // Steps are numbered from 1, so the current index is the previous step's number.
-        let label = translate("lesson-back", &[("step", active.step_index.to_string())]);
-        let button =
-            el("button").class("btn").emit_on_click(dispatch, LessonMsg::GoToStep(active.step_index - 1));
-        button.child(icon("i-left", "i16")).child(label)
-    });
-    el("footer").child(back).child(el("span").class("grow")).child(secondary).child(primary)
 }
 
 /// Renders the collapsible preview of the stage with the goal reached.
@@ -205,67 +161,4 @@ fn goal_preview(active: &ActiveLesson, refs: &Refs, dispatch: &Callback<Msg>) ->
         stage.child(canvas(&refs.preview_lower)).child(canvas(&refs.preview_upper))
     });
     Some(el("section").class("aims-at").child(toggle).child(preview))
-}
-
-/// Renders the goal, a checklist of its conditions, and a button for the next hint or the solution.
-pub fn goal_tracker(run: &Run, active: &ActiveLesson, dispatch: &Callback<Msg>) -> El {
-    let section = el("section").class("verdict tracker").attr("aria-label", translate("lesson-tracker", &[]));
-    let Some(goal) = active.goal() else {
-        let (icon_id, icon_class, text_id) = if active.is_step_complete() {
-            ("i-ok", "c-ok", "lesson-done")
-        } else {
-            ("i-flag", "", "lesson-think")
-        };
-        return section.child(icon(icon_id, icon_class)).child(el("b").child(translate(text_id, &[])));
-    };
-    let status = match active.goal_reached_at {
-        Some(time) => translate("lesson-reached", &[("time", format::time(time))]),
-        None => translate("lesson-not-yet", &[]),
-    };
-    let title = el("b").attr("role", "status").child(&goal.text).child(": ").child(status);
-    let is_reached = active.goal_reached_at.is_some();
-    let condition_item = |(index, text): (usize, String)| {
-        let is_met = is_reached || active.conditions_met.get(index) == Some(&true);
-        el("li")
-            .class(if is_met { "on" } else { "" })
-            .child(is_met.then(|| icon("i-check", "i16")))
-            .child(text)
-    };
-    // Hide the conditions until the learner has made a prediction, because they give the answer away.
-    let session = run.session.as_ref().filter(|_| !active.blocks_playback());
-    let conditions: Vec<El> = session.map_or_else(Vec::new, |session| {
-        let experiment = session.experiment();
-        breakpoints::from_specs(experiment, &goal.when)
-            .iter()
-            .map(|breakpoint| describe_goal_condition(&breakpoint.at, experiment, &session.legend))
-            .enumerate()
-            .map(condition_item)
-            .collect()
-    });
-    let fault_budget = goal.faults.map(|max_faults| {
-        let args = [("count", active.fault_count.to_string()), ("most", max_faults.to_string())];
-        el("li")
-            .class(if active.fault_count > max_faults as usize { "off" } else { "on" })
-            .child(translate("lesson-faults", &args))
-    });
-    let help = if is_reached || active.blocks_playback() { None } else { help_button(active, dispatch) };
-    section
-        .child(if is_reached { icon("i-ok", "c-ok") } else { icon("i-flag", "") })
-        .child(title)
-        .child(el("ul").class("slots").children(conditions).child(fault_budget))
-        .child(help)
-}
-
-/// Renders a button that reveals the next hint or, after the last hint, plays the solution.
-fn help_button(active: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El> {
-    let hint_count = active.step().hints.len();
-    let (msg, label) = if active.hints_shown < hint_count {
-        let args = [("hint", (active.hints_shown + 1).to_string()), ("of", hint_count.to_string())];
-        (LessonMsg::ShowHint, translate("lesson-hint", &args))
-    } else if active.goal()?.solution != Solution::default() {
-        (LessonMsg::ShowSolution, translate("lesson-show", &[]))
-    } else {
-        return None;
-    };
-    Some(el("button").class("btn line").emit_on_click(dispatch, msg).child(label))
 }

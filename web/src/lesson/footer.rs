@@ -1,0 +1,55 @@
+//! The buttons at the bottom of the lesson panel.
+
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::teach::lesson::Solution;
+use yew::prelude::*;
+
+use super::model::{ActiveLesson, LessonMsg};
+use super::view::stuck_notice;
+use crate::app::msg::Msg;
+use crate::playback::model::PlaybackMsg;
+use crate::run::model::Run;
+use crate::shell::mode::Mode;
+use crate::shell::model::Ui;
+use crate::widgets::dom::{El, el};
+use crate::widgets::icons::icon;
+
+/// Renders the navigation buttons. The primary one is whatever the learner should do next.
+pub fn footer(run: &Run, ui: &Ui, active: &ActiveLesson, dispatch: &Callback<Msg>) -> El {
+    let button = |class: &'static str, label_id: &str, msg: Msg| {
+        el("button").class(class).emit_on_click(dispatch, msg).child(translate(label_id, &[]))
+    };
+    let playing = run.session.as_ref().is_some_and(|session| session.playback.playing);
+    let restart = |class| button(class, "lesson-restart", LessonMsg::GoToStep(active.step_index).into());
+    let (secondary, primary) = if stuck_notice(run, active).is_some() {
+        (None, restart("btn solid"))
+    } else if active.awaits_answer() {
+        // An empty solution means that the learner reaches the goal just by watching.
+        let watch_only = active.goal().is_some_and(|goal| goal.solution == Solution::default());
+        let label_id = if watch_only && !active.goal_satisfied() { "lesson-keep-run" } else { "lesson-keep" };
+        let submit = button("btn solid", label_id, LessonMsg::SubmitAnswer.into());
+        (None, submit.bool_attr("disabled", active.selected_answer.is_none()))
+    } else if !active.is_step_complete() {
+        let label_id = if playing { "lesson-pause" } else { "lesson-run" };
+        // Do not highlight the play button while the learner still has to inject a fault.
+        let needs_fault = active.goal().is_some_and(|goal| !goal.solution.faults.is_empty());
+        let class = if needs_fault && active.fault_count == 0 && !playing { "btn line" } else { "btn solid" };
+        (Some(restart("btn line")), button(class, label_id, PlaybackMsg::TogglePlay.into()))
+    } else if !active.is_last_step() {
+        (None, button("btn solid", "lesson-next", LessonMsg::GoToStep(active.step_index + 1).into()))
+    } else if ui.mode == Mode::Embed {
+        (None, restart("btn line"))
+    } else {
+        let course_link =
+            el("a").class("btn solid").attr("href", "#course").child(translate("lesson-course", &[]));
+        (Some(button("btn line", "lesson-hand", LessonMsg::CopyLink.into())), course_link)
+    };
+    let back = (active.step_index > 0).then(|| {
+        // Steps are numbered from 1, so the current index is the previous step's number.
+        let label = translate("lesson-back", &[("step", active.step_index.to_string())]);
+        let button =
+            el("button").class("btn").emit_on_click(dispatch, LessonMsg::GoToStep(active.step_index - 1));
+        button.child(icon("i-left", "i16")).child(label)
+    });
+    el("footer").child(back).child(el("span").class("grow")).child(secondary).child(primary)
+}

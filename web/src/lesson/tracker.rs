@@ -1,0 +1,77 @@
+//! The goal tracker, which replaces the verdict bar during a lesson.
+
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::run::breakpoints;
+use netsplit_lab::teach::lesson::Solution;
+use yew::prelude::*;
+
+use super::model::{ActiveLesson, LessonMsg};
+use crate::app::msg::Msg;
+use crate::breakpoints::model::describe_goal_condition;
+use crate::run::model::Run;
+use crate::util::format;
+use crate::widgets::dom::{El, el};
+use crate::widgets::icons::icon;
+
+/// Renders the goal, a checklist of its conditions, and a button for the next hint or the solution.
+pub fn goal_tracker(run: &Run, active: &ActiveLesson, dispatch: &Callback<Msg>) -> El {
+    let section = el("section").class("verdict tracker").attr("aria-label", translate("lesson-tracker", &[]));
+    let Some(goal) = active.goal() else {
+        let (icon_id, icon_class, text_id) = if active.is_step_complete() {
+            ("i-ok", "c-ok", "lesson-done")
+        } else {
+            ("i-flag", "", "lesson-think")
+        };
+        return section.child(icon(icon_id, icon_class)).child(el("b").child(translate(text_id, &[])));
+    };
+    let status = match active.goal_reached_at {
+        Some(time) => translate("lesson-reached", &[("time", format::time(time))]),
+        None => translate("lesson-not-yet", &[]),
+    };
+    let title = el("b").attr("role", "status").child(&goal.text).child(": ").child(status);
+    let is_reached = active.goal_reached_at.is_some();
+    let condition_item = |(index, text): (usize, String)| {
+        let is_met = is_reached || active.conditions_met.get(index) == Some(&true);
+        el("li")
+            .class(if is_met { "on" } else { "" })
+            .child(is_met.then(|| icon("i-check", "i16")))
+            .child(text)
+    };
+    // Hide the conditions until the learner has made a prediction, because they give the answer away.
+    let session = run.session.as_ref().filter(|_| !active.blocks_playback());
+    let conditions: Vec<El> = session.map_or_else(Vec::new, |session| {
+        let experiment = session.experiment();
+        breakpoints::from_specs(experiment, &goal.when)
+            .iter()
+            .map(|breakpoint| describe_goal_condition(&breakpoint.at, experiment, &session.legend))
+            .enumerate()
+            .map(condition_item)
+            .collect()
+    });
+    let fault_budget = goal.faults.map(|max_faults| {
+        let args = [("count", active.fault_count.to_string()), ("most", max_faults.to_string())];
+        el("li")
+            .class(if active.fault_count > max_faults as usize { "off" } else { "on" })
+            .child(translate("lesson-faults", &args))
+    });
+    let help = if is_reached || active.blocks_playback() { None } else { help_button(active, dispatch) };
+    section
+        .child(if is_reached { icon("i-ok", "c-ok") } else { icon("i-flag", "") })
+        .child(title)
+        .child(el("ul").class("slots").children(conditions).child(fault_budget))
+        .child(help)
+}
+
+/// Renders a button that reveals the next hint or, after the last hint, plays the solution.
+fn help_button(active: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El> {
+    let hint_count = active.step().hints.len();
+    let (msg, label) = if active.hints_shown < hint_count {
+        let args = [("hint", (active.hints_shown + 1).to_string()), ("of", hint_count.to_string())];
+        (LessonMsg::ShowHint, translate("lesson-hint", &args))
+    } else if active.goal()?.solution != Solution::default() {
+        (LessonMsg::ShowSolution, translate("lesson-show", &[]))
+    } else {
+        return None;
+    };
+    Some(el("button").class("btn line").emit_on_click(dispatch, msg).child(label))
+}
