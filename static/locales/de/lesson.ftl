@@ -1,73 +1,102 @@
 # Lessons, challenges and the course page.
 
-lesson-removed = Etwas, das zur Aufgabe gehört, wurde entfernt. Beginne diesen Schritt noch einmal.
-lesson-scenery = Last, Netz und Seed gehören zur Aufgabe. Beginne diesen Schritt noch einmal.
-lesson-system = Das System soll hier so bleiben, wie es ist. Beginne diesen Schritt noch einmal.
-lesson-healed = Was die Aufgabe kaputt macht, soll kaputt bleiben. Beginne diesen Schritt noch einmal.
-lesson-tool = Es ist passiert, aber mit „{ $tool }“, und dieser Schritt kommt ohne das aus. Beginne ihn noch einmal.
-lesson-too-many = Es ist passiert, aber mit { $count } Störungen. { $most ->
-    [one] Erlaubt ist eine.
-   *[other] Erlaubt sind { $most }.
-} Beginne diesen Schritt noch einmal.
-lesson-check-long = Der Text hat { $count } Wörter. Mehr als { $most } liest niemand.
-lesson-check-before = Die Lösungen der Schritte davor führen nicht hierher.
+## Why an attempt at a step does not count
+
+lesson-removed = Du hast eine Störung oder Aktion entfernt oder geändert, die dieser Schritt braucht. Starte den Schritt neu.
+lesson-scenery = Last, Netzwerk, Seed und Dauer darfst du in diesem Schritt nicht ändern. Starte den Schritt neu.
+lesson-system = Das System und seine Einstellungen darfst du in diesem Schritt nicht ändern. Starte den Schritt neu.
+lesson-healed = Du musst das Ziel erreichen, ohne die Störung zu beheben. Starte den Schritt neu.
+lesson-tool = Du hast „{ $tool }“ verwendet, was in diesem Schritt nicht erlaubt ist. Starte den Schritt neu.
+lesson-too-many = Du hast { $count ->
+    [one] eine Störung
+   *[other] { $count } Störungen
+} ausgelöst, aber dieser Schritt erlaubt { $most ->
+    [0] keine
+    [one] nur eine
+   *[other] nur { $most }
+}. Starte den Schritt neu.
+lesson-over = Der Lauf war zu Ende, bevor du das Ziel erreicht hast. Starte den Schritt neu.
+
+## Problems that `netsplit lesson` reports to a lesson's author
+
+lesson-check-long = Der Text hat { $count } Wörter. Kürze ihn auf höchstens { $most }.
+lesson-check-before = Dieser Schritt ist nicht erreichbar, weil die Lösung eines früheren Schritts fehlschlägt.
 lesson-check-never = Die Lösung erreicht das Ziel nicht.
-lesson-check-alone = Das Ziel wird bei { $time } erreicht, ohne dass jemand etwas tut.
+lesson-check-alone = Das Ziel wird bei { $time } auch ohne jeden Eingriff erreicht.
 lesson-check-already = Das Ziel ist schon erreicht, bevor der Schritt beginnt.
+
+## The lesson panel and the goal tracker
+
 lesson-name = Lektion
 lesson-place = Schritt { $step } von { $of }
-lesson-goal = Ziel dieses Schritts
+lesson-goal = Dein Ziel
 lesson-tracker = Ziel
 lesson-picture = So sieht das Ziel aus
-lesson-think = Beantworte erst die Frage
+lesson-think = Beantworte die Frage, um fortzufahren
 lesson-done = Erledigt
+# These two follow the text of the goal and a colon.
 lesson-reached = erreicht bei { $time }
 lesson-not-yet = noch nicht
-lesson-faults = { $count } von { $most ->
-    [one] einer Störung
-   *[other] { $most } Störungen
-} verbraucht
+lesson-faults = Störungen: { $count } von { $most }
 lesson-hint = Tipp { $hint } von { $of }
-lesson-show = Zeig es mir
-lesson-heal = Heilen
+lesson-show = Lösung zeigen
+lesson-settings = Einstellungen
+
+## The toolbar during a lesson
+
+lesson-heal = Beheben
 lesson-new = Neu in diesem Schritt
-lesson-more-later = { $count } später
-lesson-settings = System einstellen
-lesson-free = Falsch geraten? Das macht nichts. Es zeigt dir, wo du hinschauen sollst.
-lesson-again = Jetzt hast du es gesehen. Antworte noch einmal.
+# The number of tools that this lesson keeps locked.
+lesson-more-later = { $count } gesperrt
+lesson-later = Dieses Werkzeug ist in diesem Schritt gesperrt.
+
+## Questions
+
+lesson-free = Für die Punktzahl zählt nur deine erste Antwort.
+lesson-again = Lies die Erklärung und versuche es noch einmal.
+# These two come before the explanation of the chosen answer.
 lesson-right = Richtig.
-lesson-overlooks = Was dabei übersehen wird:
-lesson-over = Der Lauf ist vorbei, und es ist nicht passiert. Beginne diesen Schritt noch einmal.
-lesson-answer-first = Erst antworten, dann laufen lassen.
-lesson-later = Dieses Werkzeug kommt in einem späteren Schritt.
-lesson-keep = Bei der Antwort bleiben
-lesson-keep-run = Dabei bleiben und starten
+lesson-overlooks = Nicht ganz.
+lesson-answer-first = Beantworte die Frage, bevor du den Lauf startest.
+
+## Buttons below the lesson
+
+lesson-keep = Antworten
+lesson-keep-run = Antworten und starten
 lesson-run = Starten
 lesson-pause = Anhalten
-lesson-restart = Schritt neu beginnen
+lesson-restart = Schritt neu starten
 lesson-next = Nächster Schritt
+# Goes back to the previous step.
 lesson-back = Schritt { $step }
-lesson-course = Zum Kurs
+lesson-course = Zurück zum Kurs
 lesson-hand = Link zu diesem Lauf kopieren
+
+## The course page
+
 course-title = Grundkurs verteilte Systeme
-course-about = In jeder Lektion sagst du, was passieren wird, lässt es passieren und siehst, warum.
+course-about = In jeder Lektion sagst du voraus, was ein System tun wird, probierst es aus und erfährst, warum es sich so verhält.
 course-far = { $done } von { $of } geschafft, noch { $count ->
     [one] { $count } Minute
    *[other] { $count } Minuten
- }
-course-all-done = Alle { $of } Lektionen geschafft
-course-begin = Mit Lektion { $number } beginnen
-course-go-on = Mit Lektion { $number } weitermachen
+}
+course-all-done = Du hast alle { $of } Lektionen geschafft
+course-begin = Lektion { $number } starten
+course-go-on = Weiter mit Lektion { $number }
 course-minutes = { $count } min
-course-done = geschafft
-course-after = nach Lektion { $number }
-course-best = { $count ->
-    [0] ohne Störung gelöst
-    [one] mit einer Störung gelöst
-   *[other] mit { $count } Störungen gelöst
-}, nach { $time }
+course-done = Geschafft
+course-after = Am besten nach Lektion { $number }
+# $time is simulated time.
+course-best = In { $time } { $count ->
+    [0] ohne Störung
+    [one] mit einer Störung
+   *[other] mit { $count } Störungen
+} gelöst
 course-challenges = Herausforderungen
-course-challenges-about = Ein Ziel und wenig Hilfe. { $done } von { $of } gelöst.
+course-challenges-about = Jede Herausforderung gibt dir ein Ziel vor. Den Weg findest du selbst. { $done } von { $of } gelöst.
+
+## The conditions of a goal. $what is the name of a metric.
+
 goal-more = { $what }: mehr als { $limit }
 goal-fewer = { $what }: weniger als { $limit }
 goal-shows = { $node }: { $value }

@@ -1,73 +1,105 @@
 # Lessons, challenges and the course page.
 
-lesson-removed = Something that belongs to the task was taken out. Begin this step again.
-lesson-scenery = Load, network and seed belong to the task. Begin this step again.
-lesson-system = The system is to stay as it is here. Begin this step again.
-lesson-healed = What the task breaks is to stay broken. Begin this step again.
-lesson-tool = It happened, but with "{ $tool }", which this step does without. Begin it again.
-lesson-too-many = It happened, but with { $count } faults: { $most ->
-    [one] one is allowed.
-   *[other] { $most } are allowed.
-} Begin this step again.
-lesson-check-long = The text has { $count } words: more than { $most } are not read.
-lesson-check-before = The solutions of the steps before do not lead here.
+## Why an attempt at a step does not count
+
+lesson-removed = You removed or changed a fault or action that this step depends on. Restart the step to try again.
+lesson-scenery = You can't change the workload, network, seed or duration in this step. Restart the step to try again.
+lesson-system = You can't change the system or its settings in this step. Restart the step to try again.
+lesson-healed = You need to reach this goal without healing the fault. Restart the step to try again.
+lesson-tool = You used "{ $tool }", which this step doesn't allow. Restart the step to try again.
+lesson-too-many = You injected { $count ->
+    [one] one fault
+   *[other] { $count } faults
+}, but this step allows { $most ->
+    [0] none
+    [one] only one
+   *[other] only { $most }
+}. Restart the step to try again.
+lesson-over = The run ended before you reached the goal. Restart the step to try again.
+
+## Problems that `netsplit lesson` reports to a lesson's author
+
+lesson-check-long = The text has { $count } words. Shorten it to { $most } or fewer.
+lesson-check-before = This step can't be reached, because the solution to an earlier step fails.
 lesson-check-never = The solution does not reach the goal.
-lesson-check-alone = The goal is reached at { $time } without a hand.
+lesson-check-alone = The goal is reached at { $time } even if the student does nothing.
 lesson-check-already = The goal is reached before the step begins.
+
+## The lesson panel and the goal tracker
+
 lesson-name = Lesson
-lesson-place = step { $step } of { $of }
-lesson-goal = Goal of this step
+lesson-place = Step { $step } of { $of }
+lesson-goal = Your goal
 lesson-tracker = Goal
 lesson-picture = What success looks like
-lesson-think = Answer the question to go on
+lesson-think = Answer the question to continue
 lesson-done = Done
+# These two follow the text of the goal and a colon.
 lesson-reached = reached at { $time }
 lesson-not-yet = not yet
-lesson-faults = { $count } of { $most ->
-    [one] one fault
-   *[other] { $most } faults
-} used
-lesson-hint = Hint, { $hint } of { $of }
-lesson-show = Show me
+lesson-faults = Faults used: { $count } of { $most }
+lesson-hint = Hint { $hint } of { $of }
+lesson-show = Show solution
+lesson-settings = Settings
+
+## The toolbar during a lesson
+
 lesson-heal = Heal
 lesson-new = New in this step
-lesson-more-later = { $count } later
-lesson-settings = Set up the system
-lesson-free = A wrong guess costs nothing. It shows you where to look.
-lesson-again = Now that you have seen it, answer again.
-lesson-right = Right.
-lesson-overlooks = What this overlooks:
-lesson-over = The run is over, and it has not happened. Begin this step again.
-lesson-answer-first = Answer first, then run.
-lesson-later = That tool comes in a later step.
-lesson-keep = Keep this answer
-lesson-keep-run = Keep this answer and run
-lesson-run = Run
+# The number of tools that this lesson keeps locked.
+lesson-more-later = { $count ->
+    [one] 1 tool locked
+   *[other] { $count } tools locked
+}
+lesson-later = That tool is locked in this step.
+
+## Questions
+
+lesson-free = Only your first answer counts toward your score.
+lesson-again = Read the explanation, then try again.
+# These two come before the explanation of the chosen answer.
+lesson-right = Correct.
+lesson-overlooks = Not quite.
+lesson-answer-first = Answer the question before you play the run.
+
+## Buttons below the lesson
+
+lesson-keep = Submit
+lesson-keep-run = Submit and play
+lesson-run = Play
 lesson-pause = Pause
-lesson-restart = Begin this step again
+lesson-restart = Restart step
 lesson-next = Next step
+# Goes back to the previous step.
 lesson-back = Step { $step }
-lesson-course = To the course
+lesson-course = Back to course
 lesson-hand = Copy a link to this run
+
+## The course page
+
 course-title = Distributed Systems 101
-course-about = In each lesson you say what will happen, make it happen, and see why.
+course-about = In each lesson, you predict what a system will do, try it out, and learn why it behaves that way.
 course-far = { $done } of { $of } done, { $count ->
     [one] { $count } minute
    *[other] { $count } minutes
- } to go
-course-all-done = All { $of } lessons are done
-course-begin = Begin with lesson { $number }
-course-go-on = Go on with lesson { $number }
+} to go
+course-all-done = You've finished all { $of } lessons
+course-begin = Start lesson { $number }
+course-go-on = Continue with lesson { $number }
 course-minutes = { $count } min
-course-done = done
-course-after = after lesson { $number }
-course-best = { $count ->
-    [0] solved without a fault
-    [one] solved with one fault
-   *[other] solved with { $count } faults
-}, after { $time }
+course-done = Done
+course-after = Try after lesson { $number }
+# $time is simulated time.
+course-best = Solved in { $time } with { $count ->
+    [0] no faults
+    [one] one fault
+   *[other] { $count } faults
+}
 course-challenges = Challenges
-course-challenges-about = A goal, and little help. { $done } of { $of } solved.
+course-challenges-about = Each challenge gives you a goal and lets you work out how to reach it. { $done } of { $of } solved.
+
+## The conditions of a goal. $what is the name of a metric.
+
 goal-more = { $what }: more than { $limit }
-goal-fewer = { $what }: fewer than { $limit }
+goal-fewer = { $what }: less than { $limit }
 goal-shows = { $node }: { $value }

@@ -1,15 +1,19 @@
 # The first screen.
 
+# The trend of the featured metric, shown next to its value.
 first-steady = steady
 first-rising = rising
 first-falling = falling
+
 first-look = What to look for:
-first-back = Undo it
+first-back = Undo
 first-workbench = Open the workbench
 first-happened = What happened
+# Follows an event that happened more than once.
 first-alike = { $count } times
+
 first-asks = Common questions
 first-ask-crash = What happens when a leader crashes?
-first-ask-write = Why can a write vanish?
-first-ask-cap = What is CAP?
-first-ask-join = What happens when a server joins?
+first-ask-write = How can a database lose a write?
+first-ask-cap = What is the CAP theorem?
+first-ask-join = What happens when you add a server?

@@ -1,70 +1,105 @@
 # Lessons, challenges and the course page.
 
-lesson-removed = Se quitó algo que forma parte de la tarea. Empieza este paso de nuevo.
-lesson-scenery = La carga, la red y la semilla forman parte de la tarea. Empieza este paso de nuevo.
-lesson-system = Aquí el sistema tiene que quedarse como está. Empieza este paso de nuevo.
-lesson-healed = Lo que la tarea rompe tiene que seguir roto. Empieza este paso de nuevo.
-lesson-tool = Lo has logrado, pero con “{ $tool }”, y este paso se hace sin esa herramienta. Empiézalo de nuevo.
-lesson-too-many = Lo has logrado, pero con { $count } fallos: { $most ->
-    [one] se permite uno.
-   *[other] se permiten { $most }.
-} Empieza este paso de nuevo.
-lesson-check-long = El texto tiene { $count } palabras: nadie lee más de { $most }.
-lesson-check-before = Las soluciones de los pasos anteriores no llevan hasta aquí.
+## Why an attempt at a step does not count
+
+lesson-removed = Has quitado o cambiado un fallo o una acción que este paso necesita. Reinicia el paso para volver a intentarlo.
+lesson-scenery = En este paso no puedes cambiar la carga, la red, la semilla ni la duración. Reinicia el paso para volver a intentarlo.
+lesson-system = En este paso no puedes cambiar el sistema ni sus ajustes. Reinicia el paso para volver a intentarlo.
+lesson-healed = Tienes que alcanzar el objetivo sin reparar el fallo. Reinicia el paso para volver a intentarlo.
+lesson-tool = Has usado “{ $tool }”, que no está permitido en este paso. Reinicia el paso para volver a intentarlo.
+lesson-too-many = Has inyectado { $count ->
+    [one] un fallo
+   *[other] { $count } fallos
+}, pero este paso { $most ->
+    [0] no permite ninguno
+    [one] solo permite uno
+   *[other] solo permite { $most }
+}. Reinicia el paso para volver a intentarlo.
+lesson-over = La ejecución terminó antes de que alcanzaras el objetivo. Reinicia el paso para volver a intentarlo.
+
+## Problems that `netsplit lesson` reports to a lesson's author
+
+lesson-check-long = El texto tiene { $count } palabras. Redúcelo a { $most } como máximo.
+lesson-check-before = No se puede llegar a este paso porque falla la solución de un paso anterior.
 lesson-check-never = La solución no alcanza el objetivo.
-lesson-check-alone = El objetivo se alcanza a los { $time } sin que nadie haga nada.
+lesson-check-alone = El objetivo se alcanza a los { $time } aunque el estudiante no haga nada.
 lesson-check-already = El objetivo se alcanza antes de que empiece el paso.
+
+## The lesson panel and the goal tracker
+
 lesson-name = Lección
-lesson-place = paso { $step } de { $of }
-lesson-goal = Objetivo de este paso
+lesson-place = Paso { $step } de { $of }
+lesson-goal = Tu objetivo
 lesson-tracker = Objetivo
 lesson-picture = Así se ve el objetivo
-lesson-think = Responde a la pregunta para seguir
+lesson-think = Responde a la pregunta para continuar
 lesson-done = Hecho
+# These two follow the text of the goal and a colon.
 lesson-reached = alcanzado a los { $time }
 lesson-not-yet = todavía no
 lesson-faults = Fallos usados: { $count } de { $most }
 lesson-hint = Pista { $hint } de { $of }
-lesson-show = Muéstrame cómo
+lesson-show = Ver solución
+lesson-settings = Ajustes
+
+## The toolbar during a lesson
+
 lesson-heal = Reparar
 lesson-new = Nuevo en este paso
-lesson-more-later = { $count } más adelante
-lesson-settings = Configurar el sistema
-lesson-free = Equivocarse no cuesta nada: te enseña dónde mirar.
-lesson-again = Ahora que lo has visto, responde otra vez.
+# The number of tools that this lesson keeps locked.
+lesson-more-later = { $count ->
+    [one] 1 bloqueada
+   *[other] { $count } bloqueadas
+}
+lesson-later = Esa herramienta está bloqueada en este paso.
+
+## Questions
+
+lesson-free = Solo tu primera respuesta cuenta para la puntuación.
+lesson-again = Lee la explicación y vuelve a intentarlo.
+# These two come before the explanation of the chosen answer.
 lesson-right = Correcto.
-lesson-overlooks = Lo que esto pasa por alto:
-lesson-over = La ejecución ha terminado, y no lo has logrado. Empieza este paso de nuevo.
-lesson-answer-first = Primero responde, luego ejecuta.
-lesson-later = Esa herramienta llega en un paso posterior.
-lesson-keep = Elegir esta respuesta
-lesson-keep-run = Elegir y ejecutar
-lesson-run = Ejecutar
+lesson-overlooks = No exactamente.
+lesson-answer-first = Responde a la pregunta antes de reproducir la ejecución.
+
+## Buttons below the lesson
+
+lesson-keep = Responder
+lesson-keep-run = Responder y reproducir
+lesson-run = Reproducir
 lesson-pause = Pausa
-lesson-restart = Empezar este paso de nuevo
+lesson-restart = Reiniciar paso
 lesson-next = Paso siguiente
+# Goes back to the previous step.
 lesson-back = Paso { $step }
-lesson-course = Ir al curso
+lesson-course = Volver al curso
 lesson-hand = Copiar un enlace a esta ejecución
+
+## The course page
+
 course-title = Sistemas distribuidos desde cero
-course-about = En cada lección dices qué va a pasar, haces que pase y ves por qué.
-course-far = { $done } de { $of } hechas, { $count ->
+course-about = En cada lección predices qué hará un sistema, lo pruebas y aprendes por qué se comporta así.
+course-far = { $done } de { $of } completadas, { $count ->
     [one] falta { $count } minuto
    *[other] faltan { $count } minutos
- }
-course-all-done = Has hecho las { $of } lecciones
-course-begin = Empezar por la lección { $number }
-course-go-on = Seguir con la lección { $number }
+}
+course-all-done = Has completado las { $of } lecciones
+course-begin = Empezar la lección { $number }
+course-go-on = Continuar con la lección { $number }
 course-minutes = { $count } min
-course-done = hecha
-course-after = después de la lección { $number }
-course-best = { $count ->
-    [0] resuelto sin ningún fallo
-    [one] resuelto con un fallo
-   *[other] resuelto con { $count } fallos
-}, tras { $time }
+course-done = Completada
+course-after = Para después de la lección { $number }
+# $time is simulated time.
+course-best = Resuelto en { $time } { $count ->
+    [0] sin fallos
+    [one] con un fallo
+   *[other] con { $count } fallos
+}
 course-challenges = Retos
-course-challenges-about = Un objetivo y poca ayuda. { $done } de { $of } resueltos.
+course-challenges-about = Cada reto te da un objetivo y tú averiguas cómo alcanzarlo. { $done } de { $of } resueltos.
+
+## The conditions of a goal. $what is the name of a metric.
+
 goal-more = { $what }: más de { $limit }
 goal-fewer = { $what }: menos de { $limit }
 goal-shows = { $node }: { $value }
