@@ -1,4 +1,7 @@
-# Labels and sentences of the panels around the stage. What several parts of the page say alike stands first.
+# Labels, tooltips and sentences of the panels around the stage.
+
+## Shared by several panels
+
 button-close = Schließen
 button-undo = Rückgängig
 button-redo = Wiederholen
@@ -7,7 +10,7 @@ button-save = Speichern
 button-cancel = Abbrechen
 button-compare = Vergleichen
 button-fork = Hier abzweigen
-button-table = Als Tabelle
+button-table = Als Tabelle anzeigen
 button-go = Zu { $time }
 button-jump = Zu { $time } springen
 label-analysis = Analyse
@@ -17,28 +20,30 @@ label-event = Ereignis
 label-events = Ereignisse
 label-faults = Störungen
 label-inspector = Inspektor
-label-kind = Art
+label-kind = Typ
 label-lasts = Dauer
 label-legend = Legende
-label-metric = Messgröße
+label-metric = Metrik
 label-metrics = Metriken
 label-name = Name
 label-node = Knoten
 label-nodes = Knoten
-label-none = nichts
-label-no-values = noch keine Werte
-label-no-values-yet = Noch keine Werte
-label-setup = Aufbau
+label-none = keiner
+label-no-values = noch keine Daten
+label-no-values-yet = Noch keine Daten
+label-setup = Einstellungen
 label-space-time = Raum-Zeit
-label-stage = Bühne
+label-stage = Karte
 label-until = Bis
-label-until-healed = bis geheilt
-label-verdict = Urteil
+label-until-healed = bis zur Behebung
+label-verdict = Ergebnis
 label-of = { $number } von { $all }
+# One direction of a link. Both arguments are node names.
 label-way = { $from } an { $to }
 label-range = { $from } bis { $to }
-label-partitioned = geteilt
-label-same = Gleicher Seed, gleiche Anfragen, gleiche Störungen
+label-partitioned = partitioniert
+# Also used as a sentence, to which the page adds the period.
+label-same = Seed, Anfragen und Störungen sind gleich
 count-clients = { $count ->
     [one] { $count } Client
    *[other] { $count } Clients
@@ -69,511 +74,548 @@ count-entries = { $count ->
    *[other] { $count } Einträge
 }
 
-## The page around the panels
+## Top bar and side panel
 
-notes-close = Notizen schließen
-notes-name = Notizen
+notes-close = Hinweise schließen
+notes-name = Hinweise
 nav-name = Bereiche
+# Subtitles of a comparison. $name is the algorithm, and $first and $second describe the runs.
 top-two = { $name }, zwei Läufe
-top-compared = { $name }, verglichen: { $second }
-top-against = { $first } gegen { $second }
-top-brand = netsplit, Startseite
+top-compared = { $name } im Vergleich mit { $second }
+top-against = { $first } vs. { $second }
+top-brand = Startseite von netsplit
 top-nav = Hauptmenü
 top-share = Teilen
-top-present = Für Publikum
-top-present-title = Für Publikum (A)
+top-present = Präsentationsmodus
+top-present-title = Präsentationsmodus (A)
 top-help = Hilfe und Tastenkürzel
-top-panels = Metriken, Inspektor, Ereignisse
+top-panels = Metriken, Inspektor und Ereignisse
 embed-open = In netsplit öffnen
 side-last = Letzte { $time }
 side-whole = Ganzer Lauf
-side-window = Gezeigte Zeit
-side-shaded = Schattiert: Störung wirkt
+side-window = Zeitraum
+side-shaded = Schattiert: aktive Störung
 
-## Dialogs
+## Dialogs and keyboard shortcuts
 
 dialog-share = Diesen Moment teilen
 dialog-help = Hilfe
-dialog-faults = Etwas kaputt machen
+dialog-faults = Störung auslösen
 key-space = Leertaste
-key-undo = Strg Z
-key-redo = Strg Umschalt Z
-key-move = Alt Pfeile
-key-menu = Umschalt F10
-key-shift = Umschalt ← →
-help-play = Starten, anhalten
-help-zoom = Größer, kleiner, alles
-help-move = Auf der Bühne: Ausschnitt oder Knoten im Fokus bewegen
-help-menu = Menü des Knotens im Fokus
-help-step = Voriges, nächstes Ereignis
-help-shift = 100 ms zurück, vor
-help-jump = Vorige, nächste sehenswerte Stelle
-help-why = Warum etwas verletzt ist
-cap-title = Was aufgegeben wurde
-help-fork = Ab hier ein anderer Verlauf
-help-compare = Ein zweiter Lauf daneben
-sweep-title = Viele Seeds
-breaks-title = Haltepunkte
-help-moments = Voriger, nächster Moment einer Geschichte
-help-speed = Langsamer, schneller
+key-undo = Strg+Z
+key-redo = Strg+Umschalt+Z
+key-move = Alt+Pfeile
+key-menu = Umschalt+F10
+key-shift = Umschalt+← →
+help-play = Abspielen oder anhalten
+help-zoom = Vergrößern, verkleinern oder Ansicht zurücksetzen
+help-move = Karte oder fokussierten Knoten verschieben
+help-menu = Menü des fokussierten Knotens öffnen
+help-step = Voriges oder nächstes Ereignis
+help-shift = 100 ms zurück oder vor
+help-jump = Vorige oder nächste Marke (Störung, Verletzung oder wichtiges Ereignis)
+help-why = Verletzung erklären
+cap-title = Konsistenz vs. Verfügbarkeit
+help-fork = Ab diesem Moment einen neuen Zweig beginnen
+help-compare = Zwei Läufe nebeneinander vergleichen
+sweep-title = Seed-Sweep
+breaks-title = Breakpoints
+help-moments = Voriger oder nächster Moment einer Geschichte
+help-speed = Langsamer oder schneller abspielen
 help-restart = Knoten neu starten
-help-pause = Knoten anhalten
+help-pause = Knoten pausieren
 help-slow = Knoten verlangsamen
 help-cut = Verbindung trennen
-help-partition = Partition
-help-loss = Verluste auf einer Verbindung
-help-latency = Latenz auf einer Verbindung
-help-clock = Uhr verstellen
-help-disk = Platte eines Knotens verlieren
-help-heal = Alles heilen
-tool-away = Werkzeug weglegen
-tool-add = Aufnehmen
+help-partition = Netzwerk partitionieren
+help-loss = Paketverlust auf einer Verbindung auslösen
+help-latency = Latenz einer Verbindung erhöhen
+help-clock = Uhr eines Knotens verstellen
+help-disk = Platte eines Knotens löschen
+help-heal = Alle Störungen beheben
+tool-away = Werkzeug abwählen
+# Toolbar buttons that add or remove a node. Only one word fits.
+tool-add = Hinzufügen
 tool-remove = Entfernen
-help-tabs = Metriken, Inspektor, Ereignisse, Raum-Zeit
-help-present = Für Publikum: nur Bühne, Urteil und Start
+help-tabs = Metriken, Inspektor, Ereignisse oder Raum-Zeit-Diagramm anzeigen
+help-present = Präsentationsmodus: Seitenleisten ausblenden und Text vergrößern
 help-search = Szenarien suchen
-help-page = Diese Seite
-help-lead = Hier läuft ein echtes Protokoll, simuliert in deinem Browser. Wähle ein Werkzeug aus der Werkzeugleiste, klicke auf einen Knoten oder ziehe eine Linie, und sieh, was passiert. Jeder Lauf lässt sich zurückspulen und teilen.
-link-instead = Stattdessen zu sehen:
-link-gallery = In der Galerie suchen
-link-stay = Mit diesem Lauf weitermachen
+help-page = Diese Hilfe anzeigen
+help-lead = netsplit führt echte Protokolle in einem Simulator in deinem Browser aus. Um eine Störung auszulösen, wähle ein Werkzeug und klicke dann auf einen Knoten oder ziehe eine Linie über die Karte. Du kannst jeden Lauf zurückspulen und teilen.
+# Shown when a link cannot be opened, followed by the title of the run that opened instead.
+link-instead = Stattdessen geöffnet:
+link-gallery = Galerie öffnen
+link-stay = Mit diesem Lauf fortfahren
 link-paste = Hier einfügen
-link-whole = Der ganze Link
+link-whole = Vollständiger Link
 link-open = Öffnen
-link-have = Hast du den ganzen Link?
+link-have = Hast du den vollständigen Link?
 
-## Handing a run on
+## Share dialog
 
 share-link = Link
 share-embed = Einbetten
 share-picture = Bild
 share-file = Datei
 share-no-panel = Keine
-share-stage = Die Bühne in diesem Moment.
+share-stage = Speichere ein Bild des Laufs in diesem Moment.
 share-png = PNG, für Folien und Chats
-share-svg = SVG, für den Druck: scharf in jeder Größe
-share-files = Der Lauf zum Mitnehmen und für andere Programme. Die Kommandozeile liest das Szenario und führt es aus wie diese Seite.
-share-page = Dieser Lauf als Seite in einer Datei, für Räume ohne Netz
+share-svg = SVG, für den Druck (in jeder Größe scharf)
+share-files = Lade diesen Lauf herunter oder exportiere seine Daten für andere Programme. Der Befehl netsplit erzeugt aus der Szenariodatei denselben Lauf.
+share-page = Dieser Lauf als einzelne HTML-Datei, die offline funktioniert
 share-scenario = Szenario (JSON)
 save-trace = Trace (JSON Lines)
 share-shiviz = Trace für ShiViz
-share-numbers = Zahlen (CSV)
-share-short = { $count } Zeichen: passt überall.
-share-long = { $count } Zeichen: passt in Browser; manche Chatprogramme kürzen es.
-share-too-long = { $count } Zeichen: zu lang für manche Browser.
-share-lead = Wer diesen Link öffnet, sieht denselben Lauf, Bit für Bit, in diesem Moment.
-share-as-page = Seite
+share-numbers = Diagrammdaten (CSV)
+share-short = Der Link hat { $count } Zeichen und lässt sich überall teilen.
+share-long = Der Link hat { $count } Zeichen. Er funktioniert im Browser, aber manche Chat-Apps schneiden ihn ab.
+share-too-long = Der Link hat { $count } Zeichen und ist für manche Browser zu lang. Teile stattdessen die Szenariodatei.
+share-lead = Wer diesen Link öffnet, sieht genau denselben Lauf an dieser Stelle.
+# The embed has no fixed theme.
+share-as-page = Auto
 share-light = Hell
 share-dark = Dunkel
 share-width = Breite
 share-height = Höhe
-share-where = Wohin damit
+share-where = Plattform
 share-size = Größe
-share-what = Was zu sehen ist
-share-transport = Steuerung
+share-what = Inhalt
+share-transport = Wiedergabesteuerung
 share-transport-about = Zeitleiste und Tempo
-share-faults-about = wer liest, darf etwas kaputt machen
-share-panel = Ansicht zum Öffnen
-share-start = Beginn
-share-here = In diesem Moment
-share-here-about = sonst am Anfang des Laufs
-share-plays = Sofort starten
-share-plays-about = sobald es zu sehen ist
-share-theme = Farben
-share-readers = Wie beim Lesenden
-share-title = Titel, den Screenreader vorlesen
+share-faults-about = Leser können Störungen auslösen
+share-panel = Seitenleiste
+share-start = Wiedergabe
+share-here = An dieser Stelle beginnen
+share-here-about = statt am Anfang
+share-plays = Automatisch abspielen
+share-plays-about = sobald die Einbettung sichtbar ist
+share-theme = Farbschema
+share-readers = Sprache des Lesers
+share-title = Titel für Screenreader
 share-preview = Vorschau
 share-snippet = Code
-share-length = { $count } Zeichen.
+share-length = { $count } Zeichen
 share-copy = Code kopieren
 
-## The set-up
+## Settings panel
 
-rail-none = Dieses Muster hat noch keinen Algorithmus.
+rail-none = Für dieses Muster gibt es noch keinen Algorithmus.
 rail-workload = Last
-rail-more-workload = Mehr zur Last
-rail-network = Netz
-rail-more-network = Mehr zum Netz
-rail-dice = Neuen Seed ziehen
+rail-more-workload = Weitere Lasteinstellungen
+rail-network = Netzwerk
+rail-more-network = Weitere Netzwerkeinstellungen
+rail-dice = Zufälligen Seed wählen
 rail-seed = Seed
-rail-nodes-about = So viele Knoten hat das System.
+rail-nodes-about = Die Anzahl der Knoten im System.
 rail-reset = Zurücksetzen
 rail-cluster = Cluster
-rail-defaults = Standardwerte von
-rail-custom = eigene
-rail-sources = Woher diese Werte stammen
+rail-defaults = Voreinstellung
+rail-custom = Benutzerdefiniert
+rail-sources = Quellen dieser Werte
 rail-set = { $count } geändert
 control-none = ohne
 control-a-span = eine Dauer wie 500ms oder 2s
-control-wrong = „{ $value }“ passt nicht: { $possible }.
+# $possible is a range such as "1 to 9", or a phrase such as control-a-span.
+control-wrong = „{ $value }“ ist ungültig. Erwartet: { $possible }.
 control-value = { $what }, Wert
 control-value-in = { $what }, Wert in { $unit }
 control-law = { $what }, Verteilung
 control-a-delay = eine Dauer wie 20ms
 
-## The stage
+## Stage and fault tools
 
-stage-behind = Läuft mit { $speed } des gewählten Tempos
-stage-goal = Simuliert bis { $time }
+# The simulation cannot keep up. $speed is a factor such as "0.4×".
+stage-behind = Läuft nur mit { $speed } des gewählten Tempos
+stage-goal = Simulation läuft bis { $time }
 stage-full = Vollbild
 stage-view = Ansicht
 stage-zoom-out = Verkleinern
 stage-zoom-out-key = Verkleinern (−)
 stage-zoom-in = Vergrößern
 stage-zoom-in-key = Vergrößern (+)
-stage-tidy = Ordnen und einpassen
-stage-tidy-key = Alle Knoten zurück an ihren Platz (0)
+stage-tidy = Ansicht zurücksetzen
+stage-tidy-key = Zoom und Positionen der Knoten zurücksetzen (0)
 stage-is = Cluster: { $nodes } und { $clients }
 compare-run = Lauf B
 stage-lost = Verloren
 stage-select = Wählen
-stage-select-about = Klicke auf einen Knoten, eine Nachricht oder eine Störung, um hineinzusehen.
+stage-select-about = Klicke auf einen Knoten, eine Nachricht oder eine Störung, um Details zu sehen.
 stage-more = Mehr
 stage-tools = Werkzeuge für Störungen
 stage-board = Datentafel
 stage-board-choice = Angezeigte Datentafel
 stage-divider = Trennlinie zwischen Karte und Datentafel
 stage-box = { $name }, enthält { $servers }
-aim-keys = Leertaste wählt, Enter trennt.
+aim-keys = Wähle Knoten mit der Leertaste und bestätige mit Enter.
+# Comes before the field for a fault's duration.
 aim-lasts = für
-aim-name = { $what }, bereit
+aim-name = Gewähltes Werkzeug: { $what }
 aim-apply = Anwenden
-menu-look = Hineinsehen
-menu-more = Mehr, mit Werten …
-menu-name = Was mit { $what } geht
+menu-look = Details anzeigen
+menu-more = Weitere Störungen und Optionen …
+menu-name = Aktionen für { $what }
 menu-link = Verbindung { $a } – { $b }
-menu-all = { $what }, überall
-menu-cut-off = Vom Rest abschneiden
-faults-lasts-hint = bis geheilt, oder 2s, 500ms …
-faults-kinds = Arten von Störungen
-faults-aim = Auf der Bühne zielen
-faults-apply = Jetzt anwenden
-faults-now = Es passiert in diesem Moment des Laufs und gehört zum Link.
-faults-no-message = Gerade ist keine Nachricht unterwegs.
+menu-all = { $what } (alle Verbindungen)
+menu-cut-off = Vom Rest isolieren
+faults-lasts-hint = z. B. 2s (sonst bis zur Behebung)
+faults-kinds = Störungsarten
+faults-aim = Auf der Karte wählen
+faults-apply = Jetzt auslösen
+faults-now = Die Störung beginnt im aktuellen Moment und wird im Link zum Lauf gespeichert.
+faults-no-message = Gerade ist keine Nachricht unterwegs. Gehe schrittweise vor, bis ein Knoten eine sendet.
 faults-message = Nachricht
-faults-side = Eine Seite
-faults-link = Zwei Knoten, oder einer für alle seine Verbindungen
+faults-side = Knoten auf einer Seite der Partition
+faults-link = Wähle zwei Knoten für eine Verbindung oder einen Knoten für alle seine Verbindungen
 
-## The transport and the time line
+## Playback controls and timeline
 
-state-simulating = simuliert
+state-simulating = wird simuliert
 state-playing = läuft
-state-breakpoint = an einem Haltepunkt
+state-breakpoint = an Breakpoint angehalten
 state-end = Ende des Laufs
 state-start = am Anfang
-state-violation = an einer Verletzung
+state-violation = an Verletzung angehalten
 state-paused = angehalten
 transport-start = Zurück zum Anfang
 transport-back = Voriges Ereignis
-transport-back-key = Voriges Ereignis (Links)
+transport-back-key = Voriges Ereignis (←)
 transport-pause = Anhalten
-transport-play = Starten
-transport-play-key = Starten, anhalten (Leertaste)
+transport-play = Abspielen
+transport-play-key = Abspielen oder anhalten (Leertaste)
 transport-on = Nächstes Ereignis
-transport-on-key = Nächstes Ereignis (Rechts)
-breaks-title-key = Haltepunkte (B)
+transport-on-key = Nächstes Ereignis (→)
+breaks-title-key = Breakpoints (B)
 transport-events = { $count ->
     [one] { $count } Ereignis
    *[other] { $count } Ereignisse
- }
-transport-previous = Vorige sehenswerte Stelle (,)
-transport-next = Nächste sehenswerte Stelle (.)
+}
+transport-previous = Vorige Marke: Störung, Verletzung oder wichtiges Ereignis (,)
+transport-next = Nächste Marke: Störung, Verletzung oder wichtiges Ereignis (.)
+# A marker is a fault, violation or notable event that the playhead can jump to.
 transport-mark = Marke { $number } von { $all }
+# Replaces transport-mark until the playhead reaches the first marker.
+transport-marks = { $count ->
+    [0] Keine Marken
+    [one] { $count } Marke
+   *[other] { $count } Marken
+}
 transport-speed = Tempo
 timeline-and = {" und "}
-timeline-remove = { $what } aus dem Lauf nehmen
-fault-remove = Aus dem Lauf nehmen
-timeline-fault = Störung: { $what }, ab { $from }
+timeline-remove = Störung entfernen: { $what }
+fault-remove = Störung entfernen
+timeline-fault = Störung: { $what }, bei { $from }
 timeline-fault-to = Störung: { $what }, von { $from } bis { $to }
 timeline-name = Zeitleiste
-timeline-most = höchstens { $count } in { $time }
+timeline-most = Spitze: { $count } pro { $time }
 branches-title = Zweige
-branches-first = Verlauf: { $name }
-branches-leaving = Verlauf: { $name }, zweigt bei { $time } ab
+branches-first = Zweig: { $name }
+branches-leaving = Zweig: { $name }, ab { $time }
 violations-title = Verletzungen
 violations-none = keine
 violations-count = { $count ->
     [one] { $count } Verletzung
    *[other] { $count } Verletzungen
 }
-violations-breaches = { $count }× Invariante verletzt
+violations-breaches = { $count ->
+    [one] { $count } Invariantenverletzung
+   *[other] { $count } Invariantenverletzungen
+}
+# $run is "A" or "B" in a comparison, and "none" otherwise.
 violations-one = Verletzung { $number } von { $all }{ $run ->
     [none] {""}
-   *[other] {" "}in { $run }
-}, { $time }
-violations-breach = Verletzte Invariante { $number } von { $all }{ $run ->
+   *[other] {" "}in Lauf { $run }
+}, bei { $time }
+violations-breach = Invariantenverletzung { $number } von { $all }{ $run ->
     [none] {""}
-   *[other] {" "}in { $run }
-}, { $time }
+   *[other] {" "}in Lauf { $run }
+}, bei { $time }
 
 ## Breakpoints
 
 breaks-none = keine
 breaks-active = { $count } von { $all } aktiv
-breaks-about = Ein Lauf hält an, sobald einer davon zutrifft.
-breaks-edit = Ändern
-breaks-remove = Haltepunkt { $number } entfernen: { $what }
-breaks-one = Haltepunkt { $number }: { $what }
-breaks-one-at = Haltepunkt { $number }: { $what }, { $time }
-breaks-any-node = an jedem Knoten
-breaks-instant = Zeitpunkt
+breaks-about = Ein Breakpoint hält den Lauf an, sobald seine Bedingung erfüllt ist.
+breaks-edit = Breakpoint bearbeiten
+breaks-remove = Breakpoint { $number } entfernen: { $what }
+breaks-one = Breakpoint { $number }: { $what }
+breaks-one-at = Breakpoint { $number }: { $what }, { $time }
+breaks-any-node = Beliebiger Knoten
+breaks-instant = Anhalten bei
 breaks-arrives = { $what } kommt an
-breaks-side = Richtung
+breaks-side = Bedingung
 breaks-above = steigt über
 breaks-below = fällt unter
-breaks-limit = Grenzwert
-breaks-choose = Wählen …
-breaks-grade = Was daraus wird
-breaks-share = Von 100 Anfragen
-breaks-within = Beantwortet in
-breaks-label = Was davon
-breaks-value = Wird zu
-breaks-now = jetzt { $value }
+breaks-limit = Schwellenwert
+breaks-choose = Auswählen …
+breaks-grade = Bedingung
+breaks-share = Anteil der Anfragen
+breaks-within = Beantwortet binnen
+breaks-label = Feld
+breaks-value = Wechselt zu
+breaks-now = aktuell { $value }
 breaks-add = Hinzufügen
-breaks-change = { $number } ändern
-breaks-form = Ein Haltepunkt
+breaks-change = Breakpoint { $number } ändern
+breaks-form = Breakpoint-Einstellungen
 
-## The event log
+## Event log
 
 events-filter = Filter
-events-looking = Sucht …
-events-none-such = So ein Ereignis gibt es nicht.
-events-none = Davon ist noch nichts passiert.
-events-follow = Zum Cursor
+events-looking = Suche läuft …
+events-none-such = Keine Ereignisse passen zu deiner Suche.
+events-none = Noch keine Ereignisse dieser Art.
+events-follow = Zum aktuellen Zeitpunkt
 events-search = Ereignisse suchen
 events-any-node = Alle Knoten
-events-name = Ereignisse, die neuesten zuerst
+events-name = Ereignisse, neueste zuerst
 events-at = { $time }, Ereignis { $number }
 
-## The inspector
+## Inspector
 
-inspector-about = Klicke auf einen Knoten, eine Nachricht oder eine Störung, um hineinzusehen. Oder wähle hier einen Knoten:
+inspector-about = Klicke auf einen Knoten, eine Nachricht oder eine Störung, um Details zu sehen, oder wähle hier einen Knoten:
 inspector-faults = Störungen in diesem Lauf:
 changed-before = vorher:
-node-caption = Auf der Bühne
+# Labels the line of text that the map shows under a node.
+node-caption = Übersicht
 changed-now = gerade eben
 changed-ago = vor { $time }
-changed-nothing = Es hat nichts geändert, was hier zu sehen ist.
+changed-nothing = Dieses Ereignis hat keines der hier gezeigten Felder geändert.
 changed-title = Letztes Ereignis
 branch-missing = Diesen Zweig gibt es nicht mehr.
-branch-leaves = Zweigt ab von
-branch-show = Zeigen
+branch-leaves = Abgezweigt von
+branch-show = Zum Zweig wechseln
 branch-delete = Löschen
-branch-shown = zu sehen
+branch-shown = aktuell
 branch-kept = im Hintergrund
 branch-reached = Simuliert bis
-compare-end = Wieder ein Lauf
-branch-all = Verläufe:
+compare-end = Vergleich beenden
+branch-all = Zweige:
 breach-none = In diesem Lauf wurde keine Invariante verletzt.
-breach-excused = entschuldigt, denn sie setzt voraus: { $what }
-breach-title = Eine Invariante ist verletzt
+# $what lists condition-… messages.
+breach-excused = Annahme nicht erfüllt (die Invariante setzt voraus: { $what })
+breach-title = Invariantenverletzung
 breach-invariant = Invariante
-breach-then = genau dann
-breach-now = zur gezeigten Zeit
+breach-then = zum Zeitpunkt der Verletzung
+breach-now = zum aktuellen Zeitpunkt
 breach-states = Zustände der Knoten
-witness-none = In diesem Lauf lässt sich jede Antwort erklären.
-witness-draw = Operationen zeigen
+witness-none = In diesem Lauf wurde keine Konsistenzverletzung gefunden.
+witness-draw = Operationen anzeigen
 why-title = Warum ist das eine Verletzung?
-console-field = { $node } fragen: { $usage }
-console-ask = Fragen
-console-answers = Antworten, die neueste zuletzt
+console-field = Befehl für { $node }: { $usage }
+console-ask = Senden
+console-answers = Antworten, älteste zuerst
 console-title = Konsole
-console-at = fragt bei { $node }
+console-at = sendet an { $node }
 console-type = Tippe { $usage }. Um einen Befehl später zu senden, hänge eine Zeit wie „at 12s“ an.
-fault-gone = Diese Störung gehört nicht mehr zum Lauf.
+fault-gone = Diese Störung wurde aus dem Lauf entfernt.
 fault-to-end = Ende des Laufs
-fault-from = Ab
-fault-heal = Jetzt heilen
-fault-about = Heilen beendet sie in diesem Moment. Nimmst du sie heraus, entsteht der Lauf neu, als hätte es sie nie gegeben.
-fault-chaos = Das Chaos des Szenarios hat sie aus dem Seed gemacht.
-fault-active = wirkt
-fault-over = wirkt nicht
+fault-from = Beginn
+fault-heal = Jetzt beheben
+fault-about = Beheben beendet die Störung jetzt. Wenn du sie entfernst, wird der Lauf ohne sie neu berechnet.
+fault-chaos = Diese zufällige Störung wurde aus dem Seed und den Chaos-Einstellungen des Szenarios erzeugt.
+fault-active = aktiv
+fault-over = inaktiv
 fault-effect = Wirkung
-fault-no-effect = keine: { $why }
-fault-no-target = ihr Ziel war nicht da
+# $why is a full sentence.
+fault-no-effect = Keine. { $why }
+fault-no-target = Das Ziel der Störung gab es zu diesem Zeitpunkt nicht.
 guide-name = Dieser Lauf
-guide-first = Zum ersten Mal hier?
-guide-start = An einem Knoten schreiben, an einem anderen lesen
+guide-first = Neu in der Konsole?
+guide-start = Schreibe auf einem Knoten und lies von einem anderen
 inside-left = noch { $left } von { $whole }
 inside-timers = Timer
-inside-no-sync = kein Sync läuft
-inside-next-sync = nächster Sync { $time }
-inside-unsynced = { $count } nicht auf der Platte, { $sync }
+inside-no-sync = kein Sync im Gang
+inside-next-sync = nächster Sync bei { $time }
+inside-unsynced = { $count ->
+    [one] { $count } Schreibvorgang
+   *[other] { $count } Schreibvorgänge
+} noch nicht auf der Platte; { $sync }
 inside-disk-title = Speicher und Platte
 inside-memory = Speicher
 inside-disk = Platte
-inside-synced = Alles ist auf der Platte.
-inside-ahead = { $time } vor
-inside-behind = { $time } nach
+inside-synced = Alle Schreibvorgänge sind auf der Platte.
+inside-ahead = geht { $time } vor
+inside-behind = geht { $time } nach
 inside-true-time = geht richtig
-inside-clock-off = Eigene Uhr geht { $off }
-inside-true = wahr
+inside-clock-off = Lokale Uhr im Vergleich zur echten Zeit: { $off }
+inside-true = echte Zeit
 inside-clock = Uhr
-inside-own-clock = Eigene Uhr
-inside-life = { $number }. Leben
+inside-own-clock = Lokale Zeit
+# An incarnation lasts from a process's start to its next crash.
+inside-life = Inkarnation { $number }
 inside-lost = { $count ->
     [one] { $count } Schreibvorgang
    *[other] { $count } Schreibvorgänge
 } verloren
-inside-since = { $life } seit { $time }
-inside-down = abgestürzt seit { $time }
-inside-lives = Leben
+inside-since = läuft seit { $time } ({ $life })
+inside-down = ausgefallen seit { $time }
+inside-lives = Laufzeit
+# The state of a link. Several states can be joined with commas.
 link-partition = durch eine Partition getrennt
 link-well = in Ordnung
 link-cut = getrennt
-link-flap = mal da, mal weg
-link-loss = Verluste
-link-duplicate = Duplikate
-link-reorder = vertauscht
-link-latency = Latenz
-link-bandwidth = Bandbreite
+link-flap = instabil
+link-loss = Paketverlust
+link-duplicate = dupliziert Nachrichten
+link-reorder = vertauscht Nachrichten
+link-latency = erhöhte Latenz
+link-bandwidth = begrenzte Bandbreite
 link-title = Verbindung
 message-flying = unterwegs
 message-lost = verloren
 message-unsent = noch nicht gesendet
 message-gone = nicht mehr unterwegs
-message-arrives = Kommt an
-message-takes = Braucht
+message-arrives = Ankunft
+message-takes = Latenz
 message-from = Von
 message-to = An
 message-sent = Gesendet
 message-drop = Verwerfen
 message-delay = Verzögern
-message-duplicate = Verdoppeln
-node-serving = In Arbeit
-node-waiting = Wartend
-node-log-disk = Was auf seiner Platte liegt. Was committet ist, erfährt er wieder.
+message-duplicate = Duplizieren
+node-serving = In Bearbeitung
+node-waiting = In Warteschlange
+node-log-disk = Diese Einträge liegen auf der Platte des Knotens. Nach einem Neustart erfährt er wieder, welche committet sind.
+# The next three messages form one legend: "Solid: … Dashed: …".
 node-log-solid = Gefüllt: committet, soweit dieser Knoten weiß.
 node-log-dashed = Gestrichelt
-node-log-open = noch nicht.
-node-on-disk = Auf seiner Platte
+node-log-open = noch nicht committet.
+node-on-disk = Auf der Platte
 
-## The verdict, and why it is so
+## Verdict bar and the explanation of a violation
 
 verdict-why = Warum?
-verdict-cost = Der Preis
-sheet-back = Zur Bühne
+verdict-cost = Trade-offs
+sheet-back = Zurück zum Lauf
 sheet-violation = Verletzung { $number } von { $all }
 sheet-previous = Vorige Verletzung
 sheet-next = Nächste Verletzung
-why-go = Zu { $number }, { $time }
+why-go = Zu Operation { $number } bei { $time } springen
 why-undecided = nicht entschieden
-why-promised = eingehalten, garantiert
+why-promised = eingehalten, wie garantiert
 why-kept = eingehalten
-why-found = { $count } gefunden
-why-less = Weniger verlangen
+why-found = { $count ->
+    [one] { $count } Verletzung
+   *[other] { $count } Verletzungen
+}
+why-less = Andere Konsistenzmodelle prüfen
 why-until = bis { $time }
 why-model = Konsistenzmodell
-why-before = Davor springen
+why-before = Kurz davor springen
 why-order = Muss davor kommen
-why-missed = Hat etwas Geschriebenes verpasst
+why-missed = Hat einen Schreibvorgang verpasst
 lanes-transaction = Transaktion
-lanes-write = Geschrieben
-lanes-read = Gelesen, mit Wert
-lanes-open = Ohne Antwort
-lanes-order = Längste Reihenfolge, die aufgeht
-lanes-name = Operationen um die Verletzung
+lanes-write = Schreibvorgang
+lanes-read = Lesevorgang mit Ergebnis
+lanes-open = Keine Antwort
+lanes-order = Längste gültige Reihenfolge
+lanes-name = Operationen rund um die Verletzung
 lanes-fault = { $what }, ab { $time }
 lanes-hidden = { $count } Op.
-lanes-gap = { $number } las { $value }
-lanes-gap-yet = { $held }, aber { $number } las { $value }
+lanes-gap = Operation { $number } las { $value }
+# $held is the key's value at that point, and $value is what the read returned.
+lanes-gap-yet = { $held }, aber Operation { $number } las { $value }
 lanes-gap-short = nicht { $value }
-lanes-no-order = In der Zeit, die da war, fand sich keine Reihenfolge für die anderen.
-lanes-held = Wert von { $key }, wenn die Operationen entlang der Linie wirken. { $fit } von { $count } Operationen darauf passen.
-lanes-held-short = { $key } entlang der Linie. { $fit } von { $count } passen.
+lanes-no-order = Die Suche endete, bevor sie eine gültige Reihenfolge der übrigen Operationen fand.
+lanes-held = Wert von { $key } in der Reihenfolge der Linie. Sie erklärt { $fit } von { $count } Operationen.
+lanes-held-short = Wert von { $key } ({ $fit } von { $count } Op. erklärt)
 
-## What a partition cost
+## Consistency and availability (CAP) sheet
 
-cap-running = Die anderen Einstellungen laufen, { $share }
+cap-running = Andere Einstellungen werden simuliert: { $share }
 cap-of = von { $all }
-cap-answered = Rechtzeitig beantwortet
-cap-answered-at = Beantwortet, { $nodes }
-cap-unasked = niemand fragte
+cap-answered = Rechtzeitig beantwortete Anfragen
+cap-answered-at = Von { $nodes } beantwortete Anfragen
+cap-unasked = keine Anfragen
 cap-untold = unbekannt
-cap-live = Laufende Server, die antworten
-cap-odd = Antworten, die keine Reihenfolge erklärt
-cap-differ = Verschieden beim Heilen
-cap-agree = Zeit bis zur Einigkeit nach dem Heilen
-cap-given = Aufgegeben
-cap-partition = Partition, { $time }
-cap-with-faults = Die ersten { $time } mit allen Fehlern
+cap-live = Laufende Server, die geantwortet haben
+cap-odd = Konsistenzverletzungen
+cap-differ = Abweichende Schlüssel am Ende der Partition
+cap-agree = Zeit bis zur Konvergenz nach der Partition
+cap-given = Worauf das System verzichtet hat
+# $time is a range such as "2 s to 5 s".
+cap-partition = Partition von { $time }
+cap-with-faults = Die ersten { $time }, einschließlich Störungen
 cap-outage = Längster Ausfall
 cap-no-time = keine
-cap-calm = Solange kein Fehler aktiv ist: Latenz und Konsistenz
-cap-read = Lesen, Median
-cap-write = Schreiben, Median
+cap-calm = Latenz und Konsistenz ohne Störungen
+cap-read = Leselatenz (Median)
+cap-write = Schreiblatenz (Median)
 cap-gave-neither = keins von beiden
 cap-gave-consistency = Konsistenz
 cap-gave-availability = Verfügbarkeit
 cap-gave-both = beides
-cap-landed = { $run }: { $answered } der Anfragen beantwortet, { $explained } der Antworten erklärt.
-cap-axis-silent = manche Knoten stumm
-cap-axis-live = alle Knoten antworten
-cap-axis-order = eine Reihenfolge
-cap-axis-every = erklärt alles
+cap-landed = { $run }: { $answered } der Anfragen wurden beantwortet, und { $explained } der Antworten waren konsistent.
+# Column labels of the quadrant chart, up to about 22 characters each.
+cap-axis-silent = nicht voll verfügbar
+cap-axis-live = voll verfügbar
+# Two row labels of two lines each, up to about 16 characters per line.
+cap-axis-order = alle Antworten
+cap-axis-every = konsistent
 cap-axis-some = manche Antworten
-cap-axis-odd = widersprechen
-cap-sentence = In einem Satz
-cap-where = Wo die Läufe landeten, ab { $time }
+cap-axis-odd = inkonsistent
+cap-sentence = Zusammenfassung
+cap-where = Ergebnisse für die Partition bei { $time }
 cap-quoted = „{ $what }“
-cap-said = Oft gesagt
-cap-violation = Eine Verletzung zeigen
-cap-said-title = Oft gesagt, und was stimmt
+cap-said = Verbreitete Irrtümer
+cap-violation = Verletzung anzeigen
+cap-said-title = Verbreitete Irrtümer
 
-## Many seeds
+## Grades and seed sweeps
 
+# Grades are lowercase because they can follow a count: "12 held".
 grade-kept = eingehalten
 grade-broken = verletzt
 grade-undecided = nicht entschieden
 grade-unpromised = nicht garantiert
-grade-excused = Voraussetzung verletzt
-sweep-run = Starten
-sweep-again = Noch einmal
-sweep-own-thread = im Thread der Seite
+grade-excused = Annahme nicht erfüllt
+sweep-run = Sweep starten
+sweep-again = Erneut starten
+sweep-own-thread = im Haupt-Thread
 sweep-workers = mit { $count ->
     [one] { $count } Worker
    *[other] { $count } Workern
 }
-sweep-running = { $count } von { $all } fertig, { $where }
-sweep-cancelled = Abgebrochen nach { $count } von { $all }
-sweep-done = Alle { $all } fertig, { $where }
-sweep-count = Wie viele
-sweep-progress = Fertige Seeds
-sweep-about = Dieses Szenario mit einem Seed nach dem anderen: wie sehr seine Zahlen und Urteile vom Zufall abhängen. Jeder Balken lässt sich als Lauf öffnen.
-sweep-first = Der erste Lauf ist unterwegs.
-sweep-name = Lauf über viele Seeds
-sweep-promises = Was aus den Garantien wurde
+# $where is sweep-own-thread or sweep-workers.
+sweep-running = { $count } von { $all } Läufen { $where } abgeschlossen
+sweep-cancelled = Nach { $count } von { $all } Läufen abgebrochen
+sweep-done = Alle { $all } Läufe { $where } abgeschlossen
+sweep-count = Anzahl der Seeds
+sweep-progress = Fortschritt des Sweeps
+sweep-about = Ein Sweep führt dieses Szenario mit vielen verschiedenen Seeds aus und zeigt, wie stark Metriken und Ergebnisse vom Zufall abhängen. Klicke danach auf einen Balken, um einen seiner Läufe zu öffnen.
+sweep-first = Der erste Lauf wird noch simuliert …
+sweep-name = Ergebnisse des Sweeps
+sweep-promises = Garantien
 sweep-median = Median
 sweep-mean = Mittelwert
-sweep-range = Kleinster bis größter Wert
-sweep-median-range = Median liegt in, 95 %
+sweep-range = Spannweite
+sweep-median-range = Median, 95-%-Konfidenzintervall
 sweep-runs = Läufe
 sweep-seeds = Seeds
 sweep-part = Bereich
 sweep-bar = { $what }: { $runs }. Öffnet Seed { $seed }.
-sweep-bar-against = { $what }: { $runs }, { $count } gegen eine Garantie. Öffnet Seed { $seed }.
-sweep-bars = { $what }: ein Balken für jeden Teil des Bereichs. Pfeiltasten wandern, Enter öffnet einen Lauf.
+sweep-bar-against = { $what }: { $runs }, davon { $count } mit verletzter Garantie. Öffnet Seed { $seed }.
+sweep-bars = Histogramm: { $what }. Wähle mit den Pfeiltasten einen Balken und öffne mit Enter einen Lauf.
 sweep-open = Seed { $seed } öffnen
-sweep-more = und { $count }
-sweep-side = Das Szenario und seine Läufe
-sweep-notable = Läufe, die auffallen
-sweep-least = Kleinster Wert
-sweep-middle = In der Mitte
-sweep-most = Größter Wert
+sweep-more = und { $count } weitere
+sweep-side = Szenario und auffällige Läufe
+sweep-notable = Auffällige Läufe
+sweep-least = Minimum
+sweep-middle = Median
+sweep-most = Maximum
 sweep-against = { $count ->
-    [one] { $count } Lauf
-   *[other] { $count } Läufe
-} gegen eine Garantie
-sweep-opened = Zuletzt geöffnet: Seed { $seed }. Die Ergebnisse bleiben, solange das Szenario bleibt.
-sweep-scenario = Dieses Szenario
-sweep-entry = Mit vielen Seeds (N)
+    [0] Kein Lauf hat
+    [one] { $count } Lauf hat
+   *[other] { $count } Läufe haben
+} eine Garantie verletzt
+sweep-opened = Du hast zuletzt Seed { $seed } geöffnet. Die Ergebnisse bleiben erhalten, bis du das Szenario änderst.
+sweep-scenario = Aktuelles Szenario
+sweep-entry = Mit vielen Seeds ausführen (N)
 
-## Two runs beside each other
+## Comparing two runs
 
-compare-of = { $what } von { $run }
-compare-end-key = Wieder ein Lauf (M)
+compare-of = { $what } für Lauf { $run }
+compare-end-key = Vergleich beenden (M)
 compare-exit = Beenden
-compare-differs = Worin sich die Läufe unterscheiden
+compare-differs = Zu vergleichende Einstellung
 compare-parameter = Parameter
 compare-branch = Zweig
 compare-on = an
@@ -584,89 +626,106 @@ compare-waiting = { $count ->
 } bei { $node }
 compare-catching = Der andere Lauf wird simuliert
 compare-run-b = Lauf B: { $what }
-compare-reached = Gezählt bis { $time }.
-compare-numbers = Beide Läufe in Zahlen
-compare-against = B gegen A
-grade-never = nie garantiert
-grade-assumption = Voraussetzung verletzt
-compare-no-promise = keine solche Garantie
-compare-curve = Latenz, Anteil beantworteter Operationen
-compare-no-curve = Latenz: noch keine Werte
+compare-reached = Gemessen bis { $time }.
+compare-numbers = Ergebnisse beider Läufe
+compare-against = B vs. A
+grade-never = nicht garantiert
+grade-assumption = Annahme nicht erfüllt
+compare-no-promise = entfällt
+compare-curve = Anteil beantworteter Anfragen nach Latenz
+compare-no-curve = Latenz: noch keine Daten
 compare-within = 99 % beantwortet in { $time }
-compare-ever = { $share } überhaupt beantwortet
-compare-no-values = keine Werte
+compare-ever = { $share } insgesamt beantwortet
+compare-no-values = keine Daten
 compare-curves = Latenz: { $a } in A, { $b } in B
-compare-breaches = { $count }× Invariante verletzt
-compare-unanswered = { $count } ohne Antwort
-compare-answered = alle beantwortet
-compare-slowest = Die langsamsten 1 % brauchten { $time } oder mehr.
-compare-no-answer = Noch keine Antwort.
-compare-go = Dorthin
+compare-breaches = { $count ->
+    [one] { $count } Invariantenverletzung
+   *[other] { $count } Invariantenverletzungen
+}
+compare-unanswered = { $count ->
+    [one] { $count } Anfrage
+   *[other] { $count } Anfragen
+} unbeantwortet
+compare-answered = alle Anfragen beantwortet
+compare-slowest = Das langsamste Prozent der Anfragen brauchte mindestens { $time }.
+compare-no-answer = Noch keine Antworten.
+compare-go = Dorthin springen
 compare-part = Erster Unterschied
-compare-part-about = Ab hier sind sie verschieden.
-compare-begin = Einen zweiten Lauf danebenlegen (M)
-compare-fork = Ab diesem Moment ein anderer Verlauf (F)
+compare-part-about = Das erste Ereignis, in dem A und B abweichen.
+compare-begin = Zwei Läufe nebeneinander vergleichen (M)
+compare-fork = Ab diesem Moment einen neuen Zweig beginnen (F)
 
-## Charts
+## Charts and key distribution
 
-charts-table = { $what }: als Tabelle
-charts-warm-up = Aufwärmen bis { $time }: in den Diagrammen zu sehen, in den Summen nicht dabei.
+charts-table = { $what }: als Tabelle anzeigen
+charts-warm-up = Die Aufwärmphase bis { $time } erscheint in den Diagrammen, zählt aber nicht zu den Summen.
 charts-read = { $what } bei { $time }: { $values }
-charts-play = Drücke auf Starten
-split-map = Wer was hat
-split-moved = bisher
-split-theory = in der Theorie
-split-modulo = Hash modulo N
-split-moves = Umgezogene Schlüssel
-split-wrong = An den Falschen geschickt
+charts-play = Starte den Lauf, um Daten zu sehen
+split-map = Zuordnung der Schlüssel
+split-moved = gemessen
+split-theory = erwartet
+split-modulo = Hash mod N
+split-moves = Verschobene Schlüssel
+split-wrong = Fehlgeleitete Anfragen
 split-load = Last pro Shard
-split-more = Und { $count } mit weniger.
-split-even = gleich { $share }
+split-more = { $count ->
+    [one] { $count } weiterer Shard hat
+   *[other] { $count } weitere Shards haben
+} weniger Last.
+split-even = gleichverteilt: { $share }
 split-field = Gesuchter Schlüssel
-split-nobody = niemand
+split-nobody = keiner
 split-owner = Besitzer
-split-copies = Kopien
-split-heir = Zieht um zu
+split-copies = Replikate
+split-heir = Wird verschoben nach
 split-look = Schlüssel suchen
 split-key = Schlüssel
 
-## The space-time diagram
+## Space-time diagram
 
 save-diagram-svg = Diagramm (SVG)
 save-diagram-png = Diagramm (PNG)
-save-stage-svg = Bühne (SVG)
-save-stage-png = Bühne (PNG)
-save-shiviz-log = Log für ShiViz
-save-charts = Diagramme (CSV)
-save-numbers = Zahlen (Prometheus)
+save-stage-svg = Karte (SVG)
+save-stage-png = Karte (PNG)
+save-shiviz-log = Trace für ShiViz
+save-charts = Diagrammdaten (CSV)
+save-numbers = Metriken (Prometheus)
 spacetime-name = Raum-Zeit-Diagramm: { $events ->
     [one] { $events } Ereignis
    *[other] { $events } Ereignisse
-} ab { $time }. Links und rechts gehen an der Linie eines Knotens entlang, hoch und runter folgen einer Nachricht, Plus und Minus zoomen, Enter geht dorthin.
-spacetime-view = Ausschnitt der Zeit
+} ab { $time }. Mit Links und Rechts folgst du der Linie eines Knotens, mit Hoch und Runter einer Nachricht. Plus und Minus zoomen, und Enter springt zum gewählten Ereignis.
+spacetime-view = Verschieben und zoomen
 spacetime-earlier = Früher
 spacetime-later = Später
-spacetime-more = Mehr Zeit
-spacetime-less = Weniger Zeit
-spacetime-cut = Hier passiert zu viel: Zoome hinein.
-why-none = Wähle ein Ereignis im Diagramm aus: Hier steht dann, was dazu geführt hat.
-why-past = { $number } von { $events ->
+spacetime-more = Längeren Zeitraum anzeigen
+spacetime-less = Kürzeren Zeitraum anzeigen
+spacetime-cut = Zu viele Ereignisse. Zoome hinein, um alle zu sehen.
+why-none = Wähle ein Ereignis im Diagramm, um seine Ursachen zu sehen.
+why-past = Zur kausalen Vergangenheit dieses Ereignisses { $number ->
+    [one] gehört
+   *[other] gehören
+} { $number } von { $events ->
     [one] { $events } Ereignis
    *[other] { $events } Ereignissen
-} bisher in diesem Ausschnitt könnten es beeinflusst haben. Die anderen { $others } sind blass.
+} bis zu dieser Stelle. { $others ->
+    [0] {""}
+    [one] Das andere kann es nicht beeinflusst haben und ist blass dargestellt.
+   *[other] Die anderen { $others } können es nicht beeinflusst haben und sind blass dargestellt.
+}
 why-faults = Störungen
 why-lamport = Lamport-Uhr
 why-vector = Vektoruhr
-why-own = Eigene Uhrzeit
-why-event = Warum? { $who } { $what }
-why-older = Ältere Ursachen
-why-causes = Ursachen, die älteste zuerst
-why-here = Zu diesem Moment
-why-all = Alles zeigen
-why-clocks = Die Uhren zählen ab dem linken Rand des Diagramms.
-why-unknown = hier nicht bekannt
+why-own = Lokale Uhrzeit
+# $who is a node, and $what is a step-… message.
+why-event = Gewähltes Ereignis: { $who } { $what }
+why-older = Frühere Ursachen anzeigen
+why-causes = Ursachen, älteste zuerst
+why-here = Zu diesem Moment springen
+why-all = Auswahl aufheben
+why-clocks = Die logischen Uhren zählen ab dem linken Rand des Diagramms.
+why-unknown = unbekannt
 
-## Terms of the glossary, as they are written in labels and sentences: all forms, in small letters
+## Glossary links: the spellings of each term that become a link, in lowercase and separated by commas
 
 explained-acknowledged = bestätigt, bestätigte, bestätigten, bestätigter, bestätigtes
 explained-anti-entropy = anti-entropie, abgleich
@@ -691,7 +750,7 @@ explained-install-snapshot = installsnapshot
 explained-invariant = invariante, invarianten
 explained-latency = latenz
 explained-lease = lease, leases
-explained-linearizable = linearisierbar, linearizable
+explained-linearizable = linearisierbar, linearisierbarkeit, linearizable
 explained-open-loop = open loop
 explained-oplog = oplog, oplogs
 explained-p99 = p99
@@ -709,9 +768,9 @@ explained-safe-time = safe time
 explained-seed = seed
 explained-session = session
 explained-snapshot = snapshot
-explained-stale-read = veraltet gelesen
+explained-stale-read = veraltet gelesen, stale read, stale reads
 explained-term = term, amtszeit
-explained-throughput = operationen pro sekunde
+explained-throughput = durchsatz, operationen pro sekunde
 explained-timeout = timeout, session-timeout, heartbeat-timeout
 explained-two-choices = two choices
 explained-violation = verletzung, verletzungen, verletzt
@@ -721,10 +780,10 @@ explained-write-concern = write concern
 explained-znode = znodes
 explained-zxid = zxid
 
-## Über dieses Modell
+## "About this model" dialog
 
 fidelity-title = Über dieses Modell
-fidelity-follows = { $name }. Vorbild: { $follows }.
+fidelity-follows = { $name }. Grundlage: { $follows }.
 fidelity-assumptions = Was das Modell annimmt
 fidelity-omissions = Was es weglässt
 fidelity-sources = Quellen
@@ -732,7 +791,7 @@ fidelity-english = Diese Hinweise gibt es nur auf Englisch.
 fidelity-loading = Wird geladen …
 fidelity-unavailable = Die Hinweise konnten nicht geladen werden. Prüfe die Verbindung und öffne den Dialog erneut.
 
-## Neustartdauer
+## Restart time setting
 
 rail-restart-time = Neustartdauer
 rail-restart-time-about = So lange braucht der Prozess eines Servers nach einem Absturz zum Starten. Bis dahin lehnt er Verbindungen ab.

@@ -1,4 +1,7 @@
-# Labels and sentences of the panels around the stage. What several parts of the page say alike stands first.
+# Labels, tooltips and sentences of the panels around the stage.
+
+## Shared by several panels
+
 button-close = Close
 button-undo = Undo
 button-redo = Redo
@@ -6,19 +9,19 @@ button-copy = Copy
 button-save = Save
 button-cancel = Cancel
 button-compare = Compare
-button-fork = Fork from here
+button-fork = Branch from here
 button-table = View as table
 button-go = Go to { $time }
 button-jump = Jump to { $time }
 label-analysis = Analysis
 label-algorithm = Algorithm
-label-at = At
+label-at = Time
 label-event = Event
 label-events = Events
 label-faults = Faults
 label-inspector = Inspector
-label-kind = Kind
-label-lasts = Lasts
+label-kind = Type
+label-lasts = Duration
 label-legend = Legend
 label-metric = Metric
 label-metrics = Metrics
@@ -26,19 +29,21 @@ label-name = Name
 label-node = Node
 label-nodes = Nodes
 label-none = none
-label-no-values = no values yet
-label-no-values-yet = No values yet
-label-setup = Setup
+label-no-values = no data yet
+label-no-values-yet = No data yet
+label-setup = Settings
 label-space-time = Space-time
-label-stage = Stage
+label-stage = Map
 label-until = Until
 label-until-healed = until healed
 label-verdict = Verdict
 label-of = { $number } of { $all }
+# One direction of a link. Both arguments are node names.
 label-way = { $from } to { $to }
 label-range = { $from } to { $to }
 label-partitioned = partitioned
-label-same = Same seed, same requests, same faults
+# Also used as a sentence, to which the page adds the period.
+label-same = Same seed, requests and faults
 count-clients = { $count ->
     [one] { $count } client
    *[other] { $count } clients
@@ -72,151 +77,157 @@ count-entries = { $count ->
    *[other] { $count } entries
 }
 
-## The page around the panels
+## Top bar and side panel
 
 notes-close = Close the notes
 notes-name = Notes
 nav-name = Panels
+# Subtitles of a comparison. $name is the algorithm, and $first and $second describe the runs.
 top-two = { $name }, two runs
-top-compared = { $name }, compared: { $second }
-top-against = { $first } against { $second }
-top-brand = netsplit, start page
+top-compared = { $name } compared with { $second }
+top-against = { $first } vs. { $second }
+top-brand = netsplit home page
 top-nav = Main
 top-share = Share
-top-present = For an audience
-top-present-title = For an audience (A)
+top-present = Presentation mode
+top-present-title = Presentation mode (A)
 top-help = Help and keyboard shortcuts
-top-panels = Metrics, inspector, events
+top-panels = Metrics, inspector and events
 embed-open = Open in netsplit
 side-last = Last { $time }
 side-whole = Whole run
-side-window = Time shown
-side-shaded = Shaded: fault active
+side-window = Time range
+side-shaded = Shading marks active faults
 
-## Dialogs
+## Dialogs and keyboard shortcuts
 
 dialog-share = Share this moment
 dialog-help = Help
-dialog-faults = Break something
+dialog-faults = Inject a fault
 key-space = Space
-key-undo = Ctrl Z
-key-redo = Ctrl Shift Z
-key-move = Alt arrows
-key-menu = Shift F10
-key-shift = Shift ← →
-help-play = Play, pause
-help-zoom = Zoom in, out, whole
-help-move = On the stage: move it, or the node in focus
-help-menu = What can be done to the node in focus
-help-step = Previous, next event
-help-shift = 100 ms back, on
-help-jump = Previous, next violation or thing worth seeing
-help-why = Why there is a violation
-cap-title = What was given up
-help-fork = Another course of events from here on
-help-compare = Another run beside this one
-sweep-title = Many seeds
+key-undo = Ctrl+Z
+key-redo = Ctrl+Shift+Z
+key-move = Alt+arrows
+key-menu = Shift+F10
+key-shift = Shift+← →
+help-play = Play or pause
+help-zoom = Zoom in, zoom out or reset the view
+help-move = Pan the map or move the focused node
+help-menu = Open the focused node's menu
+help-step = Previous or next event
+help-shift = Go back or forward 100 ms
+help-jump = Previous or next marker (a fault, violation or notable event)
+help-why = Explain a violation
+cap-title = Consistency vs. availability
+help-fork = Start a new branch from this moment
+help-compare = Compare two runs side by side
+sweep-title = Seed sweep
 breaks-title = Breakpoints
-help-moments = Previous, next moment of a story
-help-speed = Slower, faster
+help-moments = Previous or next moment in a story
+help-speed = Play slower or faster
 help-restart = Restart a node
 help-pause = Pause a node
-help-slow = Slow a node down
+help-slow = Slow down a node
 help-cut = Cut a link
-help-partition = Partition
-help-loss = Loss on a link
-help-latency = Latency on a link
-help-clock = Clock offset
-help-disk = Disk loss
-help-heal = Heal everything
-tool-away = Put the tool away
+help-partition = Partition the network
+help-loss = Add packet loss to a link
+help-latency = Add latency to a link
+help-clock = Skew a node's clock
+help-disk = Wipe a node's disk
+help-heal = Heal all faults
+tool-away = Deselect the tool
+# Toolbar buttons that add or remove a node. Only one word fits.
 tool-add = Add
 tool-remove = Remove
-help-tabs = Metrics, inspector, events, space-time
-help-present = For an audience: stage, verdict and play alone
+help-tabs = Show metrics, the inspector, events or the space-time diagram
+help-present = Presentation mode: hide the panels and enlarge the text
 help-search = Search scenarios
-help-page = This page
-help-lead = A real protocol runs here, simulated in your browser. Pick a tool from the toolbar, click a node or drag a line, and see what that does. Every run can be rewound and shared.
-link-instead = Shown instead:
-link-gallery = Look in the gallery
-link-stay = Go on with this run
+help-page = Show this help
+help-lead = netsplit runs real protocols in a simulator in your browser. To inject a fault, pick a tool from the toolbar, then click a node or drag a line across the map. You can rewind and share any run.
+# Shown when a link cannot be opened, followed by the title of the run that opened instead.
+link-instead = Showing instead:
+link-gallery = Browse the gallery
+link-stay = Continue with this run
 link-paste = Paste it here
-link-whole = The whole link
+link-whole = Full link
 link-open = Open
-link-have = Have the whole link?
+link-have = Do you have the full link?
 
-## Handing a run on
+## Share dialog
 
 share-link = Link
 share-embed = Embed
-share-picture = Picture
+share-picture = Image
 share-file = File
 share-no-panel = None
-share-stage = The stage at this moment.
-share-png = PNG, for slides and chats
-share-svg = SVG, for print: sharp at any size
-share-files = The run to take away, and for other programs. The command line reads the scenario, and runs it as this page does.
-share-page = This run as a page in one file, for a room without a network
+share-stage = Save an image of the run at this moment.
+share-png = PNG, for slides and chat
+share-svg = SVG, for print (sharp at any size)
+share-files = Download this run, or export its data for other tools. The netsplit command reproduces the same run from the scenario file.
+share-page = This run as a single HTML file that works offline
 share-scenario = Scenario (JSON)
-save-trace = Trace (JSON lines)
+save-trace = Trace (JSON Lines)
 share-shiviz = Trace for ShiViz
-share-numbers = Numbers (CSV)
-share-short = { $count } characters: fits everywhere.
-share-long = { $count } characters: fits browsers; some chat programs cut it short.
-share-too-long = { $count } characters: too long for some browsers.
-share-lead = Whoever opens this link sees the same run, bit for bit, at this moment.
-share-as-page = Page
+share-numbers = Chart data (CSV)
+share-short = The link is { $count } characters long, short enough to share anywhere.
+share-long = The link is { $count } characters long. It works in browsers, but some chat apps may truncate it.
+share-too-long = The link is { $count } characters long, which is too long for some browsers. Share the scenario file instead.
+share-lead = Anyone who opens this link sees exactly the same run, at this moment.
+# The embed has no fixed theme.
+share-as-page = Auto
 share-light = Light
 share-dark = Dark
 share-width = Width
 share-height = Height
-share-where = Where it goes
+share-where = Platform
 share-size = Size
-share-what = What it shows
-share-transport = Transport
-share-transport-about = time line and speed
-share-faults-about = readers may break things
-share-panel = Panel to open
-share-start = Start
-share-here = At this moment
-share-here-about = else at the start of the run
-share-plays = Play at once
-share-plays-about = as soon as it is seen
+share-what = Content
+share-transport = Playback controls
+share-transport-about = timeline and speed
+share-faults-about = readers can inject faults
+share-panel = Side panel
+share-start = Playback
+share-here = Start at this moment
+share-here-about = instead of at the beginning
+share-plays = Autoplay
+share-plays-about = when scrolled into view
 share-theme = Theme
-share-readers = The reader's
-share-title = Title, read aloud by screen readers
+share-readers = Reader's language
+share-title = Title for screen readers
 share-preview = Preview
 share-snippet = Snippet
-share-length = { $count } characters.
+share-length = { $count } characters
 share-copy = Copy snippet
 
-## The set-up
+## Settings panel
 
-rail-none = This pattern has no algorithm yet.
+rail-none = No algorithms are available for this pattern yet.
 rail-workload = Workload
-rail-more-workload = More workload
+rail-more-workload = More workload settings
 rail-network = Network
-rail-more-network = More network
-rail-dice = Draw a new seed
+rail-more-network = More network settings
+rail-dice = Pick a random seed
 rail-seed = Seed
-rail-nodes-about = How many nodes the system has.
+rail-nodes-about = The number of nodes in the system.
 rail-reset = Reset
 rail-cluster = Cluster
-rail-defaults = Defaults of
-rail-custom = custom
+rail-defaults = Preset
+rail-custom = Custom
 rail-sources = Where these values come from
-rail-set = { $count } set
+rail-set = { $count } changed
 control-none = none
-control-a-span = a span such as 500ms or 2s
-control-wrong = “{ $value }” does not fit: { $possible }.
+control-a-span = a duration such as 500ms or 2s
+# $possible is a range such as "1 to 9", or a phrase such as control-a-span.
+control-wrong = “{ $value }” is not valid. Expected: { $possible }.
 control-value = { $what }, value
 control-value-in = { $what }, value in { $unit }
 control-law = { $what }, distribution
-control-a-delay = a span such as 20ms
+control-a-delay = a duration such as 20ms
 
-## The stage
+## Stage and fault tools
 
-stage-behind = Running at { $speed } of the chosen speed
+# The simulation cannot keep up. $speed is a factor such as "0.4×".
+stage-behind = Running at { $speed } the selected speed
 stage-goal = Simulating up to { $time }
 stage-full = Full screen
 stage-view = View
@@ -224,75 +235,83 @@ stage-zoom-out = Zoom out
 stage-zoom-out-key = Zoom out (−)
 stage-zoom-in = Zoom in
 stage-zoom-in-key = Zoom in (+)
-stage-tidy = Tidy and fit
-stage-tidy-key = All nodes back in their places (0)
+stage-tidy = Reset view
+stage-tidy-key = Reset the zoom and node positions (0)
 stage-is = Cluster: { $nodes } and { $clients }
 compare-run = run B
 stage-lost = Lost
 stage-select = Select
-stage-select-about = Click a node, a message or a fault to look into it.
+stage-select-about = Click a node, message or fault to inspect it.
 stage-more = More
 stage-tools = Fault tools
 stage-board = Board
 stage-board-choice = Board to show
 stage-divider = Divider between the map and the board
 stage-box = { $name }, containing { $servers }
-aim-keys = Space picks, Enter cuts.
+aim-keys = Press Space to select nodes and Enter to apply.
+# Comes before the field for a fault's duration.
 aim-lasts = for
-aim-name = { $what }, armed
+aim-name = Selected tool: { $what }
 aim-apply = Apply
-menu-look = Look into it
-menu-more = More, with amounts …
-menu-name = What can be done to { $what }
+menu-look = Inspect
+menu-more = More faults and options…
+menu-name = Actions for { $what }
 menu-link = Link { $a } – { $b }
-menu-all = { $what }, all of them
-menu-cut-off = Cut off from the rest
-faults-lasts-hint = until healed, or 2s, 500ms …
-faults-kinds = Kinds of fault
-faults-aim = Aim on the stage
-faults-apply = Apply now
-faults-now = It happens at this moment of the run, and is part of the link.
-faults-no-message = No message is on the way at this moment.
+menu-all = { $what } (all links)
+menu-cut-off = Isolate from the rest
+faults-lasts-hint = e.g. 2s (default: until healed)
+faults-kinds = Fault types
+faults-aim = Pick on the map
+faults-apply = Inject now
+faults-now = The fault starts at the current moment and is saved in the run's link.
+faults-no-message = No messages are in flight. Step forward until a node sends one.
 faults-message = Message
-faults-side = One side
-faults-link = Two nodes, or one for all its links
+faults-side = Nodes on one side of the partition
+faults-link = Pick two nodes for a single link, or one node for all its links
 
-## The transport and the time line
+## Playback controls and timeline
 
 state-simulating = simulating
 state-playing = playing
-state-breakpoint = stopped at a breakpoint
+state-breakpoint = paused at a breakpoint
 state-end = end of the run
 state-start = at the start
-state-violation = paused on a violation
+state-violation = paused at a violation
 state-paused = paused
 transport-start = Back to the start
 transport-back = Previous event
-transport-back-key = Previous event (Left)
+transport-back-key = Previous event (←)
 transport-pause = Pause
 transport-play = Play
-transport-play-key = Play, pause (Space)
+transport-play-key = Play or pause (Space)
 transport-on = Next event
-transport-on-key = Next event (Right)
+transport-on-key = Next event (→)
 breaks-title-key = Breakpoints (B)
 transport-events = { $count ->
     [one] { $count } event
    *[other] { $count } events
- }
-transport-previous = Previous thing worth seeing (,)
-transport-next = Next thing worth seeing (.)
-transport-mark = Mark { $number } of { $all }
+}
+transport-previous = Previous marker: a fault, violation or notable event (,)
+transport-next = Next marker: a fault, violation or notable event (.)
+# A marker is a fault, violation or notable event that the playhead can jump to.
+transport-mark = Marker { $number } of { $all }
+# Replaces transport-mark until the playhead reaches the first marker.
+transport-marks = { $count ->
+    [0] No markers
+    [one] { $count } marker
+   *[other] { $count } markers
+}
 transport-speed = Speed
 timeline-and = {" and "}
-timeline-remove = Take { $what } out of the run
-fault-remove = Take out of the run
-timeline-fault = Fault: { $what }, from { $from }
+timeline-remove = Remove fault: { $what }
+fault-remove = Remove fault
+timeline-fault = Fault: { $what }, at { $from }
 timeline-fault-to = Fault: { $what }, from { $from } to { $to }
-timeline-name = Time line
-timeline-most = at most { $count } in { $time }
+timeline-name = Timeline
+timeline-most = peak: { $count } per { $time }
 branches-title = Branches
-branches-first = Course of events: { $name }
-branches-leaving = Course of events: { $name }, leaves at { $time }
+branches-first = Branch: { $name }
+branches-leaving = Branch: { $name }, starting at { $time }
 violations-title = Violations
 violations-none = none
 violations-count = { $count ->
@@ -300,393 +319,413 @@ violations-count = { $count ->
    *[other] { $count } violations
 }
 violations-breaches = { $count ->
-    [one] { $count } breach
-   *[other] { $count } breaches
-} of invariants
+    [one] { $count } invariant violation
+   *[other] { $count } invariant violations
+}
+# $run is "A" or "B" in a comparison, and "none" otherwise.
 violations-one = Violation { $number } of { $all }{ $run ->
     [none] {""}
-   *[other] {" "}in { $run }
-}, { $time }
-violations-breach = Broken invariant { $number } of { $all }{ $run ->
+   *[other] {" "}in run { $run }
+}, at { $time }
+violations-breach = Invariant violation { $number } of { $all }{ $run ->
     [none] {""}
-   *[other] {" "}in { $run }
-}, { $time }
+   *[other] {" "}in run { $run }
+}, at { $time }
 
 ## Breakpoints
 
 breaks-none = none
-breaks-active = { $count } of { $all } on
-breaks-about = A run that plays stops where one of these comes true.
-breaks-edit = Change it
+breaks-active = { $count } of { $all } enabled
+breaks-about = A breakpoint pauses the run when its condition is met.
+breaks-edit = Edit breakpoint
 breaks-remove = Remove breakpoint { $number }: { $what }
 breaks-one = Breakpoint { $number }: { $what }
 breaks-one-at = Breakpoint { $number }: { $what }, { $time }
-breaks-any-node = at any node
-breaks-instant = Instant
+breaks-any-node = Any node
+breaks-instant = Pause at
 breaks-arrives = { $what } arrives
-breaks-side = Passes
+breaks-side = Condition
 breaks-above = rises above
 breaks-below = falls below
-breaks-limit = Limit
-breaks-choose = Choose …
-breaks-grade = What becomes of it
-breaks-share = Of 100 requests
+breaks-limit = Threshold
+breaks-choose = Choose…
+breaks-grade = Condition
+breaks-share = Share of requests
 breaks-within = Answered within
-breaks-label = What of it
-breaks-value = Becomes
-breaks-now = now { $value }
+breaks-label = Field
+breaks-value = Changes to
+breaks-now = currently { $value }
 breaks-add = Add
-breaks-change = Change { $number }
-breaks-form = A breakpoint
+breaks-change = Update breakpoint { $number }
+breaks-form = Breakpoint settings
 
-## The event log
+## Event log
 
 events-filter = Filter
-events-looking = Looking …
-events-none-such = No event is like that.
-events-none = Nothing of this kind has happened yet.
-events-follow = To the cursor
+events-looking = Searching…
+events-none-such = No events match your search.
+events-none = No events of this type yet.
+events-follow = Jump to current time
 events-search = Search events
 events-any-node = Any node
-events-name = Events, the newest first
+events-name = Events, newest first
 events-at = { $time }, event { $number }
 
-## The inspector
+## Inspector
 
-inspector-about = Click a node, a message or a fault to look into it. Or pick a node here:
-inspector-faults = Faults of this run:
-changed-before = before:
-node-caption = On the stage
+inspector-about = Click a node, message or fault to inspect it, or pick a node here:
+inspector-faults = Faults in this run:
+changed-before = previously:
+# Labels the line of text that the map shows under a node.
+node-caption = Summary
 changed-now = just now
 changed-ago = { $time } ago
-changed-nothing = It changed nothing that is shown here.
+changed-nothing = This event did not change any of the fields shown here.
 changed-title = Last event
-branch-missing = This branch is no longer there.
-branch-leaves = Leaves
-branch-show = Show
+branch-missing = This branch no longer exists.
+branch-leaves = Branched from
+branch-show = Switch to branch
 branch-delete = Delete
-branch-shown = shown
-branch-kept = kept
+branch-shown = current
+branch-kept = in the background
 branch-reached = Simulated up to
-compare-end = One run again
-branch-all = Courses of events:
-breach-none = In this run no invariant was broken.
-breach-excused = excused: it assumes that { $what }
-breach-title = An invariant is broken
+compare-end = Stop comparing
+branch-all = Branches:
+breach-none = No invariant was violated in this run.
+# $what lists condition-… messages.
+breach-excused = assumption not met (the invariant assumes that { $what })
+breach-title = Invariant violation
 breach-invariant = Invariant
-breach-then = just then
-breach-now = at the playhead
-breach-states = The nodes' states
-witness-none = In this run every answer can be explained.
+breach-then = at the time of the violation
+breach-now = at the current time
+breach-states = Node states
+witness-none = No consistency violations were found in this run.
 witness-draw = Show the operations
 why-title = Why is this a violation?
-console-field = Ask { $node }: { $usage }
-console-ask = Ask
-console-answers = Answers, the newest last
+console-field = Command for { $node }: { $usage }
+console-ask = Send
+console-answers = Responses, oldest first
 console-title = Console
-console-at = asks at { $node }
+console-at = sends to { $node }
 console-type = Type { $usage }. To schedule a command, end it with a time such as “at 12s”.
-fault-gone = This fault is no longer in the run.
+fault-gone = This fault has been removed from the run.
 fault-to-end = the end of the run
-fault-from = From
+fault-from = Start
 fault-heal = Heal now
-fault-about = Healing ends it at this moment. Taking it out makes the run again as if it had never been.
-fault-chaos = The scenario's chaos made it, from the seed.
-fault-active = in force
-fault-over = not in force
+fault-about = Healing ends the fault now. Removing it replays the run as if the fault had never happened.
+fault-chaos = This is a random fault, generated from the seed by the scenario's chaos settings.
+fault-active = active
+fault-over = inactive
 fault-effect = Effect
-fault-no-effect = none: { $why }
-fault-no-target = its target was not there
+# $why is a full sentence.
+fault-no-effect = None. { $why }
+fault-no-target = The fault's target did not exist at that time.
 guide-name = This run
-guide-first = First time?
-guide-start = Insert at one node, read at another
+guide-first = New to the console?
+guide-start = Try writing to one node and reading from another
 inside-left = { $left } of { $whole } left
 inside-timers = Timers
-inside-no-sync = no sync under way
-inside-next-sync = next sync { $time }
+inside-no-sync = no sync in progress
+inside-next-sync = next sync at { $time }
 inside-unsynced = { $count ->
     [one] { $count } write
    *[other] { $count } writes
-} not on disk, { $sync }
+} not yet on disk; { $sync }
 inside-disk-title = Memory and disk
 inside-memory = Memory
 inside-disk = Disk
-inside-synced = Everything is on disk.
+inside-synced = All writes are on disk.
 inside-ahead = { $time } ahead
 inside-behind = { $time } behind
-inside-true-time = as true time
-inside-clock-off = Own clock { $off } of true time
-inside-true = true
+inside-true-time = accurate
+inside-clock-off = Local clock compared with true time: { $off }
+inside-true = true time
 inside-clock = Clock
-inside-own-clock = Own clock
-inside-life = { $number ->
-    [1] 1st
-    [2] 2nd
-    [3] 3rd
-    [21] 21st
-    [22] 22nd
-    [23] 23rd
-   *[other] { $number }th
-} life
+inside-own-clock = Local time
+# An incarnation lasts from a process's start to its next crash.
+inside-life = incarnation { $number }
 inside-lost = { $count ->
     [one] { $count } write
    *[other] { $count } writes
 } lost
-inside-since = { $life } since { $time }
+inside-since = up since { $time } ({ $life })
 inside-down = down since { $time }
-inside-lives = Lives
+inside-lives = Uptime
+# The state of a link. Several states can be joined with commas.
 link-partition = cut by a partition
-link-well = well
+link-well = healthy
 link-cut = cut
-link-flap = flap
-link-loss = loss
-link-duplicate = duplicate
-link-reorder = reorder
-link-latency = latency
-link-bandwidth = bandwidth
+link-flap = flapping
+link-loss = packet loss
+link-duplicate = duplicating messages
+link-reorder = reordering messages
+link-latency = extra latency
+link-bandwidth = limited bandwidth
 link-title = link
-message-flying = on the way
+message-flying = in flight
 message-lost = lost
 message-unsent = not sent yet
-message-gone = no longer on the way
-message-arrives = Arrives
-message-takes = Takes
+message-gone = no longer in flight
+message-arrives = Arrives at
+message-takes = Latency
 message-from = From
 message-to = To
-message-sent = Sent
+message-sent = Sent at
 message-drop = Drop
 message-delay = Delay
 message-duplicate = Duplicate
-node-serving = In service
-node-waiting = Waiting
-node-log-disk = What its disk holds. What is committed it will hear again.
-node-log-solid = Solid: committed as far as this node knows.
+node-serving = In progress
+node-waiting = Queued
+node-log-disk = These entries are on the node's disk. After a restart, it will learn again which ones are committed.
+# The next three messages form one legend: "Solid: … Dashed: …".
+node-log-solid = Solid: committed, as far as this node knows.
 node-log-dashed = Dashed
-node-log-open = not yet.
-node-on-disk = On its disk
+node-log-open = not committed yet.
+node-on-disk = On disk
 
-## The verdict, and why it is so
+## Verdict bar and the explanation of a violation
 
 verdict-why = Show why
-verdict-cost = What it cost
-sheet-back = Back to stage
+verdict-cost = Show trade-offs
+sheet-back = Back to the run
 sheet-violation = Violation { $number } of { $all }
 sheet-previous = Previous violation
 sheet-next = Next violation
-why-go = Go to { $number }, { $time }
-why-undecided = not decided
-why-promised = kept, promised
-why-kept = kept
-why-found = { $count } found
-why-less = Ask for less
+why-go = Go to operation { $number } at { $time }
+why-undecided = undecided
+why-promised = held, as guaranteed
+why-kept = held
+why-found = { $count ->
+    [one] { $count } violation
+   *[other] { $count } violations
+}
+why-less = Check other consistency models
 why-until = up to { $time }
 why-model = Consistency model
-why-before = Go before it
+why-before = Rewind to just before
 why-order = Must come before
 why-missed = Missed a write
 lanes-transaction = Transaction
 lanes-write = Write
-lanes-read = Read, value returned
-lanes-open = Not answered
-lanes-order = Largest order that works
+lanes-read = Read and its result
+lanes-open = No response
+lanes-order = Longest valid order
 lanes-name = Operations around the violation
 lanes-fault = { $what }, from { $time }
 lanes-hidden = { $count ->
     [one] { $count } op
    *[other] { $count } ops
 }
-lanes-gap = { $number } read { $value }
-lanes-gap-yet = { $held }, yet { $number } read { $value }
+lanes-gap = operation { $number } read { $value }
+# $held is the key's value at that point, and $value is what the read returned.
+lanes-gap-yet = { $held }, but operation { $number } read { $value }
 lanes-gap-short = not { $value }
-lanes-no-order = No order was found for the others in the time there was.
-lanes-held = Value of { $key } if the operations took effect along the line. { $fit } of { $count } operations on it fit.
-lanes-held-short = { $key } along the line. { $fit } of { $count } fit.
+lanes-no-order = The search ended before it found a valid order for the other operations.
+lanes-held = Value of { $key } in the order that the line shows. This order explains { $fit } of { $count } operations.
+lanes-held-short = Value of { $key } ({ $fit } of { $count } ops explained)
 
-## What a partition cost
+## Consistency and availability (CAP) sheet
 
-cap-running = Running the other settings, { $share }
+cap-running = Simulating the other settings: { $share }
 cap-of = of { $all }
-cap-answered = Answered in time
-cap-answered-at = Answered, { $nodes }
-cap-unasked = nobody asked
-cap-untold = not told
-cap-live = Live servers that answer
-cap-odd = Answers that no order explains
-cap-differ = Different when healed
+cap-answered = Requests answered in time
+cap-answered-at = Requests answered by { $nodes }
+cap-unasked = no requests
+cap-untold = not reported
+cap-live = Live servers that responded
+cap-odd = Consistency violations
+cap-differ = Diverged keys when the partition healed
 cap-agree = Time to converge after healing
-cap-given = Given up
-cap-partition = Partition, { $time }
-cap-with-faults = The first { $time }, faults included
+cap-given = What the system gave up
+# $time is a range such as "2 s to 5 s".
+cap-partition = Partition from { $time }
+cap-with-faults = First { $time }, including faults
 cap-outage = Longest outage
 cap-no-time = none
-cap-calm = While no fault is active: latency and consistency
-cap-read = Median read
-cap-write = Median write
+cap-calm = Latency and consistency without faults
+cap-read = Median read latency
+cap-write = Median write latency
 cap-gave-neither = neither
 cap-gave-consistency = consistency
 cap-gave-availability = availability
 cap-gave-both = both
-cap-landed = { $run }: { $answered } of requests answered, { $explained } of answers explained.
-cap-axis-silent = some live node silent
-cap-axis-live = every live node answers
-cap-axis-order = an order explains
-cap-axis-every = every answer
-cap-axis-some = some answers
-cap-axis-odd = contradict
-cap-sentence = In one sentence
-cap-where = Where the runs landed, from { $time }
+cap-landed = { $run }: { $answered } of requests were answered, and { $explained } of responses were consistent.
+# Column labels of the quadrant chart, up to about 22 characters each.
+cap-axis-silent = not fully available
+cap-axis-live = fully available
+# Two row labels of two lines each, up to about 16 characters per line.
+cap-axis-order = all responses
+cap-axis-every = consistent
+cap-axis-some = some responses
+cap-axis-odd = inconsistent
+cap-sentence = Summary
+cap-where = Results for the partition at { $time }
 cap-quoted = “{ $what }”
-cap-said = Often said
+cap-said = Common misconceptions
 cap-violation = Show a violation
-cap-said-title = Often said, and what is so
+cap-said-title = Common misconceptions
 
-## Many seeds
+## Grades and seed sweeps
 
-grade-kept = kept
-grade-broken = broken
+# Grades are lowercase because they can follow a count: "12 held".
+grade-kept = held
+grade-broken = violated
 grade-undecided = undecided
-grade-unpromised = not promised
-grade-excused = its assumption was broken
-sweep-run = Run them
+grade-unpromised = not guaranteed
+grade-excused = assumption not met
+sweep-run = Run sweep
 sweep-again = Run again
-sweep-own-thread = on the page's own thread
-sweep-workers = in { $count ->
+sweep-own-thread = on the main thread
+sweep-workers = using { $count ->
     [one] { $count } worker
    *[other] { $count } workers
 }
-sweep-running = { $count } of { $all } done, { $where }
-sweep-cancelled = Cancelled after { $count } of { $all }
-sweep-done = All { $all } done, { $where }
-sweep-count = How many
-sweep-progress = Seeds done
-sweep-about = The scenario in hand, run with one seed after the other: how far its numbers and verdicts depend on chance. Every bar can be opened as a run.
-sweep-first = The first run is under way.
-sweep-name = Sweep over seeds
-sweep-promises = What became of the promises
+# $where is sweep-own-thread or sweep-workers.
+sweep-running = Finished { $count } of { $all } runs { $where }
+sweep-cancelled = Canceled after { $count } of { $all } runs
+sweep-done = Finished all { $all } runs { $where }
+sweep-count = Number of seeds
+sweep-progress = Sweep progress
+sweep-about = A sweep runs this scenario with many different seeds to show how much its metrics and verdicts depend on chance. Click a bar in the results to open one of its runs.
+sweep-first = Waiting for the first run to finish…
+sweep-name = Sweep results
+sweep-promises = Guarantees
 sweep-median = Median
 sweep-mean = Mean
-sweep-range = Least to most
-sweep-median-range = Median lies within, 95 %
+sweep-range = Range
+sweep-median-range = Median, 95% confidence interval
 sweep-runs = Runs
 sweep-seeds = Seeds
 sweep-part = Range
 sweep-bar = { $what }: { $runs }. Opens seed { $seed }.
-sweep-bar-against = { $what }: { $runs }, { $count } against a promise. Opens seed { $seed }.
-sweep-bars = { $what }: a bar for each part of its range. Arrow keys walk, Enter opens a run.
+sweep-bar-against = { $what }: { $runs }, of which { $count } violated a guarantee. Opens seed { $seed }.
+sweep-bars = Histogram of { $what }. Use the arrow keys to select a bar and Enter to open a run.
 sweep-open = Open seed { $seed }
-sweep-more = and { $count }
-sweep-side = The scenario and its runs
-sweep-notable = Runs that stand out
-sweep-least = The least
-sweep-middle = In the middle
-sweep-most = The most
+sweep-more = and { $count } more
+sweep-side = Scenario and notable runs
+sweep-notable = Notable runs
+sweep-least = Lowest
+sweep-middle = Median
+sweep-most = Highest
 sweep-against = { $count ->
+    [0] No run
     [one] { $count } run
    *[other] { $count } runs
-} against a promise
-sweep-opened = Opened last: seed { $seed }. The results stay while the scenario does.
-sweep-scenario = The scenario in hand
-sweep-entry = Run over many seeds (N)
+} violated a guarantee
+sweep-opened = You last opened seed { $seed }. These results are kept until you change the scenario.
+sweep-scenario = Current scenario
+sweep-entry = Run with many seeds (N)
 
-## Two runs beside each other
+## Comparing two runs
 
-compare-of = { $what } of { $run }
-compare-end-key = One run again (M)
+compare-of = { $what } for run { $run }
+compare-end-key = Stop comparing (M)
 compare-exit = Exit
-compare-differs = What the runs differ in
+compare-differs = Setting to compare
 compare-parameter = Parameter
 compare-branch = Branch
 compare-on = on
 compare-off = off
-compare-waiting = { $count } waiting at { $node }
+compare-waiting = { $count } queued at { $node }
 compare-catching = Simulating the other run
 compare-run-b = Run B: { $what }
-compare-reached = Counted up to { $time }.
-compare-numbers = Both runs in numbers
-compare-against = B against A
-grade-never = never promised
-grade-assumption = assumption broken
-compare-no-promise = no such promise
-compare-curve = Latency, share of operations answered
-compare-no-curve = Latency: no values yet
+compare-reached = Measured up to { $time }.
+compare-numbers = Results of both runs
+compare-against = B vs. A
+grade-never = not guaranteed
+grade-assumption = assumption not met
+compare-no-promise = not applicable
+compare-curve = Share of requests answered, by latency
+compare-no-curve = Latency: no data yet
 compare-within = 99% answered within { $time }
-compare-ever = { $share } ever answered
-compare-no-values = no values
+compare-ever = { $share } answered in total
+compare-no-values = no data
 compare-curves = Latency: { $a } in A, { $b } in B
 compare-breaches = { $count ->
-    [one] { $count } breach of an invariant
-   *[other] { $count } breaches of invariants
+    [one] { $count } invariant violation
+   *[other] { $count } invariant violations
 }
-compare-unanswered = { $count } not answered
-compare-answered = all answered
-compare-slowest = The slowest 1% took { $time } or more.
-compare-no-answer = No answer yet.
-compare-go = Go there
-compare-part = Where the runs part
-compare-part-about = The first event that differs.
-compare-begin = Lay another run beside this one (M)
-compare-fork = Another course of events from this moment on (F)
+compare-unanswered = { $count ->
+    [one] { $count } request
+   *[other] { $count } requests
+} unanswered
+compare-answered = all requests answered
+compare-slowest = The slowest 1% of requests took { $time } or more.
+compare-no-answer = No responses yet.
+compare-go = Jump to it
+compare-part = Where the runs diverge
+compare-part-about = The first event that differs between A and B.
+compare-begin = Compare two runs side by side (M)
+compare-fork = Start a new branch from this moment (F)
 
-## Charts
+## Charts and key distribution
 
 charts-table = { $what }: view as table
-charts-warm-up = Until { $time } it warms up: charts show it, totals leave it out.
+charts-warm-up = The first { $time } is warm-up. It appears in the charts but not in the totals.
 charts-read = { $what } at { $time }: { $values }
-charts-play = Press play
-split-map = Who has what
-split-moved = so far
-split-theory = in theory
-split-modulo = hash modulo N
-split-moves = Keys that had to move
-split-wrong = Sent to the wrong one
+charts-play = Press Play to see data
+split-map = Key ownership
+split-moved = measured
+split-theory = expected
+split-modulo = hash mod N
+split-moves = Keys moved
+split-wrong = Misrouted requests
 split-load = Load per shard
-split-more = And { $count } with less.
-split-even = even { $share }
+split-more = { $count ->
+    [one] { $count } more shard has
+   *[other] { $count } more shards have
+} a lower load.
+split-even = even split: { $share }
 split-field = Key to look up
-split-nobody = nobody
+split-nobody = none
 split-owner = Owner
-split-copies = Copies
-split-heir = Moves to
+split-copies = Replicas
+split-heir = Moving to
 split-look = Look up a key
 split-key = Key
 
-## The space-time diagram
+## Space-time diagram
 
 save-diagram-svg = Diagram (SVG)
 save-diagram-png = Diagram (PNG)
-save-stage-svg = Stage (SVG)
-save-stage-png = Stage (PNG)
-save-shiviz-log = Log for ShiViz
-save-charts = Charts (CSV)
-save-numbers = Numbers (Prometheus)
+save-stage-svg = Map (SVG)
+save-stage-png = Map (PNG)
+save-shiviz-log = Trace for ShiViz
+save-charts = Chart data (CSV)
+save-numbers = Metrics (Prometheus)
 spacetime-name = Space-time diagram: { $events ->
     [one] { $events } event
    *[other] { $events } events
-} from { $time } on. Left and right walk along a node's line, up and down follow a message, plus and minus zoom, Enter goes there.
-spacetime-view = View of time
+} starting at { $time }. Use Left and Right to move along a node's line, Up and Down to follow a message, plus and minus to zoom, and Enter to jump to the selected event.
+spacetime-view = Pan and zoom
 spacetime-earlier = Earlier
 spacetime-later = Later
-spacetime-more = More of time
-spacetime-less = Less of time
-spacetime-cut = Too much happens here: zoom in.
-why-none = Select an event in the diagram: what led to it is told here.
-why-past = { $number } of { $events ->
+spacetime-more = Show a longer time range
+spacetime-less = Show a shorter time range
+spacetime-cut = Too many events to draw. Zoom in to see them all.
+why-none = Select an event in the diagram to see what caused it.
+why-past = This event's causal past includes { $number } of the { $events ->
     [one] { $events } event
    *[other] { $events } events
-} so far in this part could have influenced it. The other { $others } are faded.
+} shown up to this point. { $others ->
+    [0] {""}
+    [one] The other event could not have influenced it and is faded.
+   *[other] The other { $others } could not have influenced it and are faded.
+}
 why-faults = faults
 why-lamport = Lamport clock
 why-vector = Vector clock
-why-own = Own wall clock
-why-event = Why { $who } { $what }
-why-older = Older causes
-why-causes = Causes, the oldest first
+why-own = Local wall clock
+# $who is a node, and $what is a step-… message.
+why-event = Selected event: { $who } { $what }
+why-older = Show earlier causes
+why-causes = Causes, oldest first
 why-here = Go to this moment
-why-all = Show all
-why-clocks = Clocks count from the left edge of the diagram.
-why-unknown = not known here
+why-all = Clear selection
+why-clocks = The logical clocks start counting at the left edge of the diagram.
+why-unknown = unknown
 
-## Terms of the glossary, as they are written in labels and sentences: all forms, in small letters
+## Glossary links: the spellings of each term that become a link, in lowercase and separated by commas
 
 explained-acknowledged = acknowledged
 explained-anti-entropy = anti-entropy
@@ -695,23 +734,23 @@ explained-backoff = backoff
 explained-ballot = ballot
 explained-checkquorum = checkquorum
 explained-clock-drift = clock drift
-explained-clock-skew = clock offset
+explained-clock-skew = clock offset, clock skew
 explained-commit-wait = commit wait
 explained-committed = committed
 explained-disk-sync = disk sync
 explained-election-timeout = election timeout
 explained-epoch = epoch
-explained-fencing-token = token
+explained-fencing-token = token, fencing token
 explained-generation-stamp = generation stamp
 explained-gossip = gossip
-explained-heartbeat = heartbeat
+explained-heartbeat = heartbeat, heartbeats
 explained-hot-key = hot key
 explained-incarnation = incarnation
 explained-install-snapshot = installsnapshot
 explained-invariant = invariant
 explained-latency = latency
 explained-lease = lease
-explained-linearizable = linearizable
+explained-linearizable = linearizable, linearizability
 explained-open-loop = open loop
 explained-oplog = oplog
 explained-p99 = p99
@@ -729,19 +768,19 @@ explained-safe-time = safe time
 explained-seed = seed
 explained-session = session
 explained-snapshot = snapshot
-explained-stale-read = stale read
+explained-stale-read = stale read, stale reads
 explained-term = term
-explained-throughput = operations per second
+explained-throughput = throughput, operations per second
 explained-timeout = timeout
 explained-two-choices = two choices
-explained-violation = violation
+explained-violation = violation, violations
 explained-virtual-nodes = virtual nodes
 explained-watch = watch
 explained-write-concern = write concern
 explained-znode = znodes
 explained-zxid = zxid
 
-## About this model
+## "About this model" dialog
 
 fidelity-title = About this model
 fidelity-follows = { $name }. Based on: { $follows }.
@@ -752,7 +791,7 @@ fidelity-english = These notes are available in English only.
 fidelity-loading = Loading…
 fidelity-unavailable = The notes could not be loaded. Check your connection, then open this dialog again.
 
-## Restart time
+## Restart time setting
 
 rail-restart-time = Restart time
 rail-restart-time-about = How long a server's process takes to start after a crash. It refuses connections until then.

@@ -1,4 +1,7 @@
-# Labels and sentences of the panels around the stage. What several parts of the page say alike stands first.
+# Labels, tooltips and sentences of the panels around the stage.
+
+## Shared by several panels
+
 button-close = Cerrar
 button-undo = Deshacer
 button-redo = Rehacer
@@ -6,7 +9,7 @@ button-copy = Copiar
 button-save = Guardar
 button-cancel = Cancelar
 button-compare = Comparar
-button-fork = Bifurcar aquí
+button-fork = Crear rama aquí
 button-table = Ver como tabla
 button-go = Ir a { $time }
 button-jump = Saltar a { $time }
@@ -25,20 +28,22 @@ label-metrics = Métricas
 label-name = Nombre
 label-node = Nodo
 label-nodes = Nodos
-label-none = nada
-label-no-values = aún sin valores
-label-no-values-yet = Aún sin valores
+label-none = ninguno
+label-no-values = aún no hay datos
+label-no-values-yet = Aún no hay datos
 label-setup = Ajustes
 label-space-time = Espacio-tiempo
-label-stage = Escena
+label-stage = Mapa
 label-until = Hasta
-label-until-healed = hasta reparar
+label-until-healed = hasta repararlo
 label-verdict = Veredicto
 label-of = { $number } de { $all }
-label-way = { $from } a { $to }
+# One direction of a link. Both arguments are node names.
+label-way = De { $from } a { $to }
 label-range = { $from } a { $to }
 label-partitioned = con partición
-label-same = Misma semilla, mismas peticiones, mismos fallos
+# Also used as a sentence, to which the page adds the period.
+label-same = Misma semilla, mismas peticiones y mismos fallos
 count-clients = { $count ->
     [one] { $count } cliente
    *[other] { $count } clientes
@@ -72,151 +77,160 @@ count-entries = { $count ->
    *[other] { $count } entradas
 }
 
-## The page around the panels
+## Top bar and side panel
 
 notes-close = Cerrar las notas
 notes-name = Notas
 nav-name = Paneles
+# Subtitles of a comparison. $name is the algorithm, and $first and $second describe the runs.
 top-two = { $name }, dos ejecuciones
-top-compared = { $name }, comparado: { $second }
+top-compared = { $name } en comparación con { $second }
 top-against = { $first } frente a { $second }
-top-brand = netsplit, página de inicio
+top-brand = Página de inicio de netsplit
 top-nav = Principal
 top-share = Compartir
-top-present = Para un público
-top-present-title = Para un público (A)
+top-present = Modo presentación
+top-present-title = Modo presentación (A)
 top-help = Ayuda y atajos de teclado
-top-panels = Métricas, inspector, eventos
+top-panels = Métricas, inspector y eventos
 embed-open = Abrir en netsplit
 side-last = Últimos { $time }
 side-whole = Toda la ejecución
-side-window = Tiempo mostrado
+side-window = Intervalo de tiempo
 side-shaded = Sombreado: fallo activo
 
-## Dialogs
+## Dialogs and keyboard shortcuts
 
 dialog-share = Compartir este momento
 dialog-help = Ayuda
-dialog-faults = Romper algo
+dialog-faults = Inyectar un fallo
 key-space = Espacio
-key-undo = Ctrl Z
-key-redo = Ctrl Mayús Z
-key-move = Alt flechas
-key-menu = Mayús F10
-key-shift = Mayús ← →
-help-play = Reproducir, pausar
-help-zoom = Ampliar, reducir, todo
-help-move = En la escena: moverla, o mover el nodo enfocado
-help-menu = Qué se puede hacer con el nodo enfocado
-help-step = Evento anterior, siguiente
-help-shift = 100 ms atrás, adelante
-help-jump = Violación o momento interesante anterior, siguiente
-help-why = Por qué hay una violación
-cap-title = A qué se renunció
-help-fork = Otro curso de los hechos desde aquí
-help-compare = Otra ejecución al lado
-sweep-title = Muchas semillas
+key-undo = Ctrl+Z
+key-redo = Ctrl+Mayús+Z
+key-move = Alt+flechas
+key-menu = Mayús+F10
+key-shift = Mayús+← →
+help-play = Reproducir o pausar
+help-zoom = Acercar, alejar o restablecer la vista
+help-move = Desplazar el mapa o mover el nodo enfocado
+help-menu = Abrir el menú del nodo enfocado
+help-step = Evento anterior o siguiente
+help-shift = Retroceder o avanzar 100 ms
+help-jump = Marca anterior o siguiente (fallo, violación o evento destacado)
+help-why = Explicar una violación
+cap-title = Consistencia frente a disponibilidad
+help-fork = Crear una rama a partir de este momento
+help-compare = Comparar dos ejecuciones en paralelo
+sweep-title = Barrido de semillas
 breaks-title = Breakpoints
-help-moments = Momento anterior, siguiente de una historia
-help-speed = Más lento, más rápido
+help-moments = Momento anterior o siguiente de una historia
+help-speed = Reproducir más lento o más rápido
 help-restart = Reiniciar un nodo
 help-pause = Pausar un nodo
 help-slow = Ralentizar un nodo
 help-cut = Cortar un enlace
-help-partition = Partición
-help-loss = Pérdidas en un enlace
-help-latency = Latencia en un enlace
-help-clock = Desfase del reloj
-help-disk = Pérdida de disco
-help-heal = Reparar todo
-tool-away = Soltar la herramienta
+help-partition = Particionar la red
+help-loss = Añadir pérdida de paquetes a un enlace
+help-latency = Añadir latencia a un enlace
+help-clock = Desfasar el reloj de un nodo
+help-disk = Borrar el disco de un nodo
+help-heal = Reparar todos los fallos
+tool-away = Deseleccionar la herramienta
+# Toolbar buttons that add or remove a node. Only one word fits.
 tool-add = Añadir
 tool-remove = Quitar
-help-tabs = Métricas, inspector, eventos, espacio-tiempo
-help-present = Para un público: solo escena, veredicto y reproducción
+help-tabs = Mostrar las métricas, el inspector, los eventos o el diagrama espacio-tiempo
+help-present = Modo presentación: ocultar los paneles y ampliar el texto
 help-search = Buscar escenarios
-help-page = Esta página
-help-lead = Aquí corre un protocolo real, simulado en tu navegador. Elige una herramienta de la barra, haz clic en un nodo o traza una línea, y mira qué pasa. Toda ejecución se puede rebobinar y compartir.
+help-page = Mostrar esta ayuda
+help-lead = netsplit ejecuta protocolos reales en un simulador dentro de tu navegador. Para inyectar un fallo, elige una herramienta y haz clic en un nodo o traza una línea sobre el mapa. Puedes rebobinar y compartir cualquier ejecución.
+# Shown when a link cannot be opened, followed by the title of the run that opened instead.
 link-instead = En su lugar se muestra:
-link-gallery = Buscar en la galería
-link-stay = Seguir con esta ejecución
+link-gallery = Explorar la galería
+link-stay = Continuar con esta ejecución
 link-paste = Pégalo aquí
-link-whole = El enlace completo
+link-whole = Enlace completo
 link-open = Abrir
 link-have = ¿Tienes el enlace completo?
 
-## Handing a run on
+## Share dialog
 
 share-link = Enlace
 share-embed = Insertar
 share-picture = Imagen
 share-file = Archivo
 share-no-panel = Ninguno
-share-stage = La escena en este momento.
+share-stage = Guarda una imagen de la ejecución en este momento.
 share-png = PNG, para diapositivas y chats
-share-svg = SVG, para imprimir: nítido a cualquier tamaño
-share-files = La ejecución para llevar, y para otros programas. La línea de comandos lee el escenario y lo ejecuta igual que esta página.
-share-page = Esta ejecución como página en un solo archivo, para un aula sin red
+share-svg = SVG, para imprimir (nítido a cualquier tamaño)
+share-files = Descarga esta ejecución o exporta sus datos para otras herramientas. El comando netsplit reproduce la misma ejecución a partir del archivo del escenario.
+share-page = Esta ejecución en un solo archivo HTML que funciona sin conexión
 share-scenario = Escenario (JSON)
-save-trace = Traza (JSON lines)
+save-trace = Traza (JSON Lines)
 share-shiviz = Traza para ShiViz
-share-numbers = Números (CSV)
-share-short = { $count } caracteres: cabe en todas partes.
-share-long = { $count } caracteres: cabe en los navegadores; algunos chats lo cortan.
-share-too-long = { $count } caracteres: demasiado largo para algunos navegadores.
-share-lead = Quien abra este enlace ve la misma ejecución, bit a bit, en este momento.
-share-as-page = Página
+share-numbers = Datos de los gráficos (CSV)
+share-short = El enlace tiene { $count } caracteres y se puede compartir en cualquier sitio.
+share-long = El enlace tiene { $count } caracteres. Funciona en los navegadores, pero algunas aplicaciones de chat pueden cortarlo.
+share-too-long = El enlace tiene { $count } caracteres, demasiados para algunos navegadores. Comparte el archivo del escenario en su lugar.
+share-lead = Quien abra este enlace verá exactamente la misma ejecución en este momento.
+# The embed has no fixed theme.
+share-as-page = Auto
 share-light = Claro
 share-dark = Oscuro
 share-width = Ancho
 share-height = Alto
-share-where = Dónde va
+share-where = Plataforma
 share-size = Tamaño
-share-what = Qué muestra
-share-transport = Controles
+share-what = Contenido
+share-transport = Controles de reproducción
 share-transport-about = línea de tiempo y velocidad
-share-faults-about = quien lee puede romper cosas
-share-panel = Panel
-share-start = Inicio
-share-here = En este momento
-share-here-about = si no, al inicio de la ejecución
-share-plays = Reproducir enseguida
-share-plays-about = en cuanto se vea
+share-faults-about = los lectores pueden inyectar fallos
+share-panel = Panel lateral
+share-start = Reproducción
+share-here = Empezar en este momento
+share-here-about = en lugar de al principio
+share-plays = Reproducción automática
+share-plays-about = al aparecer en pantalla
 share-theme = Tema
-share-readers = La de quien lee
-share-title = Título que leen los lectores de pantalla
+share-readers = Idioma del lector
+share-title = Título para lectores de pantalla
 share-preview = Vista previa
 share-snippet = Código
-share-length = { $count } caracteres.
+share-length = { $count } caracteres
 share-copy = Copiar el código
 
-## The set-up
+## Settings panel
 
-rail-none = Este patrón aún no tiene algoritmo.
+rail-none = Aún no hay algoritmos para este patrón.
 rail-workload = Carga
-rail-more-workload = Más sobre la carga
+rail-more-workload = Más ajustes de carga
 rail-network = Red
-rail-more-network = Más sobre la red
-rail-dice = Sacar otra semilla
+rail-more-network = Más ajustes de red
+rail-dice = Elegir una semilla al azar
 rail-seed = Semilla
-rail-nodes-about = Cuántos nodos tiene el sistema.
+rail-nodes-about = El número de nodos del sistema.
 rail-reset = Restablecer
 rail-cluster = Clúster
-rail-defaults = Valores de
-rail-custom = propios
-rail-sources = De dónde salen estos valores
-rail-set = { $count } cambiados
+rail-defaults = Preajuste
+rail-custom = Personalizado
+rail-sources = Fuentes de estos valores
+rail-set = { $count ->
+    [one] { $count } cambiado
+   *[other] { $count } cambiados
+}
 control-none = ninguno
 control-a-span = una duración como 500ms o 2s
-control-wrong = “{ $value }” no vale: { $possible }.
+# $possible is a range such as "1 to 9", or a phrase such as control-a-span.
+control-wrong = “{ $value }” no es válido. Se espera: { $possible }.
 control-value = { $what }, valor
 control-value-in = { $what }, valor en { $unit }
 control-law = { $what }, distribución
 control-a-delay = una duración como 20ms
 
-## The stage
+## Stage and fault tools
 
-stage-behind = Va a { $speed } de la velocidad elegida
+# The simulation cannot keep up. $speed is a factor such as "0.4×".
+stage-behind = Avanza a { $speed } la velocidad elegida
 stage-goal = Simulando hasta { $time }
 stage-full = Pantalla completa
 stage-view = Vista
@@ -224,250 +238,271 @@ stage-zoom-out = Alejar
 stage-zoom-out-key = Alejar (−)
 stage-zoom-in = Acercar
 stage-zoom-in-key = Acercar (+)
-stage-tidy = Ordenar y ajustar
-stage-tidy-key = Todos los nodos a su sitio (0)
+stage-tidy = Restablecer la vista
+stage-tidy-key = Restablecer el zoom y la posición de los nodos (0)
 stage-is = Clúster: { $nodes } y { $clients }
 compare-run = ejecución B
 stage-lost = Perdido
 stage-select = Elegir
-stage-select-about = Haz clic en un nodo, un mensaje o un fallo para verlo por dentro.
+stage-select-about = Haz clic en un nodo, un mensaje o un fallo para inspeccionarlo.
 stage-more = Más
 stage-tools = Herramientas de fallos
 stage-board = Tablero
 stage-board-choice = Tablero que se muestra
 stage-divider = Separador entre el mapa y el tablero
 stage-box = { $name }, contiene { $servers }
-aim-keys = Espacio elige, Enter corta.
+aim-keys = Pulsa Espacio para seleccionar nodos y Enter para aplicar.
+# Comes before the field for a fault's duration.
 aim-lasts = durante
-aim-name = { $what }, en mano
+aim-name = Herramienta seleccionada: { $what }
 aim-apply = Aplicar
-menu-look = Ver por dentro
-menu-more = Más, con valores…
-menu-name = Qué se puede hacer con { $what }
+menu-look = Inspeccionar
+menu-more = Más fallos y opciones…
+menu-name = Acciones para { $what }
 menu-link = Enlace { $a } – { $b }
-menu-all = { $what }, en todos
+menu-all = { $what } (todos los enlaces)
 menu-cut-off = Aislar del resto
-faults-lasts-hint = hasta reparar, o 2s, 500ms…
+faults-lasts-hint = p. ej., 2s (si no, hasta repararlo)
 faults-kinds = Tipos de fallo
-faults-aim = Apuntar en la escena
-faults-apply = Aplicar ahora
-faults-now = Pasa en este momento de la ejecución, y forma parte del enlace.
-faults-no-message = Ahora no hay ningún mensaje en camino.
+faults-aim = Elegir en el mapa
+faults-apply = Inyectar ahora
+faults-now = El fallo empieza en el momento actual y se guarda en el enlace de la ejecución.
+faults-no-message = No hay mensajes en tránsito. Avanza hasta que un nodo envíe uno.
 faults-message = Mensaje
-faults-side = Un lado
-faults-link = Dos nodos, o uno para todos sus enlaces
+faults-side = Nodos de un lado de la partición
+faults-link = Elige dos nodos para un enlace, o un nodo para todos sus enlaces
 
-## The transport and the time line
+## Playback controls and timeline
 
 state-simulating = simulando
 state-playing = en marcha
-state-breakpoint = parado en un breakpoint
+state-breakpoint = en pausa en un breakpoint
 state-end = fin de la ejecución
 state-start = al inicio
-state-violation = parado en una violación
+state-violation = en pausa en una violación
 state-paused = en pausa
 transport-start = Volver al inicio
 transport-back = Evento anterior
-transport-back-key = Evento anterior (Izquierda)
-transport-pause = Pausa
+transport-back-key = Evento anterior (←)
+transport-pause = Pausar
 transport-play = Reproducir
-transport-play-key = Reproducir, pausar (Espacio)
+transport-play-key = Reproducir o pausar (Espacio)
 transport-on = Evento siguiente
-transport-on-key = Evento siguiente (Derecha)
+transport-on-key = Evento siguiente (→)
 breaks-title-key = Breakpoints (B)
 transport-events = { $count ->
     [one] { $count } evento
    *[other] { $count } eventos
- }
-transport-previous = Momento interesante anterior (,)
-transport-next = Momento interesante siguiente (.)
+}
+transport-previous = Marca anterior: fallo, violación o evento destacado (,)
+transport-next = Marca siguiente: fallo, violación o evento destacado (.)
+# A marker is a fault, violation or notable event that the playhead can jump to.
 transport-mark = Marca { $number } de { $all }
+# Replaces transport-mark until the playhead reaches the first marker.
+transport-marks = { $count ->
+    [0] Sin marcas
+    [one] { $count } marca
+   *[other] { $count } marcas
+}
 transport-speed = Velocidad
 timeline-and = {" y "}
-timeline-remove = Quitar { $what } de la ejecución
-fault-remove = Quitar de la ejecución
-timeline-fault = Fallo: { $what }, desde { $from }
+timeline-remove = Quitar el fallo: { $what }
+fault-remove = Quitar el fallo
+timeline-fault = Fallo: { $what }, a los { $from }
 timeline-fault-to = Fallo: { $what }, de { $from } a { $to }
 timeline-name = Línea de tiempo
-timeline-most = como mucho { $count } en { $time }
+timeline-most = máximo: { $count } cada { $time }
 branches-title = Ramas
-branches-first = Curso de los hechos: { $name }
-branches-leaving = Curso de los hechos: { $name }, sale a los { $time }
+branches-first = Rama: { $name }
+branches-leaving = Rama: { $name }, desde { $time }
 violations-title = Violaciones
 violations-none = ninguna
 violations-count = { $count ->
     [one] { $count } violación
    *[other] { $count } violaciones
 }
-violations-breaches = { $count }× invariante roto
+violations-breaches = { $count ->
+    [one] { $count } violación de invariante
+   *[other] { $count } violaciones de invariantes
+}
+# $run is "A" or "B" in a comparison, and "none" otherwise.
 violations-one = Violación { $number } de { $all }{ $run ->
     [none] {""}
-   *[other] {" "}en { $run }
-}, { $time }
-violations-breach = Invariante roto { $number } de { $all }{ $run ->
+   *[other] {" "}en la ejecución { $run }
+}, a los { $time }
+violations-breach = Violación de invariante { $number } de { $all }{ $run ->
     [none] {""}
-   *[other] {" "}en { $run }
-}, { $time }
+   *[other] {" "}en la ejecución { $run }
+}, a los { $time }
 
 ## Breakpoints
 
 breaks-none = ninguno
 breaks-active = { $count } de { $all } activos
-breaks-about = La ejecución se para en cuanto se cumple uno de estos.
-breaks-edit = Cambiar
+breaks-about = Un breakpoint pausa la ejecución cuando se cumple su condición.
+breaks-edit = Editar el breakpoint
 breaks-remove = Quitar el breakpoint { $number }: { $what }
 breaks-one = Breakpoint { $number }: { $what }
 breaks-one-at = Breakpoint { $number }: { $what }, { $time }
-breaks-any-node = en cualquier nodo
-breaks-instant = Instante
+breaks-any-node = Cualquier nodo
+breaks-instant = Pausar a los
 breaks-arrives = Llega { $what }
-breaks-side = Sentido
-breaks-above = sube de
+breaks-side = Condición
+breaks-above = supera
 breaks-below = baja de
-breaks-limit = Límite
-breaks-choose = Elegir …
-breaks-grade = Qué pasa con ella
-breaks-share = De cada 100 peticiones
+breaks-limit = Umbral
+breaks-choose = Elegir…
+breaks-grade = Condición
+breaks-share = Porcentaje de peticiones
 breaks-within = Respondidas en
-breaks-label = Qué de él
-breaks-value = Pasa a ser
+breaks-label = Campo
+breaks-value = Cambia a
 breaks-now = ahora { $value }
 breaks-add = Añadir
-breaks-change = Cambiar { $number }
-breaks-form = Un breakpoint
+breaks-change = Actualizar el breakpoint { $number }
+breaks-form = Ajustes del breakpoint
 
-## The event log
+## Event log
 
 events-filter = Filtro
 events-looking = Buscando…
-events-none-such = No hay ningún evento así.
-events-none = Todavía no ha pasado nada de este tipo.
-events-follow = Ir al cursor
+events-none-such = Ningún evento coincide con tu búsqueda.
+events-none = Aún no hay eventos de este tipo.
+events-follow = Ir al momento actual
 events-search = Buscar eventos
 events-any-node = Todos
 events-name = Eventos, los más recientes primero
 events-at = { $time }, evento { $number }
 
-## The inspector
+## Inspector
 
-inspector-about = Haz clic en un nodo, un mensaje o un fallo para verlo por dentro. O elige aquí un nodo:
+inspector-about = Haz clic en un nodo, un mensaje o un fallo para inspeccionarlo, o elige un nodo aquí:
 inspector-faults = Fallos de esta ejecución:
 changed-before = antes:
-node-caption = En la escena
+# Labels the line of text that the map shows under a node.
+node-caption = Resumen
 changed-now = ahora mismo
 changed-ago = hace { $time }
-changed-nothing = No cambió nada de lo que se ve aquí.
+changed-nothing = Este evento no cambió ninguno de los campos que se muestran aquí.
 changed-title = Último evento
 branch-missing = Esta rama ya no existe.
-branch-leaves = Sale de
-branch-show = Mostrar
-branch-delete = Borrar
-branch-shown = a la vista
+branch-leaves = Rama de origen
+branch-show = Cambiar a esta rama
+branch-delete = Eliminar
+branch-shown = actual
 branch-kept = en segundo plano
 branch-reached = Simulada hasta
-compare-end = Una sola ejecución
-branch-all = Cursos de los hechos:
-breach-none = En esta ejecución no se rompió ningún invariante.
-breach-excused = excusado: supone que { $what }
-breach-title = Se rompió un invariante
+compare-end = Dejar de comparar
+branch-all = Ramas:
+breach-none = En esta ejecución no se violó ningún invariante.
+# $what lists condition-… messages.
+breach-excused = supuesto no cumplido (el invariante supone que { $what })
+breach-title = Violación de un invariante
 breach-invariant = Invariante
-breach-then = justo entonces
-breach-now = en el instante mostrado
+breach-then = en el momento de la violación
+breach-now = en el momento actual
 breach-states = Estados de los nodos
-witness-none = En esta ejecución toda respuesta tiene explicación.
+witness-none = No se encontraron violaciones de consistencia en esta ejecución.
 witness-draw = Mostrar las operaciones
 why-title = ¿Por qué es una violación?
-console-field = Preguntar a { $node }: { $usage }
-console-ask = Preguntar
-console-answers = Respuestas, la más reciente al final
+console-field = Comando para { $node }: { $usage }
+console-ask = Enviar
+console-answers = Respuestas, las más antiguas primero
 console-title = Consola
-console-at = pregunta en { $node }
+console-at = envía a { $node }
 console-type = Escribe { $usage }. Para programar un comando, añade al final un instante como “at 12s”.
-fault-gone = Este fallo ya no está en la ejecución.
+fault-gone = Este fallo se ha quitado de la ejecución.
 fault-to-end = el final de la ejecución
-fault-from = Desde
+fault-from = Inicio
 fault-heal = Reparar ahora
-fault-about = Reparar lo termina en este momento. Quitarlo rehace la ejecución como si nunca hubiera existido.
-fault-chaos = Lo creó el caos del escenario, a partir de la semilla.
+fault-about = Si reparas el fallo, termina ahora. Si lo quitas, la ejecución se repite como si nunca hubiera ocurrido.
+fault-chaos = Es un fallo aleatorio, generado a partir de la semilla y los ajustes de caos del escenario.
 fault-active = activo
 fault-over = inactivo
 fault-effect = Efecto
-fault-no-effect = ninguno: { $why }
-fault-no-target = su objetivo no estaba
+# $why is a full sentence.
+fault-no-effect = Ninguno. { $why }
+fault-no-target = El objetivo del fallo no existía en ese momento.
 guide-name = Esta ejecución
-guide-first = ¿Es tu primera vez?
-guide-start = Escribe en un nodo, lee en otro
+guide-first = ¿Es tu primera vez con la consola?
+guide-start = Prueba a escribir en un nodo y leer de otro
 inside-left = quedan { $left } de { $whole }
 inside-timers = Temporizadores
 inside-no-sync = sin sync en curso
-inside-next-sync = próximo sync { $time }
+inside-next-sync = próximo sync a los { $time }
 inside-unsynced = { $count ->
     [one] { $count } escritura
    *[other] { $count } escrituras
-} sin llegar al disco, { $sync }
+} aún sin guardar en disco; { $sync }
 inside-disk-title = Memoria y disco
 inside-memory = Memoria
 inside-disk = Disco
-inside-synced = Todo está en el disco.
+inside-synced = Todas las escrituras están en el disco.
 inside-ahead = { $time } adelantado
 inside-behind = { $time } atrasado
 inside-true-time = en hora
-inside-clock-off = Reloj propio { $off }
-inside-true = real
+inside-clock-off = Reloj local respecto a la hora real: { $off }
+inside-true = hora real
 inside-clock = Reloj
-inside-own-clock = Reloj propio
-inside-life = vida { $number }
+inside-own-clock = Hora local
+# An incarnation lasts from a process's start to its next crash.
+inside-life = encarnación { $number }
 inside-lost = { $count ->
     [one] { $count } escritura perdida
    *[other] { $count } escrituras perdidas
 }
-inside-since = { $life } desde { $time }
+inside-since = activo desde { $time } ({ $life })
 inside-down = caído desde { $time }
-inside-lives = Vidas
+inside-lives = Actividad
+# The state of a link. Several states can be joined with commas.
 link-partition = cortado por una partición
-link-well = bien
+link-well = sin fallos
 link-cut = cortado
 link-flap = intermitente
-link-loss = pérdidas
-link-duplicate = duplicados
-link-reorder = desordenado
-link-latency = latencia
-link-bandwidth = ancho de banda
+link-loss = pérdida de paquetes
+link-duplicate = duplica mensajes
+link-reorder = reordena mensajes
+link-latency = latencia adicional
+link-bandwidth = ancho de banda limitado
 link-title = enlace
-message-flying = en camino
+message-flying = en tránsito
 message-lost = perdido
 message-unsent = aún no enviado
-message-gone = ya no está en camino
-message-arrives = Llega
-message-takes = Tarda
+message-gone = ya no está en tránsito
+message-arrives = Llegada
+message-takes = Latencia
 message-from = De
 message-to = Para
-message-sent = Enviado
+message-sent = Envío
 message-drop = Descartar
 message-delay = Retrasar
 message-duplicate = Duplicar
-node-serving = En servicio
-node-waiting = En espera
-node-log-disk = Lo que hay en su disco. De lo comprometido volverá a enterarse.
-node-log-solid = Lleno: comprometido, hasta donde sabe este nodo.
+node-serving = En curso
+node-waiting = En cola
+node-log-disk = Estas entradas están en el disco del nodo. Tras reiniciarse, volverá a saber cuáles tienen commit.
+# The next three messages form one legend: "Solid: … Dashed: …".
+node-log-solid = Sólido: con commit, hasta donde sabe este nodo.
 node-log-dashed = Discontinuo
-node-log-open = todavía no.
-node-on-disk = En su disco
+node-log-open = aún sin commit.
+node-on-disk = En disco
 
-## The verdict, and why it is so
+## Verdict bar and the explanation of a violation
 
 verdict-why = ¿Por qué?
-verdict-cost = Qué costó
-sheet-back = A la escena
+verdict-cost = Ver el coste
+sheet-back = Volver
 sheet-violation = Violación { $number } de { $all }
 sheet-previous = Violación anterior
 sheet-next = Violación siguiente
-why-go = Ir a { $number }, { $time }
+why-go = Ir a la operación { $number }, a los { $time }
 why-undecided = sin decidir
-why-promised = se cumple, garantizado
-why-kept = se cumple
-why-found = { $count } encontradas
-why-less = Pedir menos
+why-promised = se cumplió, como se garantiza
+why-kept = se cumplió
+why-found = { $count ->
+    [one] { $count } violación
+   *[other] { $count } violaciones
+}
+why-less = Comprobar otros modelos de consistencia
 why-until = hasta { $time }
 why-model = Modelo de consistencia
 why-before = Ir justo antes
@@ -475,204 +510,222 @@ why-order = Debe ir antes
 why-missed = No vio una escritura
 lanes-transaction = Transacción
 lanes-write = Escritura
-lanes-read = Lectura, valor devuelto
+lanes-read = Lectura y su resultado
 lanes-open = Sin respuesta
-lanes-order = El orden más largo que funciona
+lanes-order = Orden válido más largo
 lanes-name = Operaciones en torno a la violación
 lanes-fault = { $what }, desde { $time }
 lanes-hidden = { $count } op.
-lanes-gap = { $number } leyó { $value }
-lanes-gap-yet = { $held }, pero { $number } leyó { $value }
+lanes-gap = la operación { $number } leyó { $value }
+# $held is the key's value at that point, and $value is what the read returned.
+lanes-gap-yet = { $held }, pero la operación { $number } leyó { $value }
 lanes-gap-short = no { $value }
-lanes-no-order = No se encontró un orden para las demás en el tiempo que había.
-lanes-held = Valor de { $key } si las operaciones tienen efecto a lo largo de la línea. Encajan { $fit } de { $count } operaciones.
-lanes-held-short = { $key } a lo largo de la línea. Encajan { $fit } de { $count }.
+lanes-no-order = La búsqueda terminó sin encontrar un orden válido para las demás operaciones.
+lanes-held = Valor de { $key } en el orden que marca la línea. Ese orden explica { $fit } de { $count } operaciones.
+lanes-held-short = Valor de { $key } ({ $fit } de { $count } op. explicadas)
 
-## What a partition cost
+## Consistency and availability (CAP) sheet
 
-cap-running = Ejecutando los otros ajustes, { $share }
+cap-running = Simulando los otros ajustes: { $share }
 cap-of = de { $all }
-cap-answered = Respondidas a tiempo
-cap-answered-at = Respondidas, { $nodes }
-cap-unasked = nadie pidió nada
-cap-untold = no se sabe
-cap-live = Servidores vivos que responden
-cap-odd = Respuestas que ningún orden explica
-cap-differ = Distinto al reparar
-cap-agree = Tiempo hasta coincidir tras reparar
-cap-given = Se renunció a
-cap-partition = Partición, { $time }
-cap-with-faults = Los primeros { $time }, con sus fallos
+cap-answered = Peticiones respondidas a tiempo
+cap-answered-at = Peticiones respondidas por { $nodes }
+cap-unasked = sin peticiones
+cap-untold = sin datos
+cap-live = Servidores activos que respondieron
+cap-odd = Violaciones de consistencia
+cap-differ = Claves divergentes al terminar la partición
+cap-agree = Tiempo de convergencia tras la partición
+cap-given = A qué renunció el sistema
+# $time is a range such as "2 s to 5 s".
+cap-partition = Partición de { $time }
+cap-with-faults = Primeros { $time }, incluidos los fallos
 cap-outage = Interrupción más larga
 cap-no-time = ninguna
-cap-calm = Mientras no hay ningún fallo activo: latencia y consistencia
-cap-read = Lectura, mediana
-cap-write = Escritura, mediana
+cap-calm = Latencia y consistencia sin fallos
+cap-read = Latencia de lectura (mediana)
+cap-write = Latencia de escritura (mediana)
 cap-gave-neither = ninguna
 cap-gave-consistency = consistencia
 cap-gave-availability = disponibilidad
-cap-gave-both = las dos
-cap-landed = { $run }: respondidas { $answered } de las peticiones, explicadas { $explained } de las respuestas.
-cap-axis-silent = algún nodo calla
-cap-axis-live = todo nodo responde
-cap-axis-order = un orden explica
-cap-axis-every = cada respuesta
+cap-gave-both = ambas
+cap-landed = { $run }: se respondió el { $answered } de las peticiones, y el { $explained } de las respuestas fue consistente.
+# Column labels of the quadrant chart, up to about 22 characters each.
+cap-axis-silent = disponibilidad limitada
+cap-axis-live = disponibilidad total
+# Two row labels of two lines each, up to about 16 characters per line.
+cap-axis-order = respuestas
+cap-axis-every = consistentes
 cap-axis-some = hay respuestas
-cap-axis-odd = contradictorias
-cap-sentence = En una frase
-cap-where = Dónde acabaron las ejecuciones, desde { $time }
+cap-axis-odd = inconsistentes
+cap-sentence = Resumen
+cap-where = Resultados de la partición a los { $time }
 cap-quoted = “{ $what }”
-cap-said = Se suele decir
+cap-said = Ideas erróneas habituales
 cap-violation = Mostrar una violación
-cap-said-title = Lo que se suele decir, y lo que es cierto
+cap-said-title = Ideas erróneas habituales
 
-## Many seeds
+## Grades and seed sweeps
 
-grade-kept = se cumple
-grade-broken = no se cumple
+# Grades are lowercase because they can follow a count: "12 held".
+grade-kept = se cumplió
+grade-broken = se violó
 grade-undecided = sin decidir
 grade-unpromised = no garantizado
-grade-excused = falló su supuesto
-sweep-run = Ejecutar
-sweep-again = Otra vez
-sweep-own-thread = en el hilo de la página
+grade-excused = supuesto no cumplido
+sweep-run = Iniciar el barrido
+sweep-again = Repetir
+sweep-own-thread = en el hilo principal
 sweep-workers = con { $count ->
     [one] { $count } worker
    *[other] { $count } workers
 }
-sweep-running = { $count } de { $all } hechas, { $where }
-sweep-cancelled = Cancelado tras { $count } de { $all }
-sweep-done = Las { $all } hechas, { $where }
-sweep-count = Cuántas
-sweep-progress = Semillas hechas
-sweep-about = Este escenario con una semilla tras otra: cuánto dependen del azar sus números y veredictos. Cada barra se puede abrir como ejecución.
-sweep-first = La primera ejecución está en marcha.
-sweep-name = Barrido de semillas
-sweep-promises = Qué pasó con las garantías
+# $where is sweep-own-thread or sweep-workers.
+sweep-running = { $count } de { $all } ejecuciones completadas { $where }
+sweep-cancelled = Cancelado tras { $count } de { $all } ejecuciones
+sweep-done = Se completaron las { $all } ejecuciones { $where }
+sweep-count = Número de semillas
+sweep-progress = Progreso del barrido
+sweep-about = Un barrido ejecuta este escenario con muchas semillas distintas para mostrar cuánto dependen del azar sus métricas y veredictos. Haz clic en una barra de los resultados para abrir una de sus ejecuciones.
+sweep-first = Esperando a que termine la primera ejecución…
+sweep-name = Resultados del barrido
+sweep-promises = Garantías
 sweep-median = Mediana
 sweep-mean = Media
-sweep-range = Del menor al mayor
-sweep-median-range = La mediana está entre, 95 %
+sweep-range = Rango
+sweep-median-range = Mediana, intervalo de confianza del 95 %
 sweep-runs = Ejecuciones
 sweep-seeds = Semillas
 sweep-part = Intervalo
 sweep-bar = { $what }: { $runs }. Abre la semilla { $seed }.
-sweep-bar-against = { $what }: { $runs }, { $count } contra una garantía. Abre la semilla { $seed }.
-sweep-bars = { $what }: una barra por cada parte del intervalo. Las flechas la recorren, Enter abre una ejecución.
+sweep-bar-against = { $what }: { $runs }, { $count } con alguna garantía violada. Abre la semilla { $seed }.
+sweep-bars = Histograma de { $what }. Usa las flechas para elegir una barra y Enter para abrir una ejecución.
 sweep-open = Abrir la semilla { $seed }
-sweep-more = y { $count }
-sweep-side = El escenario y sus ejecuciones
-sweep-notable = Ejecuciones que destacan
-sweep-least = El menor
-sweep-middle = En el medio
-sweep-most = El mayor
+sweep-more = y { $count } más
+sweep-side = Escenario y ejecuciones destacadas
+sweep-notable = Ejecuciones destacadas
+sweep-least = Mínimo
+sweep-middle = Mediana
+sweep-most = Máximo
 sweep-against = { $count ->
-    [one] { $count } ejecución
-   *[other] { $count } ejecuciones
-} contra una garantía
-sweep-opened = Última abierta: semilla { $seed }. Los resultados siguen mientras siga el escenario.
-sweep-scenario = Este escenario
+    [0] Ninguna ejecución violó
+    [one] { $count } ejecución violó
+   *[other] { $count } ejecuciones violaron
+} una garantía
+sweep-opened = La última semilla que abriste fue la { $seed }. Los resultados se conservan hasta que cambies el escenario.
+sweep-scenario = Escenario actual
 sweep-entry = Ejecutar con muchas semillas (N)
 
-## Two runs beside each other
+## Comparing two runs
 
-compare-of = { $what } de { $run }
-compare-end-key = Una sola ejecución (M)
+compare-of = { $what } de la ejecución { $run }
+compare-end-key = Dejar de comparar (M)
 compare-exit = Salir
-compare-differs = En qué difieren las ejecuciones
+compare-differs = Ajuste que se compara
 compare-parameter = Parámetro
 compare-branch = Rama
 compare-on = sí
 compare-off = no
-compare-waiting = { $count ->
-    [one] { $count } espera
-   *[other] { $count } esperan
-} en { $node }
+compare-waiting = { $count } en cola en { $node }
 compare-catching = Simulando la otra ejecución
 compare-run-b = Ejecución B: { $what }
-compare-reached = Contado hasta { $time }.
-compare-numbers = Las dos ejecuciones en cifras
+compare-reached = Medido hasta { $time }.
+compare-numbers = Resultados de ambas ejecuciones
 compare-against = B frente a A
-grade-never = nunca garantizado
-grade-assumption = supuesto roto
-compare-no-promise = sin esa garantía
-compare-curve = Latencia, parte de operaciones respondidas
-compare-no-curve = Latencia: aún sin valores
+grade-never = no garantizado
+grade-assumption = supuesto no cumplido
+compare-no-promise = no aplica
+compare-curve = Peticiones respondidas según la latencia
+compare-no-curve = Latencia: aún no hay datos
 compare-within = 99 % respondidas en { $time }
 compare-ever = { $share } respondidas en total
-compare-no-values = sin valores
+compare-no-values = sin datos
 compare-curves = Latencia: { $a } en A, { $b } en B
-compare-breaches = { $count }× invariante roto
-compare-unanswered = { $count } sin respuesta
-compare-answered = todas respondidas
-compare-slowest = El 1 % más lento tardó { $time } o más.
-compare-no-answer = Aún no hay respuesta.
-compare-go = Ir allí
+compare-breaches = { $count ->
+    [one] { $count } violación de invariante
+   *[other] { $count } violaciones de invariantes
+}
+compare-unanswered = { $count ->
+    [one] { $count } petición
+   *[other] { $count } peticiones
+} sin respuesta
+compare-answered = todas las peticiones respondidas
+compare-slowest = El 1 % más lento de las peticiones tardó { $time } o más.
+compare-no-answer = Aún no hay respuestas.
+compare-go = Ir a ese evento
 compare-part = Primera diferencia
-compare-part-about = Desde aquí son distintas.
-compare-begin = Poner otra ejecución al lado (M)
-compare-fork = Otro curso de los hechos desde este momento (F)
+compare-part-about = El primer evento en el que difieren A y B.
+compare-begin = Comparar dos ejecuciones en paralelo (M)
+compare-fork = Crear una rama a partir de este momento (F)
 
-## Charts
+## Charts and key distribution
 
 charts-table = { $what }: ver como tabla
-charts-warm-up = Hasta { $time } calienta: los gráficos lo muestran, los totales no lo cuentan.
+charts-warm-up = El calentamiento dura hasta { $time }. Aparece en los gráficos, pero no cuenta en los totales.
 charts-read = { $what } a los { $time }: { $values }
-charts-play = Pulsa reproducir
-split-map = Quién tiene qué
-split-moved = hasta ahora
-split-theory = en teoría
-split-modulo = hash módulo N
-split-moves = Claves que tuvieron que moverse
-split-wrong = Enviadas al equivocado
+charts-play = Pulsa Reproducir para ver datos
+split-map = Asignación de claves
+split-moved = medido
+split-theory = esperado
+split-modulo = hash mod N
+split-moves = Claves movidas
+split-wrong = Peticiones mal enrutadas
 split-load = Carga por shard
-split-more = Y { $count } con menos.
-split-even = igual { $share }
-split-field = Clave que buscar
-split-nobody = nadie
-split-owner = Dueño
-split-copies = Copias
+split-more = { $count ->
+    [one] { $count } shard más tiene
+   *[other] { $count } shards más tienen
+} menos carga.
+split-even = uniforme: { $share }
+split-field = Clave que quieres buscar
+split-nobody = ninguno
+split-owner = Propietario
+split-copies = Réplicas
 split-heir = Se mueve a
 split-look = Buscar una clave
 split-key = Clave
 
-## The space-time diagram
+## Space-time diagram
 
 save-diagram-svg = Diagrama (SVG)
 save-diagram-png = Diagrama (PNG)
-save-stage-svg = Escena (SVG)
-save-stage-png = Escena (PNG)
-save-shiviz-log = Log para ShiViz
-save-charts = Gráficos (CSV)
-save-numbers = Números (Prometheus)
+save-stage-svg = Mapa (SVG)
+save-stage-png = Mapa (PNG)
+save-shiviz-log = Traza para ShiViz
+save-charts = Datos de los gráficos (CSV)
+save-numbers = Métricas (Prometheus)
 spacetime-name = Diagrama espacio-tiempo: { $events ->
     [one] { $events } evento
    *[other] { $events } eventos
-} desde { $time }. Izquierda y derecha recorren la línea de un nodo, arriba y abajo siguen un mensaje, más y menos amplían y reducen, Enter va allí.
-spacetime-view = Vista del tiempo
+} desde { $time }. Usa Izquierda y Derecha para recorrer la línea de un nodo, Arriba y Abajo para seguir un mensaje, más y menos para el zoom, y Enter para ir al evento seleccionado.
+spacetime-view = Desplazamiento y zoom
 spacetime-earlier = Antes
 spacetime-later = Después
-spacetime-more = Más tiempo
-spacetime-less = Menos tiempo
-spacetime-cut = Aquí pasan demasiadas cosas: amplía.
-why-none = Selecciona un evento del diagrama: aquí se cuenta qué llevó a él.
-why-past = { $number } de { $events ->
-    [one] { $events } evento
-   *[other] { $events } eventos
-} hasta aquí en esta parte pudieron influir en él. Los otros { $others } están atenuados.
+spacetime-more = Mostrar un intervalo más largo
+spacetime-less = Mostrar un intervalo más corto
+spacetime-cut = Hay demasiados eventos. Acerca la vista para verlos todos.
+why-none = Selecciona un evento del diagrama para ver sus causas.
+why-past = El pasado causal de este evento incluye { $number } de { $events ->
+    [one] { $events } evento mostrado
+   *[other] { $events } eventos mostrados
+} hasta este punto. { $others ->
+    [0] {""}
+    [one] El otro no pudo influir en él y aparece atenuado.
+   *[other] Los otros { $others } no pudieron influir en él y aparecen atenuados.
+}
 why-faults = fallos
 why-lamport = Reloj de Lamport
 why-vector = Reloj vectorial
-why-own = Reloj propio
-why-event = ¿Por qué? { $who } { $what }
-why-older = Causas más antiguas
-why-causes = Causas, la más antigua primero
+why-own = Hora local
+# $who is a node, and $what is a step-… message.
+why-event = Evento seleccionado: { $who } { $what }
+why-older = Mostrar causas anteriores
+why-causes = Causas, las más antiguas primero
 why-here = Ir a este momento
-why-all = Mostrar todo
-why-clocks = Los relojes cuentan desde el borde izquierdo del diagrama.
-why-unknown = aquí no se sabe
+why-all = Quitar la selección
+why-clocks = Los relojes lógicos empiezan a contar en el borde izquierdo del diagrama.
+why-unknown = desconocida
 
-## Terms of the glossary, as they are written in labels and sentences: all forms, in small letters
+## Glossary links: the spellings of each term that become a link, in lowercase and separated by commas
 
 explained-acknowledged = confirmado, confirmada, confirmados, confirmadas
 explained-anti-entropy = antientropía
@@ -686,18 +739,18 @@ explained-commit-wait = commit wait
 explained-committed = comprometida, comprometido, comprometidas, comprometidos, commit
 explained-disk-sync = sync del disco
 explained-election-timeout = timeout de elección
-explained-epoch = época, Época
-explained-fencing-token = token
+explained-epoch = época, Época, epoch
+explained-fencing-token = token, fencing token
 explained-generation-stamp = sello de generación
 explained-gossip = gossip
-explained-heartbeat = latido, latidos
+explained-heartbeat = heartbeat, heartbeats, latido, latidos
 explained-hot-key = clave caliente, claves calientes
 explained-incarnation = encarnación
 explained-install-snapshot = installsnapshot
 explained-invariant = invariante, invariantes
 explained-latency = latencia
 explained-lease = lease
-explained-linearizable = linealizable, linealizables
+explained-linearizable = linealizable, linealizables, linealizabilidad
 explained-open-loop = bucle abierto
 explained-oplog = oplog
 explained-p99 = p99
@@ -715,9 +768,9 @@ explained-safe-time = tiempo seguro
 explained-seed = semilla
 explained-session = sesión, sesiones
 explained-snapshot = snapshot
-explained-stale-read = lectura obsoleta
+explained-stale-read = lectura obsoleta, lecturas obsoletas
 explained-term = mandato, mandatos
-explained-throughput = operaciones por segundo
+explained-throughput = throughput, operaciones por segundo
 explained-timeout = timeout
 explained-two-choices = dos opciones
 explained-violation = violación, violaciones
@@ -727,7 +780,7 @@ explained-write-concern = write concern
 explained-znode = znodes
 explained-zxid = zxid
 
-## Acerca de este modelo
+## "About this model" dialog
 
 fidelity-title = Acerca de este modelo
 fidelity-follows = { $name }. Basado en: { $follows }.
@@ -738,7 +791,7 @@ fidelity-english = Estas notas solo están disponibles en inglés.
 fidelity-loading = Cargando…
 fidelity-unavailable = No se pudieron cargar las notas. Comprueba la conexión y vuelve a abrir este diálogo.
 
-## Tiempo de reinicio
+## Restart time setting
 
 rail-restart-time = Tiempo de reinicio
 rail-restart-time-about = Lo que tarda en arrancar el proceso de un servidor tras una caída. Hasta entonces rechaza las conexiones.

@@ -156,7 +156,7 @@ fn incarnation_bars(incarnations: &[Incarnation], now: u64) -> El {
         let is_running = incarnation.to.is_none();
         let (bar_class, name_class) = if is_running { ("life now", "lifel now") } else { ("life", "lifel") };
         let bar = rect(bar_class, left, 2.0, (right - left).max(1.5), px(14.0)).attr("rx", "2");
-        let name = (right - left > 48.0)
+        let name = (right - left > 96.0)
             .then(|| svg_text(name_class, px(left + 7.0), px(13.0)).child(incarnation_name(index)));
         let downtime = incarnation.to.map(|crash_time| {
             let restart_time = incarnations.get(index + 1).map_or(now, |next| next.from);

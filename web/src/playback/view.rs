@@ -171,6 +171,12 @@ pub fn history_button(run: &Run, dispatch: &Callback<Msg>, step: HistoryStep, cl
 /// Builds the previous and next landmark buttons, with a counter between them.
 fn landmark_stepper(run: &Run, dispatch: &Callback<Msg>) -> El {
     let (passed, total) = (run.panels.landmarks_passed, run.panels.landmark_count);
+    let counter = if passed == 0 {
+        translate_count("transport-marks", total as u64)
+    } else {
+        let args = [("number", format::count(passed as u64)), ("all", format::count(total as u64))];
+        translate("transport-mark", &args)
+    };
     let jump_button = |direction: Direction, icon_id: &str, label: &'static str| {
         let button = el("button")
             .class("btn sq")
@@ -181,10 +187,7 @@ fn landmark_stepper(run: &Run, dispatch: &Callback<Msg>) -> El {
     el("span")
         .class("jump opt")
         .child(jump_button(Direction::Backward, "i-left", "transport-previous"))
-        .child(el("span").child(translate(
-            "transport-mark",
-            &[("number", format::count(passed as u64)), ("all", format::count(total as u64))],
-        )))
+        .child(el("span").child(counter))
         .child(jump_button(Direction::Forward, "i-right", "transport-next"))
 }
 
