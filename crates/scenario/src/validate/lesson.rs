@@ -11,7 +11,8 @@ use super::format::field_path;
 use super::problem::Problem;
 use super::validator::Validator;
 use crate::lesson::{
-    Answer, BUILTIN_TOOLS, Goal, Lesson, Question, RUN_FIELDS, Solution, Step, is_interactive, step_document,
+    Answer, BUILTIN_TOOLS, Goal, LOCK_PREFIX, Lesson, Question, RUN_FIELDS, Solution, Step, is_interactive,
+    step_document,
 };
 use crate::migrate::v1::DURATION as DEFAULT_DURATION;
 use crate::record::field_names;
@@ -132,7 +133,13 @@ impl Validator<'_> {
             let tools: Vec<&str> =
                 faults.chain(actions.map(|action| action.kind.as_str())).chain(BUILTIN_TOOLS).collect();
             for (index, tool) in self.check_list(&path, value, 0, tools.len()).iter().enumerate() {
-                self.check_one_of(&format!("{path}[{index}]"), tool, "problem-a-tool", &tools);
+                // A step may lock a tool of an earlier step's system, so any action qualifies.
+                let locked = tool.as_str().and_then(|tool| tool.strip_prefix(LOCK_PREFIX));
+                let algorithms = self.catalogue.patterns.iter().flat_map(|pattern| &pattern.algorithms);
+                let is_action = |kind| algorithms.clone().any(|algorithm| algorithm.action(kind).is_some());
+                if !locked.is_some_and(|kind| tools.contains(&kind) || is_action(kind)) {
+                    self.check_one_of(&format!("{path}[{index}]"), tool, "problem-a-tool", &tools);
+                }
             }
         }
         if let Some((value, path)) = lookup("question") {

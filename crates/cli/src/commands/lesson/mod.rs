@@ -17,6 +17,9 @@ use crate::{Failure, input, output};
 pub(crate) struct LessonArgs {
     /// A file, a link, `gallery:ID`, or `-` for standard input.
     lesson: String,
+    /// Also list every single move that completes each step, to find unintended solutions.
+    #[arg(long)]
+    alternatives: bool,
     /// Write a SCORM 1.2 package for learning platforms to this file.
     #[arg(long, value_name = "FILE", requires = "page")]
     scorm: Option<PathBuf>,
@@ -32,27 +35,29 @@ pub(crate) fn run(args: &LessonArgs) -> Result<(), Failure> {
     let step_results = lesson::validate_lesson(&scenario, &lesson);
 
     let mut out = format!("{}\n", scenario.title);
-    for (number, (step, result)) in (1..).zip(lesson.steps.iter().zip(&step_results)) {
+    for (index, (step, result)) in lesson.steps.iter().zip(&step_results).enumerate() {
+        let number = index + 1;
         let goal = step.goal.as_ref().map_or("no goal", |goal| goal.text.as_str());
         let reached =
             result.reached.map_or_else(String::new, |time| format!(", reached at {}", format_time(time)));
         let start_time = format_time(result.opens);
         let _ = writeln!(out, "  {number:>2}  {start_time:>10}  {goal}{reached}");
-        let problems = &result.troubles;
-        for problem in problems {
+        for problem in &result.troubles {
             let _ = writeln!(out, "                  ! {problem}");
+        }
+        if args.alternatives {
+            let moves = lesson::alternative_solutions(&scenario, &lesson, index);
+            if !moves.is_empty() {
+                let _ = writeln!(out, "                  single moves that work: {}", moves.join(", "));
+            }
         }
     }
     output::print_line(out.trim_end())?;
 
     let problem_count: usize = step_results.iter().map(|result| result.troubles.len()).sum();
     if problem_count > 0 {
-        let problems = if problem_count == 1 {
-            "one thing is".to_owned()
-        } else {
-            format!("{problem_count} things are")
-        };
-        return Err(Failure::CheckFailed(Some(format!("{problems} wrong with this lesson"))));
+        let noun = if problem_count == 1 { "problem" } else { "problems" };
+        return Err(Failure::CheckFailed(Some(format!("this lesson has {problem_count} {noun}"))));
     }
     if let (Some(path), Some(site_url)) = (&args.scorm, &args.page) {
         output::write_file(path, scorm::package(&scenario, &lesson, site_url))?;

@@ -7,10 +7,11 @@
 //! - [`opening_scenario`] and [`tools`]: the run that a step opens, and what the learner may do in it.
 //! - [`learner_edits`]: what the learner has changed, and whether the rules allow it.
 //! - [`solve()`] and [`scenario_at_step`]: apply the reference solutions as a learner would.
-//! - [`validate_lesson`]: checks for the author of a lesson.
+//! - [`validate_lesson`] and [`alternative_solutions`]: checks for the author of a lesson.
 //!
 //! A *tool* is a kind of fault or action that the learner may use, or "heal" or "settings".
 
+mod alternatives;
 mod edits;
 mod solve;
 mod validate;
@@ -19,6 +20,7 @@ use netsplit_scenario::document::{Cursor, View};
 use netsplit_scenario::{Scenario, from_value, lesson, to_value};
 use serde_json::{Map, Value};
 
+pub use alternatives::alternative_solutions;
 pub use edits::{LearnerEdits, learner_edits};
 pub use netsplit_scenario::lesson::{Answer, Goal, Lesson, Question, Solution, Step, from_scenario};
 pub use solve::{scenario_at_step, solve};
@@ -63,7 +65,9 @@ pub fn tools(lesson: &Lesson, step_index: usize) -> (Vec<&str>, Vec<&str>) {
     for step in lesson.steps.iter().take(step_index + 1) {
         newly_unlocked.clear();
         for tool in &step.tools {
-            if !unlocked.contains(&tool.as_str()) {
+            if let Some(locked) = tool.strip_prefix(lesson::LOCK_PREFIX) {
+                unlocked.retain(|other| *other != locked);
+            } else if !unlocked.contains(&tool.as_str()) {
                 unlocked.push(tool);
                 newly_unlocked.push(tool);
             }
