@@ -7,7 +7,7 @@ group-machine = Machine
 param-broken = Planted bug
     .none = None
 param-service = CPU time per message
-    .help = How long a node takes to process one message. The slow fault multiplies this time.
+    .help = How long a node takes to process one message. The "Slow node" fault multiplies this time.
 param-sync = Disk sync time
     .help = How long an fsync takes to make a write durable. Votes and acknowledgments wait for it.
 
@@ -25,5 +25,5 @@ promise-linearizable = Every read sees every write that was acknowledged before 
 promise-durable = Every acknowledged write is on disk on a majority of the servers.
 promise-live = The cluster eventually elects a leader and answers requests.
 promise-live-synchronous = If the coordinator crashes, another node soon takes over.
-warning-election-heartbeat = The heartbeat interval ({ $other }) is not below the minimum election timeout ({ $min }), so followers start elections against a healthy leader.
+warning-election-heartbeat = The heartbeat interval ({ $other }) is not shorter than the minimum election timeout ({ $min }), so followers start elections even when the leader is healthy.
 warning-election-range = The maximum election timeout ({ $other }) is below the minimum ({ $min }), so every server waits exactly the minimum.

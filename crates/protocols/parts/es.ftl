@@ -7,7 +7,7 @@ group-machine = Máquina
 param-broken = Error deliberado
     .none = Ninguno
 param-service = Tiempo de CPU por mensaje
-    .help = Cuánto tarda un nodo en procesar un mensaje. El fallo de lentitud multiplica este tiempo.
+    .help = Cuánto tarda un nodo en procesar un mensaje. El fallo «Lento» multiplica este tiempo.
 param-sync = Duración de fsync
     .help = Cuánto tarda fsync en hacer duradera una escritura. Los votos y las confirmaciones esperan a que termine.
 

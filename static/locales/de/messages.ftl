@@ -1,5 +1,5 @@
-# Kinds of message that several systems have, and whose names are plain words. Systems declare the English ones. What the
-# field calls the same everywhere (AppendEntries, Heartbeat) has none here.
+# Names of message types that several systems share. The systems declare the English names. Protocol terms such as
+# AppendEntries and Heartbeat are the same in every language, so they are not listed.
 
 kind-answer = Antwort
 kind-ask-for-the-outcome = Frage nach dem Ausgang

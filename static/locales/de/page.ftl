@@ -1,8 +1,8 @@
-# What the page says around a run: titles of panels, lines at its lower edge, the cells under the stage, words on the stage.
+# Messages for the page around a run: the verdict bar, notices, breakpoints, links and files.
 
 ## Panels
 
-page-to-stage = Zur Bühne
+page-to-stage = Zur Simulation springen
 log-all = Alle
 log-notable = Wichtig
 log-lost = Verloren
@@ -18,7 +18,10 @@ count-faults = { $count ->
 speed-real = Echtzeit
 speed-slower = 1/{ $count } der Echtzeit
 speed-times = { $speed } Echtzeit
-value-other = hier gehört etwas anderes hin
+value-other = Gib einen gültigen Wert ein.
+
+## Probability distributions and their parameters
+
 law-constant = Konstant
 law-uniform = Gleichverteilt
 law-log-normal = Log-normal
@@ -31,16 +34,19 @@ law-max = max
 law-median = Median
 law-sigma = Sigma
 law-mean = Mittelwert
-law-sd = Streuung
+law-sd = Standardabw.
 law-scale = Skala
 law-shape = Form
-measured-operations-ok = Beantwortete Operationen
-measured-operations-failed = Fehlgeschlagene Operationen
-measured-operations-timed-out = Operationen mit Timeout
-measured-operations-unanswered = Operationen ohne Antwort
+
+## Metrics
+
+measured-operations-ok = Erfolgreiche Anfragen
+measured-operations-failed = Fehlgeschlagene Anfragen
+measured-operations-timed-out = Anfragen mit Timeout
+measured-operations-unanswered = Unbeantwortete Anfragen
 measured-longest-write-outage-ms = Längste Zeit ohne erfolgreichen Schreibzugriff (ms)
-measured-goodput-per-s = Beantwortet pro Sekunde
-measured-throughput-per-s = Abgeschlossen pro Sekunde
+measured-goodput-per-s = Erfolgreiche Anfragen pro Sekunde
+measured-throughput-per-s = Abgeschlossene Anfragen pro Sekunde
 measured-latency = Latenz, { $which ->
     [mean] Mittelwert
     [max] Höchstwert
@@ -52,11 +58,12 @@ measured-latency-intended = Latenz ab geplantem Start, { $which ->
    *[other] { $which }
 } (ms)
 
-## The cells under the stage
+## The verdict bar. The "-short" texts are for phones.
 
 cell-answered = { $count ->
-    [one] 1 Operation beantwortet
-   *[other] { $count } Operationen beantwortet
+    [0] Keine Anfrage beantwortet
+    [one] 1 Anfrage beantwortet
+   *[other] { $count } Anfragen beantwortet
 }
 cell-answered-short = { $count } beantwortet
 cell-failed = { $count ->
@@ -66,20 +73,21 @@ cell-failed = { $count ->
 cell-failed-open = { $count ->
     [0] Keine fehlgeschlagen
    *[other] { $count } fehlgeschlagen oder mit Timeout
-}, { $all } unterwegs.
+}, { $all } in Bearbeitung.
 cell-failed-waiting = { $count ->
     [0] Keine fehlgeschlagen
    *[other] { $count } fehlgeschlagen oder mit Timeout
 }, { $all } noch offen.
-graded-broken = garantiert
-graded-excused = entschuldigt
+# These two qualify the title of a cell, as in "0% answered, assumption not met".
+graded-broken = Garantie verletzt
+graded-excused = Annahme nicht erfüllt
 cell-broken = Verletzt bei { $time }: { $what }
 cell-breaches = { $count ->
     [one] 1 Verletzung
    *[other] { $count } Verletzungen
 }
 cell-violations = { $count ->
-    [0] Nichts verletzt
+    [0] Keine Verletzung
     [one] 1 Verletzung
    *[other] { $count } Verletzungen
 }
@@ -87,7 +95,7 @@ cell-served = { $span ->
     [run] Ganzer Lauf
    *[second] Letzte Sekunde
 }: { $share } beantwortet
-cell-served-short = { $share } bedient
+cell-served-short = { $share } beantwortet
 cell-requests = { $count } von { $all } Anfragen{ $asked ->
     [0] .
    *[other] , { $asked } offen.
@@ -104,11 +112,11 @@ cell-unasked = { $span ->
 cell-unasked-short = Keine Anfrage
 cell-waiting = { $count ->
     [0] Kein Client wartet.
-    [one] 1 Operation wartet.
-   *[other] { $count } Operationen warten.
+    [one] 1 Anfrage wartet.
+   *[other] { $count } Anfragen warten.
 }
-cell-parted = Seit { $time } geteilt
-cell-parted-short = Geteilt { $time }
+cell-parted = Seit { $time } partitioniert
+cell-parted-short = { $time } geteilt
 cell-also = { $sides }; außerdem { $faults }
 cell-no-faults = Keine aktive Störung
 cell-data-lost = Daten verloren
@@ -122,160 +130,162 @@ cell-messages = { $count ->
    *[other] { $count } Nachrichten sind unterwegs.
 }
 cell-faults = { $count ->
-    [one] 1 Störung wirkt
-   *[other] { $count } Störungen wirken
+    [one] 1 aktive Störung
+   *[other] { $count } aktive Störungen
 }
 cell-down = { $count } Knoten ausgefallen
 
-## The armed tool
+## Instructions for the active fault tool
 
-aim-receiver = Von { $nodes }. Klicke auf den Empfänger.
-aim-other-end = { $nodes } ist gewählt. Klicke auf das andere Ende, oder noch einmal auf { $nodes } für alle seine Verbindungen.
-aim-line = Zieh eine Linie, oder wähle Kasten oder Knoten.
-aim-side = { $nodes } auf der einen Seite, der Rest auf der anderen.
-aim-side-clients = { $nodes } auf der einen Seite; der Rest, auch die Clients, auf der anderen.
-aim-parts-nothing = Alle Knoten liegen auf derselben Seite der Linie.
-spared-none-down = Alle Knoten laufen: Es gibt nichts neu zu starten.
+aim-receiver = { $nodes } ist der Absender. Wähle jetzt den Empfänger.
+aim-other-end = Wähle jetzt einen zweiten Knoten, oder noch einmal { $nodes } für alle seine Verbindungen.
+aim-line = Zieh eine Linie oder wähle die Knoten einer Seite.
+aim-side = Trennt { $nodes } von den übrigen Knoten.
+aim-side-clients = Trennt { $nodes } von den übrigen Knoten und Clients.
+aim-parts-nothing = Alle Knoten liegen auf derselben Seite. Zieh die Linie zwischen ihnen hindurch.
+spared-none-down = Alle Knoten laufen, es gibt also nichts neu zu starten.
 spared-down = Schon abgestürzt: { $nodes }.
-spared-still = Schon abgestürzt oder angehalten: { $nodes }.
+spared-still = Schon abgestürzt oder pausiert: { $nodes }.
 spared-others = { $nodes } und { $count ->
     [one] { $count } weiterer
    *[other] { $count } weitere
  }
 target-all = alle
 
-## What was done to the run
+## Notices after an edit
 
-done-none-healed = Es gibt nichts zu heilen.
-done-all-healed = Alle Störungen sind behoben.
-done-fault-out = Die Störung ist aus dem Lauf entfernt.
-done-asked = Angefragt. Lass den Lauf weitergehen, dann siehst du die Antwort.
+done-none-healed = Es gibt keine Störung zu beheben.
+done-all-healed = Alle Störungen behoben.
+done-fault-out = Störung entfernt.
+done-asked = Anfrage hinzugefügt. Starte den Lauf, um die Antwort zu sehen.
 undone = Rückgängig gemacht.
 undone-what = Rückgängig gemacht: { $what }
-redone = Wiederholt.
-redone-what = Wiederholt: { $what }
-refused = Das passt hier nicht.
-refused-fault = Das geht nicht mit den Störungen dieses Laufs: { $why }.
-refused-action = Das geht nicht mit dem, was in diesem Lauf getan wird: { $why }.
-anew-same-seed = Neu gestartet, mit demselben Seed.
-anew-other-seed = Neu gestartet, mit einem anderen Seed.
-anew-algorithm = Ein anderer Algorithmus, von Anfang an.
-anew-of-many = Einer der vielen Läufe, mit Seed { $seed }.
+redone = Wiederhergestellt.
+redone-what = Wiederhergestellt: { $what }
+refused = Diese Änderung ist in diesem Lauf nicht möglich.
+# $why is a lowercase clause from problems.ftl.
+refused-fault = Durch diese Änderung würde eine Störung ungültig: { $why }.
+refused-action = Durch diese Änderung würde eine Aktion ungültig: { $why }.
+anew-same-seed = Lauf mit demselben Seed neu gestartet.
+anew-other-seed = Lauf mit neuem Seed gestartet.
+anew-algorithm = Algorithmus gewechselt und neuen Lauf gestartet.
+anew-of-many = Lauf mit Seed { $seed } aus dem Sweep geöffnet.
 
-## The console of a node
+## A node's console
 
 console-usage = { $others } oder { $last }
 console-try = Unbekannter Befehl. Versuch es mit { $usage }. Um einen Befehl später zu senden, hänge eine Zeit wie „at 12s“ an.
-console-no-instant = „{ $when }“ ist kein Zeitpunkt wie 12.5s
-console-no-node = { $node } gibt es nicht.
-console-no-client = Es gibt keinen Client, der fragen könnte.
+console-no-instant = „{ $when }“ ist keine gültige Zeit. Gib Zahl und Einheit an, etwa 12.5s.
+console-no-node = Es gibt keinen Knoten namens { $node }.
+console-no-client = In diesem Lauf gibt es keinen Client, der die Anfrage senden könnte. Füge in den Lasteinstellungen einen hinzu.
 console-run-ended = Der Lauf ist zu Ende. Spule zurück oder verlängere ihn, um weitere Anfragen zu senden.
 
-## Where the playback stops
+## Breakpoints and automatic pauses
 
-stop-here = { $what } Angehalten.
-stop-beside = In B: { $what } Angehalten.
-break-stopped = Angehalten bei { $time }. Haltepunkt { $number }: { $what }.
+# $what is a complete sentence.
+stop-here = { $what } Der Lauf ist angehalten.
+stop-beside = In Lauf B: { $what } Der Lauf ist angehalten.
+break-stopped = Bei { $time } von Breakpoint { $number } angehalten: { $what }.
 break-time = Zeit
-break-fact = Zustand eines Knotens
-break-on-notable = Etwas Wichtiges passiert
+break-fact = Knotenzustand
+break-on-notable = Ein wichtiges Ereignis tritt ein
 break-on-fault = Eine Störung beginnt oder endet
-break-on-failed = Eine Operation schlägt fehl
+break-on-failed = Eine Anfrage schlägt fehl
 break-on-lost = Eine Nachricht geht verloren
 break-on-start = Ein Knoten startet
 break-on-timer = Ein Timer läuft ab
 break-on-arrive = Eine Nachricht kommt an
-break-on-served = Eine Arbeit ist erledigt
-break-on-synced = Geschriebenes ist auf der Platte
-break-on-broken = Ein Stream bricht ab
-break-on-any = Ein Ereignis
+break-on-served = Ein Knoten schließt eine Aufgabe ab
+break-on-synced = Ein fsync ist abgeschlossen
+break-on-broken = Eine Verbindung bricht ab
+break-on-any = Beliebiges Ereignis
 break-at = Bei { $time }
 break-at-node = { $what } ({ $node })
 break-rises = { $what }: mehr als { $limit }
 break-falls = { $what }: weniger als { $limit }
 break-becomes = { $node }: { $what } wird { $value }
-break-answered = { $share } % in höchstens { $time } beantwortet
-break-wants-time = Sag, wann, zum Beispiel 2,5 s.
+break-answered = { $share } % der Anfragen in höchstens { $time } beantwortet
+break-wants-time = Gib eine Zeit ein, etwa 2,5 s.
 break-wants-event = Wähle ein Ereignis.
-break-wants-limit = Sag, welche Zahl die Grenze ist.
-break-wants-value = Sag, was daraus werden soll.
+break-wants-limit = Gib eine Zahl als Schwellenwert ein.
+break-wants-value = Gib den Wert ein, auf den gewartet werden soll.
 break-of-promise = Garantie
-break-of-answers = Antworten in der Zeit
-break-violated = gilt nicht mehr
-break-kept = gilt
-break-though-promised = ist verletzt, obwohl garantiert
-break-excused = ist verletzt, durch einen Fehler entschuldigt
-break-never-promised = gilt nicht, war nie garantiert
+break-of-answers = Antwortzeit
+# The options for the grade that a guarantee's breakpoint waits for. The first matches any grade but "Held".
+break-violated = Gilt nicht (egal warum)
+break-kept = Eingehalten
+break-though-promised = Verletzt
+break-excused = Annahme nicht erfüllt
+break-never-promised = Nicht garantiert
 break-wants-promise = Wähle eine Garantie.
-break-wants-share = Sag, wie viele von 100 Anfragen, und die Zeit: 99 und 200 ms.
+break-wants-share = Gib einen Prozentsatz und eine Zeit ein, etwa 99 und 200 ms.
 
-## Branches, and two runs side by side
+## Branches and comparisons
 
 branch-main = Hauptlauf
-branch-begun = Ab hier ein eigener Zweig: Was du änderst, bleibt in ihm.
-branch-left = Ein Zweig: { $name }. Der Lauf, wie er war, bleibt daneben erhalten.
-branch-not-named = Ein anderer Zweig heißt schon so, oder der Name ist zu lang.
-branch-deleted = Der Zweig ist gelöscht.
-beside-broke = In B: { $what }
+branch-begun = Zweig erstellt. Deine Änderungen gelten ab jetzt nur für diesen Zweig.
+branch-left = Zweig „{ $name }“ erstellt. Der ursprüngliche Lauf bleibt unverändert.
+branch-not-named = Dieser Name ist schon vergeben oder zu lang.
+branch-deleted = Zweig gelöscht.
+beside-broke = In Lauf B: { $what }
 beside-same = Bisher sind beide Läufe gleich.
 
-## Links
+## Opening and sharing links
 
-link-none = Das ist kein Link zu einem Lauf.
-link-differs = Dieser Link stammt aus einer anderen Version: Der Lauf ist nicht genau der, der geteilt wurde.
-link-unknown = Dieses Szenario gibt es nicht
+link-none = Das ist kein netsplit-Link.
+link-differs = Dieser Link stammt aus einer anderen Version von netsplit. Der Lauf weicht deshalb vom geteilten ab.
+link-unknown = Szenario nicht gefunden
 link-unknown-why = In der Galerie heißt kein Szenario „{ $name }“.
 link-no-gallery = Die Galerie konnte nicht geladen werden.
 link-unfit = Dieses Szenario lässt sich nicht öffnen
-link-unfit-why = Was in „{ $name }“ steht, passt nicht zu dieser Version von netsplit.
-link-cut-short = Dieser Link ist abgeschnitten
-link-cut-short-why = Sein Ende fehlt. Lass ihn dir noch einmal geben, oder kopiere ihn ganz. Chat- und Mailprogramme kürzen oder zerteilen lange Links manchmal.
-link-newer = Dieser Link stammt aus einem neueren netsplit
-link-newer-why = Lade die Seite neu: Vielleicht gibt es schon eine neue Version.
-link-garbled = Dieser Link wurde unterwegs verändert
-link-garbled-why = Einige Zeichen sind nicht mehr, wie sie waren. Chat- und Mailprogramme kürzen oder zerteilen lange Links manchmal.
-link-invalid = Was in diesem Link steht, kann nicht laufen
-link-invalid-why = Der Link ist vollständig, aber was in ihm steht, ist kein gültiges Szenario.
+link-unfit-why = „{ $name }“ ist für diese Version von netsplit kein gültiges Szenario.
+link-cut-short = Dieser Link ist unvollständig
+link-cut-short-why = Das Ende des Links fehlt. Chat- und Mailprogramme schneiden lange Links manchmal ab. Kopiere den ganzen Link oder lass ihn dir noch einmal schicken.
+link-newer = Dieser Link braucht eine neuere Version von netsplit
+link-newer-why = Lade die Seite neu, um nach einem Update zu suchen.
+link-garbled = Dieser Link ist beschädigt
+link-garbled-why = Einige Zeichen im Link wurden verändert. Das passiert bei langen Links manchmal in Chat- und Mailprogrammen. Kopiere den Link noch einmal oder bitte um einen neuen.
+link-invalid = Dieser Link enthält ein ungültiges Szenario
+link-invalid-why = Der Link ist intakt, aber das Szenario darin enthält Fehler.
 link-too-long = Dieser Link ist zu lang
-link-too-long-why = In ihm steht mehr, als ein Szenario haben darf.
+link-too-long-why = Das Szenario in diesem Link überschreitet die zulässige Größe.
 link-more = und { $count } weitere
 holds-scenario = Szenario
 holds-seed = { $algorithm }, Seed { $seed }
-holds-moment = Moment
+holds-moment = Position
 holds-event = { $time }, Ereignis { $event }
 holds-hash = Trace-Hash
-embed-in-html = In den Quelltext der Seite.
-embed-in-markdown = In eine Markdown-Datei von mdBook, MkDocs oder Jekyll, mit einer leeren Zeile davor und danach.
-embed-in-docusaurus = In eine .mdx- oder .md-Datei.
-embed-in-quarto = In eine .qmd-Datei. In der PDF-Ausgabe fehlt es.
-embed-in-jupyter = In eine Codezelle. Führe sie einmal aus.
-embed-in-moodle = In eine Textseite oder ein Textfeld: Werkzeuge, Quellcode. Beiträge von Studierenden dürfen keine Frames enthalten.
-embed-in-canvas = In eine Seite: mit dem Knopf </> unter dem Editor.
+embed-in-html = Füge das in das HTML deiner Seite ein.
+embed-in-markdown = Füge das in eine Markdown-Datei für mdBook, MkDocs oder Jekyll ein, mit einer Leerzeile davor und danach.
+embed-in-docusaurus = Füge das in eine .mdx- oder .md-Datei ein.
+embed-in-quarto = Füge das in eine .qmd-Datei ein. In der PDF-Ausgabe erscheint es nicht.
+embed-in-jupyter = Füge das in eine Codezelle ein und führe sie aus.
+embed-in-moodle = Bearbeite eine Textseite oder ein Textfeld, wähle Werkzeuge > Quellcode und füge das ein. In Beiträgen von Studierenden erlaubt Moodle keine iframes.
+embed-in-canvas = Bearbeite eine Seite, wähle </> unter dem Editor und füge das ein.
 embed-small = Klein
 embed-column = Spalte
 embed-wide = Breit
 
-## A scenario from another site
+## Loading a scenario from another site
 
 source-not-fetched = Dieses Szenario konnte nicht geladen werden
-source-https = Nur eine Adresse, die mit https:// beginnt, lässt sich öffnen.
-source-silent = { $host } hat nicht geantwortet, oder lässt andere Websites die Datei nicht lesen (dafür muss es Access-Control-Allow-Origin senden, wie GitHub bei Raw-Dateien und Gists).
-source-status = { $host } hat mit Status { $number } geantwortet.
-source-nothing = { $host } hat nichts gesendet.
-source-broke-off = Was { $host } gesendet hat, brach ab.
-source-large = Die Datei ist größer als die { $number } KiB, die ein Szenario haben darf.
-source-no-text = Was { $host } gesendet hat, ist kein Text.
+source-https = Die URL muss mit https:// beginnen.
+source-silent = { $host } hat nicht geantwortet oder lässt andere Websites die Datei nicht lesen. Der Server muss den Header Access-Control-Allow-Origin senden, wie GitHub bei Raw-Dateien und Gists.
+source-status = { $host } hat mit HTTP-Status { $number } geantwortet.
+source-nothing = { $host } hat eine leere Antwort gesendet.
+source-broke-off = Der Download von { $host } wurde unterbrochen.
+source-large = Die Datei überschreitet das Limit von { $number } KiB für ein Szenario.
+source-no-text = Die Datei von { $host } ist keine Textdatei.
 
-## Copies, files, and parts of the program
+## Copying, saving and downloading
 
 copy-done = Kopiert.
-copy-refused = Kopieren ist hier nicht erlaubt: Markiere den Text.
+copy-refused = Dein Browser hat das Kopieren blockiert. Markiere den Text und kopiere ihn selbst.
 save-done = { $name } ist gespeichert.
-save-for-shiviz = { $name } ist gespeichert. ShiViz liest die Datei mit seiner Voreinstellung, { $parser }
-save-refused = Speichern ist hier nicht erlaubt.
-save-page = netsplit.html ist gespeichert. Jeder Browser öffnet die Datei direkt von der Platte.
-save-no-page = Diese Datei lässt sich hier nicht erstellen: Ihre Teile konnten nicht geladen werden.
-fetch-waits = Dieser Teil von netsplit wird geladen.
-fetch-failed = Ein Teil von netsplit konnte nicht geladen werden. Ist dieser Rechner noch online?
-
+save-for-shiviz = { $name } gespeichert. Öffne die Datei in ShiViz mit dem voreingestellten Parser-Ausdruck: { $parser }
+save-refused = Dein Browser hat den Download blockiert.
+save-page = netsplit.html gespeichert. Du kannst die Datei offline in jedem Browser öffnen.
+save-no-page = Die Offline-Seite konnte nicht gespeichert werden, weil sich einige ihrer Dateien nicht laden ließen.
+fetch-waits = Wird geladen …
+fetch-failed = Ein Teil von netsplit konnte nicht geladen werden. Prüfe deine Verbindung und versuche es noch einmal.
 share-in-percent = { $percent } %

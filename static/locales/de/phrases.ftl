@@ -2,7 +2,7 @@
 
 phrase-none = keine
 phrase-no-ballot = keine Ballot
-phrase-ballot = Runde { $ballot }
+phrase-ballot = Ballot { $ballot }
 phrase-part-of-total = { $part } von { $total }
 phrase-read-key = { $key } lesen
 phrase-term = Amtszeit { $term }
@@ -19,16 +19,15 @@ phrase-value-at-time = { $value } bei { $time } s
 phrase-answers = { $received } von { $needed } Antworten
 phrase-deleted = gelöscht
 phrase-up = läuft
-phrase-down = unten
+phrase-down = ausgefallen
 phrase-epoch = Epoche { $epoch }
 phrase-nothing = nichts
 phrase-leads = führt { $partitions }
 phrase-dead = tot
-phrase-works-on = arbeitet an { $work }
+phrase-works-on = verarbeitet { $work }
 phrase-commits = committet
 phrase-waits = wartet
-phrase-alive = am Leben
+phrase-alive = erreichbar
 phrase-shard = Shard { $shard }
 phrase-node-epoch = { $node }, Epoche { $epoch }
-# Noch nicht übersetzt.
-phrase-joint-configuration = { $old } and { $new }
+phrase-joint-configuration = { $old } und { $new }

@@ -24,11 +24,10 @@ scene-requests-answered = Beantwortete Anfragen
 scene-requests-failed = Gescheiterte Anfragen
 scene-requests-waiting = Wartende Anfragen
 scene-servers-up = Laufende Server
-scene-scale-entries =
-    { $count ->
-        [one] eine Zelle ist ein Eintrag
-       *[other] eine Zelle sind { $count } Einträge
-    }
+scene-scale-entries = { $count ->
+    [one] eine Zelle entspricht einem Eintrag
+   *[other] eine Zelle entspricht { $count } Einträgen
+}
 scene-more = { $count } weitere ausgeblendet
 scene-board-empty = Noch keine Daten
 scene-live-replicas = Aktive Replikate

@@ -2,7 +2,7 @@
 warning-late = { $path } ist für { $at } geplant, aber der Lauf endet bei { $end }. Wähle einen früheren Zeitpunkt oder erhöhe "duration".
 warning-no-leader = { $path } zielt auf den Leader, aber { $system } hat nie einen. Die Störung bleibt daher ohne Wirkung. Nenne stattdessen einen Knoten.
 warning-metric = { $path } kann nie eintreten: { $system } hat keine Metrik „{ $name }“.
-warning-message = { $path } kann nie eintreten: { $system } hat keine Nachricht „{ $name }“.
+warning-message = { $path } kann nie eintreten: { $system } hat keinen Nachrichtentyp „{ $name }“.
 warning-fact = { $path } kann nie eintreten: Kein Knoten von { $system } hat eine Eigenschaft „{ $name }“.
 warning-value = { $path } wartet darauf, dass „{ $fact }“ den Wert „{ $name }“ annimmt, aber diesen Wert gibt es in { $system } nicht.
 warning-near = Meinst du „{ $near }“?

@@ -1,8 +1,8 @@
-# What the page says around a run: titles of panels, lines at its lower edge, the cells under the stage, words on the stage.
+# Messages for the page around a run: the verdict bar, notices, breakpoints, links and files.
 
 ## Panels
 
-page-to-stage = To the stage
+page-to-stage = Skip to the simulation
 log-all = All
 log-notable = Notable
 log-lost = Lost
@@ -21,7 +21,10 @@ count-faults = { $count ->
 speed-real = real time
 speed-slower = 1/{ $count } of real time
 speed-times = { $speed } real time
-value-other = something else is wanted
+value-other = Enter a valid value.
+
+## Probability distributions and their parameters
+
 law-constant = Constant
 law-uniform = Uniform
 law-log-normal = Log-normal
@@ -34,24 +37,28 @@ law-max = max
 law-median = median
 law-sigma = sigma
 law-mean = mean
-law-sd = sd
+law-sd = std. dev.
 law-scale = scale
 law-shape = shape
-measured-operations-ok = Operations answered
-measured-operations-failed = Operations failed
-measured-operations-timed-out = Operations timed out
-measured-operations-unanswered = Operations without an answer
-measured-longest-write-outage-ms = Longest time without a successful write (ms)
-measured-goodput-per-s = Answered per second
-measured-throughput-per-s = Completed per second
-measured-latency = Latency, { $which } (ms)
-measured-latency-intended = Latency from when it was due, { $which } (ms)
 
-## The cells under the stage
+## Metrics
+
+measured-operations-ok = Successful requests
+measured-operations-failed = Failed requests
+measured-operations-timed-out = Timed-out requests
+measured-operations-unanswered = Unanswered requests
+measured-longest-write-outage-ms = Longest time without a successful write (ms)
+measured-goodput-per-s = Successful requests per second
+measured-throughput-per-s = Completed requests per second
+measured-latency = Latency, { $which } (ms)
+measured-latency-intended = Latency from scheduled start, { $which } (ms)
+
+## The verdict bar. The "-short" texts are for phones.
 
 cell-answered = { $count ->
-    [one] 1 operation answered
-   *[other] { $count } operations answered
+    [0] No requests answered
+    [one] 1 request answered
+   *[other] { $count } requests answered
 }
 cell-answered-short = { $count } answered
 cell-failed = { $count ->
@@ -61,49 +68,53 @@ cell-failed = { $count ->
 cell-failed-open = { $count ->
     [0] None failed
    *[other] { $count } failed or timed out
-}, { $all } on the way.
+}, { $all } in progress.
 cell-failed-waiting = { $count ->
     [0] None failed
    *[other] { $count } failed or timed out
-}, { $all } waiting.
-graded-broken = promised
-graded-excused = excused
-cell-broken = { $what } broken at { $time }
+}, { $all } still waiting.
+# These two qualify the title of a cell, as in "0% answered, assumption not met".
+graded-broken = guarantee violated
+graded-excused = assumption not met
+cell-broken = Violated at { $time }: { $what }
 cell-breaches = { $count ->
-    [one] 1 breach
-   *[other] { $count } breaches
-}
-cell-violations = { $count ->
-    [0] No violation
     [one] 1 violation
    *[other] { $count } violations
 }
-cell-served = { $share } answered in { $span ->
-    [run] the whole run
-   *[second] the last second
+cell-violations = { $count ->
+    [0] No violations
+    [one] 1 violation
+   *[other] { $count } violations
 }
-cell-served-short = { $share } served
-cell-requests = { $count } of { $all } requests{ $asked ->
+cell-served = { $share } answered { $span ->
+    [run] over the whole run
+   *[second] in the last second
+}
+cell-served-short = { $share } answered
+cell-requests = { $count } of { $all } { $all ->
+    [one] request
+   *[other] requests
+}{ $asked ->
     [0] .
-   *[other] , { $asked } waiting.
+   *[other] , { $asked } still waiting.
 }
-cell-unanswered = No answer in { $span ->
+cell-unanswered = No responses in { $span ->
     [run] the whole run
    *[second] the last second
 }
-cell-unanswered-short = No answer
+cell-unanswered-short = No responses
 cell-unasked = No requests in { $span ->
     [run] the whole run
    *[second] the last second
 }
 cell-unasked-short = No requests
 cell-waiting = { $count ->
-    [0] No client is waiting.
-    [one] 1 operation waiting.
-   *[other] { $count } operations waiting.
+    [0] No clients are waiting.
+    [one] 1 request is waiting.
+   *[other] { $count } requests are waiting.
 }
 cell-parted = Partitioned for { $time }
-cell-parted-short = Split { $time }
+cell-parted-short = Split for { $time }
 cell-also = { $sides }; also { $faults }
 cell-no-faults = No active faults
 cell-data-lost = Data lost
@@ -112,28 +123,28 @@ cell-lost-writes = { $count ->
    *[other] { $number } writes lost
 }
 cell-messages = { $count ->
-    [0] No message is on the way.
-    [one] 1 message on the way.
-   *[other] { $count } messages on the way.
+    [0] No messages in flight.
+    [one] 1 message in flight.
+   *[other] { $count } messages in flight.
 }
 cell-faults = { $count ->
-    [one] 1 fault in force
-   *[other] { $count } faults in force
+    [one] 1 active fault
+   *[other] { $count } active faults
 }
 cell-down = { $count ->
     [one] 1 node down
    *[other] { $count } nodes down
 }
 
-## The armed tool
+## Instructions for the active fault tool
 
-aim-receiver = From { $nodes }. Click the receiver.
-aim-other-end = { $nodes } picked. Click the other end, or { $nodes } again for all its links.
-aim-line = Drag a line, or pick a box or the nodes of one side.
-aim-side = { $nodes } on one side, the rest on the other.
-aim-side-clients = { $nodes } on one side; the rest, clients too, on the other.
-aim-parts-nothing = The line has all nodes on one side.
-spared-none-down = All nodes are running: there is nothing to restart.
+aim-receiver = { $nodes } is the sender. Now select the receiver.
+aim-other-end = Now select a second node, or select { $nodes } again to affect all its links.
+aim-line = Drag a line between nodes, or select the nodes for one side.
+aim-side = { $nodes } will be cut off from the other nodes.
+aim-side-clients = { $nodes } will be cut off from the other nodes and clients.
+aim-parts-nothing = All the nodes are on one side of that line. Draw it between them.
+spared-none-down = All nodes are running, so there is nothing to restart.
 spared-down = Already down: { $nodes }.
 spared-still = Already down or paused: { $nodes }.
 spared-others = { $nodes } and { $count ->
@@ -142,138 +153,140 @@ spared-others = { $nodes } and { $count ->
  }
 target-all = all
 
-## What was done to the run
+## Notices after an edit
 
-done-none-healed = Nothing to heal.
-done-all-healed = Every fault is healed.
-done-fault-out = The fault is taken out of the run.
-done-asked = Asked. Play to see the answer.
+done-none-healed = There are no faults to heal.
+done-all-healed = All faults healed.
+done-fault-out = Fault removed.
+done-asked = Request added. Press Play to see the response.
 undone = Undone.
 undone-what = Undone: { $what }
-redone = Done again.
-redone-what = Done again: { $what }
-refused = That does not fit.
-refused-fault = Not with the faults of this run: { $why }.
-refused-action = Not with what is done in this run: { $why }.
-anew-same-seed = Started anew with the same seed.
-anew-other-seed = Started anew with another seed.
-anew-algorithm = Another algorithm, from its start.
-anew-of-many = The run of the sweep with seed { $seed }.
+redone = Redone.
+redone-what = Redone: { $what }
+refused = That change isn't possible in this run.
+# $why is a lowercase clause from problems.ftl.
+refused-fault = That change would make a fault invalid: { $why }.
+refused-action = That change would make an action invalid: { $why }.
+anew-same-seed = Restarted the run with the same seed.
+anew-other-seed = Restarted the run with a new seed.
+anew-algorithm = Switched algorithms and started a new run.
+anew-of-many = Opened the sweep's run with seed { $seed }.
 
-## The console of a node
+## A node's console
 
 console-usage = { $others } or { $last }
 console-try = Unknown command. Try { $usage }. To schedule a command, end it with a time such as “at 12s”.
-console-no-instant = "{ $when }" is no instant such as 12.5s
-console-no-node = There is no { $node }.
-console-no-client = There is no client that could ask.
+console-no-instant = "{ $when }" is not a valid time. Use a number and a unit, such as 12.5s.
+console-no-node = There is no node named { $node }.
+console-no-client = This run has no client to send the request. Add one in the workload settings.
 console-run-ended = The run has ended. Rewind or extend it to send more requests.
 
-## Where the playback stops
+## Breakpoints and automatic pauses
 
-stop-here = { $what } Paused.
-stop-beside = In B: { $what } Paused.
-break-stopped = Stopped at { $time }. Breakpoint { $number }: { $what }.
+# $what is a complete sentence.
+stop-here = { $what } Playback is paused.
+stop-beside = In run B: { $what } Playback is paused.
+break-stopped = Paused at { $time } by breakpoint { $number }: { $what }.
 break-time = Time
-break-fact = Node's state
-break-on-notable = Something notable
-break-on-fault = A fault begins or ends
-break-on-failed = An operation fails
+break-fact = Node state
+break-on-notable = A notable event occurs
+break-on-fault = A fault starts or ends
+break-on-failed = A request fails
 break-on-lost = A message is lost
 break-on-start = A node starts
 break-on-timer = A timer fires
 break-on-arrive = A message arrives
-break-on-served = Work is served
-break-on-synced = A write reaches the disk
-break-on-broken = A stream breaks
-break-on-any = An event
+break-on-served = A node finishes a task
+break-on-synced = A write is synced to disk
+break-on-broken = A connection is reset
+break-on-any = Any event
 break-at = At { $time }
-break-at-node = { $what } at { $node }
+break-at-node = { $what } ({ $node })
 break-rises = { $what } rises above { $limit }
 break-falls = { $what } falls below { $limit }
 break-becomes = { $node }: { $what } becomes { $value }
-break-answered = { $share } % answered within { $time }
-break-wants-time = Say when, as in 2.5 s.
+break-answered = { $share }% of requests answered within { $time }
+break-wants-time = Enter a time, such as 2.5 s.
 break-wants-event = Choose an event.
-break-wants-limit = Say which number it is to pass.
-break-wants-value = Say what it is to become.
-break-of-promise = Promise
-break-of-answers = Answers in time
-break-violated = no longer holds
-break-kept = holds
-break-though-promised = is broken though promised
-break-excused = is broken, excused by a fault
-break-never-promised = does not hold, never promised
-break-wants-promise = Choose a promise.
-break-wants-share = Say how many of 100 requests, and the time: 99 and 200 ms.
+break-wants-limit = Enter a number for the threshold.
+break-wants-value = Enter the value to wait for.
+break-of-promise = Guarantee
+break-of-answers = Response time
+# The options for the grade that a guarantee's breakpoint waits for. The first matches any grade but "Held".
+break-violated = Fails for any reason
+break-kept = Held
+break-though-promised = Violated
+break-excused = Assumption not met
+break-never-promised = Not guaranteed
+break-wants-promise = Choose a guarantee.
+break-wants-share = Enter a percentage and a time, such as 99 and 200 ms.
 
-## Branches, and two runs side by side
+## Branches and comparisons
 
 branch-main = Main
-branch-begun = A branch from here on. What you change now stays in it.
-branch-left = A branch: { $name }. The run as it was stays beside it.
-branch-not-named = Another branch has this name, or it is too long.
-branch-deleted = The branch is gone.
-beside-broke = In B: { $what }
-beside-same = So far both runs are the same.
+branch-begun = Created a branch. Changes you make now affect only this branch.
+branch-left = Created the branch "{ $name }". The original run is unchanged.
+branch-not-named = That name is already taken or too long.
+branch-deleted = Branch deleted.
+beside-broke = In run B: { $what }
+beside-same = The two runs are identical so far.
 
-## Links
+## Opening and sharing links
 
-link-none = That is not a link to a run.
-link-differs = This link was made with another version: the run differs from the one that was shared.
-link-unknown = There is no such scenario
+link-none = That is not a netsplit link.
+link-differs = This link was made with a different version of netsplit, so the run differs from the one that was shared.
+link-unknown = Scenario not found
 link-unknown-why = The gallery has no scenario named "{ $name }".
 link-no-gallery = The gallery could not be loaded.
-link-unfit = This scenario does not open
-link-unfit-why = What "{ $name }" says does not fit this version of netsplit.
-link-cut-short = This link was cut short
-link-cut-short-why = Its end is missing. Ask for it again, or copy all of it. Chat and mail programs sometimes shorten or break long links.
-link-newer = This link is from a newer netsplit
-link-newer-why = Reload the page: it may have been updated.
-link-garbled = This link was changed on its way
-link-garbled-why = Some of its characters are not as they were. Chat and mail programs sometimes shorten or break long links.
-link-invalid = This link says something that cannot run
-link-invalid-why = This link is whole, but what it says is not a valid scenario.
+link-unfit = This scenario can't be opened
+link-unfit-why = "{ $name }" is not a valid scenario for this version of netsplit.
+link-cut-short = This link is incomplete
+link-cut-short-why = The end of the link is missing. Chat and email apps sometimes cut off long links. Copy the whole link, or ask for it again.
+link-newer = This link needs a newer version of netsplit
+link-newer-why = Reload the page to check for an update.
+link-garbled = This link is damaged
+link-garbled-why = Some characters in the link have changed. Chat and email apps sometimes alter long links. Copy the link again, or ask for a new one.
+link-invalid = This link contains an invalid scenario
+link-invalid-why = The link is intact, but the scenario in it has errors.
 link-too-long = This link is too long
-link-too-long-why = It says more than a scenario may have.
+link-too-long-why = The scenario in this link exceeds the size limit.
 link-more = and { $count } more
 holds-scenario = Scenario
 holds-seed = { $algorithm }, seed { $seed }
-holds-moment = Moment
+holds-moment = Position
 holds-event = { $time }, event { $event }
 holds-hash = Trace hash
-embed-in-html = Into the page's source.
-embed-in-markdown = Into a Markdown file of mdBook, MkDocs or Jekyll, with an empty line around it.
-embed-in-docusaurus = Into an .mdx or .md file.
-embed-in-quarto = Into a .qmd file. In PDF output it is left out.
-embed-in-jupyter = Into a code cell; run it once.
-embed-in-moodle = Into a page or label: Tools, Source code. Students' posts may not hold frames.
-embed-in-canvas = Into a page: the </> button below the editor.
+embed-in-html = Paste this into your page's HTML.
+embed-in-markdown = Paste this into a Markdown file for mdBook, MkDocs or Jekyll, with a blank line before and after it.
+embed-in-docusaurus = Paste this into an .mdx or .md file.
+embed-in-quarto = Paste this into a .qmd file. It won't appear in PDF output.
+embed-in-jupyter = Paste this into a code cell and run the cell.
+embed-in-moodle = Edit a page or label, choose Tools > Source code, and paste this. Moodle doesn't allow iframes in student posts.
+embed-in-canvas = Edit a page, select the </> button below the editor, and paste this.
 embed-small = Small
 embed-column = Column
 embed-wide = Wide
 
-## A scenario from another site
+## Loading a scenario from another site
 
-source-not-fetched = This scenario could not be fetched
-source-https = Only an address that begins with https:// can be opened.
-source-silent = { $host } did not answer, or does not let other sites read the file (it has to send Access-Control-Allow-Origin, as GitHub does for raw files and gists).
-source-status = { $host } answered with status { $number }.
-source-nothing = { $host } sent nothing.
-source-broke-off = What { $host } sent broke off.
-source-large = The file is larger than the { $number } KiB that a scenario may have.
-source-no-text = What { $host } sent is no text.
+source-not-fetched = This scenario could not be downloaded
+source-https = The URL must start with https://.
+source-silent = { $host } did not respond, or does not let other sites read the file. The server must send an Access-Control-Allow-Origin header, as GitHub does for raw files and gists.
+source-status = { $host } responded with HTTP status { $number }.
+source-nothing = { $host } sent an empty response.
+source-broke-off = The download from { $host } was interrupted.
+source-large = The file exceeds the { $number } KiB limit for a scenario.
+source-no-text = The file from { $host } is not a text file.
 
-## Copies, files, and parts of the program
+## Copying, saving and downloading
 
 copy-done = Copied.
-copy-refused = Copying is not allowed here: select the text.
+copy-refused = Your browser blocked copying. Select the text and copy it yourself.
 save-done = Saved { $name }.
-save-for-shiviz = Saved { $name }. ShiViz reads it with its default, { $parser }
-save-refused = Saving is not allowed here.
-save-page = Saved netsplit.html. It opens from disk, in any browser.
-save-no-page = That file cannot be made here: its parts could not be fetched.
-fetch-waits = Fetching that part of netsplit.
-fetch-failed = A part of netsplit could not be fetched. Is this machine still online?
-
+save-for-shiviz = Saved { $name }. Open it in ShiViz with the default parser expression: { $parser }
+save-refused = Your browser blocked the download.
+save-page = Saved netsplit.html. You can open it offline in any browser.
+save-no-page = The offline page could not be saved, because some of its files failed to download.
+fetch-waits = Loading…
+fetch-failed = Part of netsplit failed to load. Check your connection and try again.
 share-in-percent = { $percent }%

@@ -1,7 +1,7 @@
 # Captions, values and labels that several systems display.
 
 phrase-none = none
-phrase-no-ballot = ballot none
+phrase-no-ballot = no ballot
 phrase-ballot = ballot { $ballot }
 phrase-part-of-total = { $part } of { $total }
 phrase-read-key = read { $key }
@@ -17,7 +17,7 @@ phrase-version = { $value } at { $time } ms by { $node }
 phrase-all-agree = all agree
 phrase-replicas-differ = replicas differ
 phrase-value-at-time = { $value } at { $time } s
-phrase-answers = { $received } of { $needed } answers
+phrase-answers = { $received } of { $needed } responses
 phrase-deleted = deleted
 phrase-up = up
 phrase-down = down
@@ -25,9 +25,9 @@ phrase-epoch = epoch { $epoch }
 phrase-nothing = nothing
 phrase-leads = leads { $partitions }
 phrase-dead = dead
-phrase-works-on = works on { $work }
-phrase-commits = commits
-phrase-waits = waits
+phrase-works-on = processing { $work }
+phrase-commits = committing
+phrase-waits = waiting
 phrase-alive = alive
 phrase-shard = shard { $shard }
 phrase-node-epoch = { $node }, epoch { $epoch }

@@ -1,9 +1,9 @@
 # Warnings about a valid document.
 warning-late = { $path } is scheduled for { $at }, but the run ends at { $end }. Move it earlier or increase "duration".
 warning-no-leader = { $path } targets the leader, but { $system } never has one, so the fault has no effect. Name a node instead.
-warning-metric = { $path } can never hold: { $system } has no metric "{ $name }".
-warning-message = { $path } can never hold: { $system } has no message "{ $name }".
-warning-fact = { $path } can never hold: no node of { $system } has a fact "{ $name }".
-warning-value = { $path } asks for "{ $fact }" to become "{ $name }", but { $system } has no such value.
+warning-metric = { $path } can never be true, because { $system } has no metric "{ $name }".
+warning-message = { $path } can never be true, because { $system } has no message type "{ $name }".
+warning-fact = { $path } can never be true, because no node in { $system } has a fact named "{ $name }".
+warning-value = { $path } waits for "{ $fact }" to become "{ $name }", but { $system } has no such value.
 warning-near = Did you mean "{ $near }"?
 warning-known = Available: { $known }.

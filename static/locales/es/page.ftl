@@ -1,8 +1,8 @@
-# What the page says around a run: titles of panels, lines at its lower edge, the cells under the stage, words on the stage.
+# Messages for the page around a run: the verdict bar, notices, breakpoints, links and files.
 
 ## Panels
 
-page-to-stage = Ir a la escena
+page-to-stage = Saltar a la simulación
 log-all = Todo
 log-notable = Destacado
 log-lost = Perdidos
@@ -21,7 +21,10 @@ count-faults = { $count ->
 speed-real = tiempo real
 speed-slower = 1/{ $count } del tiempo real
 speed-times = { $speed } tiempo real
-value-other = aquí va otra cosa
+value-other = Escribe un valor válido.
+
+## Probability distributions and their parameters
+
 law-constant = Constante
 law-uniform = Uniforme
 law-log-normal = Log-normal
@@ -34,16 +37,19 @@ law-max = máx.
 law-median = mediana
 law-sigma = sigma
 law-mean = media
-law-sd = desviación
+law-sd = desv. típica
 law-scale = escala
 law-shape = forma
-measured-operations-ok = Operaciones respondidas
-measured-operations-failed = Operaciones fallidas
-measured-operations-timed-out = Operaciones con timeout
-measured-operations-unanswered = Operaciones sin respuesta
+
+## Metrics
+
+measured-operations-ok = Peticiones correctas
+measured-operations-failed = Peticiones fallidas
+measured-operations-timed-out = Peticiones con timeout
+measured-operations-unanswered = Peticiones sin respuesta
 measured-longest-write-outage-ms = Mayor tiempo sin una escritura correcta (ms)
-measured-goodput-per-s = Respondidas por segundo
-measured-throughput-per-s = Terminadas por segundo
+measured-goodput-per-s = Peticiones correctas por segundo
+measured-throughput-per-s = Peticiones terminadas por segundo
 measured-latency = Latencia, { $which ->
     [mean] media
     [max] máxima
@@ -55,11 +61,12 @@ measured-latency-intended = Latencia desde el inicio previsto, { $which ->
    *[other] { $which }
 } (ms)
 
-## The cells under the stage
+## The verdict bar. The "-short" texts are for phones.
 
 cell-answered = { $count ->
-    [one] 1 operación respondida
-   *[other] { $count } operaciones respondidas
+    [0] Ninguna petición respondida
+    [one] 1 petición respondida
+   *[other] { $count } peticiones respondidas
 }
 cell-answered-short = { $count } con respuesta
 cell-failed = { $count ->
@@ -69,17 +76,18 @@ cell-failed = { $count ->
 cell-failed-open = { $count ->
     [0] Ninguna falló
    *[other] { $count } con fallo o timeout
-}, { $all } en camino.
+}, { $all } en curso.
 cell-failed-waiting = { $count ->
     [0] Ninguna falló
    *[other] { $count } con fallo o timeout
 }, { $all } en espera.
-graded-broken = garantizado
-graded-excused = excusado
-cell-broken = Incumplida a los { $time }: { $what }
+# These two qualify the title of a cell, as in "0% answered, assumption not met".
+graded-broken = garantía violada
+graded-excused = supuesto no cumplido
+cell-broken = Violación a los { $time }: { $what }
 cell-breaches = { $count ->
-    [one] 1 incumplimiento
-   *[other] { $count } incumplimientos
+    [one] 1 violación
+   *[other] { $count } violaciones
 }
 cell-violations = { $count ->
     [0] Sin violaciones
@@ -90,7 +98,7 @@ cell-served = { $span ->
     [run] En total
    *[second] Último segundo
 }: { $share } respondido
-cell-served-short = { $share } servido
+cell-served-short = { $share } respondido
 cell-requests = { $count } de { $all } peticiones{ $asked ->
     [0] .
    *[other] , { $asked } en espera.
@@ -107,11 +115,11 @@ cell-unasked = { $span ->
 cell-unasked-short = Sin peticiones
 cell-waiting = { $count ->
     [0] Ningún cliente espera.
-    [one] Espera 1 operación.
-   *[other] Esperan { $count } operaciones.
+    [one] 1 petición en espera.
+   *[other] { $count } peticiones en espera.
 }
-cell-parted = Red dividida hace { $time }
-cell-parted-short = Dividida { $time }
+cell-parted = Partición desde hace { $time }
+cell-parted-short = Partición: { $time }
 cell-also = { $sides }; además { $faults }
 cell-no-faults = Sin fallos activos
 cell-data-lost = Datos perdidos
@@ -120,9 +128,9 @@ cell-lost-writes = { $count ->
    *[other] { $number } escrituras perdidas
 }
 cell-messages = { $count ->
-    [0] No hay mensajes en camino.
-    [one] 1 mensaje en camino.
-   *[other] { $count } mensajes en camino.
+    [0] No hay mensajes en tránsito.
+    [one] 1 mensaje en tránsito.
+   *[other] { $count } mensajes en tránsito.
 }
 cell-faults = { $count ->
     [one] 1 fallo activo
@@ -133,152 +141,154 @@ cell-down = { $count ->
    *[other] { $count } nodos caídos
 }
 
-## The armed tool
+## Instructions for the active fault tool
 
-aim-receiver = Desde { $nodes }. Haz clic en el receptor.
-aim-other-end = Has elegido { $nodes }. Haz clic en el otro extremo, o en { $nodes } otra vez para todos sus enlaces.
-aim-line = Traza una línea, o elige un recuadro o nodos.
-aim-side = { $nodes } en un lado, los demás en el otro.
-aim-side-clients = { $nodes } en un lado; los demás, también los clientes, en el otro.
-aim-parts-nothing = La línea deja todos los nodos en el mismo lado.
-spared-none-down = Todos los nodos están en marcha: no hay nada que reiniciar.
+aim-receiver = { $nodes } es el emisor. Ahora selecciona el receptor.
+aim-other-end = Ahora selecciona otro nodo, o de nuevo { $nodes } para afectar a todos sus enlaces.
+aim-line = Traza una línea o selecciona los nodos de un lado.
+aim-side = Separa { $nodes } de los demás nodos.
+aim-side-clients = Separa { $nodes } de los demás nodos y clientes.
+aim-parts-nothing = Todos los nodos quedan en el mismo lado. Traza la línea entre ellos.
+spared-none-down = Todos los nodos están en marcha, así que no hay nada que reiniciar.
 spared-down = Ya caídos: { $nodes }.
 spared-still = Ya caídos o en pausa: { $nodes }.
 spared-others = { $nodes } y { $count } más
 target-all = todos
 
-## What was done to the run
+## Notices after an edit
 
-done-none-healed = No hay nada que reparar.
-done-all-healed = Todos los fallos están reparados.
-done-fault-out = El fallo se ha quitado de la ejecución.
-done-asked = Petición enviada. Sigue la ejecución para ver la respuesta.
+done-none-healed = No hay fallos que reparar.
+done-all-healed = Todos los fallos reparados.
+done-fault-out = Fallo eliminado.
+done-asked = Petición añadida. Pulsa Reproducir para ver la respuesta.
 undone = Deshecho.
 undone-what = Deshecho: { $what }
 redone = Rehecho.
 redone-what = Rehecho: { $what }
-refused = Eso no encaja aquí.
-refused-fault = No es posible con los fallos de esta ejecución: { $why }.
-refused-action = No es posible con lo que se hace en esta ejecución: { $why }.
-anew-same-seed = Empieza de nuevo con la misma semilla.
-anew-other-seed = Empieza de nuevo con otra semilla.
-anew-algorithm = Otro algoritmo, desde el principio.
-anew-of-many = Una de las muchas ejecuciones, con la semilla { $seed }.
+refused = Ese cambio no es posible en esta ejecución.
+# $why is a lowercase clause from problems.ftl.
+refused-fault = Con ese cambio, un fallo no sería válido: { $why }.
+refused-action = Con ese cambio, una acción no sería válida: { $why }.
+anew-same-seed = Ejecución reiniciada con la misma semilla.
+anew-other-seed = Ejecución reiniciada con otra semilla.
+anew-algorithm = Se ha cambiado de algoritmo y ha empezado una ejecución nueva.
+anew-of-many = Se ha abierto la ejecución del barrido con la semilla { $seed }.
 
-## The console of a node
+## A node's console
 
 console-usage = { $others } o { $last }
 console-try = Comando desconocido. Prueba { $usage }. Para programar un comando, añade al final un instante como “at 12s”.
-console-no-instant = “{ $when }” no es un instante como 12.5s
-console-no-node = No existe { $node }.
-console-no-client = No hay ningún cliente que pueda preguntar.
+console-no-instant = “{ $when }” no es un tiempo válido. Usa un número y una unidad, como 12.5s.
+console-no-node = No hay ningún nodo llamado { $node }.
+console-no-client = Esta ejecución no tiene ningún cliente que envíe la petición. Añade uno en los ajustes de carga.
 console-run-ended = La ejecución ha terminado. Rebobínala o alárgala para enviar más peticiones.
 
-## Where the playback stops
+## Breakpoints and automatic pauses
 
+# $what is a complete sentence.
 stop-here = { $what } En pausa.
-stop-beside = En B: { $what } En pausa.
-break-stopped = Detenido a los { $time }. Breakpoint { $number }: { $what }.
+stop-beside = En la ejecución B: { $what } En pausa.
+break-stopped = En pausa a los { $time } por el breakpoint { $number }: { $what }.
 break-time = Tiempo
 break-fact = Estado de un nodo
-break-on-notable = Pasa algo destacado
+break-on-notable = Ocurre un evento destacado
 break-on-fault = Empieza o termina un fallo
-break-on-failed = Falla una operación
+break-on-failed = Falla una petición
 break-on-lost = Se pierde un mensaje
 break-on-start = Arranca un nodo
 break-on-timer = Vence un temporizador
 break-on-arrive = Llega un mensaje
-break-on-served = Se completa un trabajo
-break-on-synced = Una escritura llega al disco
-break-on-broken = Se corta un stream
-break-on-any = Un evento
+break-on-served = Un nodo termina una tarea
+break-on-synced = Una escritura se sincroniza en disco
+break-on-broken = Se corta una conexión
+break-on-any = Cualquier evento
 break-at = A los { $time }
 break-at-node = { $what } ({ $node })
 break-rises = { $what }: más de { $limit }
 break-falls = { $what }: menos de { $limit }
 break-becomes = { $node }: { $what } pasa a { $value }
-break-answered = { $share } % con respuesta en { $time } como máximo
-break-wants-time = Di cuándo: por ejemplo, 2,5 s.
+break-answered = { $share } % de las peticiones respondidas en { $time } como máximo
+break-wants-time = Escribe un tiempo, como 2,5 s.
 break-wants-event = Elige un evento.
-break-wants-limit = Di qué número es el límite.
-break-wants-value = Di qué valor debe tomar.
+break-wants-limit = Escribe un número como umbral.
+break-wants-value = Escribe el valor que hay que esperar.
 break-of-promise = Garantía
-break-of-answers = Respuestas a tiempo
-break-violated = ya no se cumple
-break-kept = se cumple
-break-though-promised = se incumple aunque se garantiza
-break-excused = se incumple, un fallo lo excusa
-break-never-promised = no se cumple, nunca se garantizó
+break-of-answers = Tiempo de respuesta
+# The options for the grade that a guarantee's breakpoint waits for. The first matches any grade but "Held".
+break-violated = Falla por cualquier motivo
+break-kept = Cumplida
+break-though-promised = Violada
+break-excused = Supuesto no cumplido
+break-never-promised = No garantizada
 break-wants-promise = Elige una garantía.
-break-wants-share = Di cuántas de 100 peticiones, y el tiempo: 99 y 200 ms.
+break-wants-share = Escribe un porcentaje y un tiempo, como 99 y 200 ms.
 
-## Branches, and two runs side by side
+## Branches and comparisons
 
 branch-main = Principal
-branch-begun = Una rama desde aquí: tus cambios se quedan en ella.
-branch-left = Una rama: { $name }. La ejecución como estaba se conserva al lado.
-branch-not-named = Otra rama ya se llama así, o el nombre es demasiado largo.
-branch-deleted = La rama se ha borrado.
-beside-broke = En B: { $what }
+branch-begun = Rama creada. Los cambios que hagas ahora solo afectan a esta rama.
+branch-left = Se ha creado la rama “{ $name }”. La ejecución original no cambia.
+branch-not-named = Ese nombre ya está en uso o es demasiado largo.
+branch-deleted = Rama eliminada.
+beside-broke = En la ejecución B: { $what }
 beside-same = Hasta ahora las dos ejecuciones son iguales.
 
-## Links
+## Opening and sharing links
 
-link-none = Eso no es un enlace a una ejecución.
-link-differs = Este enlace se hizo con otra versión: la ejecución no es igual a la que se compartió.
-link-unknown = Ese escenario no existe
+link-none = Eso no es un enlace de netsplit.
+link-differs = Este enlace se creó con otra versión de netsplit, así que la ejecución difiere de la que se compartió.
+link-unknown = Escenario no encontrado
 link-unknown-why = En la galería no hay ningún escenario llamado “{ $name }”.
 link-no-gallery = No se pudo cargar la galería.
 link-unfit = Este escenario no se puede abrir
-link-unfit-why = Lo que dice “{ $name }” no encaja con esta versión de netsplit.
-link-cut-short = Este enlace está cortado
-link-cut-short-why = Le falta el final. Pídelo otra vez, o cópialo entero. Los programas de chat y de correo a veces acortan o parten los enlaces largos.
-link-newer = Este enlace es de un netsplit más nuevo
-link-newer-why = Recarga la página: puede que ya esté actualizada.
-link-garbled = Este enlace cambió por el camino
-link-garbled-why = Algunos de sus caracteres no son los que eran. Los programas de chat y de correo a veces acortan o parten los enlaces largos.
-link-invalid = Este enlace dice algo que no se puede ejecutar
-link-invalid-why = El enlace está entero, pero lo que dice no es un escenario válido.
+link-unfit-why = “{ $name }” no es un escenario válido para esta versión de netsplit.
+link-cut-short = Este enlace está incompleto
+link-cut-short-why = Falta el final del enlace. Las aplicaciones de chat y de correo a veces cortan los enlaces largos. Cópialo entero o pídelo de nuevo.
+link-newer = Este enlace necesita una versión más reciente de netsplit
+link-newer-why = Recarga la página para buscar una actualización.
+link-garbled = Este enlace está dañado
+link-garbled-why = Algunos caracteres del enlace han cambiado. Las aplicaciones de chat y de correo a veces alteran los enlaces largos. Cópialo otra vez o pide uno nuevo.
+link-invalid = Este enlace contiene un escenario no válido
+link-invalid-why = El enlace está intacto, pero el escenario que contiene tiene errores.
 link-too-long = Este enlace es demasiado largo
-link-too-long-why = Dice más de lo que puede tener un escenario.
+link-too-long-why = El escenario de este enlace supera el tamaño máximo.
 link-more = y { $count } más
 holds-scenario = Escenario
 holds-seed = { $algorithm }, semilla { $seed }
-holds-moment = Momento
+holds-moment = Posición
 holds-event = { $time }, evento { $event }
 holds-hash = Hash de la traza
-embed-in-html = En el código fuente de la página.
-embed-in-markdown = En un archivo Markdown de mdBook, MkDocs o Jekyll, con una línea vacía antes y después.
-embed-in-docusaurus = En un archivo .mdx o .md.
-embed-in-quarto = En un archivo .qmd. En la salida PDF se omite.
-embed-in-jupyter = En una celda de código; ejecútala una vez.
-embed-in-moodle = En una página o etiqueta: Herramientas, Código fuente. Los mensajes de estudiantes no pueden llevar frames.
-embed-in-canvas = En una página: con el botón </> debajo del editor.
+embed-in-html = Pega esto en el HTML de tu página.
+embed-in-markdown = Pega esto en un archivo Markdown de mdBook, MkDocs o Jekyll, con una línea en blanco antes y después.
+embed-in-docusaurus = Pega esto en un archivo .mdx o .md.
+embed-in-quarto = Pega esto en un archivo .qmd. No aparecerá en la salida PDF.
+embed-in-jupyter = Pega esto en una celda de código y ejecútala.
+embed-in-moodle = Edita una página o etiqueta, elige Herramientas > Código fuente y pega esto. Moodle no permite iframes en los mensajes de estudiantes.
+embed-in-canvas = Edita una página, pulsa el botón </> debajo del editor y pega esto.
 embed-small = Pequeño
 embed-column = Columna
 embed-wide = Ancho
 
-## A scenario from another site
+## Loading a scenario from another site
 
 source-not-fetched = No se pudo descargar este escenario
-source-https = Solo se puede abrir una dirección que empiece por https://.
-source-silent = { $host } no respondió, o no deja que otros sitios lean el archivo (tiene que enviar Access-Control-Allow-Origin, como hace GitHub con los archivos raw y los gists).
-source-status = { $host } respondió con el estado { $number }.
-source-nothing = { $host } no envió nada.
-source-broke-off = Lo que envió { $host } se cortó.
-source-large = El archivo es mayor que los { $number } KiB que puede tener un escenario.
-source-no-text = Lo que envió { $host } no es texto.
+source-https = La URL debe empezar por https://.
+source-silent = { $host } no respondió o no permite que otros sitios lean el archivo. El servidor debe enviar la cabecera Access-Control-Allow-Origin, como hace GitHub con los archivos raw y los gists.
+source-status = { $host } respondió con el estado HTTP { $number }.
+source-nothing = { $host } envió una respuesta vacía.
+source-broke-off = Se interrumpió la descarga desde { $host }.
+source-large = El archivo supera el límite de { $number } KiB de un escenario.
+source-no-text = El archivo de { $host } no es de texto.
 
-## Copies, files, and parts of the program
+## Copying, saving and downloading
 
 copy-done = Copiado.
-copy-refused = Aquí no se permite copiar: selecciona el texto.
+copy-refused = Tu navegador ha bloqueado la copia. Selecciona el texto y cópialo a mano.
 save-done = Se ha guardado { $name }.
-save-for-shiviz = Se ha guardado { $name }. ShiViz lo lee con su valor por defecto, { $parser }
-save-refused = Aquí no se permite guardar.
-save-page = Se ha guardado netsplit.html. Se abre desde el disco, en cualquier navegador.
-save-no-page = Ese archivo no se puede crear aquí: no se pudieron descargar sus partes.
-fetch-waits = Descargando esa parte de netsplit.
-fetch-failed = No se pudo descargar una parte de netsplit. ¿Sigue conectada esta máquina?
-
+save-for-shiviz = Se ha guardado { $name }. Ábrelo en ShiViz con la expresión de análisis predeterminada: { $parser }
+save-refused = Tu navegador ha bloqueado la descarga.
+save-page = Se ha guardado netsplit.html. Puedes abrirlo sin conexión en cualquier navegador.
+save-no-page = No se pudo guardar la página sin conexión porque falló la descarga de algunos de sus archivos.
+fetch-waits = Cargando…
+fetch-failed = No se pudo cargar una parte de netsplit. Comprueba tu conexión y vuelve a intentarlo.
 share-in-percent = { $percent } %

@@ -2,7 +2,7 @@
 
 phrase-none = ninguno
 phrase-no-ballot = sin ballot
-phrase-ballot = ronda { $ballot }
+phrase-ballot = ballot { $ballot }
 phrase-part-of-total = { $part } de { $total }
 phrase-read-key = leer { $key }
 phrase-term = mandato { $term }
@@ -24,11 +24,10 @@ phrase-epoch = época { $epoch }
 phrase-nothing = nada
 phrase-leads = lidera { $partitions }
 phrase-dead = muerto
-phrase-works-on = trabaja en { $work }
-phrase-commits = confirma
-phrase-waits = espera
+phrase-works-on = procesando { $work }
+phrase-commits = haciendo commit
+phrase-waits = en espera
 phrase-alive = vivo
 phrase-shard = shard { $shard }
 phrase-node-epoch = { $node }, época { $epoch }
-# Aún sin traducir.
-phrase-joint-configuration = { $old } and { $new }
+phrase-joint-configuration = { $old } y { $new }

@@ -24,11 +24,10 @@ scene-requests-answered = Peticiones respondidas
 scene-requests-failed = Peticiones fallidas
 scene-requests-waiting = Peticiones en espera
 scene-servers-up = Servidores activos
-scene-scale-entries =
-    { $count ->
-        [one] una celda es una entrada
-       *[other] una celda son { $count } entradas
-    }
+scene-scale-entries = { $count ->
+    [one] cada celda es una entrada
+   *[other] cada celda representa { $count } entradas
+}
 scene-more = { $count } más sin mostrar
 scene-board-empty = Aún no hay datos
 scene-live-replicas = Réplicas activas
@@ -38,7 +37,7 @@ scene-legend-leader = Líder
 scene-legend-doubtful-leader = Cree que es líder
 scene-legend-crashed = Caído
 scene-legend-paused = En pausa
-scene-legend-stopped = No pasa nada de tráfico
+scene-legend-stopped = Tráfico bloqueado
 scene-legend-timer = Tiempo restante
 scene-legend-pipe = Copia masiva
 scene-fill-present = presente

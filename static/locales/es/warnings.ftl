@@ -2,7 +2,7 @@
 warning-late = { $path } está programado para { $at }, pero la ejecución termina en { $end }. Adelántalo o aumenta "duration".
 warning-no-leader = { $path } apunta al líder, pero { $system } nunca tiene uno, así que el fallo no tiene efecto. Indica un nodo en su lugar.
 warning-metric = { $path } nunca puede cumplirse: { $system } no tiene la métrica «{ $name }».
-warning-message = { $path } nunca puede cumplirse: { $system } no tiene el mensaje «{ $name }».
+warning-message = { $path } nunca puede cumplirse: { $system } no tiene el tipo de mensaje «{ $name }».
 warning-fact = { $path } nunca puede cumplirse: ningún nodo de { $system } tiene el dato «{ $name }».
 warning-value = { $path } espera que «{ $fact }» pase a ser «{ $name }», pero ese valor no existe en { $system }.
 warning-near = ¿Quieres decir «{ $near }»?
