@@ -5,8 +5,7 @@ use std::fmt;
 use std::str::FromStr;
 
 /// Describes the accepted syntax in error messages.
-pub const ACCEPTED: &str =
-    "a duration with its unit, such as \"150ms\", \"2s\", \"1.5s\", \"1m\" or \"250us\"";
+pub const ACCEPTED: &str = "a duration with a unit, such as \"150ms\", \"2s\", \"1.5s\", \"1m\" or \"250us\"";
 
 /// A duration in nanoseconds, written with a unit: `"10ns"`, `"250us"`, `"150ms"`, `"2s"`, `"1m"`, `"24h"`.
 ///

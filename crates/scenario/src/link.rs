@@ -114,7 +114,7 @@ pub fn decode(link: &str, catalogue: &Catalogue) -> Decoded {
                 let message = if newer {
                     "This link was made with a newer version of netsplit."
                 } else {
-                    "This link is whole, but what it says is not a valid scenario."
+                    "This link is intact, but the scenario in it has errors."
                 };
                 let reason = if newer {
                     BrokenLinkKind::NewerVersion(problems)
@@ -133,7 +133,7 @@ pub fn decode(link: &str, catalogue: &Catalogue) -> Decoded {
 /// The link is too long, truncated, corrupted, or in a newer wire format.
 pub fn extract_json(link: &str) -> Result<Option<String>, BrokenLink> {
     if link.len() > limits::LINK_CHARS {
-        let message = format!("This link is too long: at most {} characters are read.", limits::LINK_CHARS);
+        let message = format!("This link is too long. The limit is {} characters.", limits::LINK_CHARS);
         return Err(broken_link(BrokenLinkKind::TooLong, message));
     }
     let Some(content) = url_params::payload(link) else { return Ok(None) };
@@ -145,7 +145,7 @@ pub fn extract_json(link: &str) -> Result<Option<String>, BrokenLink> {
     let check = &tail[..tail.bytes().take(CHECK_DIGITS).take_while(u8::is_ascii_hexdigit).count()];
     let is_base64url = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
     if let Some(invalid) = version.chars().chain(payload.unwrap_or("").chars()).find(|c| !is_base64url(*c)) {
-        return Err(garbled(format!("it has the character {invalid:?}, which no link has")));
+        return Err(garbled(format!("it contains the invalid character {invalid:?}")));
     }
     match version.parse::<u32>() {
         // Compare the text too, because `01` also parses as 1.
@@ -167,20 +167,19 @@ pub fn extract_json(link: &str) -> Result<Option<String>, BrokenLink> {
         return Err(cut_short(payload.get(..usable_length).and_then(salvage_json)));
     }
     let Ok(compressed) = Base64UrlUnpadded::decode_vec(payload) else {
-        return Err(garbled("its middle part is not base64url".to_owned()));
+        return Err(garbled("its content is not valid base64url".to_owned()));
     };
     if format!("{:08x}", CRC32.checksum(&compressed)) != check {
-        return Err(garbled("its check digits do not match its content".to_owned()));
+        return Err(garbled("its checksum does not match its content".to_owned()));
     }
     match inflate(&compressed) {
         (text, InflateStatus::Complete) => match String::from_utf8(text) {
             Ok(text) => Ok(Some(text)),
-            Err(_) => Err(garbled("its content is not text".to_owned())),
+            Err(_) => Err(garbled("its content is not valid UTF-8".to_owned())),
         },
         (_, InflateStatus::TooLarge) => {
             let max_bytes = limits::DOCUMENT_BYTES;
-            let message =
-                format!("This link expands to more than the {max_bytes} bytes that a scenario may have.");
+            let message = format!("The scenario in this link exceeds the size limit of {max_bytes} bytes.");
             Err(broken_link(BrokenLinkKind::TooLong, message))
         }
         (_, InflateStatus::Corrupt) => Err(garbled("its content cannot be decompressed".to_owned())),
@@ -233,11 +232,11 @@ fn broken_link(reason: BrokenLinkKind, message: String) -> BrokenLink {
 }
 
 fn garbled(cause: String) -> BrokenLink {
-    broken_link(BrokenLinkKind::Garbled, format!("This link was changed on its way: {cause}."))
+    broken_link(BrokenLinkKind::Garbled, format!("This link is damaged: {cause}."))
 }
 
 fn cut_short(salvage: Option<String>) -> BrokenLink {
     let message =
-        "This link was cut short: its end is missing. Ask for it again, or copy all of it.".to_owned();
+        "This link was cut short: its end is missing. Copy the whole link, or ask for it again.".to_owned();
     BrokenLink { reason: BrokenLinkKind::CutShort, message, salvage }
 }

@@ -8,10 +8,10 @@ use std::str::FromStr;
 pub use crate::compat::names::*;
 
 /// Describes the syntax of a link name in error messages.
-pub const LINK_ACCEPTED: &str = "a link such as \"n1>n2\" (one direction) or \"n1<>n2\" (both)";
+pub const LINK_ACCEPTED: &str = "a link such as \"n1>n2\" (one direction) or \"n1<>n2\" (both directions)";
 /// Describes the syntax of a message name in error messages.
-pub const MESSAGE_ACCEPTED: &str = "a message such as \"n1>n2@12.480123456\" (sender, receiver, seconds), with \"/1\" for the second one of that \
-     instant and \"+1\" for a copy";
+pub const MESSAGE_ACCEPTED: &str = "a message such as \"n1>n2@12.480123456\" (sender, receiver, time in seconds); add \"/1\" for the second message sent at that \
+     time, or \"+1\" for a duplicate";
 
 /// The number of added nodes that an error message lists.
 const MAX_LISTED_ADDED_NODES: usize = 8;
@@ -67,7 +67,7 @@ impl NodeNames {
             }
         }
         parts.extend(self.added.iter().take(MAX_LISTED_ADDED_NODES).cloned());
-        if parts.is_empty() { "no node".to_owned() } else { parts.join(", ") }
+        if parts.is_empty() { "a node, but the scenario has none".to_owned() } else { parts.join(", ") }
     }
 }
 

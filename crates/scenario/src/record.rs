@@ -49,9 +49,9 @@ impl ReadError {
 impl fmt::Display for ReadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match (self.field, self.missing) {
-            ("", _) => f.write_str("this is of the wrong type"),
+            ("", _) => f.write_str("the value has the wrong type"),
             (field, true) => write!(f, "missing field `{field}`"),
-            (field, false) => write!(f, "field `{field}` is of the wrong type"),
+            (field, false) => write!(f, "field `{field}` has the wrong type"),
         }
     }
 }

@@ -117,7 +117,7 @@ fn settings(algorithm: &AlgorithmDecl, names: &ProductNames) -> Value {
             Some(declared) => {
                 ["title", "description", "default"].iter().for_each(|key| schema[key] = declared[key].clone())
             }
-            None => schema["description"] = json!(format!("The product's name for `{}`.", alias.param)),
+            None => schema["description"] = json!(format!("The real product's name for `{}`.", alias.param)),
         }
         properties.insert(alias.name.clone(), schema);
     }

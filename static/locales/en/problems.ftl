@@ -1,47 +1,51 @@
-# What is wrong with a document, and with what somebody asks of a run. The command line and the JavaScript API say it in English:
-# crates/scenario reads this file itself, so a message is one line, and has no selection.
+# Errors in a scenario or in an edit to a run. Each is a lowercase clause that follows the path of a field.
+# The command line and the JavaScript API append "(expected: …)". The page does not, so a message must stand alone.
+# crates/scenario parses this file itself, so each message must be a single line without selectors.
 
 problem-other = { $why }
-problem-missing = this is missing
+problem-missing = this field is required
 
-# The whole document.
-problem-bytes = the document has { $size } bytes
-problem-syntax = this is not JSON: { $why } at line { $line } column { $column }
+## The document as a whole
+
+problem-bytes = the document is too large at { $size } bytes
+problem-syntax = invalid JSON at line { $line }, column { $column }: { $why }
 problem-blank = the document is empty
-problem-yaml = this looks like YAML, but a scenario is JSON; convert it, for example with "yq -o json"
+problem-yaml = this looks like YAML, but a scenario must be JSON; convert it, for example with "yq -o json"
 problem-fence = line { $line } is a Markdown code fence; keep only the JSON between the fences
-problem-open-comment = the comment that starts at line { $line } column { $column } is never closed with */
-problem-hash-comment = the comment at line { $line } column { $column } starts with #; use // instead
-problem-quotes = line { $line } column { $column } has the wrong kind of quotation mark; JSON needs straight double quotes (")
-problem-no-object = a scenario is an object
+problem-open-comment = the comment that starts at line { $line }, column { $column } is never closed with */
+problem-hash-comment = the comment at line { $line }, column { $column } starts with #; use // instead
+problem-quotes = line { $line }, column { $column } has the wrong kind of quotation mark; JSON needs straight double quotes (")
+problem-no-object = a scenario must be a JSON object
 problem-deep = lists and objects are nested too deeply
-problem-version = not a version of the document
-problem-newer-version = version { $version } comes from a newer netsplit; this one reads up to { $here }
+problem-version = this is not a valid format version
+problem-newer-version = format version { $version } needs a newer netsplit; this one supports up to version { $here }
 
-# Values.
-problem-is-value = this is { $value }
-problem-is-number = this is the number { $value }
-problem-is-text = this is the text "{ $value }"
-problem-is-list = this is a list
-problem-is-object = this is an object
+## Values
+
+problem-is-value = { $value } is not valid here
+problem-is-number = the number { $value } is not valid here
+problem-is-text = the string "{ $value }" is not valid here
+problem-is-list = this list is not valid here
+problem-is-object = an object is not valid here
 problem-range = { $value } is out of range
-problem-zero = zero means something else in the product than in this model; to use the model's meaning, set "{ $name }"
-problem-entries = the list has { $size } entries
+problem-zero = 0 has a different meaning in the real product than in this model; to use the model's meaning, set "{ $name }" instead
+problem-entries = the list can't have a length of { $size }
 problem-long = the text is too long
 problem-empty = the name is empty
-problem-falls = quantiles must not fall
-problem-below = max is below min
+problem-falls = quantiles must be in ascending order
+problem-below = "max" is less than "min"
 
-# Names. What is unknown is one of the words that follow.
+## Names. $what is one of the "problem-a-…" nouns below.
+
 problem-unknown = unknown { $what } "{ $name }"
 problem-unknown-near = unknown { $what } "{ $name }"; did you mean "{ $near }"?
-problem-newer = { $what } "{ $name }" comes from a newer version: { $newer }
+problem-newer = { $what } "{ $name }" needs a newer netsplit; the document was saved with { $newer }
 problem-set-twice = "{ $name }" is already set by "{ $first }"
 problem-no-node = there is no node "{ $name }"
 problem-no-node-near = there is no node "{ $name }"; did you mean "{ $near }"?
 problem-a-field = field
 problem-a-parameter = parameter
-problem-a-choice = choice
+problem-a-choice = option
 problem-a-pattern = pattern
 problem-an-algorithm = algorithm
 problem-a-preset = preset
@@ -49,51 +53,55 @@ problem-a-role = role
 problem-a-zone = zone
 problem-a-board = board
 problem-a-branch = branch
-problem-a-promise = promise
+problem-a-promise = guarantee
 problem-a-grade = grade
 problem-an-event = event
 problem-an-action = action
 problem-an-operation = operation
 problem-a-tool = tool
-problem-a-fault = kind of fault
-problem-a-message = kind of message
-problem-a-distribution = kind of distribution
+problem-a-fault = fault kind
+problem-a-message = message type
+problem-a-distribution = distribution
 
-# Zones, links and workload.
-problem-zone-twice = another zone has this name
-problem-placed = this node is in a zone already
-problem-one-end = a link joins two nodes
-problem-stop = stop is before start
-problem-warm-up = nothing is counted: the run ends before the warm-up does
-problem-no-rate = an open loop needs a rate
+## Zones, links and the workload
 
-# Faults, actions and branches.
-problem-at-once = { $kind } is over at once
-problem-aim = { $kind } cannot be aimed with "{ $name }"
-problem-no-target = { $kind } needs a target
-problem-targets = there is a target already: "{ $name }"
-problem-named = this node is named already
-problem-no-one = { $kind } is not about one node
-problem-exists = { $name } exists from the start
-problem-branch-twice = another branch has this name
-problem-before-branch = this is before its branch leaves
+problem-zone-twice = another zone already has this name
+problem-placed = this node is already in a zone
+problem-one-end = a link must connect two different nodes
+problem-stop = the workload stops before it starts
+problem-warm-up = the warm-up covers the whole run, so nothing would be measured
+problem-no-rate = an open-loop workload needs a request rate
 
-# Breakpoints, moments and lessons.
-problem-places = a breakpoint has one of these
-problem-needs = "{ $name }" needs this
-problem-alone = this does not go with "{ $name }"
-problem-one-way = a limit is passed one way
-problem-when = a moment has an instant or a condition
-problem-order = this is before the moment above it
-problem-decisive = an earlier moment is already the decisive one
-problem-over-by-then = the run is over by then
-problem-no-answer = no answer is right
+## Faults, actions and branches. $kind is the id of a fault or action, such as "crash".
 
-# What is asked of a run.
-problem-over = the run is over
-problem-no-fault = no such fault
-problem-branches = too many branches
-problem-no-compare = this scenario compares nothing
-problem-no-branch = there is no such branch
-problem-no-algorithm = there is no algorithm "{ $name }" in "{ $pattern }"
-problem-not-there = a condition is about something that the run does not have
+problem-at-once = "{ $kind }" is instantaneous, so it can't have a duration
+problem-aim = "{ $kind }" does not accept "{ $name }" as a target
+problem-no-target = "{ $kind }" needs a target
+problem-targets = "{ $name }" already sets this fault's target
+problem-named = this node is listed more than once
+problem-no-one = "{ $kind }" does not take a node
+problem-exists = { $name } already exists when the run starts
+problem-branch-twice = another branch already has this name
+problem-before-branch = this time is before the start of the branch
+
+## Breakpoints, story moments and lessons
+
+problem-places = a condition needs exactly one trigger
+problem-needs = this field is required with "{ $name }"
+problem-alone = this field can't be used with "{ $name }"
+problem-one-way = a metric condition needs exactly one threshold
+problem-when = a moment needs either a time or a condition, but not both
+problem-order = this moment is earlier than the previous one
+problem-decisive = an earlier moment is already marked as decisive
+problem-over-by-then = the run ends before this step starts
+problem-no-answer = none of the answers is marked as correct
+
+## Edits to a run
+
+problem-over = the run ends before this time
+problem-no-fault = this fault does not exist
+problem-branches = the run already has the maximum number of branches
+problem-no-compare = this scenario does not define a comparison
+problem-no-branch = this branch does not exist
+problem-no-algorithm = the pattern "{ $pattern }" has no algorithm "{ $name }"
+problem-not-there = a condition refers to something that does not exist in this run

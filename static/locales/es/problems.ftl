@@ -1,38 +1,43 @@
-problem-other = { $why }
-problem-missing = falta este campo
+# Errors in a scenario or in an edit to a run. Each is a lowercase clause that follows the path of a field.
 
-problem-bytes = el documento tiene { $size } bytes
-problem-syntax = esto no es JSON (línea { $line }, columna { $column })
+problem-other = { $why }
+problem-missing = este campo es obligatorio
+
+## The document as a whole
+
+problem-bytes = el documento es demasiado grande ({ $size } bytes)
+problem-syntax = JSON no válido en la línea { $line }, columna { $column }
 problem-blank = el documento está vacío
 problem-yaml = esto parece YAML, pero un escenario es JSON; conviértelo, por ejemplo con "yq -o json"
 problem-fence = la línea { $line } delimita un bloque de código Markdown; deja solo el JSON que hay dentro
 problem-open-comment = el comentario que empieza en la línea { $line }, columna { $column } nunca se cierra con */
 problem-hash-comment = el comentario de la línea { $line }, columna { $column } empieza con #; usa // en su lugar
 problem-quotes = la línea { $line }, columna { $column } tiene comillas de otro tipo; JSON necesita comillas dobles rectas (")
-problem-no-object = un escenario es un objeto
+problem-no-object = un escenario debe ser un objeto JSON
 problem-deep = las listas y los objetos tienen demasiados niveles
-problem-version = no es una versión del documento
-problem-newer-version = la versión { $version } es de un netsplit más nuevo; este lee hasta la { $here }
+problem-version = esta versión del formato no es válida
+problem-newer-version = la versión { $version } del formato necesita un netsplit más reciente; este admite hasta la versión { $here }
 
-problem-is-value = esto es { $value }
-problem-is-number = esto es el número { $value }
-problem-is-text = esto es el texto «{ $value }»
-problem-is-list = esto es una lista
-problem-is-object = esto es un objeto
+## Values
+
+problem-is-value = { $value } no es válido aquí
+problem-is-number = el número { $value } no es válido aquí
+problem-is-text = la cadena «{ $value }» no es válida aquí
+problem-is-list = esta lista no es válida aquí
+problem-is-object = un objeto no es válido aquí
 problem-range = { $value } está fuera del rango permitido
-problem-zero = el cero no significa lo mismo en el producto que en este modelo; para usar el significado del modelo, define «{ $name }»
-problem-entries = { $size ->
-    [one] la lista tiene un elemento
-   *[other] la lista tiene { $size } elementos
-}
+problem-zero = 0 no significa lo mismo en el producto real que en este modelo; para usar el significado del modelo, define «{ $name }»
+problem-entries = la lista no puede tener longitud { $size }
 problem-long = el texto es demasiado largo
 problem-empty = el nombre está vacío
-problem-falls = los cuantiles no pueden bajar
-problem-below = max es menor que min
+problem-falls = los cuantiles deben estar en orden ascendente
+problem-below = «max» es menor que «min»
+
+## Names. $what is one of the "problem-a-…" nouns below.
 
 problem-unknown = no se conoce «{ $name }» ({ $what })
 problem-unknown-near = no se conoce «{ $name }» ({ $what }); ¿quieres decir «{ $near }»?
-problem-newer = «{ $name }» ({ $what }) es de una versión más nueva
+problem-newer = «{ $name }» ({ $what }) necesita un netsplit más reciente
 problem-set-twice = «{ $name }» ya está definido por «{ $first }»
 problem-no-node = no hay ningún nodo «{ $name }»
 problem-no-node-near = no hay ningún nodo «{ $name }»; ¿quieres decir «{ $near }»?
@@ -47,46 +52,54 @@ problem-a-zone = zona
 problem-a-board = panel
 problem-a-branch = rama
 problem-a-promise = garantía
-problem-a-grade = veredicto
+problem-a-grade = resultado
 problem-an-event = evento
 problem-an-action = acción
 problem-an-operation = operación
 problem-a-tool = herramienta
 problem-a-fault = tipo de fallo
 problem-a-message = tipo de mensaje
-problem-a-distribution = tipo de distribución
+problem-a-distribution = distribución
 
-problem-zone-twice = otra zona tiene este nombre
+## Zones, links and the workload
+
+problem-zone-twice = ya hay otra zona con este nombre
 problem-placed = este nodo ya está en una zona
-problem-one-end = un enlace une dos nodos distintos
-problem-stop = stop es anterior a start
-problem-warm-up = no se cuenta nada: la ejecución termina antes que el calentamiento
-problem-no-rate = una carga abierta necesita una tasa
+problem-one-end = un enlace debe conectar dos nodos distintos
+problem-stop = la carga termina antes de empezar
+problem-warm-up = el calentamiento abarca toda la ejecución, así que no se mediría nada
+problem-no-rate = una carga en bucle abierto necesita una tasa de peticiones
 
-problem-at-once = { $kind } termina al instante
-problem-aim = { $kind } no se puede dirigir con «{ $name }»
-problem-no-target = { $kind } necesita un objetivo
-problem-targets = ya hay un objetivo: «{ $name }»
-problem-named = este nodo ya está nombrado
-problem-no-one = { $kind } no se refiere a un solo nodo
-problem-exists = { $name } existe desde el principio
-problem-branch-twice = otra rama tiene este nombre
-problem-before-branch = esto es anterior al inicio de su rama
+## Faults, actions and branches. $kind is the id of a fault or action, such as "crash".
 
-problem-places = un breakpoint necesita una sola condición
-problem-needs = «{ $name }» necesita este campo
-problem-alone = esto no va con «{ $name }»
-problem-one-way = un límite necesita above o below, solo uno
-problem-when = un momento tiene un instante o una condición
-problem-order = esto es anterior al momento de arriba
-problem-decisive = un momento anterior ya es el decisivo
-problem-over-by-then = la ejecución ya ha terminado entonces
-problem-no-answer = ninguna respuesta es correcta
+problem-at-once = «{ $kind }» es instantáneo, así que no puede tener duración
+problem-aim = «{ $kind }» no admite «{ $name }» como objetivo
+problem-no-target = «{ $kind }» necesita un objetivo
+problem-targets = «{ $name }» ya define el objetivo de este fallo
+problem-named = este nodo aparece más de una vez
+problem-no-one = «{ $kind }» no admite un nodo
+problem-exists = { $name } ya existe al empezar la ejecución
+problem-branch-twice = ya hay otra rama con este nombre
+problem-before-branch = este instante es anterior al inicio de la rama
 
-problem-over = la ejecución ha terminado
+## Breakpoints, story moments and lessons
+
+problem-places = una condición necesita exactamente un disparador
+problem-needs = este campo es obligatorio con «{ $name }»
+problem-alone = este campo no se puede usar con «{ $name }»
+problem-one-way = una condición sobre una métrica necesita «above» o «below», pero no ambos
+problem-when = un momento necesita un instante o una condición, pero no ambos
+problem-order = este momento ocurre antes que el anterior
+problem-decisive = ya hay un momento anterior marcado como decisivo
+problem-over-by-then = la ejecución termina antes de que empiece este paso
+problem-no-answer = ninguna respuesta está marcada como correcta
+
+## Edits to a run
+
+problem-over = la ejecución termina antes de este instante
 problem-no-fault = no existe este fallo
-problem-branches = hay demasiadas ramas
-problem-no-compare = este escenario no compara nada
+problem-branches = la ejecución ya tiene el número máximo de ramas
+problem-no-compare = este escenario no define ninguna comparación
 problem-no-branch = no existe esta rama
 problem-no-algorithm = no hay ningún algoritmo «{ $name }» en «{ $pattern }»
 problem-not-there = una condición se refiere a algo que esta ejecución no tiene

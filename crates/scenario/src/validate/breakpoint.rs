@@ -18,7 +18,7 @@ impl Validator<'_> {
         let Some(map) = self.check_object(path, value, &field_names::<BreakpointSpec>()) else { return };
         let mut triggers = breakpoint::TRIGGERS.into_iter().filter(|trigger| map.contains_key(*trigger));
         let (Some(trigger), None) = (triggers.next(), triggers.next()) else {
-            let accepted = format_list(&breakpoint::TRIGGERS);
+            let accepted = format!("one of {}", format_list(&breakpoint::TRIGGERS));
             return self.report("conflict", path, "problem-places", &accepted);
         };
         self.check_companion_fields(path, map, trigger);
@@ -69,18 +69,20 @@ impl Validator<'_> {
             match companion {
                 Some(companion) if companion.required && !is_present => {
                     let message = ProblemMessage::new("problem-needs", &[("name", trigger)]);
-                    self.report("missing", &field_path(path, name), message, "a text");
+                    let accepted = if name == "within" { crate::duration::ACCEPTED } else { "a string" };
+                    self.report("missing", &field_path(path, name), message, accepted);
                 }
                 None if is_present => {
                     let message = ProblemMessage::new("problem-alone", &[("name", trigger)]);
-                    self.report("conflict", &field_path(path, name), message, "nothing");
+                    let accepted = format!("no \"{name}\" field");
+                    self.report("conflict", &field_path(path, name), message, &accepted);
                 }
                 _ => {}
             }
         }
         // A metric needs exactly one threshold.
         if trigger == "metric" && map.contains_key("above") == map.contains_key("below") {
-            self.report("conflict", path, "problem-one-way", "above or below");
+            self.report("conflict", path, "problem-one-way", "either \"above\" or \"below\"");
         }
     }
 }

@@ -20,7 +20,7 @@ pub fn catalogue_problems(catalogue: &Catalogue) -> Problems {
     check_unique(&mut validator, "faults", catalogue.faults.iter().map(|fault| fault.kind.as_str()));
     for fault in &catalogue.faults {
         if fault.kind == CHAOS {
-            report(&mut validator, "duplicate", "faults.chaos", "this kind is the document's own");
+            report(&mut validator, "duplicate", "faults.chaos", "this fault kind is reserved");
         }
         check_params(&mut validator, &format!("faults.{}", fault.kind), &fault.params, &FAULT_FIELDS);
     }
@@ -47,7 +47,7 @@ fn check_algorithm(validator: &mut Validator<'_>, path: &str, algorithm: &LazyAl
     }
     let nodes = algorithm.nodes;
     if nodes.min > nodes.default || nodes.default > nodes.max || nodes.max > limits::NODES {
-        report(validator, "out_of_range", path, "the numbers of nodes are out of order");
+        report(validator, "out_of_range", path, "the node counts must satisfy min <= default <= max");
     }
     check_roles(validator, path, algorithm);
 }
@@ -59,7 +59,8 @@ fn check_roles(validator: &mut Validator<'_>, path: &str, algorithm: &AlgorithmD
     check_unique(validator, path, roles.iter().map(|role| role.prefix.as_str()).chain([CLIENT_PREFIX]));
     for role in roles {
         if split_node(&format!("{}1", role.prefix)).is_none() {
-            report(validator, "wrong_type", path, &format!("prefix \"{}\" is no letters", role.prefix));
+            let text = format!("the prefix \"{}\" must consist of letters", role.prefix);
+            report(validator, "wrong_type", path, &text);
         }
         if let RoleCount::Param(id) = &role.count
             && !algorithm.params.iter().any(|param| param.id == *id)
@@ -115,7 +116,7 @@ fn check_product_names(validator: &mut Validator<'_>, path: &str, algorithm: &La
             report(validator, "duplicate", &path, "another parameter has this name");
         }
         if !alias.unit.is_empty() && !matches!(param.kind, ParamKind::Duration { .. }) {
-            report(validator, "wrong_type", &path, "only a duration has a unit");
+            report(validator, "wrong_type", &path, "only a duration can have a unit");
         }
         alias.values.iter().for_each(|(_, value)| validator.check_param(&path, param, value));
     }
@@ -125,7 +126,7 @@ fn check_unique<'n>(validator: &mut Validator<'_>, path: &str, names: impl Itera
     let mut seen = NameSet::default();
     for name in names {
         if !seen.insert(name) {
-            report(validator, "duplicate", path, &format!("\"{name}\" occurs twice"));
+            report(validator, "duplicate", path, &format!("\"{name}\" is declared twice"));
         }
     }
 }

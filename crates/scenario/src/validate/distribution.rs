@@ -60,7 +60,7 @@ impl Validator<'_> {
             let path = format!("{path}[{index}]");
             let Some(quantile) = self.check_duration(&path, value, Duration::ZERO, max) else { continue };
             if quantile < previous {
-                self.report("conflict", &path, "problem-falls", "none below the last");
+                self.report("conflict", &path, "problem-falls", &format!("{previous} or more"));
             }
             previous = quantile;
         }

@@ -135,16 +135,16 @@ impl<'a> Validator<'a> {
             if let Some(supported) = supported
                 && number > i64::from(supported)
             {
-                newer.push(format!("{name} {number} (here {supported})"));
+                newer.push(format!("{name} version {number} instead of {supported}"));
             }
         }
         if !newer.is_empty() {
-            self.newer_semantics = Some(newer.join(", "));
+            self.newer_semantics = Some(newer.join(" and "));
         }
     }
 
     fn check_seed(&mut self, value: &Value) {
-        let accepted = "a text, or a whole number below 2^53 (9007199254740992)";
+        let accepted = "a string, or a whole number below 2^53 (9007199254740992)";
         match value {
             Value::String(_) => drop(self.check_string("seed", value, limits::TEXT_CHARS)),
             Value::Number(number) if number.as_u64().is_some_and(|number| number < seed::NUMBER_LIMIT) => {}
@@ -227,7 +227,7 @@ impl<'a> Validator<'a> {
             self.report("conflict", "workload.stop", "problem-stop", &format!("{start} or later"));
         }
         if time("warm_up").is_some_and(|warm_up| warm_up >= run_end) {
-            let accepted = format!("less than {run_end}");
+            let accepted = format!("a duration shorter than {run_end}");
             self.report("conflict", "workload.warm_up", "problem-warm-up", &accepted);
         }
         let is_open_loop = value.get("mode").and_then(Value::as_str) == Some("open");

@@ -34,7 +34,7 @@ pub(super) fn excerpt(text: &str) -> String {
 /// Joins names with commas. A long list ends in "and N more".
 pub(super) fn format_list(names: &[&str]) -> String {
     match names.len() {
-        0 => "nothing".to_owned(),
+        0 => "nothing, because there are no valid options here".to_owned(),
         1..=MAX_LISTED_NAMES => names.join(", "),
         count => format!("{} and {} more", names[..MAX_LISTED_NAMES].join(", "), count - MAX_LISTED_NAMES),
     }

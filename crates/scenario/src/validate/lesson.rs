@@ -110,7 +110,7 @@ impl Validator<'_> {
         for (value, path) in ["title", "takeaway"].into_iter().filter_map(lookup) {
             self.check_string(&path, value, limits::LINE_CHARS);
         }
-        self.require(path, map, "text", "what there is to know");
+        self.require(path, map, "text", "the text of the step");
         if let Some((value, path)) = lookup("text") {
             self.check_string(&path, value, limits::TEXT_CHARS);
         }
@@ -118,7 +118,7 @@ impl Validator<'_> {
             let duration_text = active_run.get("duration").and_then(Value::as_str);
             let run_end = duration_text.and_then(|text| text.parse().ok()).unwrap_or(DEFAULT_DURATION);
             if self.check_time(&path, value).is_some_and(|time| time >= run_end) {
-                self.report("conflict", &path, "problem-over-by-then", &format!("less than {run_end}"));
+                self.report("conflict", &path, "problem-over-by-then", &format!("a time before {run_end}"));
             }
         }
         if let Some((value, path)) = lookup("look_at") {
@@ -157,7 +157,7 @@ impl Validator<'_> {
 
     fn check_question(&mut self, path: &str, value: &Value) {
         let Some(map) = self.check_object(path, value, &field_names::<Question>()) else { return };
-        if let Some(text) = self.require(path, map, "text", "what is asked") {
+        if let Some(text) = self.require(path, map, "text", "the question") {
             self.check_string(&field_path(path, "text"), text, limits::LINE_CHARS);
         }
         let Some(answers) = self.require(path, map, "answers", "a list of answers") else { return };
@@ -171,27 +171,27 @@ impl Validator<'_> {
                 map.get("right").and_then(|right| self.check_bool(&field_path(&path, "right"), right))
                     == Some(true);
             has_correct_answer |= is_correct;
-            if let Some(text) = self.require(&path, map, "text", "what it says") {
+            if let Some(text) = self.require(&path, map, "text", "the text of the answer") {
                 self.check_string(&field_path(&path, "text"), text, limits::LINE_CHARS);
             }
             // Only wrong answers need an explanation.
             let why = if is_correct {
                 map.get("why")
             } else {
-                self.require(&path, map, "why", "what this answer overlooks")
+                self.require(&path, map, "why", "an explanation of why this answer is wrong")
             };
             if let Some(why) = why {
                 self.check_string(&field_path(&path, "why"), why, limits::TEXT_CHARS);
             }
         }
         if !has_correct_answer {
-            self.report("conflict", &path, "problem-no-answer", "one with \"right\": true");
+            self.report("conflict", &path, "problem-no-answer", "an answer with \"right\": true");
         }
     }
 
     fn check_goal(&mut self, path: &str, value: &Value, active_run: &Map<String, Value>) {
         let Some(map) = self.check_object(path, value, &field_names::<Goal>()) else { return };
-        if let Some(text) = self.require(path, map, "text", "what is to happen") {
+        if let Some(text) = self.require(path, map, "text", "a description of the goal") {
             self.check_string(&field_path(path, "text"), text, limits::LINE_CHARS);
         }
         if let Some(when) = self.require(path, map, "when", "a list of conditions") {

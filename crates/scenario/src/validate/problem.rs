@@ -43,7 +43,7 @@ impl fmt::Display for Problem {
             write!(f, "{}: ", self.path)?;
         }
         self.message.fmt(f)?;
-        if self.accepted.is_empty() { Ok(()) } else { write!(f, " (accepted: {})", self.accepted) }
+        if self.accepted.is_empty() { Ok(()) } else { write!(f, " (expected: {})", self.accepted) }
     }
 }
 

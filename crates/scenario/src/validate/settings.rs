@@ -39,7 +39,7 @@ impl Validator<'_> {
                         "problem-set-twice",
                         &[("name", param), ("first", first.written_name)],
                     );
-                    self.report("duplicate", &path, message, "one of the two");
+                    self.report("duplicate", &path, message, "only one of the two");
                 } else {
                     set_by.push(SettingSource { param, written_name: name });
                     canonical.insert(param.to_owned(), value);

@@ -94,7 +94,7 @@ impl<'a> Validator<'a> {
                     "problem-set-twice",
                     &[("name", PRESET), ("first", &field_path(path, PRESET))],
                 );
-                self.report("duplicate", PRESET, message, "one of the two");
+                self.report("duplicate", PRESET, message, "only one of the two");
                 (field_path(path, PRESET), Some(inner))
             }
             (Some(inner), None) => (field_path(path, PRESET), Some(inner)),

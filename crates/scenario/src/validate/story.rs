@@ -34,7 +34,7 @@ impl Validator<'_> {
             let lookup = |name: &str| Some((map.get(name)?, field_path(&path, name)));
             let has_both_or_neither = map.contains_key("at") == map.contains_key("when");
             if has_both_or_neither {
-                self.report("conflict", &path, "problem-when", "at or when");
+                self.report("conflict", &path, "problem-when", "either \"at\" or \"when\"");
             }
             if let Some((time, path)) = lookup("at") {
                 let time = self.check_time(&path, time).unwrap_or(previous_time);
@@ -61,7 +61,7 @@ impl Validator<'_> {
             }
             if let Some((callout, callout_path)) = lookup("callout") {
                 self.check_string(&callout_path, callout, limits::CALLOUT_CHARS);
-                self.require(&path, map, "subjects", "a list, whose first entry the callout points at");
+                self.require(&path, map, "subjects", "a list that starts with the subject of the callout");
             }
             if let Some((board, path)) = lookup("board") {
                 self.check_board(&path, board);
@@ -70,7 +70,7 @@ impl Validator<'_> {
                 && self.check_bool(&path, decisive) == Some(true)
                 && std::mem::replace(&mut has_decisive, true)
             {
-                self.report("conflict", &path, "problem-decisive", "one decisive moment");
+                self.report("conflict", &path, "problem-decisive", "at most one decisive moment");
             }
         }
     }

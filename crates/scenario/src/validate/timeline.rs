@@ -21,9 +21,9 @@ use serde_json::{Map, Value};
 
 /// The operations whose value is a two-element list, as `(function, description for error messages)`.
 const PAIR_OPERATIONS: [(&str, &str); 3] = [
-    ("cas", "a list of the old value and the new one"),
-    ("transfer", "a list of the other account and the amount"),
-    ("insert", "a list of how many letters come before, and the new ones"),
+    ("cas", "[old value, new value]"),
+    ("transfer", "[destination account, amount]"),
+    ("insert", "[position, text to insert]"),
 ];
 /// Describes the syntax of a transaction step in error messages.
 const STEP_ACCEPTED: &str = "[\"r\", key], or [\"append\", key, value]";
@@ -96,7 +96,7 @@ impl Validator<'_> {
         match value {
             Value::String(_) => drop(self.check_string(path, value, limits::TEXT_CHARS)),
             Value::Array(_) | Value::Object(_) => {
-                self.report_wrong_type(path, value, "a text, a number, true, false or null")
+                self.report_wrong_type(path, value, "a string, a number, true, false or null")
             }
             _ => {}
         }
@@ -142,7 +142,7 @@ impl Validator<'_> {
     fn check_fault(&mut self, path: &str, map: &Map<String, Value>, fault: &FaultDecl) {
         if map.contains_key("for") && !fault.has_duration {
             let message = ProblemMessage::new("problem-at-once", &[("kind", &fault.kind)]);
-            self.report("conflict", &field_path(path, "for"), message, "no such field");
+            self.report("conflict", &field_path(path, "for"), message, "no \"for\" field");
         }
         let target_fields = fault.target.fields();
         for name in
@@ -193,7 +193,7 @@ impl Validator<'_> {
                 self.check_one_of(&format!("{kinds_path}[{index}]"), kind, "problem-a-fault", &kinds);
             }
         }
-        if let Some(rate) = self.require(path, map, "rate", "a number of incidents per second") {
+        if let Some(rate) = self.require(path, map, "rate", "the number of faults per second") {
             self.check_number(&field_path(path, "rate"), rate, 0.0, limits::CHAOS_RATE);
         }
         if let Some(value) = map.get("max_at_once") {
@@ -217,7 +217,7 @@ impl Validator<'_> {
                 None => first = Some(name),
                 Some(first) => {
                     let message = ProblemMessage::new("problem-targets", &[("name", first)]);
-                    self.report("conflict", &path, message, "one target");
+                    self.report("conflict", &path, message, "only one target field");
                 }
             }
             match name {
@@ -289,7 +289,7 @@ impl Validator<'_> {
             if let Some(node) = self.check_target_node(&path, node)
                 && !seen_nodes.insert(node)
             {
-                self.report("duplicate", &path, "problem-named", "a node not yet named");
+                self.report("duplicate", &path, "problem-named", "each node at most once");
             }
         }
     }
@@ -325,7 +325,7 @@ impl Validator<'_> {
         match (action.node, map.get("node")) {
             (NodeUse::No, Some(_)) => {
                 let message = ProblemMessage::new("problem-no-one", &[("kind", &action.kind)]);
-                self.report("conflict", &node_path, message, "no such field");
+                self.report("conflict", &node_path, message, "no \"node\" field");
             }
             (NodeUse::Required | NodeUse::New, None) => {
                 self.report("missing", &node_path, "problem-missing", "the name of a node");
@@ -350,7 +350,8 @@ impl Validator<'_> {
     /// Checks the name of a node that an action creates.
     fn check_new_node(&mut self, path: &str, value: &Value, algorithm: &AlgorithmDecl) {
         let prefixes: Vec<&str> = algorithm.roles.iter().map(|role| role.prefix.as_str()).collect();
-        let accepted = format!("a new name: {} and a number up to {}", prefixes.join(" or "), limits::NODES);
+        let accepted =
+            format!("an unused name: {} followed by a number up to {}", prefixes.join(" or "), limits::NODES);
         let name = value.as_str().unwrap_or_default();
         if !algorithm.is_valid_node_name(name) {
             self.report_wrong_type(path, value, &accepted);
@@ -375,7 +376,7 @@ impl Validator<'_> {
                 self.require(&path, map, "name", "a name").and_then(|name| self.check_name(&name_path, name));
             match name {
                 Some(name) if names.iter().any(|other| other == name) => {
-                    self.report("duplicate", &name_path, "problem-branch-twice", "a name of its own");
+                    self.report("duplicate", &name_path, "problem-branch-twice", "a unique name");
                 }
                 Some(name) => names.push(name.to_owned()),
                 None => {}

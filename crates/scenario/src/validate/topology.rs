@@ -73,7 +73,7 @@ impl Validator<'_> {
                 && let Some(name) = self.check_name(&name_path, name)
                 && !zone_names.insert(name)
             {
-                self.report("duplicate", &name_path, "problem-zone-twice", "a name of its own");
+                self.report("duplicate", &name_path, "problem-zone-twice", "a unique name");
             }
             let Some(nodes) = map.get("nodes") else { continue };
             let nodes_path = field_path(&path, "nodes");
@@ -84,7 +84,7 @@ impl Validator<'_> {
                 if let Some(node) = self.check_node(&node_path, node)
                     && !assigned_nodes.insert(node)
                 {
-                    self.report("duplicate", &node_path, "problem-placed", "a node not yet named");
+                    self.report("duplicate", &node_path, "problem-placed", "one zone per node");
                 }
             }
         }
@@ -116,7 +116,7 @@ impl Validator<'_> {
                 }
             }
             if map.get("from").is_some() && map.get("from") == map.get("to") {
-                self.report("conflict", &field_path(&path, "to"), "problem-one-end", "another node");
+                self.report("conflict", &field_path(&path, "to"), "problem-one-end", "a different node");
             }
             self.check_link_fields(&path, map);
             if let Some(value) = map.get("messages") {

@@ -20,7 +20,8 @@ use serde_json::{Map, Value};
 pub(super) struct Validator<'a> {
     pub(super) catalogue: &'a Catalogue,
     pub(super) problems: Problems,
-    /// Set if the document's semantics numbers are newer than this release's, such as "engine 3 (here 2)".
+    /// Describes the document's semantics numbers if they are newer than this release's, such as
+    /// "engine version 3 instead of 2".
     pub(super) newer_semantics: Option<String>,
     pub(super) scope: Scope<'a>,
 }
@@ -143,7 +144,8 @@ impl<'a> Validator<'a> {
             return &[];
         };
         if list.len() > max || list.len() < min {
-            let accepted = if min == 0 { format!("at most {max}") } else { format!("from {min} to {max}") };
+            let accepted =
+                if min == 0 { format!("at most {max} entries") } else { format!("{min} to {max} entries") };
             let message = ProblemMessage::new("problem-entries", &[("size", &list.len().to_string())]);
             self.report("out_of_range", path, message, &accepted);
         }
@@ -168,7 +170,7 @@ impl<'a> Validator<'a> {
     /// Checks that the value is a string of at most `max` characters.
     pub(super) fn check_string<'v>(&mut self, path: &str, value: &'v Value, max: usize) -> Option<&'v str> {
         let Some(text) = value.as_str() else {
-            self.report_wrong_type(path, value, "a text");
+            self.report_wrong_type(path, value, "a string");
             return None;
         };
         // The length in bytes is a cheap upper bound on the number of characters.
@@ -251,7 +253,7 @@ impl<'a> Validator<'a> {
             return None;
         };
         if parsed < min || parsed > max {
-            self.report_out_of_range(path, &parsed.to_string(), &format!("from {min} to {max}"));
+            self.report_out_of_range(path, &parsed.to_string(), &format!("a duration from {min} to {max}"));
             return None;
         }
         Some(parsed)

@@ -93,35 +93,35 @@ pub fn prometheus(experiment: &Experiment) -> String {
     out.family("netsplit_events_total", "counter", "Events that the simulator has processed.");
     out.sample("netsplit_events_total", &[], report.events as f64);
     let name = "netsplit_operations_total";
-    out.family(name, "counter", "Client operations that have ended, by outcome.");
+    out.family(name, "counter", "Client operations that have finished, by outcome.");
     for (outcome, count) in
         [("ok", operations.ok), ("failed", operations.failed), ("timed_out", operations.timed_out)]
     {
         out.sample(name, &[("outcome", outcome)], count as f64);
     }
     let name = "netsplit_operation_failures_total";
-    out.family(name, "counter", "Client operations that were not ok, by cause.");
+    out.family(name, "counter", "Client operations that did not succeed, by cause.");
     for (cause, count) in &operations.by_cause {
         out.sample(name, &[("cause", cause)], *count as f64);
     }
     let name = "netsplit_operation_retries_total";
-    out.family(name, "counter", "Attempts of client operations beyond the first.");
+    out.family(name, "counter", "Retries of client operations.");
     out.sample(name, &[], operations.retries as f64);
-    out.family("netsplit_operations_open", "gauge", "Client operations that have begun and not ended.");
+    out.family("netsplit_operations_open", "gauge", "Client operations that are still in progress.");
     out.sample("netsplit_operations_open", &[], operations.open as f64);
     if let Some(latency) = metrics.latency_ms {
         let name = "netsplit_operations_unanswered";
         out.family(
             name,
             "gauge",
-            "Client operations that failed, timed out, or have waited for longer than usual.",
+            "Client operations that failed, timed out, or have been waiting longer than usual.",
         );
         out.sample(name, &[], latency.unanswered as f64);
         let name = "netsplit_operation_latency_seconds";
         out.family(
             name,
             "summary",
-            "Latency of client operations; one without an answer counts as its timeout or more.",
+            "Latency of client operations. An unanswered operation counts as at least its timeout.",
         );
         for (quantile, ms) in
             [("0.5", latency.p50), ("0.9", latency.p90), ("0.99", latency.p99), ("0.999", latency.p999)]
@@ -133,10 +133,10 @@ pub fn prometheus(experiment: &Experiment) -> String {
     }
     if !metrics.queues.is_empty() {
         let name = "netsplit_node_work_mean";
-        out.family(name, "gauge", "Work in service and waiting at a node, mean over the run.");
+        out.family(name, "gauge", "Mean number of tasks running or queued at a node during the run.");
         metrics.queues.iter().for_each(|(node, queue)| out.sample(name, &[("node", node)], queue.mean));
         let name = "netsplit_node_work_most";
-        out.family(name, "gauge", "Work in service and waiting at a node, most over the run.");
+        out.family(name, "gauge", "Peak number of tasks running or queued at a node during the run.");
         let max = |queue: &Queue| f64::from(queue.most);
         metrics.queues.iter().for_each(|(node, queue)| out.sample(name, &[("node", node)], max(queue)));
     }

@@ -554,7 +554,7 @@ pub fn compared_scenario(scenario: &Scenario) -> Result<Scenario, Problems> {
         Problems::one(Problem::new("missing", path, message, accepted))
     };
     let Some(compare) = &scenario.compare else {
-        return Err(problem("compare", "problem-no-compare", "an object with what differs"));
+        return Err(problem("compare", "problem-no-compare", "an object describing the second run"));
     };
     let mut compared = match &compare.branch {
         Some(name) => branch_scenario(scenario, name)

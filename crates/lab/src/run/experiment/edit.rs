@@ -91,7 +91,7 @@ impl Experiment {
                 "range",
                 &path,
                 "problem-no-fault",
-                "the index of a fault",
+                "the index of an existing fault",
             )));
         };
         // Changing a chaos entry can shift the random draws of all the others, so rerun from the start.
@@ -125,7 +125,8 @@ impl Experiment {
         let at = self.now() + 1;
         // `limit` is set if a resource limit ended the run early.
         if at > self.duration() || self.time_travel.limit.is_some() {
-            let accepted = "a moment before the end of the run";
+            let end = if self.time_travel.limit.is_some() { self.now() } else { self.duration() };
+            let accepted = format!("a time before {}", Duration(end));
             return Err(Problems::one(Problem::new("conflict", "at", "problem-over", accepted)));
         }
         Ok(at)

@@ -36,7 +36,7 @@ pub fn solve(
     }
     // From here on, the run watches for the goal.
     if experiment.set_goal(&goal.when).is_none() {
-        let accepted = "a number, a state, a kind of message of this system";
+        let accepted = "one of this system's metrics, node states or message types";
         return Err(Problems::one(Problem::new("unknown_name", "goal.when", "problem-not-there", accepted)));
     }
     for (delay, intervention) in interventions(solution) {
