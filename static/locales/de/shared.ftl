@@ -1,13 +1,10 @@
-# Sentences and labels that every algorithm shares. Each algorithm's own are in parts/.
-
-## States of a node
+## Node statuses and roles. Saved documents refer to these by their English text.
 
 status-up = läuft
 status-crashed = abgestürzt
 status-kept = { $what } auf der Platte
-status-paused = steht still
+status-paused = pausiert
 status-absent = noch nicht da
-
 role-client = Client
 role-server = Server
 role-backend = Backend
@@ -21,90 +18,105 @@ role-replica = Replikat
 role-shard = Shard
 role-router = Router
 role-coordinator = Koordinator
+told-alone = { $count ->
+    [one] { $count } bestätigter Write liegt
+   *[other] { $count } bestätigte Writes liegen
+ } nur auf diesem Knoten
+told-lost = { $count ->
+    [one] { $count } bestätigter Write
+   *[other] { $count } bestätigte Writes
+ } verloren
+ring-title = Der Ring aus Sicht dieses Knotens
+
+## Values that a breakpoint can watch
+
 fact-state = Zustand
 fact-caption = Beschriftung
-metric-ok = Beantwortete Operationen
+metric-ok = Erfolgreiche Operationen
 metric-failed = Fehlgeschlagene Operationen
-metric-waiting = Wartende Arbeit
+metric-waiting = Wartende Anfragen
 metric-up = Laufende Server
-metric-together = Server, die sich erreichen
+metric-together = Server, die einander erreichen
 
-told-alone = { $count } gespeicherte Werte, nur hier
-told-lost = { $count ->
-    [one] { $count } gespeicherter Wert verloren
-   *[other] { $count } gespeicherte Werte verloren
-}
-ring-title = Ring aus Sicht dieses Knotens
-
-## The event log
+## Event log
 
 entry-fault-begins = { $what }
-entry-fault-ends = Vorbei: { $what }
+entry-fault-ends = { $what } beendet
 entry-action = { $what }
 entry-operation = Anfrage: { $what }
-entry-no-effect = Ohne Wirkung: { $what }
+entry-no-effect = { $what } hatte keine Wirkung
 entry-lost = { $message } von { $from } an { $to } ging verloren
 entry-answered-read = { $client } las { $key } = { $value }
 entry-answered-write = { $client } schrieb { $key } = { $value }, bestätigt
 entry-answered-delete = { $client } löschte { $key }, bestätigt
-entry-answered-differs = { $client } hat { $key } nicht auf { $value } gesetzt: dort stand etwas anderes als erwartet
+entry-answered-differs = { $client } konnte { $key } nicht auf { $value } setzen: Compare-and-Set fand einen anderen Wert vor
 value-none = nichts
-entry-operation-failed = Bei { $client } hat „{ $what }“ nicht geklappt: { $cause }
-entry-operation-unknown = { $client } weiß nicht, ob „{ $what }“ geklappt hat: { $cause }
-
+entry-operation-failed = { $client } wollte { $what }, aber das schlug fehl: { $cause }
+entry-operation-unknown = { $client } wollte { $what }, aber der Ausgang ist unbekannt: { $cause }
 named-lock = die Sperre
 named-lock-of = die Sperre { $name }
+
+## Client operations. Each is a verb phrase that follows "could not" or "tried to", and also serves as a label.
+
 operation-read = { $key } lesen
 operation-write = { $key } schreiben
 operation-delete = { $key } löschen
-operation-cas = { $key } ändern
-operation-call = Arbeit erledigen lassen
-operation-acquire = { $key } bekommen
-operation-release = { $key } zurückgeben
-operation-enqueue = etwas in { $key } legen
-operation-dequeue = etwas aus { $key } nehmen
-operation-append = an { $key } anhängen
-operation-poll = { $key } ganz lesen
-operation-add = zu { $key } addieren
+operation-cas = { $key } per Compare-and-Set ändern
+operation-call = den Dienst aufrufen
+operation-acquire = { $key } erwerben
+operation-release = { $key } freigeben
+operation-enqueue = ein Element in { $key } einreihen
+operation-dequeue = ein Element aus { $key } entnehmen
+operation-append = etwas an { $key } anhängen
+operation-poll = { $key } vollständig lesen
+operation-add = etwas zu { $key } hinzufügen
 operation-transfer = Geld von { $key } überweisen
-operation-balances = alle Konten lesen
+operation-balances = alle Kontostände lesen
 operation-txn = eine Transaktion ausführen
-operation-remove = etwas aus { $key } entfernen
-operation-insert = in { $key } tippen
-operation-erase = einen Buchstaben in { $key } löschen
-operation-publish = { $key } veröffentlichen
-operation-deliver = Records aus { $key } verarbeiten
-operation-commit = die eigene Position in { $key } committen
+operation-remove = ein Element aus { $key } entfernen
+operation-insert = Text in { $key } einfügen
+operation-erase = ein Zeichen aus { $key } löschen
+operation-publish = einen Record mit Schlüssel { $key } veröffentlichen
+operation-deliver = Records aus { $key } konsumieren
+operation-commit = einen Offset für { $key } committen
 operation-search = nach { $key } suchen
 
-cause-timeout = keine rechtzeitige Antwort
-cause-refused = Verbindung abgelehnt oder abgebrochen
-cause-error = der Server antwortete mit einem Fehler
-cause-unavailable = kein Server konnte es annehmen
-cause-overload = eine Warteschlange war voll
-cause-client-crash = der Client selbst ist abgestürzt
+## Why an operation failed
 
-## Charts
+cause-timeout = Timeout
+cause-refused = Verbindung abgelehnt oder zurückgesetzt
+cause-error = Fehlermeldung vom Server
+cause-unavailable = kein Server verfügbar
+cause-overload = Queue voll
+cause-client-crash = Client abgestürzt
+
+## Charts and timeline lanes
 
 chart-throughput = Operationen pro Sekunde
 chart-latency = Latenz
-chart-queues = Arbeit bei jedem Server
-chart-ok = ok
+chart-queues = Anfragen pro Server
+chart-ok = erfolgreich
 chart-failed = fehlgeschlagen
 chart-timed-out = Timeout
 chart-intended = p99 ab geplantem Start
 chart-mean = Mittelwert
-chart-most = Höchstwert
-lane-queues = Warteschlangen
+chart-most = Maximum
+lane-queues = Queues
 lane-failures = Fehlschläge
 
-## Pages of their own: the gallery and the glossary
+## Navigation
 
-pages-nav = Seiten
+pages-nav = Seitennavigation
 pages-back = Zurück zum Lauf
+pages-course = Kurs
 pages-gallery = Galerie
 pages-glossary = Glossar
-pages-theme = Hell oder dunkel
+pages-theme = Farbschema wechseln
+language-name = Deutsch
+language-choice = Sprache
+language-missing = Diese Sprache konnte nicht geladen werden. Prüfe deine Verbindung und versuche es noch einmal.
+
+## Gallery
 
 gallery-title = Szenarien
 gallery-find = Suche: Split Brain, Retries, CAP
@@ -115,425 +127,485 @@ gallery-topic = Thema
 gallery-any-topic = Alle Themen
 gallery-system = System
 gallery-any-system = Alle Systeme
-gallery-more = Alle { $count }
-gallery-more-of = Alle { $count }: { $what }
-gallery-results = Gefunden
+gallery-more = Alle { $count } zeigen
+gallery-more-of = Alle { $count } Szenarien unter { $what } zeigen
+gallery-results = Suchergebnisse
 gallery-found = { $count ->
-    [one] Ein Szenario
+    [0] Keine Szenarien
+    [one] { $count } Szenario
    *[other] { $count } Szenarien
-}
-gallery-none = Davon handelt kein Szenario.
-gallery-near = Von allem zusammen handelt kein Szenario. Diese kommen am nächsten.
+ } gefunden
+gallery-none = Kein Szenario passt. Versuche andere Wörter oder setze die Filter zurück.
+gallery-near = Kein Szenario passt zu allen Suchwörtern. Diese passen zu einigen davon.
 gallery-stories = Geschichten
-gallery-stories-about = Etwas passiert, und es wird erzählt
-gallery-set-ups = Aufbauten
-gallery-set-ups-about = Zum Messen und zum Ausprobieren
-gallery-mistakes = Eingebaute Fehler
-gallery-mistakes-about = Eine Regel ist absichtlich verletzt
-gallery-seeds = Mit vielen Seeds
-gallery-seeds-of = Mit vielen Seeds: { $title }
-gallery-asks-load-balancing = Wohin mit der nächsten Anfrage?
-gallery-asks-sharding = Wer hat diesen Schlüssel?
-gallery-asks-replication = Wie viele Kopien machen Daten sicher?
-gallery-asks-leader-election = Wer führt, und wer glaubt es noch?
-gallery-asks-eventual-consistency = Wann sind sich alle Kopien wieder einig?
+gallery-stories-about = Kommentierte Läufe, die Schritt für Schritt erklären, was passiert.
+gallery-set-ups = Sandboxes
+gallery-set-ups-about = Fertig eingerichtete Systeme für deine eigenen Experimente.
+gallery-mistakes = Eingebaute Bugs
+gallery-mistakes-about = Jedes dieser Systeme verstößt absichtlich gegen eine Regel.
+gallery-seeds = Mit vielen Seeds ausführen
+gallery-seeds-of = Mit vielen Seeds ausführen: { $title }
+gallery-asks-load-balancing = Wohin soll die nächste Anfrage gehen?
+gallery-asks-sharding = Welcher Server speichert diesen Schlüssel?
+gallery-asks-replication = Ab wie vielen Kopien ist ein Write sicher?
+gallery-asks-leader-election = Wie einigen sich Knoten auf einen Leader?
+gallery-asks-eventual-consistency = Wann stimmen die Replikate wieder überein?
 gallery-asks-time = Wessen Uhr geht richtig?
 
+## Glossary
+
 glossary-title = Glossar
-glossary-about = Die Wörter dieser Seite, jedes in ein oder zwei Sätzen erklärt.
+glossary-about = Kurze Definitionen von Begriffen aus verteilten Systemen, mit Szenarien, die sie veranschaulichen.
 glossary-find = Begriffe suchen
-glossary-none = So heißt kein Begriff.
-glossary-missing = Das Glossar konnte nicht geladen werden.
-glossary-also = Auch: { $names }
+glossary-none = Kein Begriff passt zu deiner Suche.
+glossary-missing = Das Glossar konnte nicht geladen werden. Prüfe deine Verbindung und lade die Seite neu.
+glossary-also = Auch genannt: { $names }
 glossary-source = Quelle: { $source }
-glossary-more = Alle, die es zeigen
-glossary-open = Im Glossar
+glossary-more = Weitere Szenarien
+glossary-open = Im Glossar öffnen
 
-## Settings that are hardly meant
+## Warnings about settings
 
-advice-timeout = Kürzer, als eine Anfrage und ihre Antwort brauchen: etwa { $trip }.
-advice-heartbeat = Follower kandidieren schon vor dem nächsten Heartbeat, der alle { $heartbeat } kommt.
-advice-election = Kürzer als ein Hin- und Rückweg von { $trip }: Die Wahlen nehmen kein Ende.
-advice-range = Kleiner als der kleinste Wert.
-advice-check = Länger als die { $interval } zwischen zwei Prüfungen.
-advice-check-trip = Kürzer als ein Hin- und Rückweg von { $trip }: Jede Prüfung schlägt fehl.
-advice-load = Mehr, als die Backends schaffen: das { $load }-Fache ihrer Kapazität.
+advice-timeout = Dieser Timeout ist kürzer als der mittlere Roundtrip ({ $trip }). Die meisten Anfragen laufen daher in den Timeout.
+advice-heartbeat = Der Wahl-Timeout sollte länger sein als das Heartbeat-Intervall ({ $heartbeat }). Sonst starten Follower Wahlen, obwohl der Leader funktioniert.
+advice-election = Der Wahl-Timeout ist kürzer als der mittlere Roundtrip ({ $trip }). Er kann daher ablaufen, bevor ein Kandidat seine Stimmen erhält.
+advice-range = Der maximale Wahl-Timeout ist kleiner als der minimale.
+advice-check = Dieser Timeout ist länger als das Health-Check-Intervall ({ $interval }). Die Checks können sich daher überlappen.
+advice-check-trip = Dieser Timeout ist kürzer als der mittlere Roundtrip ({ $trip }). Daher bestehen auch gesunde Backends ihre Health Checks nicht.
+advice-load = Die Last beträgt das { $load }-Fache der Kapazität, sodass die Server nicht nachkommen.
 
-## Faults that do nothing in a run
+## Why a fault would have no effect. Each reason is shown alone or after idle-here.
 
-idle-clients = Hier fragt kein Client etwas an.
-idle-closed = Diese Clients warten auf ihre Antwort, bevor sie wieder fragen. Eine Lastspitze bringt also keine Anfrage mehr. Open-Loop-Clients warten nicht.
-idle-keys = Hier ist es egal, nach welchem Schlüssel gefragt wird.
-idle-work = Hier kostet keine Arbeit Zeit.
-idle-disk = Hier liegt nichts auf einer Platte.
-idle-clock = Hier richtet sich niemand nach der Uhrzeit. Eine Drift der Uhr ändert auch, wie schnell Timer laufen.
-idle-streams = Streams liefern alles der Reihe nach und nur einmal. Datagramme nicht.
-idle-here = Bewirkt in diesem Lauf nichts.
+idle-here = Diese Störung hat hier keine Wirkung.
+idle-clients = In diesem Szenario senden keine Clients Anfragen.
+idle-closed = Diese Clients warten vor jeder neuen Anfrage auf die letzte Antwort. Eine Lastspitze erzeugt daher keine zusätzlichen Anfragen. Verwende stattdessen Open-Loop-Clients.
+idle-keys = In diesem System verhalten sich alle Schlüssel gleich.
+idle-work = Die Knoten dieses Systems brauchen keine Rechenzeit, also lässt sich nichts verlangsamen.
+idle-disk = Mit diesen Einstellungen schreibt das System nicht auf die Platte.
+idle-clock = Dieses System liest nie die Uhrzeit. Probiere Uhrendrift: Sie ändert auch, wie schnell Timer laufen.
+idle-streams = Stream-Verbindungen wie TCP liefern jede Nachricht einmal und in der richtigen Reihenfolge. Verwende stattdessen Datagramme.
 
-## Servers that come and go
+## Adding and removing nodes
 
 members-start = Eine Änderung startet den Lauf neu.
-members-by-hand = Mit den Werkzeugen auf der Bühne kannst du Server während des Laufs dazunehmen oder entfernen.
-members-click = Klicke auf den Server, der gehen soll.
+members-by-hand = Mit der Werkzeugleiste kannst du während eines Laufs Server hinzufügen oder entfernen.
+members-click = Klicke auf einen Knoten, um diese Aktion auf ihn anzuwenden.
 
-## The verdict
+## The consistency verdict
 
-verdict-kept = Nichts verletzt
+verdict-kept = Keine Verletzung in diesem Lauf
 verdict-undecided = Nicht entschieden
 verdict-checked = { $count ->
     [one] { $count } Operation
    *[other] { $count } Operationen
- } geprüft, Ausgang ungewiss bei { $unknown }.
-verdict-promised = Garantiert ist: Wer liest, bekommt den neuesten Wert.
-verdict-not-promised = Hier nicht garantiert: Wer liest, kann einen älteren Wert bekommen.
-verdict-broken = Garantiert war, dass das nicht passieren kann.
-verdict-never-promised = Das war hier nie garantiert: Wer liest, kann einen älteren Wert bekommen.
-verdict-assumption-broken = Garantiert war das nur unter einer Bedingung, und die hat dieser Lauf verletzt.
-
+ } geprüft{ $unknown ->
+    [0] {""}
+   *[other] , dazu { $unknown } mit unbekanntem Ausgang
+ }.
+verdict-promised = Dieses System garantiert Linearisierbarkeit: Jeder Lesezugriff liefert den zuletzt geschriebenen Wert.
+verdict-not-promised = Dieses System garantiert keine Linearisierbarkeit. Lesezugriffe können also veraltete Werte liefern.
+verdict-broken = Das verletzt eine Garantie des Systems.
+verdict-never-promised = Dieses System garantiert keine Linearisierbarkeit. Dieses Verhalten ist also erlaubt.
+verdict-assumption-broken = Das System garantiert das nur unter bestimmten Annahmen, und eine davon war in diesem Lauf nicht erfüllt.
 invariant-of = Invariante: { $what }
-invariant-broken = Bei { $time }, Ereignis { $event }, auf { $nodes }: { $what }
+invariant-broken = Bei { $time } (Ereignis { $event }){ $count ->
+    [0] {""}
+   *[other] {" "}auf { $nodes }
+ }: { $what }
 
-judge-linearizable = Linearisierbar
-judge-sequential = Sequenziell konsistent
-judge-read-your-writes = Read your writes
-judge-monotonic-reads = Monotonic reads
-judge-monotonic-writes = Monotonic writes
-judge-writes-follow-reads = Writes follow reads
-judge-fresh-reads = Nichts veraltet gelesen
+## Names of the properties that are checked
+
+judge-linearizable = Linearisierbarkeit
+judge-sequential = Sequenzielle Konsistenz
+judge-read-your-writes = Read Your Writes
+judge-monotonic-reads = Monotonic Reads
+judge-monotonic-writes = Monotonic Writes
+judge-writes-follow-reads = Writes Follow Reads
+judge-fresh-reads = Keine Stale Reads
 judge-lost-updates = Keine Lost Updates
-judge-read-lasts = Was gelesen wurde, bleibt
-judge-concurrent-kept = Nur wer einen Wert kannte, überschreibt ihn
-judge-durable = Bestätigtes ist noch da
-judge-eventual = Replikate stimmen überein
-judge-live = Anfragen werden beantwortet
-judge-one-holder = Nur einer hält die Sperre
-judge-strict-serializable = Strikt serialisierbar
-judge-strong-snapshot-isolation = Starke Snapshot Isolation
-judge-serializable = Serialisierbar
+judge-read-lasts = Dauerhaftigkeit gelesener Daten
+judge-concurrent-kept = Erhalt nebenläufiger Writes
+judge-durable = Dauerhaftigkeit
+judge-eventual = Eventual Consistency
+judge-live = Liveness
+judge-one-holder = Gegenseitiger Ausschluss
+judge-strict-serializable = Strikte Serialisierbarkeit
+judge-strong-snapshot-isolation = Strong Snapshot Isolation
+judge-serializable = Serialisierbarkeit
 judge-snapshot-isolation = Snapshot Isolation
 judge-repeatable-read = Repeatable Read
 judge-read-committed = Read Committed
 judge-read-uncommitted = Read Uncommitted
-judge-fenced = Der Speicher weist alte Tokens ab
-judge-watch-gapless = Watches erfahren alles
+judge-fenced = Fencing
+judge-watch-gapless = Lückenlose Watches
 
-judged-watched = Nach jedem Ereignis geprüft: Nichts spricht dagegen.
-judged-kept = Nichts in { $count ->
-    [one] { $count } beantworteten Operation
-   *[other] { $count } beantworteten Operationen
- } spricht dagegen.
-judged-undecided-budget = Die Schritte, die dafür vorgesehen waren, haben nicht gereicht.
-judged-undecided-values = Ein Wert wurde zweimal unter denselben Schlüssel geschrieben. Von wem der gelesene stammt, ist nicht bekannt.
-judged-undecided-nowhere = Es wurde ein Wert gelesen, den in diesem Lauf niemand geschrieben hat.
-judged-undecided-session = Ein Client hat in einer Session zwei Dinge gleichzeitig getan.
-judged-undecided-order = In welcher Reihenfolge die Versionen kommen, ist nicht bekannt.
-judged-undecided-which = Etwas ist verletzt, aber nicht klar ist, welche von mehreren Garantien.
+## What each check found
+
+judged-watched = Nach jedem Ereignis geprüft, ohne Verletzung.
+judged-kept = Keine Verletzung in { $count ->
+    [one] { $count } abgeschlossenen Operation
+   *[other] { $count } abgeschlossenen Operationen
+ }.
+judged-undecided-budget = Die Prüfung hat ihr Suchlimit erreicht, bevor das Ergebnis feststand.
+judged-undecided-values = Derselbe Wert wurde mehrmals geschrieben. Daher ist unklar, welchen Write ein Lesezugriff gesehen hat.
+judged-undecided-nowhere = Ein Lesezugriff lieferte einen Wert, den kein Client geschrieben hat. Daher ist unklar, wie alt er ist.
+judged-undecided-session = Ein Client hat in einer Session zwei Operationen gleichzeitig ausgeführt. Ihre Reihenfolge ist daher unbekannt.
+judged-undecided-order = Diese Prüfung braucht die Reihenfolge der Versionen jedes Schlüssels, die in diesem Lauf unbekannt ist.
+judged-undecided-which = Eine Session-Garantie wurde verletzt, aber die Historie zeigt nicht, welche.
 judged-linearizable = { $count ->
-    [one] { $count } Operation, die keine Reihenfolge erklärt, bei { $time }.
-   *[other] { $count } Operationen, die keine Reihenfolge erklärt, die erste bei { $time }.
+    [one] { $count } Operation bei { $time } passt in keine gültige Reihenfolge.
+   *[other] { $count } Operationen passen in keine gültige Reihenfolge, die erste bei { $time }.
  }
-judged-model-kept = Nichts, was die Transaktionen gesehen haben, spricht dagegen.
+judged-model-kept = Die Transaktionen zeigen keine der Anomalien, die diese Isolationsstufe verbietet.
 judged-anomalies = { $count ->
-    [one] { $count } Widerspruch ({ $names }), vollständig bei { $time }.
-   *[other] { $count } Widersprüche ({ $names }), einer davon vollständig bei { $time }.
+    [one] { $count } Anomalie ({ $names }) bei { $time } gefunden.
+   *[other] { $count } Anomalien ({ $names }) gefunden, eine davon bei { $time }.
  }
-judged-sequential = Keine Reihenfolge erklärt alle Operationen, auch wenn man die echte Zeit außer Acht lässt: { $shown } davon widersprechen einander.
-judged-session-read-your-writes = { $count ->
-    [one] Ein Client las
-   *[other] { $count } Mal las ein Client
- } einen älteren Wert, als er selbst geschrieben hatte. Der erste war { $client }.
-judged-session-monotonic-reads = { $count ->
-    [one] Ein Client las
-   *[other] { $count } Mal las ein Client
- } einen älteren Wert als beim Lesen davor. Der erste war { $client }.
-judged-session-monotonic-writes = { $count ->
-    [one] Einmal
-   *[other] { $count } Mal
- } kamen die Werte eines Clients in anderer Reihenfolge an, als er sie schrieb. Zuerst sah es { $client }.
-judged-session-writes-follow-reads = { $count ->
-    [one] Ein geschriebener Wert kam
-   *[other] { $count } geschriebene Werte kamen
- } vor dem, was der Client schon gelesen hatte. Zuerst sah es { $client }.
-judged-fresh-reads = { $count } von { $reads } gelesenen Werten waren veraltet, im schlimmsten Fall um { $longest } und { $versions ->
+judged-sequential = Keine gemeinsame Reihenfolge der Operationen erklärt, was die Clients gesehen haben, selbst wenn man die Echtzeit ignoriert.{ $shown ->
+    [0] {""}
+    [one] {" "}{ $shown } Operation genügt als Beweis.
+   *[other] {" "}{ $shown } Operationen genügen als Beweis.
+ }
+judged-session-read-your-writes = { $client } hat einen eigenen früheren Write nicht gesehen ({ $count ->
+    [one] { $count } Verletzung
+   *[other] { $count } Verletzungen
+ } in diesem Lauf).
+judged-session-monotonic-reads = { $client } hat nach einem neueren Wert einen älteren gelesen ({ $count ->
+    [one] { $count } Verletzung
+   *[other] { $count } Verletzungen
+ } in diesem Lauf).
+judged-session-monotonic-writes = { $client } hat die Writes eines Clients in falscher Reihenfolge gesehen ({ $count ->
+    [one] { $count } Verletzung
+   *[other] { $count } Verletzungen
+ } in diesem Lauf).
+judged-session-writes-follow-reads = { $client } hat einen Write gesehen, aber nicht den früheren Write, von dem er abhing ({ $count ->
+    [one] { $count } Verletzung
+   *[other] { $count } Verletzungen
+ } in diesem Lauf).
+judged-fresh-reads = { $count } von { $reads } Lesezugriffen { $count ->
+    [one] war
+   *[other] waren
+ } veraltet, um bis zu { $longest } und { $versions ->
     [one] { $versions } Version
    *[other] { $versions } Versionen
  }.
 judged-lost-updates = { $count ->
-    [one] { $count } bestätigter Schreibvorgang wurde
-   *[other] { $count } bestätigte Schreibvorgänge wurden
- } ungesehen überschrieben oder vor einen älteren gesetzt.
+    [one] { $count } bestätigter Write wurde
+   *[other] { $count } bestätigte Writes wurden
+ } von einem älteren Wert überschrieben oder von einem Update, das { $count ->
+    [one] ihn
+   *[other] sie
+ } nicht gesehen hatte.
 judged-durable = { $count ->
-    [one] { $count } bestätigter Schreibvorgang ist
-   *[other] { $count } bestätigte Schreibvorgänge sind
- } nicht mehr da.
+    [one] { $count } bestätigter Write ging
+   *[other] { $count } bestätigte Writes gingen
+ } verloren.
 judged-read-lasts = { $count ->
-    [one] { $count } Schreibvorgang, den ein Client gelesen hatte, ging
-   *[other] { $count } Schreibvorgänge, die Clients gelesen hatten, gingen
- } danach verloren.
-invariant-acknowledged-lasts = Bestätigtes bleibt
-lost-writes-which = Bei { $time }: { $which }
-lost-writes = { $count ->
-    [one] Ein bestätigter Schreibvorgang ist
-   *[other] { $count } bestätigte Schreibvorgänge sind
- } weg: { $which }{ $more ->
-    [0] .
-   *[other] {" "}und { $more } weitere.
- }
-    .headline = { $count ->
-        [one] Ein bestätigter Schreibvorgang ist
-       *[other] { $count } bestätigte Schreibvorgänge sind
-     } weg
-    .detail = { $which }{ $more ->
-        [0] .
-       *[other] {" "}und { $more } weitere.
-     }
-invariant-every-key-reached = Jeder Schlüssel ist erreichbar
-unreached = Niemand erreicht Schlüssel { $key }: Alle { $count } Anfragen danach sind in den letzten 10 s gescheitert, andere wurden beantwortet.
-    .headline = Niemand erreicht Schlüssel { $key }
-    .detail = Alle { $count } Anfragen danach sind in den letzten 10 s gescheitert, andere wurden beantwortet.
+    [one] { $count } Lesezugriff lieferte
+   *[other] { $count } Lesezugriffe lieferten
+ } Daten, die später verloren gingen.
 judged-live-kept = { $count ->
-    [one] { $count } Antwort
-   *[other] { $count } Antworten
- }. Solange keine Störung wirkte, wartete niemand länger als { $longest } auf eine.
-judged-live = { $count ->
-    [one] Einmal
-   *[other] { $count } Mal
-} bekam 10 s lang niemand eine Antwort, obwohl keine Störung wirkte, zuerst ab { $time }.
-judged-live-misconfigured = { $count ->
-    [one] Einmal
-   *[other] { $count } Mal
-} wurde 10 s lang keine Anfrage beantwortet, zuerst ab { $time }. Die Einstellungen widersprechen einander.
-judged-live-excused = { $count ->
-    [one] Einmal
-   *[other] { $count } Mal
-} bekam 10 s lang niemand eine Antwort, während eine Störung zu spüren war, zuerst ab { $time }.
-judged-eventual-none = Alle { $replicas } laufenden Replikate haben dasselbe.
-judged-eventual = { $replicas } Replikate unterscheiden sich gerade in { $count ->
+    [one] { $count } Anfrage war
+   *[other] { $count } Anfragen waren
+ } erfolgreich. Außerhalb von Störungen dauerte es höchstens { $longest } bis zur nächsten erfolgreichen Antwort.
+judged-live = Ab { $time } war mehr als 10 s lang keine Anfrage erfolgreich, ohne dass eine Störung das erklärt.{ $count ->
+    [one] {""}
+   *[other] {" "}Das geschah { $count }-mal.
+ }
+judged-live-misconfigured = Ab { $time } war mehr als 10 s lang keine Anfrage erfolgreich.{ $count ->
+    [one] {""}
+   *[other] {" "}Das geschah { $count }-mal.
+ } Die Einstellungen widersprechen einander.
+judged-live-excused = Ab { $time } war mehr als 10 s lang keine Anfrage erfolgreich, während einer Störung oder der Erholung davon.{ $count ->
+    [one] {""}
+   *[other] {" "}Das geschah { $count }-mal.
+ }
+judged-eventual-none = Alle { $replicas } laufenden Replikate haben dieselben Daten.
+judged-eventual = Die { $replicas } Replikate unterscheiden sich in { $count ->
     [one] { $count } Schlüssel
    *[other] { $count } Schlüsseln
- }.
+ }, können aber noch konvergieren.
 
-finding-stale-read = Veraltet gelesen bei { $time }
-finding-stale-read-sentence = { $client } las { $what }, obwohl schon { $newer } galt.
-finding-stale-read-because = Keine Reihenfolge erklärt { $other } und { $last } zugleich. Nach der echten Zeit kommt { $last } nach { $other }, nach seinem Wert davor.
-finding-unwritten-value = Ein Wert aus dem Nichts bei { $time }
-finding-unwritten-value-sentence = { $client } las { $what }, und niemand hatte begonnen, das zu schreiben.
-finding-unwritten-value-because = Was gelesen wurde, war noch nicht geschrieben.
-finding-no-order = Keine Reihenfolge erklärt { $client } bei { $time }
-finding-no-order-sentence = Sobald { $what } endet, widersprechen sich die Operationen auf { $key }.
-finding-no-order-because = Bei jeder Reihenfolge hätte irgendeine Operation eine andere Antwort bekommen.
-finding-object-sentence = { $client } { $what }. Keine Reihenfolge der Operationen führt zu dieser Antwort.
-finding-two-holders = Zwei halten die Sperre bei { $time }
-finding-two-holders-sentence = { $client } bekam { $key }, während { $newer } sie hatte.
-finding-two-holders-because = Niemand hatte die Sperre zurückgegeben, bevor { $client } sie bekam.
-finding-anomaly = Transaktionen widersprechen sich bei { $time }
-finding-anomaly-sentence = { $client } { $what }. Keine Reihenfolge der Transaktionen erklärt das.
-anomaly-cycle = Jede von ihnen muss vor der nächsten gekommen sein, und die letzte vor der ersten ({ $name }).
-anomaly-cycle-in-real-time = Nach dem, was sie sahen, und nach der echten Zeit muss jede vor der nächsten gekommen sein, und die letzte vor der ersten ({ $name }).
-anomaly-failed = Gelesen wurde etwas aus einer Transaktion, die nie stattfand ({ $name }).
-anomaly-garbage = Gelesen wurde etwas, das für andere nie zu sehen war ({ $name }).
-anomaly-duplicate = Ein Element steht zweimal in einer Liste ({ $name }).
-anomaly-internal = Eine Transaktion sah nicht, was sie selbst getan hatte ({ $name }).
-anomaly-orders = Zwei sahen dieselbe Liste in verschiedener Reihenfolge ({ $name }).
-anomaly-lost = Mehrere sahen dasselbe, und jede machte von dort weiter, als wäre sie allein ({ $name }).
-before-wr = { $to } las { $key } mit { $value }, und das hatte { $from } angehängt.
-before-ww = { $to } hängte { $after } an { $key } an, hinter { $before } von { $from }.
-before-rw = { $from } las { $key } = { $saw }. Erst danach hängte { $to } noch { $after } an.
-before-process = Derselbe Client führte erst { $from } und dann { $to } aus.
-before-realtime = { $from } war beantwortet, bevor { $to } angefragt wurde.
-finding-real-time = { $other } endete { $gap }, bevor { $last } begann
-finding-by-value = { $last } sah, was vor { $other } da war
-finding-proof = Kleinster Beweis: Fehlt auch nur eine dieser { $count } Operationen, erklärt eine Reihenfolge den Rest. Geprüft wurden { $all } Operationen, { $own } davon auf { $key }.
-finding-beside = Operation { $beside } zeigt am besten, was nicht stimmt. Auch ohne sie widersprechen die anderen einander. Geprüft wurden { $all } Operationen.
-finding-checked = { $all ->
-    [one] Geprüft wurde { $all } Operation
-   *[other] Geprüft wurden { $all } Operationen
- }, { $own } davon auf { $key }.
+## Invariants that are checked in every system
+
+invariant-acknowledged-lasts = Dauerhaftigkeit bestätigter Writes
+lost-writes-which = Bei { $time }: { $which }
+lost-writes = { lost-writes.headline }: { lost-writes.detail }
+    .headline = { $count ->
+        [one] Ein bestätigter Write ging
+       *[other] { $count } bestätigte Writes gingen
+     } verloren
+    .detail = { $which }{ $more ->
+        [0] .
+        [one] {" "}und { $more } weiterer.
+       *[other] {" "}und { $more } weitere.
+     }
+invariant-every-key-reached = Erreichbarkeit aller Schlüssel
+unreached = { unreached.headline }: { unreached.detail }
+    .headline = Schlüssel { $key } ist nicht erreichbar
+    .detail = Alle { $count } Anfragen dafür sind in den letzten 10 s fehlgeschlagen, während Anfragen für andere Schlüssel erfolgreich waren.
+
+## Explanations of violations
+
+finding-stale-read = Stale Read bei { $time }
+finding-stale-read-sentence = { $client } las { $what }, obwohl { $newer } schon wirksam war.
+finding-stale-read-because = Operation { $last } begann nach dem Ende von Operation { $other }, lieferte aber einen älteren Wert. Das ist nicht linearisierbar.
+finding-unwritten-value = Nie geschriebener Wert bei { $time } gelesen
+finding-unwritten-value-sentence = { $client } las { $what }, aber kein Client hatte begonnen, diesen Wert zu schreiben.
+finding-unwritten-value-because = Ein Lesezugriff kann nur einen Wert liefern, der geschrieben wurde.
+finding-no-order = Inkonsistentes Ergebnis für { $client } bei { $time }
+finding-no-order-sentence = Das Ergebnis { $what } widerspricht den anderen Operationen auf { $key }.
+finding-no-order-because = Keine Reihenfolge dieser Operationen passt sowohl zu ihren Zeiten als auch zu ihren Ergebnissen.
+finding-object-sentence = { $client } { $what }. Keine gültige Reihenfolge der Operationen führt zu diesem Ergebnis.
+finding-two-holders = Zwei Inhaber der Sperre bei { $time }
+finding-two-holders-sentence = { $client } erwarb { $key }, während { $newer } sie noch hielt.
+finding-two-holders-because = Die Sperre war nicht freigegeben, als { $client } sie erwarb. Das verletzt den gegenseitigen Ausschluss.
+finding-anomaly = Isolationsanomalie bei { $time }
+finding-anomaly-sentence = { $client } { $what }. Das passt in keine gültige Reihenfolge der Transaktionen.
+anomaly-cycle = Diese Abhängigkeiten bilden einen Zyklus, also gibt es keine serielle Reihenfolge der Transaktionen ({ $name ->
+    [G0] G0, Dirty Write
+    [G1c] G1c, zirkulärer Informationsfluss
+    [G-single] G-single, Read Skew
+    [G2-item] G2-item, Write Skew
+   *[other] { $name }
+ }).
+anomaly-cycle-in-real-time = Diese Abhängigkeiten bilden einen Zyklus, also passt keine serielle Reihenfolge der Transaktionen zur Echtzeit ({ $name }).
+anomaly-failed = Ein Write einer abgebrochenen Transaktion wurde sichtbar ({ $name }).
+anomaly-garbage = Eine Transaktion las einen Wert, der für sie nie hätte sichtbar sein dürfen ({ $name }).
+anomaly-duplicate = Ein Element, das einmal angehängt wurde, steht zweimal in einer Liste ({ $name }).
+anomaly-internal = Ein Lesezugriff widerspricht dem, was dieselbe Transaktion zuvor gelesen oder geschrieben hat ({ $name }).
+anomaly-orders = Zwei Lesezugriffe lieferten die Elemente einer Liste in unvereinbaren Reihenfolgen ({ $name }).
+anomaly-lost = Mehrere Transaktionen lasen dieselbe Version und änderten sie dann, sodass ein Update verloren ging ({ $name }).
+before-wr = Transaktion { $from } muss vor { $to } liegen, weil { $to } den Wert { $value } las, den { $from } an { $key } angehängt hatte.
+before-ww = Transaktion { $from } muss vor { $to } liegen, weil { $from } den Wert { $before } an { $key } anhängte und { $to } dahinter den Wert { $after }.
+before-rw = Transaktion { $from } muss vor { $to } liegen, weil { $from } { $key } = { $saw } las, ohne den Wert { $after }, den { $to } anhängte.
+before-process = Transaktion { $from } muss vor { $to } liegen, weil derselbe Client sie in dieser Reihenfolge ausführte.
+before-realtime = Transaktion { $from } muss vor { $to } liegen, weil { $from } endete, bevor { $to } begann.
+finding-real-time = { $other } endete { $gap } vor dem Start von { $last }
+finding-by-value = { $last } las einen Wert aus der Zeit vor { $other }
+finding-proof = Diese { $count } Operationen sind ein minimaler Beweis: Lässt man eine davon weg, haben die übrigen eine gültige Reihenfolge. Geprüft wurden { $all } Operationen, davon { $own } auf { $key }.
+finding-beside = Operation { $beside } macht das Problem deutlicher, aber die anderen beweisen es auch allein. Geprüft wurden { $all } Operationen.
+finding-checked = Geprüft { $all ->
+    [one] wurde { $all } Operation
+   *[other] wurden { $all } Operationen
+ }, davon { $own } auf { $key }.
+
+## The operations in an explanation. $from is the time of the request, and $to is the time of the response.
 
 shown-write = { $client } schrieb { $what }, bestätigt bei { $to }.
-shown-write-open = { $client } wollte bei { $from } { $what } schreiben und hat noch keine Antwort.
-shown-read = { $client } las { $what }, von { $from } bis { $to }.
-shown-object = { $client } { $what }: angefragt bei { $from }, beantwortet bei { $to }.
-shown-object-open = { $client } hat bei { $from } angefragt: { $what }. Die Antwort fehlt noch.
-did-acquire = bekam { $key }
-did-release = gab { $key } zurück
-did-enqueue = legte { $value } in { $key }
-did-dequeue = nahm { $value } aus { $key }
-did-dequeue-none = fand { $key } leer
+shown-write-open = { $client } wollte bei { $from } { $what } schreiben. Der Write ist nicht bestätigt, kann aber wirksam geworden sein.
+shown-read = { $client } las { $what } zwischen { $from } und { $to }.
+shown-read-after = { $client } begann bei { $from } zu lesen, nach dem Ende von Operation { $other }, und erhielt { $what } bei { $to }.
+shown-object = { $client } { $what } (Anfrage bei { $from }, Antwort bei { $to }).
+shown-object-open = { $client } wollte bei { $from } { $what }. Der Ausgang ist unbekannt.
+
+## Completed operations. Each follows a client's name.
+
+did-acquire = erwarb { $key }
+did-release = gab { $key } frei
+did-enqueue = reihte { $value } in { $key } ein
+did-dequeue = entnahm { $value } aus { $key }
+did-dequeue-none = fand { $key } leer vor
 did-append = hängte { $value } an { $key } an
-did-poll = las { $value } in { $key }
-did-add = addierte { $value } zu { $key }
-did-read = las { $value } in { $key }
-did-transfer = überwies { $value } von { $key } auf { $other }
-did-transfer-none = konnte { $value } nicht von { $key } überweisen: so viel war nicht da
-did-balances = las { $value }
-did-txn = führte { $value } aus
+did-poll = las { $value } aus { $key }
+did-add = fügte { $value } zu { $key } hinzu
+did-read = las { $key } = { $value }
+did-transfer = überwies { $value } von { $key } an { $other }
+did-transfer-none = konnte { $value } nicht von { $key } überweisen (Guthaben zu gering)
+did-balances = las die Kontostände { $value }
+did-txn = führte die Transaktion { $value } aus
 did-remove = entfernte { $value } aus { $key }
-did-remove-none = konnte { $value } nicht aus { $key } entfernen: es war nicht da
-did-insert = tippte { $value } in { $key }
-did-erase = löschte Buchstabe { $value } in { $key }
-did-erase-none = konnte Buchstabe { $value } in { $key } nicht löschen: so viele sind es nicht
-did-publish = veröffentlichte { $value } für { $key }
-did-deliver = bekam { $value ->
+did-remove-none = fand { $value } nicht in { $key }
+did-insert = fügte { $value } in { $key } ein
+did-erase = löschte das Zeichen an Position { $value } von { $key }
+did-erase-none = fand an Position { $value } von { $key } nichts zu löschen
+did-publish = veröffentlichte { $value } mit Schlüssel { $key }
+did-deliver = konsumierte { $value ->
     [one] { $value } Record
    *[other] { $value } Records
  } aus { $key }
-did-commit = committete { $value } in { $key }
-did-search = suchte nach { $key } und fand die Dokumente { $value }
-did-search-part = suchte nach { $key } und fand in { $other } der Shards die Dokumente { $value }
-shown-read-after = { $client } las { $what } bei { $to }. Begonnen hatte das bei { $from }, als { $other } schon zu Ende war.
+did-commit = committete Offset { $value } für { $key }
+did-search = suchte nach { $key } und fand die Dokumente [{ $value }]
+did-search-part = suchte nach { $key } und fand die Dokumente [{ $value }] in { $other } der Shards
 
-## What a partition cost
+## What a partition cost. $run is the title of a run, and $silent lists or counts servers.
 
-cap-none = Teile das Netz, mit dem Werkzeug Partition oder der Taste P. Dann steht hier, was währenddessen aufgegeben wurde.
-cap-neither = { $run } gab keins von beiden auf: Jeder laufende Knoten antwortete, und eine Reihenfolge erklärt alle Antworten.
-cap-consistency = { $run } antwortete an jedem laufenden Knoten und gab die Konsistenz auf: Für { $odd } von { $all } Antworten gibt es keine Reihenfolge, die sie erklärt.
-cap-availability = { $run } antwortete immer konsistent und gab die Verfügbarkeit auf: Bei { $silent } blieben Clients ohne Antwort.
-cap-both = { $run } gab beides auf: Bei { $silent } blieben Clients ohne Antwort, und für { $odd } von { $all } Antworten gibt es keine Reihenfolge, die sie erklärt.
-cap-unreached = { $lost } von { $asked } Anfragen erreichten keinen Knoten.
-cap-unanswered = { $lost } von { $asked } Anfragen bekamen keine Antwort.
-cap-two-said = Wähle zwei von dreien
-cap-two-true = Niemand wählt Partitionen: Netze zerfallen von selbst. Wählen kann man nur, was man dann tut: ablehnen oder mit dem antworten, was da ist. Viele Läufe geben keins von beiden auf, manche beides.
-cap-c-said = C: Alle Knoten zeigen dieselben Daten
-cap-c-true = C heißt linearisierbar. Replikate dürfen sich jederzeit unterscheiden, solange die Clients sie nicht von einer einzigen Kopie unterscheiden können.
-cap-a-said = A: Das System läuft
-cap-a-true = A heißt: Jede Anfrage an einen Knoten, der nicht abgestürzt ist, bekommt eine Antwort, und die ist kein Fehler. Eine Mehrheit, die weiterarbeitet, ist nützlich, aber nicht A: Die anderen lehnen ab.
-cap-p-said = P: Es übersteht Abstürze
-cap-p-true = Bei P geht es um Nachrichten, die zwischen laufenden Knoten verloren gehen. Ein Absturz ist etwas anderes und einfacher: Wer ausgefallen ist, erzählt niemandem etwas Falsches.
-cap-calm-said = CAP sagt alles
-cap-calm-true = Über die Zeit ohne Störung sagt es nichts, und das ist die meiste Zeit. Dann geht es um Latenz gegen Konsistenz: Eine Antwort, die sicher aktuell ist, muss auf andere warten.
+cap-none = Partitioniere das Netz mit dem Partitionswerkzeug oder der Taste P, um zu sehen, was das System aufgibt.
+cap-neither = { $run } gab weder Konsistenz noch Verfügbarkeit auf: Jeder laufende Knoten antwortete, und alle Operationen waren linearisierbar.
+cap-consistency = { $run } blieb verfügbar, gab aber die Konsistenz auf: { $odd } von { $all } Operationen { $odd ->
+    [one] verletzte
+   *[other] verletzten
+ } die Linearisierbarkeit.
+cap-availability = { $run } blieb konsistent, gab aber die Verfügbarkeit auf: Manche Anfragen an { $silent } blieben unbeantwortet.
+cap-both = { $run } gab Konsistenz und Verfügbarkeit auf: { $odd } von { $all } Operationen { $odd ->
+    [one] verletzte
+   *[other] verletzten
+ } die Linearisierbarkeit, und manche Anfragen an { $silent } blieben unbeantwortet.
+cap-unreached = { $lost } von { $asked } Anfragen { $lost ->
+    [one] erreichte
+   *[other] erreichten
+ } keinen Knoten.
+cap-unanswered = { $lost } von { $asked } Anfragen { $lost ->
+    [one] blieb
+   *[other] blieben
+ } unbeantwortet.
+
+## Misconceptions about the CAP theorem (-said) and their corrections (-true)
+
+cap-two-said = Wähle zwei von drei
+cap-two-true = Netzwerkpartitionen kann man nicht abwählen. Wählen kann man nur, was währenddessen passiert: Anfragen ablehnen oder mit möglicherweise veralteten Daten antworten. Viele Läufe geben weder Konsistenz noch Verfügbarkeit auf, manche beides.
+cap-c-said = C heißt, dass alle Knoten dieselben Daten haben
+cap-c-true = C ist Linearisierbarkeit. Replikate dürfen jederzeit voneinander abweichen, solange Clients sie nicht von einer einzigen Kopie unterscheiden können.
+cap-a-said = A heißt, dass das System läuft
+cap-a-true = A heißt, dass jede Anfrage an einen laufenden Knoten eine Antwort erhält, die keine Fehlermeldung ist. Ein System, in dem nur die Mehrheit weiterarbeitet, ist nützlich, aber in diesem Sinn nicht verfügbar.
+cap-p-said = P heißt, dass es Abstürze übersteht
+cap-p-true = Bei P geht es um Nachrichten, die zwischen laufenden Knoten verloren gehen. Ein Absturz ist ein anderer und einfacherer Fehler, denn ein abgestürzter Knoten kann keine veralteten Daten liefern.
+cap-calm-said = CAP beschreibt jeden Kompromiss
+cap-calm-true = CAP sagt nichts über ein intaktes Netz, also über den Normalfall. Dort wägt man Latenz gegen Konsistenz ab (PACELC): Um sicher aktuell zu antworten, muss ein Knoten auf andere Knoten warten.
 cap-copies-said = Replikation verhindert Datenverlust
-cap-copies-true = Kopien retten Daten vor einer kaputten Platte. Aber auch ein Löschen wird kopiert, und was vor dem Kopieren bestätigt wurde, kann bei einem Failover noch verschwinden.
-cap-agree-said = Konsens: Alle Knoten sind sich einig
-cap-agree-true = Eine Mehrheit entscheidet, und keine zwei Knoten entscheiden verschieden. Die anderen können zurückliegen, oder sie hören nichts, solange sie abgeschnitten sind.
-cap-converge-said = Alle Kopien sind gleich, also stimmt alles
-cap-converge-true = Replikate können sich auch auf das Falsche einigen: Der Schreibvorgang, der verloren hat, war trotzdem bestätigt.
-cap-more-said = Mehr Knoten, mehr Durchsatz
-cap-more-true = Nicht bei einer Gruppe, die gemeinsam entscheidet, und nicht bei einem einzelnen Hot Key.
+cap-copies-true = Replikation schützt vor dem Verlust einer Platte. Aber auch versehentliches Löschen wird repliziert, und bei einem Failover können Writes verloren gehen, die vor ihrer Replikation bestätigt wurden.
+cap-agree-said = Konsens heißt, dass alle Knoten zustimmen
+cap-agree-true = Für eine Entscheidung genügt eine Mehrheit, und keine zwei Knoten entscheiden verschieden. Die übrigen Knoten können zurückliegen oder gar nichts erfahren, solange sie abgeschnitten sind.
+cap-converge-said = Was konvergiert, ist korrekt
+cap-converge-true = Replikate können auf den falschen Wert konvergieren. Ein Write, der einen Konflikt verliert, wird verworfen, obwohl er bestätigt wurde.
+cap-more-said = Mehr Knoten bringen mehr Durchsatz
+cap-more-true = Zusätzliche Knoten machen eine einzelne Konsensgruppe nicht schneller und helfen auch nicht bei einem einzelnen Hot Key.
 
-## Models, for whoever asks for less
+## Definitions of the consistency models
 
-model-linearizable = Jede Operation wirkt in einem einzigen Augenblick zwischen Anfang und Ende, und wer liest, bekommt den neuesten Wert.
-model-strict-serializable = Transaktionen laufen eine nach der anderen, in einer Reihenfolge, die zur echten Zeit passt.
-model-strong-snapshot-isolation = Eine Transaktion liest alle Schlüssel auf dem Stand eines Augenblicks, und ihr fehlt nichts, was vor ihrem Beginn committet war.
-model-serializable = Transaktionen laufen eine nach der anderen, in irgendeiner Reihenfolge. Die echte Zeit zählt nicht.
-model-snapshot-isolation = Eine Transaktion liest alle Schlüssel auf dem Stand eines Augenblicks, der lange her sein kann. Nie schreiben zwei zugleich denselben Schlüssel.
-model-repeatable-read = Was eine Transaktion gelesen hat, bleibt so, bis sie endet.
-model-read-committed = Eine Transaktion liest nur, was andere committet haben.
-model-read-uncommitted = Schreiben zwei Transaktionen dieselben Schlüssel, kommt eine von ihnen bei allen Schlüsseln zuerst.
-model-sequential = Eine Reihenfolge aller Operationen erklärt alle Antworten und wahrt die Reihenfolge jedes Clients. Die echte Zeit zählt nicht.
-model-read-your-writes = Ein Client sieht, was er selbst geschrieben hat, oder etwas Neueres.
-model-monotonic-reads = Ein Client sieht nie etwas Älteres als das, was er schon gesehen hat.
-model-monotonic-writes = Was ein Client schreibt, wirkt überall in seiner eigenen Reihenfolge.
-model-writes-follow-reads = Was ein Client schreibt, kommt nach dem, was er gesehen hatte.
-model-fresh-reads = Wer liest, verpasst nichts, was vorher schon bestätigt war.
-model-lost-updates = Kein bestätigter Wert wird von jemandem übergangen, der ihn nie gesehen hat.
-model-durable = Jeder bestätigte Wert ist noch eine Version seines Schlüssels.
-model-converged = Alle Replikate haben dasselbe. Dass sie sich einig sind, heißt nicht, dass es stimmt.
+model-linearizable = Jede Operation scheint zu einem einzigen Zeitpunkt zwischen Anfrage und Antwort wirksam zu werden, als gäbe es nur eine Kopie der Daten.
+model-strict-serializable = Transaktionen scheinen nacheinander zu laufen, in einer Reihenfolge, die zur Echtzeit passt.
+model-strong-snapshot-isolation = Jede Transaktion liest aus einem konsistenten Snapshot, der alles enthält, was vor ihrem Beginn committet wurde.
+model-serializable = Transaktionen scheinen nacheinander zu laufen, in einer Reihenfolge, die nicht zur Echtzeit passen muss.
+model-snapshot-isolation = Jede Transaktion liest aus einem konsistenten, möglicherweise alten Snapshot, und nebenläufige Transaktionen können nicht denselben Schlüssel schreiben. Write Skew ist möglich.
+model-repeatable-read = Daten, die eine Transaktion gelesen hat, ändern sich bis zu ihrem Ende nicht. Phantom Reads sind möglich.
+model-read-committed = Transaktionen lesen nur committete Daten, es gibt also keine Dirty Reads.
+model-read-uncommitted = Es gibt keine Dirty Writes, aber Transaktionen können nicht committete Daten lesen.
+model-sequential = Alle Clients sehen die Operationen in derselben Reihenfolge. Sie passt zur Reihenfolge jedes Clients, aber nicht unbedingt zur Echtzeit.
+model-read-your-writes = Ein Client sieht beim Lesen seine eigenen früheren Writes.
+model-monotonic-reads = Hat ein Client einen Wert gelesen, liest er danach nie einen älteren.
+model-monotonic-writes = Die Writes jedes Clients werden in der Reihenfolge wirksam, in der er sie ausgeführt hat.
+model-writes-follow-reads = Der Write eines Clients wird nach den Writes eingeordnet, die der Client schon gelesen hat.
+model-fresh-reads = Ein Lesezugriff sieht jeden Write, der vor seinem Beginn bestätigt wurde.
+model-lost-updates = Ein bestätigter Write wird nie von einem älteren Wert überschrieben oder von einem Update, das ihn nicht gesehen hat.
+model-durable = Ein bestätigter Write geht nie verloren.
+model-converged = Sobald nicht mehr geschrieben wird, haben am Ende alle Replikate dieselben Daten, aber nicht unbedingt die richtigen.
 
-## Branches
+## How a branch differs from its parent. $what is the label of a fault or an action.
 
 branch-with = mit { $what }
-branch-changed = geändert: { $what }
+branch-changed = { $what } geändert
 branch-without = ohne { $what }
-branch-same = noch kein Unterschied
-branch-fork = Abzweig bei { $at }
+branch-same = noch keine Änderungen
+branch-fork = Zweig bei { $at }
 
-## Undo
+## Edits, as in "Undone: seed change"
 
 step-in = { $what }
-step-out = entfernt: { $what }
-step-algorithm = ein anderer Algorithmus
-step-setup = eine Änderung am Aufbau
-step-seed = ein anderer Seed
-step-branch = ein anderer Name für einen Zweig
-step-compare = was verglichen wird
+step-out = Entfernen von { $what }
+step-algorithm = Wechsel des Algorithmus
+step-setup = Änderung der Einstellungen
+step-seed = Änderung des Seeds
+step-branch = Umbenennung eines Zweigs
+step-compare = Änderung des Vergleichs
 step-more = { $what } und { $count } weitere
 
-## Causes
+## Simulation events. Each follows a node's name.
 
 step-start = startet
 step-arrive = empfängt { $message } von { $peer }, gesendet bei { $sent }
-step-served = ist fertig mit { $message } von { $peer }
-step-work = hat ein Stück Arbeit erledigt
-step-timer = wird von einem Timer geweckt
-step-synced = hat alles auf der Platte
-step-broken = merkt, dass die Verbindung zu { $peer } abgebrochen ist
+step-served = hat { $message } von { $peer } verarbeitet
+step-work = schließt eine Aufgabe ab
+step-timer = reagiert auf einen Timer
+step-synced = schließt den Sync auf die Platte ab
+step-broken = verliert die Verbindung zu { $peer }
 step-fault = eine Störung beginnt oder endet
-step-lost = verliert { $message } von { $peer }
-step-invoke = beginnt: { $what }
-step-answered = hat die Antwort
-step-failed = gibt auf
+step-lost = erhält { $message } von { $peer } nie
+step-invoke = startet eine Anfrage: { $what }
+step-answered = erhält eine Antwort
+step-failed = gibt die Anfrage auf
+causes-again = { $steps }, { $times ->
+    [one] noch einmal
+   *[other] noch { $times }-mal
+ } wiederholt
 
-## What an event changed
+## Fields of a node in the inspector
 
 field-state = Zustand
 field-log = Log
-field-queue = In Arbeit und wartend
-field-writes = Was auf die Platte geht
-field-unsynced = Noch nicht dauerhaft
+field-queue = Anfragen in Arbeit + wartend
+field-writes = Writes auf die Platte
+field-unsynced = Writes ohne Sync
 
-## Two runs side by side
+## Comparing two runs, A and B
 
-compare-p99 = Langsamste 1 % über die Zeit
-compare-ok = Operationen, die gelingen
-compare-failures = Operationen, die scheitern
+compare-p99 = p99-Latenz im Zeitverlauf
+compare-ok = Erfolgreiche Operationen
+compare-failures = Fehlschläge und Timeouts
 compare-latency-ms-mean = Mittlere Latenz
 compare-latency-ms-p50 = Median der Latenz
-compare-latency-ms-p99 = Langsamste 1 %
-compare-latency-ms-max = Längste
-compare-goodput-per-s = Gelungen
-compare-operations-ok = Insgesamt gelungen
-compare-operations-failed = Gescheitert
-compare-operations-timed-out = Timeout
-compare-operations-unanswered = Unbeantwortet (zählen mit dem Timeout oder mehr)
-compare-longest-queue = Längste Warteschlange
+compare-latency-ms-p99 = p99-Latenz
+compare-latency-ms-max = Maximale Latenz
+compare-goodput-per-s = Goodput
+compare-operations-ok = Erfolgreich
+compare-operations-failed = Fehlgeschlagen
+compare-operations-timed-out = Timeouts
+compare-operations-unanswered = Unbeantwortet (als Latenz zählt mindestens der Timeout)
+compare-longest-queue = Längste Queue
 compare-same = gleich
 compare-near = fast gleich
-compare-none = keine
+compare-none = nur in A
 compare-only = nur in B
-compare-higher = { $times }× so hoch
+compare-higher = { $times }× höher
 compare-lower = { $times }× niedriger
 compare-above = { $count } mehr
 compare-below = { $count } weniger
-compare-contents = In beiden passiert dasselbe. Ab Ereignis { $event } bei { $time } steht etwas anderes darin: { $a }.
-compare-diverges = Ereignis { $event } bei { $time } ist das erste, das sich unterscheidet. A: { $a }. B: { $b }.
+compare-contents = Beide Läufe haben dieselben Ereignisse, aber ab Ereignis { $event } bei { $time } unterscheidet sich ihr Inhalt: { $a }.
+compare-diverges = Die Läufe unterscheiden sich erstmals bei Ereignis { $event } ({ $time }). A: { $a }. B: { $b }.
 
-## Pictures in words
+## Intervals in the space-time diagram
 
-lasting-key = Auf den Linien
-lasting-lease = eine Lease oder ein anderes Recht, das von selbst endet
-lasting-lock = eine Sperre: andere warten darauf
-lasting-wait = wartet mit Absicht
-lasting-clock = was seine Uhr einräumt, und die wahre Zeit
-lasting-had = Hatte damals
-lasting-over = nach eigener Uhr vorbei
-lasting-date = datiert auf { $date }
-lasting-past = sicher vorbei
-lasting-not-past = nicht sicher vorbei
-svg-space-time = Raum-Zeit-Diagramm von { $from } bis { $to }: { $nodes } Knoten, { $events } Ereignisse, { $messages ->
+lasting-key = Legende
+lasting-lease = Lease oder anderes Recht, das abläuft
+lasting-lock = Sperre, auf die andere warten müssen
+lasting-wait = gezieltes Warten, etwa Commit Wait
+lasting-clock = Unsicherheit der Uhr und wahre Zeit
+lasting-had = Zu dieser Zeit aktiv
+lasting-over = laut eigener Uhr abgelaufen
+lasting-date = Zeitstempel { $date }
+lasting-past = sicher vergangen
+lasting-not-past = vielleicht noch nicht vergangen
+
+## Descriptions of exported pictures
+
+svg-space-time = Raum-Zeit-Diagramm von { $from } bis { $to }, mit { $nodes } Knoten, { $events ->
+    [one] { $events } Ereignis
+   *[other] { $events } Ereignissen
+ } und { $messages ->
     [one] { $messages } Nachricht
    *[other] { $messages } Nachrichten
- }, davon { $lost } verloren. Die Zeit läuft nach rechts. Jeder Knoten ist eine Linie, jede Nachricht ein Pfeil, jeder Verlust ein Kreuz.
+ } ({ $lost } verloren). Die Zeit läuft von links nach rechts. Jeder Knoten ist eine Linie, jede Nachricht ein Pfeil, und ein Kreuz markiert eine verlorene Nachricht.
 svg-stage = Bei { $at } { $messages ->
     [one] ist { $messages } Nachricht
    *[other] sind { $messages } Nachrichten
  } unterwegs. Knoten: { $nodes }.
 
-## What the playback's speed follows, and what clients lived through
+## Playback speed
 
+pace-slow = Verlangsamt ({ $why })
+pace-fast = Beschleunigt ({ $why })
 pace-quiet = es passiert wenig
 pace-outage = Clients warten
 pace-silent = keine neuen Anfragen
-pace-usual = nichts steht bevor
-pace-awaited = worauf dieser Schritt wartet
-pace-moment = ein Moment der Geschichte
+pace-usual = Normalbetrieb
+pace-awaited = das Ziel wird erreicht
+pace-moment = ein wichtiger Moment
 pace-decision = eine Entscheidung
-pace-violation = ein Widerspruch
+pace-violation = eine Verletzung
 pace-fault = eine Störung
 pace-answer = eine Antwort
-pace-failed = Anfragen scheitern
-pace-served = wieder Antworten
+pace-failed = Anfragen schlagen fehl
+pace-served = Anfragen gelingen wieder
 pace-raft-stands = eine Wahl
 pace-raft-asks = eine Wahl
 pace-raft-leads = eine Wahl
@@ -551,131 +623,131 @@ pace-zk-elected = eine Wahl
 pace-zk-leads = eine Wahl
 pace-zk-stops-leading = eine Wahl
 pace-zk-lost-leader = eine Wahl
-ending-outage-open = { $time } lang bekam niemand eine Antwort, und das System hatte sich bis zur letzten Anfrage nicht erholt.
-ending-outage = { $time } lang bekam niemand eine Antwort.
-ending-served = { $count ->
-    [0] Keine Anfrage blieb ohne Antwort.
-    [one] Eine Anfrage blieb ohne Antwort.
-   *[other] { $count } Anfragen blieben ohne Antwort.
-}
-ending-contradicted = Manche Antworten widersprachen sich.
-ending-lost = { $count ->
-    [0] Nichts, was bestätigt war, ging verloren.
-    [one] Ein bestätigter Schreibvorgang ging verloren.
-   *[other] { $count } bestätigte Schreibvorgänge gingen verloren.
-}
-
-pace-slow = Verlangsamt ({ $why })
-pace-fast = Beschleunigt ({ $why })
-pace-reading = Zeit zum Lesen
-pace-by-hand = Von Hand
-pace-end = Das Ende
+pace-reading = Lesepause
+pace-by-hand = Manuelles Tempo
+pace-end = Ende
 pace-watched = in { $count ->
     [one] { $count } Sekunde
    *[other] { $count } Sekunden
- } angesehen
-pace-whose = Wer das Tempo bestimmt
+ } abgespielt
+pace-whose = Temposteuerung
 pace-storys = Erzähltempo
-pace-runs = Auto
-pace-mine = Mein Tempo
+pace-runs = Automatisch
+pace-mine = Manuell
+run-longer = Um { $time } verlängern
+
+## Stories
+
 story-name = Geschichte
-story-ahead = Gleich passiert es
+story-ahead = Was gleich passiert
 story-past = Was gerade passiert ist
 story-with-fix = Mit der Lösung
-story-changed = Lauf geändert: Die Texte gelten fürs Original
+story-changed = Lauf geändert: Die Texte beschreiben das Original
 story-original = Zurück zum Original
-story-continue = Fortsetzen
+story-continue = Weiter
 story-moments = { $count ->
     [one] { $count } Moment
    *[other] { $count } Momente
  }
 story-moment = Moment { $number } von { $of }
-story-moment-at = Moment { $number }: { $what }, { $time }
-story-previous = Voriger Moment
+story-moment-at = Moment { $number } bei { $time }: { $what }
+story-previous = Vorheriger Moment
 story-next = Nächster Moment
+
+## The card at the end of a story
+
 ending-summary = Fazit
 ending-cause = Ursache
 ending-fix = Lösung
 ending-works = Warum es funktioniert
-ending-replay = Mit der Lösung wiederholen
-ending-name = Was die Clients erlebt haben
-ending-dots = Das haben die Clients erlebt: Jeder Punkt ist eine Anfrage, und je höher er liegt, desto länger hat sie gewartet.
-ending-crosses = Ein Kreuz bekam keine Antwort.
-ending-of = { $answered } von { $asked }
-ending-answered = Anfragen beantwortet
-ending-longest = am längsten gewartet
-ending-acknowledged = Schreibvorgänge bestätigt
-ending-gone = davon verloren
+ending-replay = Mit der Lösung abspielen
 ending-again = Noch einmal ansehen
 ending-try = Selbst ausprobieren
 ending-next = Weiter: { $title }
-ending-from = niemand bekommt Antwort
-ending-unserved = noch keine Antwort
-ending-to = Antworten kommen wieder
-ending-drawing = { $waited } Anfragen warteten, während niemand eine Antwort bekam, und { $refused } davon blieben ohne.
+ending-name = Auswirkung auf die Clients
+ending-outage-open = { $time } lang war keine Anfrage erfolgreich, und das System hatte sich nicht erholt, als die Clients aufhörten.
+ending-outage = { $time } lang war keine Anfrage erfolgreich.
+ending-served = { $count ->
+    [0] Jede Anfrage wurde beantwortet.
+    [one] Es gab keinen Ausfall, aber { $count } Anfrage blieb unbeantwortet.
+   *[other] Es gab keinen Ausfall, aber { $count } Anfragen blieben unbeantwortet.
+ }
+ending-contradicted = Clients sahen inkonsistente Ergebnisse.
+ending-lost = { $count ->
+    [0] Kein bestätigter Write ging
+    [one] { $count } bestätigter Write ging
+   *[other] { $count } bestätigte Writes gingen
+ } verloren.
+ending-dots = Jeder Punkt ist eine Anfrage. Je höher der Punkt, desto länger hat der Client gewartet.
+ending-crosses = Kreuze sind unbeantwortete Anfragen.
+ending-of = { $answered } von { $asked }
+ending-answered = Anfragen beantwortet
+ending-longest = längste Wartezeit
+ending-acknowledged = Writes bestätigt
+ending-gone = Writes verloren
+ending-from = Ausfall beginnt
+ending-unserved = Ausfall dauert an
+ending-to = Ausfall endet
+ending-drawing = Diagramm der Latenz jeder Anfrage. Während eines Ausfalls { $waited ->
+    [0] war keine Anfrage
+    [one] war { $waited } Anfrage
+   *[other] waren { $waited } Anfragen
+ } offen{ $refused ->
+    [0] {""}
+    [one] , und { $refused } schlug fehl
+   *[other] , und { $refused } schlugen fehl
+ }.
 
-## The workbench
-
-run-longer = { $time } weiterlaufen
-causes-again = { $steps }, noch { $times } Mal
-
-## What promises take for granted
+## The assumptions behind guarantees. Each is a clause that can follow "assuming that", alone or in a list.
 
 condition-no-disk-lost = keine Platte geht verloren
 condition-few-disks-lost = weniger als die Hälfte der Platten geht verloren
 condition-no-power-loss = keine Maschine verliert den Strom oder ihre Platte
-condition-synced-in-time = kein Absturz kommt vor dem nächsten Sync der Platte
-condition-backups-acknowledge = jedes Backup bestätigt
+condition-synced-in-time = kein Knoten stürzt vor dem Sync seiner Writes ab
+condition-backups-acknowledge = jedes Backup speichert jeden bestätigten Write
 condition-no-restart = kein Server startet neu
-condition-no-forced-promotion = kein Operator befördert einen Server von Hand
-condition-no-crash-in-move = kein Knoten stürzt während eines Umzugs ab
-condition-delays-bounded = Verzögerungen sind begrenzt
+condition-no-forced-promotion = kein Operator erzwingt eine Beförderung
+condition-no-crash-in-move = kein Knoten stürzt während einer Migration von Schlüsseln ab
+condition-delays-bounded = Nachrichtenlaufzeiten sind beschränkt
 condition-no-message-lost = keine Nachricht geht verloren
-condition-only-crashes = Ausfälle sind Abstürze
+condition-only-crashes = Knoten fallen nur durch Abstürze aus
 condition-same-rate = alle Uhren laufen gleich schnell
-condition-drift-bounded = keine Uhr driftet stärker als erlaubt
-condition-no-jump = keine Uhr springt während eines Austauschs
-condition-clocks-left-alone = niemand verstellt eine Uhr
-condition-clocks-honest = keine Uhr geht falscher, als sie selbst angibt
-condition-nobody-pauses = niemand steht still
-condition-majority-connected = eine Mehrheit läuft und ist verbunden
+condition-drift-bounded = die Uhrendrift bleibt innerhalb ihrer Schranke
+condition-no-jump = keine Uhr springt während einer Messung
+condition-clocks-left-alone = keine Uhr wird vor- oder zurückgestellt
+condition-clocks-honest = der Fehler jeder Uhr liegt innerhalb ihrer gemeldeten Unsicherheit
+condition-nobody-pauses = kein Prozess pausiert
+condition-majority-connected = eine Mehrheit der Server läuft und ist verbunden
 condition-locks-connected = der Speicher und eine Mehrheit der Lock-Server laufen und sind verbunden
-condition-quick-beside-election = Verzögerungen sind viel kürzer als der Wahl-Timeout
-condition-quick-beside-timeout = Verzögerungen sind viel kürzer als der Timeout
-condition-quick-beside-session = Verzögerungen sind viel kürzer als der Session-Timeout
-condition-quick-beside-tick = Verzögerungen sind viel kürzer als ein Tick
-condition-primary-up = der Primary läuft, oder sein Failover-Timeout ist abgelaufen
-condition-leader-stays = niemand löst den Leader ab
-condition-chain-connected = der Master und ein Server der Kette laufen, und alle laufenden erreichen einander
-condition-load-carried = die Last liegt unter der Kapazität
-condition-backends-work = jedes Backend arbeitet
-condition-balancer-up = ein Balancer läuft
-condition-others-carry = die anderen Backends können die Last tragen
-condition-checks-see = die Prüfungen bemerken Ausfälle
+condition-quick-beside-election = die Latenz liegt weit unter dem Wahl-Timeout
+condition-quick-beside-timeout = die Latenz liegt weit unter dem Timeout der Ausfallerkennung
+condition-quick-beside-session = die Latenz liegt weit unter dem Session-Timeout
+condition-quick-beside-tick = die Latenz liegt weit unter der Dauer eines Ticks
+condition-primary-up = der Primary läuft oder sein Failover-Timeout ist abgelaufen
+condition-leader-stays = der Leader wechselt nicht
+condition-chain-connected = der Master und mindestens ein Server der Kette laufen und alle laufenden Knoten sind verbunden
+condition-load-carried = die Last liegt unter der Kapazität der Server
+condition-backends-work = alle Backends laufen mit normaler Geschwindigkeit
+condition-balancer-up = ein Load Balancer läuft
+condition-others-carry = die übrigen Backends können die Last bewältigen
+condition-checks-see = Health Checks können den Ausfall erkennen
 condition-another-answers = ein anderes Backend kann antworten
-condition-repeatable = die Anfrage darf wiederholt werden
-condition-retry-left = ein Versuch ist noch übrig
-condition-all-reachable = je zwei Knoten erreichen einander, und sei es über andere
+condition-repeatable = die Anfrage ist idempotent
+condition-retry-left = die Retries sind nicht aufgebraucht
+condition-all-reachable = alle Knoten erreichen einander direkt oder indirekt
 condition-out-of-safe-mode = der NameNode ist nicht im Safe Mode
-condition-writes-stop = niemand schreibt mehr
-condition-enough-reachable = so viele Knoten, wie antworten müssen, laufen und erreichen einander
+condition-writes-stop = die Clients hören irgendwann auf zu schreiben
+condition-enough-reachable = genug Knoten für ein Quorum laufen und sind erreichbar
 condition-one-reachable = der Client erreicht einen laufenden Knoten
 condition-owner-reachable = der Besitzer des Schlüssels läuft und ist erreichbar
 
-## Lessons
+## Startup and crashes. The boot-… messages cannot use selectors.
 
-pages-course = Kurs
-
-## Die Sprache, und was gesagt wird, bevor alle Wörter da sind
-
-language-name = Deutsch
-language-choice = Sprache
-language-missing = Diese Sprache ließ sich nicht laden.
-boot-loading = Der Simulator wird geladen, { $size } MB
-boot-failed = netsplit ließ sich nicht starten: { $reason }. Vielleicht hilft es, die Seite neu zu laden.
-boot-part = das gezeigte System ließ sich nicht laden
-boot-needs = netsplit braucht WebAssembly, und dieser Browser hat keines oder erlaubt es hier nicht.
-stopped-title = Angehalten bei { $time }, interner Fehler
-stopped-about = Der Simulator hat von selbst angehalten. Das ist ein Fehler von netsplit, nicht des Laufs. Dieser Link führt wieder dorthin; bitte schick ihn mit, wenn du den Fehler meldest.
-stopped-link = Link, der zum Fehler führt
-stopped-again = Neu beginnen
+boot-loading = Der Simulator wird geladen ({ $size } MB)
+boot-failed = netsplit konnte nicht starten: { $reason }. Versuche, die Seite neu zu laden.
+boot-part = Der Code für dieses System konnte nicht heruntergeladen werden
+boot-needs = netsplit braucht WebAssembly. Dieser Browser unterstützt es nicht oder hat es deaktiviert.
+stopped-title = netsplit ist bei { $time } abgestürzt
+stopped-about = Das ist ein Bug in netsplit, nicht im simulierten System. Der Link unten reproduziert den Lauf. Bitte füge ihn einem Fehlerbericht bei.
+stopped-link = Link zu diesem Lauf
+stopped-again = Neu starten

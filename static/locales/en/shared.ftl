@@ -1,13 +1,11 @@
-# Sentences and labels that every algorithm shares. Each algorithm's own are in parts/.
-
-## States of a node
+## Node statuses and roles. Saved documents refer to these by their English text.
 
 status-up = up
 status-crashed = crashed
-status-kept = { $what } on its disk
+# Follows "crashed" in a node's description. $what is the data that survived.
+status-kept = { $what } on disk
 status-paused = paused
 status-absent = not there yet
-
 role-client = Client
 role-server = Server
 role-backend = Backend
@@ -21,23 +19,29 @@ role-replica = Replica
 role-shard = Shard
 role-router = Router
 role-coordinator = Coordinator
+told-alone = { $count ->
+    [one] { $count } acknowledged write exists
+   *[other] { $count } acknowledged writes exist
+ } only on this node
+told-lost = { $count ->
+    [one] { $count } acknowledged write
+   *[other] { $count } acknowledged writes
+ } lost
+ring-title = This node's view of the ring
+
+## Values that a breakpoint can watch
+
 fact-state = state
 fact-caption = caption
-metric-ok = Operations answered
-metric-failed = Operations failed
-metric-waiting = Work waiting
-metric-up = Servers that run
-metric-together = Servers that reach each other
+metric-ok = Successful operations
+metric-failed = Failed operations
+metric-waiting = Queued requests
+metric-up = Running servers
+metric-together = Servers that can reach each other
 
-told-alone = { $count } saved writes, only here
-told-lost = { $count ->
-    [one] { $count } saved write lost
-   *[other] { $count } saved writes lost
-}
-ring-title = Ring as this node sees it
+## Event log
 
-## The event log
-
+# $what is the label of a fault, an operator's action or a scripted request.
 entry-fault-begins = { $what }
 entry-fault-ends = { $what } ended
 entry-action = { $what }
@@ -47,493 +51,575 @@ entry-lost = { $message } from { $from } to { $to } was lost
 entry-answered-read = { $client } read { $key } = { $value }
 entry-answered-write = { $client } wrote { $key } = { $value }, acknowledged
 entry-answered-delete = { $client } deleted { $key }, acknowledged
-entry-answered-differs = { $client } did not set { $key } to { $value }: it was not what it expected
+entry-answered-differs = { $client } could not set { $key } to { $value }: the compare-and-set found a different value
+# The value of a key that does not exist, as in "x = nothing".
 value-none = nothing
+# $what is an operation-… message, and $cause is a cause-… message.
 entry-operation-failed = { $client } could not { $what }: { $cause }
-entry-operation-unknown = { $client } does not know whether it could { $what }: { $cause }
-
+entry-operation-unknown = { $client } tried to { $what }, but the outcome is unknown: { $cause }
+# The $key of the messages about acquiring and releasing.
 named-lock = the lock
-named-lock-of = the lock { $name }
+named-lock-of = lock { $name }
+
+## Client operations. Each is a verb phrase that follows "could not" or "tried to", and also serves as a label.
+
 operation-read = read { $key }
 operation-write = write { $key }
 operation-delete = delete { $key }
-operation-cas = change { $key }
-operation-call = get its work done
-operation-acquire = get { $key }
-operation-release = give { $key } back
-operation-enqueue = put something into { $key }
-operation-dequeue = take something out of { $key }
+operation-cas = compare-and-set { $key }
+operation-call = call the service
+operation-acquire = acquire { $key }
+operation-release = release { $key }
+operation-enqueue = enqueue an item in { $key }
+operation-dequeue = dequeue an item from { $key }
 operation-append = append to { $key }
 operation-poll = read all of { $key }
 operation-add = add to { $key }
-operation-transfer = move money from { $key }
-operation-balances = read all accounts
-operation-txn = do a transaction
-operation-remove = take something out of { $key }
-operation-insert = type into { $key }
-operation-erase = erase a letter of { $key }
-operation-publish = publish { $key }
-operation-deliver = process records of { $key }
-operation-commit = commit its place in { $key }
+operation-transfer = transfer money from { $key }
+operation-balances = read all balances
+operation-txn = run a transaction
+operation-remove = remove an item from { $key }
+operation-insert = insert text into { $key }
+operation-erase = delete a character from { $key }
+operation-publish = publish a record with key { $key }
+operation-deliver = consume records from { $key }
+operation-commit = commit an offset for { $key }
 operation-search = search for { $key }
 
-cause-timeout = no answer in time
-cause-refused = connection refused or reset
-cause-error = the server answered with an error
-cause-unavailable = no server could take it
-cause-overload = a queue was full
-cause-client-crash = the client itself crashed
+## Why an operation failed
 
-## Charts
+cause-timeout = the request timed out
+cause-refused = the connection was refused or reset
+cause-error = the server returned an error
+cause-unavailable = no server was available
+cause-overload = a queue was full
+cause-client-crash = the client crashed
+
+## Charts and timeline lanes
 
 chart-throughput = Operations per second
 chart-latency = Latency
-chart-queues = Work at each server
-chart-ok = ok
+chart-queues = Requests at each server
+chart-ok = succeeded
 chart-failed = failed
 chart-timed-out = timed out
+# Latency measured from when a request was due, which corrects for coordinated omission.
 chart-intended = p99 from intended start
 chart-mean = mean
-chart-most = most
+chart-most = max
 lane-queues = Queues
 lane-failures = Failures
 
-## Pages of their own: the gallery and the glossary
+## Navigation
 
-pages-nav = Pages
+pages-nav = Site navigation
 pages-back = Back to the run
+pages-course = Course
 pages-gallery = Gallery
 pages-glossary = Glossary
 pages-theme = Switch theme
+language-name = English
+language-choice = Language
+language-missing = Could not load that language. Check your connection and try again.
+
+## Gallery
 
 gallery-title = Scenarios
 gallery-find = Search: split brain, retries, CAP
+# Words that a search ignores, in lowercase and separated by spaces.
 search-empty = a an and are as at be by can could did do does for from get gets happen happens how i if in is it its me my of on or s should show that the there this to what when where which while why will with
 gallery-pattern = Pattern
 gallery-all = All
 gallery-topic = Topic
-gallery-any-topic = Any topic
+gallery-any-topic = All topics
 gallery-system = System
-gallery-any-system = Any system
-gallery-more = All { $count }
-gallery-more-of = All { $count }: { $what }
-gallery-results = Found
+gallery-any-system = All systems
+gallery-more = Show all { $count }
+gallery-more-of = Show all { $count } scenarios in { $what }
+gallery-results = Search results
 gallery-found = { $count ->
-    [one] One scenario
+    [0] No scenarios
+    [one] { $count } scenario
    *[other] { $count } scenarios
-}
-gallery-none = No scenario is about that.
-gallery-near = No scenario is about all of that. These come closest.
+ } found
+gallery-none = No scenarios match. Try different words or clear the filters.
+gallery-near = No scenario matches all of your words. These match some of them.
 gallery-stories = Stories
-gallery-stories-about = Something happens, and it is told
-gallery-set-ups = Set-ups
-gallery-set-ups-about = To measure with, and to try things out
-gallery-mistakes = Mistakes
-gallery-mistakes-about = One rule is broken on purpose
-gallery-seeds = Run over many seeds
-gallery-seeds-of = Run over many seeds: { $title }
+gallery-stories-about = Narrated runs that explain what happens, step by step.
+gallery-set-ups = Sandboxes
+gallery-set-ups-about = Systems that are ready for your own experiments.
+gallery-mistakes = Planted bugs
+gallery-mistakes-about = Each of these systems breaks one rule on purpose.
+gallery-seeds = Run with many seeds
+gallery-seeds-of = Run with many seeds: { $title }
 gallery-asks-load-balancing = Where should the next request go?
-gallery-asks-sharding = Who has this key?
+gallery-asks-sharding = Which server stores this key?
 gallery-asks-replication = How many copies make a write safe?
-gallery-asks-leader-election = Who leads, and who still thinks so?
-gallery-asks-eventual-consistency = When do all copies agree again?
+gallery-asks-leader-election = How do nodes agree on one leader?
+gallery-asks-eventual-consistency = When do the replicas agree again?
 gallery-asks-time = Whose clock is right?
 
+## Glossary
+
 glossary-title = Glossary
-glossary-about = The words that this page uses, each in a sentence or two.
+glossary-about = Short definitions of distributed systems terms, with scenarios that show them in action.
 glossary-find = Search terms
-glossary-none = No term is called so.
-glossary-missing = The glossary could not be loaded.
-glossary-also = Also: { $names }
+glossary-none = No terms match your search.
+glossary-missing = Could not load the glossary. Check your connection and reload the page.
+glossary-also = Also called: { $names }
 glossary-source = Source: { $source }
-glossary-more = All that show it
-glossary-open = In the glossary
+glossary-more = More scenarios
+glossary-open = Open in the glossary
 
-## Settings that are hardly meant
+## Warnings about settings
 
-advice-timeout = Shorter than a request and its answer take: about { $trip }.
-advice-heartbeat = Followers stand before the next heartbeat, which comes each { $heartbeat }.
-advice-election = Shorter than a round trip of { $trip }: elections will not end.
-advice-range = Less than the least.
-advice-check = Longer than the { $interval } between two checks.
-advice-check-trip = Shorter than a round trip of { $trip }: every check fails.
-advice-load = More than the backends can do: { $load } times their capacity.
+advice-timeout = This timeout is shorter than the average round trip ({ $trip }), so most requests will time out.
+advice-heartbeat = The election timeout should be longer than the heartbeat interval ({ $heartbeat }). Otherwise, followers start elections while the leader is healthy.
+advice-election = The election timeout is shorter than the average round trip ({ $trip }), so candidates may time out before their votes arrive.
+advice-range = The maximum election timeout is less than the minimum.
+advice-check = This timeout is longer than the health check interval ({ $interval }), so checks can overlap.
+advice-check-trip = This timeout is shorter than the average round trip ({ $trip }), so healthy backends will fail their health checks.
+advice-load = The load is { $load } times the servers' capacity, so they cannot keep up.
 
-## Faults that do nothing in a run
+## Why a fault would have no effect. Each reason is shown alone or after idle-here.
 
-idle-clients = No client asks for anything here.
-idle-closed = These clients wait for an answer before they ask again, so a spike brings no request more. Open-loop clients do not wait.
-idle-keys = Which key is asked for makes no difference here.
-idle-work = No work here takes time.
-idle-disk = Nothing is kept on disk here.
-idle-clock = Nobody goes by a wall clock here. Clock drift also changes how fast timers run.
-idle-streams = Streams hand over in order, and once. Datagrams do not.
-idle-here = Does nothing in this run.
+idle-here = This fault has no effect here.
+idle-clients = No clients send requests in this scenario.
+idle-closed = These clients wait for each response before they send the next request, so a spike adds no traffic. Use open-loop clients instead.
+idle-keys = All keys behave the same in this system.
+idle-work = Nodes in this system take no processing time, so there is nothing to slow down.
+idle-disk = With these settings, the system does not write to disk.
+idle-clock = This system never reads the wall clock. Try clock drift, which also changes how fast timers run.
+idle-streams = Stream links, like TCP, deliver each message once and in order. Use datagram links instead.
 
-## Servers that come and go
+## Adding and removing nodes
 
 members-start = Changing this restarts the run.
-members-by-hand = To let servers join or leave a run, use the tools on the stage.
-members-click = Click the one that is to go.
+members-by-hand = To add or remove servers during a run, use the toolbar.
+members-click = Click a node to apply this action to it.
 
-## The verdict
+## The consistency verdict
 
 verdict-kept = No violation in this run
-verdict-undecided = Not decided
+verdict-undecided = Undecided
 verdict-checked = { $count ->
     [one] { $count } operation
    *[other] { $count } operations
- } checked, { $unknown } unknown.
-verdict-promised = Reads are promised to see the latest write.
-verdict-not-promised = Not promised here: a read may return an older value.
-verdict-broken = It was promised that this cannot happen.
-verdict-never-promised = This was never promised here: a read may return an older value.
-verdict-assumption-broken = That was promised under a condition which this run broke.
-
+ } checked{ $unknown ->
+    [0] {""}
+   *[other] , plus { $unknown } with an unknown outcome
+ }.
+verdict-promised = This system guarantees linearizability: every read returns the latest write.
+verdict-not-promised = This system does not guarantee linearizability, so reads may be stale.
+verdict-broken = This violates one of the system's guarantees.
+verdict-never-promised = This system does not guarantee linearizability, so this behavior is allowed.
+verdict-assumption-broken = The system guarantees this only under certain assumptions, and one of them was not met in this run.
 invariant-of = Invariant: { $what }
-invariant-broken = At { $time }, event { $event }, on { $nodes }: { $what }
+# $count is the number of nodes in $nodes.
+invariant-broken = At { $time } (event { $event }){ $count ->
+    [0] {""}
+   *[other] {" "}on { $nodes }
+ }: { $what }
 
-judge-linearizable = Linearizable
-judge-sequential = Sequentially consistent
+## Names of the properties that are checked
+
+judge-linearizable = Linearizability
+judge-sequential = Sequential consistency
 judge-read-your-writes = Read your writes
 judge-monotonic-reads = Monotonic reads
 judge-monotonic-writes = Monotonic writes
 judge-writes-follow-reads = Writes follow reads
 judge-fresh-reads = No stale reads
 judge-lost-updates = No lost updates
-judge-read-lasts = What was read stays
-judge-concurrent-kept = Writes give way only to those that saw them
-judge-durable = Acknowledged writes are there
-judge-eventual = Replicas agree
-judge-live = Requests are answered
-judge-one-holder = One holds the lock at a time
-judge-strict-serializable = Strictly serializable
+judge-read-lasts = Durability of data that was read
+judge-concurrent-kept = Concurrent writes preserved
+judge-durable = Durability
+judge-eventual = Eventual consistency
+judge-live = Liveness
+judge-one-holder = Mutual exclusion
+judge-strict-serializable = Strict serializability
 judge-strong-snapshot-isolation = Strong snapshot isolation
-judge-serializable = Serializable
+judge-serializable = Serializability
 judge-snapshot-isolation = Snapshot isolation
 judge-repeatable-read = Repeatable read
 judge-read-committed = Read committed
 judge-read-uncommitted = Read uncommitted
-judge-fenced = The store takes no write with an old token
-judge-watch-gapless = Watches are told everything
+judge-fenced = Fencing
+judge-watch-gapless = No gaps in watches
 
-judged-watched = Watched after every event: nothing speaks against it.
-judged-kept = Nothing in { $count ->
-    [one] { $count } answered operation
-   *[other] { $count } answered operations
- } speaks against it.
-judged-undecided-budget = The steps that it was given did not do.
-judged-undecided-values = Some value was written to a key twice: who wrote what was read is not known.
-judged-undecided-nowhere = Some value was read that no write of the run had written.
-judged-undecided-session = Some client did two things at once in one session.
-judged-undecided-order = In which order the versions come is not known.
-judged-undecided-which = Something is broken, but not which of several guarantees.
+## What each check found
+
+judged-watched = Checked after every event, with no violations.
+judged-kept = No violations in { $count ->
+    [one] { $count } completed operation
+   *[other] { $count } completed operations
+ }.
+judged-undecided-budget = The checker reached its search limit before it could decide.
+judged-undecided-values = The same value was written more than once, so the checker cannot tell which write a read saw.
+judged-undecided-nowhere = A read returned a value that no client wrote, so the checker cannot tell how old it is.
+judged-undecided-session = A client ran two operations at once in one session, so their order is unknown.
+judged-undecided-order = This check needs the order of each key's versions, which is unknown in this run.
+judged-undecided-which = A session guarantee was violated, but the history does not show which one.
 judged-linearizable = { $count ->
-    [one] { $count } operation that no order explains, at { $time }.
-   *[other] { $count } operations that no order explains, the first at { $time }.
+    [one] { $count } operation does not fit any valid order, at { $time }.
+   *[other] { $count } operations do not fit any valid order. The first was at { $time }.
  }
-judged-model-kept = Nothing that the transactions saw speaks against it.
+judged-model-kept = The transactions show none of the anomalies that this isolation level forbids.
 judged-anomalies = { $count ->
-    [one] { $count } contradiction ({ $names }), complete at { $time }.
-   *[other] { $count } contradictions ({ $names }), one of them complete at { $time }.
+    [one] Found { $count } anomaly ({ $names }) at { $time }.
+   *[other] Found { $count } anomalies ({ $names }), including one at { $time }.
  }
-judged-sequential = No single order of all operations explains them, real time left aside: { $shown } of them contradict each other.
-judged-session-read-your-writes = { $count ->
-    [one] A client
-   *[other] { $count } times a client
- } read an older value than it had written itself; { $client } was the first.
-judged-session-monotonic-reads = { $count ->
-    [one] A client
-   *[other] { $count } times a client
- } read an older value than it had read before; { $client } was the first.
-judged-session-monotonic-writes = { $count ->
-    [one] Writes of a client
-   *[other] { $count } times writes of a client
- } came in another order than it made them; { $client } saw it first.
-judged-session-writes-follow-reads = { $count ->
-    [one] A write
-   *[other] { $count } writes
- } came before what its client had read already; { $client } saw it first.
-judged-fresh-reads = { $count } of { $reads } reads were stale: by { $longest } and { $versions ->
+judged-sequential = No single order of the operations explains what the clients saw, even if real time is ignored.{ $shown ->
+    [0] {""}
+    [one] {" "}{ $shown } operation is enough to show this.
+   *[other] {" "}{ $shown } operations are enough to show this.
+ }
+judged-session-read-your-writes = { $client } did not see its own earlier write ({ $count ->
+    [one] { $count } violation
+   *[other] { $count } violations
+ } in this run).
+judged-session-monotonic-reads = { $client } read an older value after it had seen a newer one ({ $count ->
+    [one] { $count } violation
+   *[other] { $count } violations
+ } in this run).
+judged-session-monotonic-writes = { $client } saw one client's writes out of order ({ $count ->
+    [one] { $count } violation
+   *[other] { $count } violations
+ } in this run).
+judged-session-writes-follow-reads = { $client } saw a write, but not an earlier write that it depended on ({ $count ->
+    [one] { $count } violation
+   *[other] { $count } violations
+ } in this run).
+judged-fresh-reads = { $count } of { $reads } reads { $count ->
+    [one] was
+   *[other] were
+ } stale, by up to { $longest } and { $versions ->
     [one] { $versions } version
    *[other] { $versions } versions
- } at the worst.
+ }.
 judged-lost-updates = { $count ->
     [one] { $count } acknowledged write was
    *[other] { $count } acknowledged writes were
- } overwritten unseen, or put before an older one.
+ } overwritten by an older value or by an update that had not seen { $count ->
+    [one] it
+   *[other] them
+ }.
 judged-durable = { $count ->
-    [one] { $count } acknowledged write is
-   *[other] { $count } acknowledged writes are
- } not there any more.
+    [one] { $count } acknowledged write was
+   *[other] { $count } acknowledged writes were
+ } lost.
 judged-read-lasts = { $count ->
-    [one] { $count } write that a client had read was
-   *[other] { $count } writes that clients had read were
- } lost afterward.
-invariant-acknowledged-lasts = survival of acknowledged writes
-lost-writes-which = At { $time }: { $which }
-lost-writes = { $count ->
-    [one] An acknowledged write is
-   *[other] { $count } acknowledged writes are
- } gone: { $which }{ $more ->
-    [0] .
-   *[other] , and { $more } more.
+    [one] { $count } read
+   *[other] { $count } reads
+ } returned data that was later lost.
+judged-live-kept = { $count ->
+    [one] { $count } request
+   *[other] { $count } requests
+ } succeeded. Except during faults, the longest wait for a successful response was { $longest }.
+judged-live = No request succeeded for more than 10 s, starting at { $time }, and no fault explains it.{ $count ->
+    [one] {""}
+   *[other] {" "}This happened { $count } times.
  }
+judged-live-misconfigured = No request succeeded for more than 10 s, starting at { $time }.{ $count ->
+    [one] {""}
+   *[other] {" "}This happened { $count } times.
+ } The settings conflict with each other.
+judged-live-excused = No request succeeded for more than 10 s, starting at { $time }, during a fault or the recovery from it.{ $count ->
+    [one] {""}
+   *[other] {" "}This happened { $count } times.
+ }
+judged-eventual-none = All { $replicas } running replicas have the same data.
+judged-eventual = The { $replicas } replicas differ on { $count ->
+    [one] { $count } key
+   *[other] { $count } keys
+ }, but they may still converge.
+
+## Invariants that are checked in every system
+
+invariant-acknowledged-lasts = durability of acknowledged writes
+# $which is the .detail of lost-writes.
+lost-writes-which = At { $time }: { $which }
+# $which lists the first few writes, and $more counts the rest.
+lost-writes = { lost-writes.headline }: { lost-writes.detail }
     .headline = { $count ->
-        [one] An acknowledged write is
-       *[other] { $count } acknowledged writes are
-     } gone
+        [one] An acknowledged write was
+       *[other] { $count } acknowledged writes were
+     } lost
     .detail = { $which }{ $more ->
         [0] .
        *[other] , and { $more } more.
      }
-invariant-every-key-reached = requests reach every key
-unreached = Nobody reaches key { $key }: all { $count } requests for it in the last 10 s failed, and others were answered.
-    .headline = Nobody reaches key { $key }
-    .detail = all { $count } requests for it in the last 10 s failed, and others were answered.
-judged-live-kept = { $count ->
-    [one] { $count } answer
-   *[other] { $count } answers
- }. Nobody waited longer than { $longest } for one without a fault in force.
-judged-live = { $count ->
-    [one] Once
-   *[other] { $count } times
-} nobody was answered for 10 s without a fault in force, first from { $time } on.
-judged-live-misconfigured = { $count ->
-    [one] Once
-   *[other] { $count } times
-} no request was answered for 10 s, first at { $time }. The settings conflict with each other.
-judged-live-excused = { $count ->
-    [one] Once
-   *[other] { $count } times
-} nobody was answered for 10 s while a fault was felt, first from { $time } on.
-judged-eventual-none = All { $replicas } replicas that are up hold the same.
-judged-eventual = { $replicas } replicas differ on { $count ->
-    [one] { $count } key
-   *[other] { $count } keys
- } at this moment.
+invariant-every-key-reached = reachability of every key
+unreached = { unreached.headline }: { unreached.detail }
+    .headline = Key { $key } is unreachable
+    .detail = all { $count } requests for it in the last 10 s failed, while requests for other keys succeeded.
 
+## Explanations of violations
+
+# A finding has a title, a -sentence that says what happened, and a -because that concludes the proof.
+# $what and $newer look like "x = 3". $last and $other are the numbers of operations in the list.
 finding-stale-read = Stale read at { $time }
-finding-stale-read-sentence = { $client } read { $what } after { $newer }.
-finding-stale-read-because = No order explains both { $other } and { $last }. In real time { $last } comes after { $other }; by its value it comes before.
-finding-unwritten-value = A value from nowhere at { $time }
-finding-unwritten-value-sentence = { $client } read { $what }, which nobody had begun to write.
-finding-unwritten-value-because = What was read was not yet written.
-finding-no-order = No order explains { $client } at { $time }
-finding-no-order-sentence = The operations on { $key } contradict each other with the end of { $what }.
-finding-no-order-because = Whatever the order, some operation would have had another answer.
-finding-object-sentence = { $client } { $what }. No order of the operations gives that answer.
-finding-two-holders = Two hold the lock at { $time }
-finding-two-holders-sentence = { $client } got { $key } while { $newer } had it.
-finding-two-holders-because = Nobody had given the lock back before { $client } got it.
-finding-anomaly = Transactions contradict each other at { $time }
-finding-anomaly-sentence = { $client } { $what }, which no order of the transactions explains.
-anomaly-cycle = Each of them must have come before the next one, and the last one before the first ({ $name }).
-anomaly-cycle-in-real-time = By what they saw and by real time each of them must have come before the next one, and the last one before the first ({ $name }).
-anomaly-failed = What was read was written by a transaction that did not happen ({ $name }).
-anomaly-garbage = What was read was never there for others to see ({ $name }).
-anomaly-duplicate = An element stands in a list twice ({ $name }).
-anomaly-internal = A transaction did not see what it had done itself ({ $name }).
-anomaly-orders = Two saw the same list in different orders ({ $name }).
-anomaly-lost = Several saw the same, and each went on from there as if it were alone ({ $name }).
-before-wr = { $to } read { $key } with { $value }, which { $from } had appended.
-before-ww = { $to } appended { $after } to { $key } behind the { $before } of { $from }.
-before-rw = { $from } read { $key } = { $saw }; { $to } appended { $after } only after that.
-before-process = The same client did { $from } and then { $to }.
-before-realtime = { $from } was answered before { $to } was asked.
+finding-stale-read-sentence = { $client } read { $what }, although { $newer } had already taken effect.
+finding-stale-read-because = Operation { $last } started after operation { $other } had finished, but it returned an older value. That is not linearizable.
+finding-unwritten-value = Read of an unwritten value at { $time }
+finding-unwritten-value-sentence = { $client } read { $what }, but no client had started to write that value.
+finding-unwritten-value-because = A read can only return a value that was written.
+finding-no-order = Inconsistent result for { $client } at { $time }
+finding-no-order-sentence = The result { $what } contradicts the other operations on { $key }.
+finding-no-order-because = No order of these operations is consistent with both their timing and their results.
+# In the next messages, $what is a did-… message.
+finding-object-sentence = { $client } { $what }. No valid order of the operations gives that result.
+finding-two-holders = Two lock holders at { $time }
+# $newer is the client that already held the lock.
+finding-two-holders-sentence = { $client } acquired { $key } while { $newer } still held it.
+finding-two-holders-because = The lock was not released before { $client } acquired it, which violates mutual exclusion.
+finding-anomaly = Isolation anomaly at { $time }
+finding-anomaly-sentence = { $client } { $what }, which does not fit any valid order of the transactions.
+# $name is the anomaly's name in the literature, such as G1c.
+anomaly-cycle = These dependencies form a cycle, so no serial order of the transactions exists ({ $name ->
+    [G0] G0, dirty write
+    [G1c] G1c, circular information flow
+    [G-single] G-single, read skew
+    [G2-item] G2-item, write skew
+   *[other] { $name }
+ }).
+anomaly-cycle-in-real-time = These dependencies form a cycle, so no serial order of the transactions respects real time ({ $name }).
+anomaly-failed = A write from an aborted transaction became visible ({ $name }).
+anomaly-garbage = A transaction read a value that should never have been visible to it ({ $name }).
+anomaly-duplicate = An element that was appended once appears twice in a list ({ $name }).
+anomaly-internal = A transaction's read contradicts its own earlier reads or writes ({ $name }).
+anomaly-orders = Two reads returned the elements of a list in incompatible orders ({ $name }).
+anomaly-lost = Several transactions read the same version and then updated it, so an update was lost ({ $name }).
+# Why transaction number $from must be ordered before transaction number $to.
+before-wr = Transaction { $from } must come before { $to }, because { $to } read the { $value } that { $from } appended to { $key }.
+before-ww = Transaction { $from } must come before { $to }, because { $from } appended { $before } to { $key } and { $to } appended { $after } after it.
+before-rw = Transaction { $from } must come before { $to }, because { $from } read { $key } as { $saw }, without the { $after } that { $to } appended.
+before-process = Transaction { $from } must come before { $to }, because the same client ran them in that order.
+before-realtime = Transaction { $from } must come before { $to }, because { $from } finished before { $to } started.
+# The labels of the two arrows in the diagram.
 finding-real-time = { $other } ended { $gap } before { $last } began
-finding-by-value = { $last } saw what was there before { $other }
-finding-proof = Smallest proof: without any one of these { $count }, an order explains the rest. { $all } operations were checked, { $own } of them on { $key }.
-finding-beside = Operation { $beside } shows best what is wrong; without it the others contradict each other as well. { $all } operations were checked.
-finding-checked = { $all ->
-    [one] { $all } operation was
-   *[other] { $all } operations were
- } checked, { $own } of them on { $key }.
+finding-by-value = { $last } read a value from before { $other }
+finding-proof = These { $count } operations are a minimal proof: without any one of them, the rest have a valid order. The checker examined { $all } operations, { $own } of them on { $key }.
+finding-beside = Operation { $beside } makes the problem easier to see, but the others prove it on their own. The checker examined { $all } operations.
+finding-checked = The checker examined { $all ->
+    [one] { $all } operation
+   *[other] { $all } operations
+ }, { $own } of them on { $key }.
+
+## The operations in an explanation. $from is the time of the request, and $to is the time of the response.
 
 shown-write = { $client } wrote { $what }, acknowledged at { $to }.
-shown-write-open = { $client } asked to write { $what } at { $from }, and has no answer yet.
-shown-read = { $client } read { $what } from { $from } to { $to }.
-shown-object = { $client } { $what }: asked at { $from }, answered at { $to }.
-shown-object-open = { $client } asked to { $what } at { $from }, and has no answer yet.
-did-acquire = got { $key }
-did-release = gave { $key } back
-did-enqueue = put { $value } into { $key }
-did-dequeue = took { $value } out of { $key }
+shown-write-open = { $client } tried to write { $what } at { $from }. The write has not been acknowledged, but it may have taken effect.
+shown-read = { $client } read { $what } between { $from } and { $to }.
+shown-read-after = { $client } started a read at { $from }, after operation { $other } had finished, and got { $what } at { $to }.
+# $what is a did-… message.
+shown-object = { $client } { $what } (request at { $from }, response at { $to }).
+# $what is an operation-… message.
+shown-object-open = { $client } tried to { $what } at { $from }. The outcome is unknown.
+
+## Completed operations. Each follows a client's name.
+
+did-acquire = acquired { $key }
+did-release = released { $key }
+did-enqueue = enqueued { $value } in { $key }
+did-dequeue = dequeued { $value } from { $key }
 did-dequeue-none = found { $key } empty
 did-append = appended { $value } to { $key }
-did-poll = read { $value } in { $key }
+did-poll = read { $value } from { $key }
 did-add = added { $value } to { $key }
-did-read = read { $value } in { $key }
-did-transfer = moved { $value } from { $key } to { $other }
-did-transfer-none = could not move { $value } from { $key }: there was not so much
-did-balances = read { $value }
-did-txn = did { $value }
-did-remove = took { $value } out of { $key }
-did-remove-none = could not take { $value } out of { $key }: it was not there
-did-insert = typed { $value } into { $key }
-did-erase = erased letter { $value } of { $key }
-did-erase-none = could not erase letter { $value } of { $key }: there are not so many
-did-publish = published { $value } for { $key }
-did-deliver = got { $value ->
+did-read = read { $key } = { $value }
+did-transfer = transferred { $value } from { $key } to { $other }
+did-transfer-none = could not transfer { $value } from { $key } (insufficient funds)
+did-balances = read the balances { $value }
+did-txn = ran the transaction { $value }
+did-remove = removed { $value } from { $key }
+did-remove-none = did not find { $value } in { $key }
+did-insert = inserted { $value } into { $key }
+did-erase = deleted the character at position { $value } of { $key }
+did-erase-none = found nothing to delete at position { $value } of { $key }
+did-publish = published { $value } with key { $key }
+did-deliver = consumed { $value ->
     [one] { $value } record
    *[other] { $value } records
- } of { $key }
-did-commit = committed { $value } in { $key }
-did-search = searched for { $key }, and found documents { $value }
-did-search-part = searched for { $key }, and found documents { $value } in { $other } of the shards
-shown-read-after = { $client } read { $what } at { $to }; it began at { $from }, after { $other } had ended.
+ } from { $key }
+did-commit = committed offset { $value } for { $key }
+did-search = searched for { $key } and found documents [{ $value }]
+did-search-part = searched for { $key } and found documents [{ $value }] in { $other } of the shards
 
-## What a partition cost
+## What a partition cost. $run is the title of a run, and $silent lists or counts servers.
 
-cap-none = Cut the network, with the partition tool or the key P, and this says what was given up meanwhile.
-cap-neither = { $run } gave up neither: every live node answered, and an order explains every answer.
-cap-consistency = { $run } answered at every live node and gave up consistency: no order explains { $odd } of { $all } answers.
-cap-availability = { $run } kept every answer consistent and gave up availability: { $silent } left clients without an answer.
-cap-both = { $run } gave up both: { $silent } left clients without an answer, and no order explains { $odd } of { $all } answers.
-cap-unreached = { $lost } of { $asked } requests reached no node.
-cap-unanswered = { $lost } of { $asked } requests got no answer.
+cap-none = Partition the network with the partition tool or the P key to see what the system gives up.
+cap-neither = { $run } gave up neither consistency nor availability: every running node answered, and all operations were linearizable.
+cap-consistency = { $run } stayed available but gave up consistency: { $odd } of { $all } operations violated linearizability.
+cap-availability = { $run } stayed consistent but gave up availability: { $silent } left clients without an answer.
+cap-both = { $run } gave up both consistency and availability: { $odd } of { $all } operations violated linearizability, and { $silent } left clients without an answer.
+cap-unreached = { $lost } of { $asked } requests never reached a node.
+cap-unanswered = { $lost } of { $asked } requests went unanswered.
+
+## Misconceptions about the CAP theorem (-said) and their corrections (-true)
+
 cap-two-said = Pick two out of three
-cap-two-true = Nobody picks partitions: networks part by themselves. What is picked is what to do while one lasts, refuse or answer with what is at hand. Many runs give up neither, and some give up both.
-cap-c-said = C: every node shows the same data
-cap-c-true = C is linearizability. Replicas may differ at any time, as long as clients cannot tell them from a single copy.
-cap-a-said = A: the system is up
-cap-a-true = A means that each request to a node that has not crashed gets an answer which is no error. A majority that goes on working is useful, and it is not A: the others refuse.
-cap-p-said = P: it survives crashes
-cap-p-true = P is about messages that are lost between nodes that all run. A crash is another fault, and easier: who is down tells nobody anything wrong.
-cap-calm-said = CAP says it all
-cap-calm-true = It says nothing about the time without faults, which is most of the time. Then the trade is latency against consistency: an answer that is surely current has to wait for others.
+cap-two-true = You cannot opt out of network partitions. You can only choose what happens during one: reject requests, or answer with data that may be stale. Many runs give up neither consistency nor availability, and some give up both.
+cap-c-said = C means that every node has the same data
+cap-c-true = C is linearizability. Replicas may differ at any time, as long as clients cannot tell them apart from a single copy.
+cap-a-said = A means that the system is up
+cap-a-true = A means that every request to a running node gets a response that is not an error. A system in which only the majority keeps working is useful, but it is not available in this sense.
+cap-p-said = P means that it survives crashes
+cap-p-true = P is about messages being lost between running nodes. A crash is a different fault, and an easier one, because a crashed node cannot return stale data.
+cap-calm-said = CAP covers every trade-off
+cap-calm-true = CAP says nothing about a healthy network, which is the usual case. There, the trade-off is between latency and consistency (PACELC): to be sure that its answer is current, a node must wait for other nodes.
 cap-copies-said = Replication prevents data loss
-cap-copies-true = Copies save data from a lost disk. A deletion is copied too, and what was acknowledged before it was copied can still vanish in a failover.
-cap-agree-said = Consensus: all nodes agree
-cap-agree-true = A majority decides, and no two nodes decide differently. The others may lag, or hear nothing for as long as they are cut off.
-cap-converge-said = It converges, so it is right
-cap-converge-true = Replicas that agree can agree on the wrong thing: a write that lost was acknowledged all the same.
-cap-more-said = More nodes, more throughput
-cap-more-true = Not for one group that decides together, and not for one hot key.
+cap-copies-true = Replication protects against a lost disk. But an accidental delete is replicated too, and a failover can lose writes that were acknowledged before they were replicated.
+cap-agree-said = Consensus means that all nodes agree
+cap-agree-true = A majority is enough to decide, and no two nodes decide differently. The other nodes may lag behind, or learn nothing for as long as they are cut off.
+cap-converge-said = If it converges, it is correct
+cap-converge-true = Replicas can converge on the wrong value. A write that loses a conflict is discarded even though it was acknowledged.
+cap-more-said = More nodes mean more throughput
+cap-more-true = Adding nodes does not speed up a single consensus group, and it does not help with a single hot key.
 
-## Models, for whoever asks for less
+## Definitions of the consistency models
 
-model-linearizable = Each operation takes effect at one instant between its start and its end, and every read sees the latest write.
-model-strict-serializable = Transactions happen one after the other, in an order that real time agrees with.
-model-strong-snapshot-isolation = A transaction reads all its keys as of one instant, and misses nothing that was committed before it began.
-model-serializable = Transactions happen one after the other, in some order; real time does not count.
-model-snapshot-isolation = A transaction reads all its keys as of one instant, which may be long ago, and no two write to the same key at a time.
-model-repeatable-read = What a transaction has read stays as it is until the transaction ends.
-model-read-committed = A transaction reads only what others have committed.
-model-read-uncommitted = Of two transactions that write to the same keys, one comes first on all of them.
-model-sequential = One order of all operations explains all answers and keeps the order of each client; real time does not count.
-model-read-your-writes = A client sees what it wrote itself, or something newer.
-model-monotonic-reads = A client never sees something older than what it saw before.
-model-monotonic-writes = What a client writes takes effect everywhere in its own order.
-model-writes-follow-reads = What a client writes comes after what it had seen.
-model-fresh-reads = No read misses a write that was acknowledged before it began.
-model-lost-updates = No acknowledged write is passed over by one that never saw it.
-model-durable = Every acknowledged write is still a version of its key.
-model-converged = All replicas hold the same. That they agree does not say that they are right.
+model-linearizable = Each operation appears to take effect at one instant between its request and its response, as if there were a single copy of the data.
+model-strict-serializable = Transactions appear to run one at a time, in an order that respects real time.
+model-strong-snapshot-isolation = Each transaction reads from a consistent snapshot that includes everything committed before the transaction began.
+model-serializable = Transactions appear to run one at a time, in some order that need not match real time.
+model-snapshot-isolation = Each transaction reads from a consistent snapshot, which may be old, and concurrent transactions cannot both write the same key. Write skew is possible.
+model-repeatable-read = Data that a transaction has read does not change until the transaction ends. Phantom reads are possible.
+model-read-committed = Transactions read only committed data, so there are no dirty reads.
+model-read-uncommitted = There are no dirty writes, but transactions may read uncommitted data.
+model-sequential = All clients see the operations in the same order. It respects each client's own order, but not necessarily real time.
+model-read-your-writes = A client's reads reflect its own earlier writes.
+model-monotonic-reads = Once a client has read a value, it never reads an older one.
+model-monotonic-writes = Each client's writes take effect in the order in which it made them.
+model-writes-follow-reads = A client's write is ordered after the writes that the client has already read.
+model-fresh-reads = A read sees every write that was acknowledged before the read began.
+model-lost-updates = An acknowledged write is never overwritten by an older value or by an update that did not see it.
+model-durable = An acknowledged write is never lost.
+model-converged = Once writes stop, all replicas end up with the same data, which is not necessarily the correct data.
 
-## Branches
+## How a branch differs from its parent. $what is the label of a fault or an action.
 
 branch-with = with { $what }
 branch-changed = { $what } changed
 branch-without = without { $what }
-branch-same = nothing differs yet
-branch-fork = fork at { $at }
+branch-same = no changes yet
+branch-fork = branch at { $at }
 
-## Undo
+## Edits, as in "Undone: seed change"
 
 step-in = { $what }
-step-out = { $what } taken out
-step-algorithm = another algorithm
-step-setup = a change of the set-up
-step-seed = another seed
-step-branch = another name of a branch
-step-compare = what is compared
+step-out = removal of { $what }
+step-algorithm = algorithm change
+step-setup = settings change
+step-seed = seed change
+step-branch = branch name change
+step-compare = comparison change
 step-more = { $what }, and { $count } more
 
-## Causes
+## Simulation events. Each follows a node's name.
 
 step-start = starts
 step-arrive = receives { $message } from { $peer }, sent at { $sent }
-step-served = has done the work of { $message } from { $peer }
-step-work = has done a piece of work
-step-timer = wakes by a timer
-step-synced = has synced its disk
-step-broken = hears that its connection to { $peer } broke
-step-fault = a fault begins or ends
-step-lost = loses { $message } from { $peer }
-step-invoke = begins: { $what }
-step-answered = has its answer
-step-failed = gives up
+step-served = finishes processing { $message } from { $peer }
+step-work = finishes a task
+step-timer = handles a timer
+step-synced = finishes syncing to disk
+step-broken = loses its connection to { $peer }
+step-fault = a fault starts or ends
+step-lost = never receives { $message } from { $peer }
+step-invoke = starts a request to { $what }
+step-answered = gets a response
+step-failed = gives up on its request
+# $steps is a count with its noun, such as "3 steps".
+causes-again = { $steps }, repeated { $times ->
+    [one] once more
+   *[other] { $times } more times
+ }
 
-## What an event changed
+## Fields of a node in the inspector
 
 field-state = State
 field-log = Log
-field-queue = In service and waiting
-field-writes = Writes to its disk
-field-unsynced = Writes not durable yet
+field-queue = Requests in progress + queued
+field-writes = Disk writes
+field-unsynced = Unsynced writes
 
-## Two runs side by side
+## Comparing two runs, A and B
 
-compare-p99 = Slowest 1% over time
-compare-ok = Operations that succeed
-compare-failures = Operations that fail
+compare-p99 = p99 latency over time
+compare-ok = Successful operations
+compare-failures = Failed or timed-out operations
 compare-latency-ms-mean = Mean latency
 compare-latency-ms-p50 = Median latency
-compare-latency-ms-p99 = Slowest 1%
-compare-latency-ms-max = Longest
-compare-goodput-per-s = Succeeded
-compare-operations-ok = Succeeded in all
+compare-latency-ms-p99 = p99 latency
+compare-latency-ms-max = Maximum latency
+compare-goodput-per-s = Goodput
+compare-operations-ok = Succeeded
 compare-operations-failed = Failed
 compare-operations-timed-out = Timed out
-compare-operations-unanswered = Unanswered (count as the timeout or more)
+compare-operations-unanswered = Unanswered (latency counted as at least the timeout)
 compare-longest-queue = Longest queue
+# B's value relative to A's.
 compare-same = same
 compare-near = nearly the same
-compare-none = none
+compare-none = only in A
 compare-only = only in B
 compare-higher = { $times }× higher
 compare-lower = { $times }× lower
 compare-above = { $count } more
 compare-below = { $count } less
-compare-contents = The same events happen in both. From event { $event } at { $time } on they say something else: { $a }.
-compare-diverges = Event { $event } at { $time } is the first that differs. A: { $a }. B: { $b }.
+compare-contents = Both runs have the same events, but their contents differ from event { $event } at { $time } onward: { $a }.
+compare-diverges = The runs first differ at event { $event } ({ $time }). A: { $a }. B: { $b }.
 
-## Pictures in words
+## Intervals in the space-time diagram
 
-lasting-key = On the lines
-lasting-lease = a lease, or another right that ends by itself
-lasting-lock = a lock: others wait for it
-lasting-wait = waits on purpose
-lasting-clock = what its clock allows, and the true time
-lasting-had = Had then
-lasting-over = over by its own clock
-lasting-date = dated { $date }
-lasting-past = surely past
-lasting-not-past = not surely past
-svg-space-time = Space-time diagram from { $from } to { $to }: { $nodes } nodes, { $events } events, { $messages ->
+lasting-key = Legend
+lasting-lease = lease, or another right that expires
+lasting-lock = lock that others must wait for
+lasting-wait = deliberate wait, such as commit wait
+lasting-clock = clock uncertainty and true time
+# Heads the list of leases, locks and waits that were active at an event.
+lasting-had = Active at the time
+lasting-over = expired by its own clock
+lasting-date = timestamp { $date }
+lasting-past = definitely in the past
+lasting-not-past = maybe not in the past yet
+
+## Descriptions of exported pictures
+
+svg-space-time = Space-time diagram from { $from } to { $to }, with { $nodes ->
+    [one] { $nodes } node
+   *[other] { $nodes } nodes
+ }, { $events ->
+    [one] { $events } event
+   *[other] { $events } events
+ } and { $messages ->
     [one] { $messages } message
    *[other] { $messages } messages
- }, { $lost } of them lost. Time runs to the right; each node is a line, each message an arrow, each loss a cross.
+ } ({ $lost } lost). Time runs from left to right. Each node is a line, each message is an arrow, and a cross marks a lost message.
 svg-stage = At { $at }, { $messages ->
     [one] { $messages } message is
    *[other] { $messages } messages are
- } under way. Nodes: { $nodes }.
+ } in flight. Nodes: { $nodes }.
 
-## What the playback's speed follows, and what clients lived through
+## Playback speed
 
+# $why is one of the reasons below, or the label of a story's moment.
+pace-slow = Slowed down ({ $why })
+pace-fast = Sped up ({ $why })
 pace-quiet = little is happening
 pace-outage = clients are waiting
 pace-silent = no new requests
-pace-usual = nothing is ahead
-pace-awaited = what this step waits for
-pace-moment = a moment of the story
+pace-usual = normal operation
+pace-awaited = the goal is reached
+pace-moment = a key moment
 pace-decision = a decision
-pace-violation = a contradiction
+pace-violation = a violation
 pace-fault = a fault
-pace-answer = an answer
+pace-answer = a response
 pace-failed = requests fail
-pace-served = clients are served again
+pace-served = requests succeed again
+# Playback groups events that have the same reason, so keep the election texts identical.
 pace-raft-stands = an election
 pace-raft-asks = an election
 pace-raft-leads = an election
@@ -551,33 +637,21 @@ pace-zk-elected = an election
 pace-zk-leads = an election
 pace-zk-stops-leading = an election
 pace-zk-lost-leader = an election
-ending-outage-open = Nobody was served for { $time }, and the system had not recovered when the requests ended.
-ending-outage = Nobody was served for { $time }.
-ending-served = { $count ->
-    [0] No request went unanswered.
-    [one] One request got no answer.
-   *[other] { $count } requests got no answer.
-}
-ending-contradicted = Some answers contradicted others.
-ending-lost = { $count ->
-    [0] No acknowledged write was lost.
-    [one] One acknowledged write was lost.
-   *[other] { $count } acknowledged writes were lost.
-}
-
-pace-slow = Slowed down ({ $why })
-pace-fast = Sped up ({ $why })
-pace-reading = Time to read
-pace-by-hand = By hand
-pace-end = The end
-pace-watched = watched in { $count ->
+pace-reading = Paused for reading
+pace-by-hand = Manual speed
+pace-end = Finished
+pace-watched = played in { $count ->
     [one] { $count } second
    *[other] { $count } seconds
  }
-pace-whose = Who sets the speed
-pace-storys = Story's pace
-pace-runs = Auto pace
-pace-mine = My pace
+pace-whose = Speed control
+pace-storys = Story speed
+pace-runs = Auto
+pace-mine = Manual
+run-longer = Run { $time } longer
+
+## Stories
+
 story-name = Story
 story-ahead = About to happen
 story-past = What just happened
@@ -590,95 +664,105 @@ story-moments = { $count ->
    *[other] { $count } moments
  }
 story-moment = Moment { $number } of { $of }
-story-moment-at = Moment { $number }: { $what }, { $time }
+story-moment-at = Moment { $number } at { $time }: { $what }
 story-previous = Previous moment
 story-next = Next moment
+
+## The card at the end of a story
+
 ending-summary = Conclusion
 ending-cause = Cause
 ending-fix = Fix
 ending-works = Why it works
 ending-replay = Replay with the fix
-ending-name = What clients lived through
-ending-dots = This is what the clients lived through: each dot is a request, and its height is how long it waited.
-ending-crosses = A cross got no answer.
-ending-of = { $answered } of { $asked }
-ending-answered = requests answered
-ending-longest = longest wait
-ending-acknowledged = writes acknowledged
-ending-gone = of them lost
 ending-again = Watch again
 ending-try = Try it yourself
 ending-next = Next: { $title }
-ending-from = nobody is served
-ending-unserved = still not served
-ending-to = served again
-ending-drawing = { $waited } requests waited while nobody was served, { $refused } of them got no answer.
-
-## The workbench
-
-run-longer = Go on for { $time }
-causes-again = { $steps }, { $times ->
-    [one] { $times } more time
-   *[other] { $times } more times
+ending-name = Impact on clients
+ending-outage-open = No request succeeded for { $time }, and the system had not recovered when the clients stopped.
+ending-outage = No request succeeded for { $time }.
+# $count is the number of unanswered requests.
+ending-served = { $count ->
+    [0] Every request was answered.
+    [one] There was no outage, but { $count } request went unanswered.
+   *[other] There was no outage, but { $count } requests went unanswered.
  }
+ending-contradicted = Clients saw inconsistent results.
+ending-lost = { $count ->
+    [0] No acknowledged writes were
+    [one] { $count } acknowledged write was
+   *[other] { $count } acknowledged writes were
+ } lost.
+ending-dots = Each dot is a request. The higher the dot, the longer the client waited.
+ending-crosses = Crosses are requests that went unanswered.
+ending-of = { $answered } of { $asked }
+# Each of the next four follows a number.
+ending-answered = requests answered
+ending-longest = longest wait
+ending-acknowledged = writes acknowledged
+ending-gone = writes lost
+ending-from = outage starts
+ending-unserved = outage continues
+ending-to = service resumes
+ending-drawing = Chart of each request's latency. { $waited ->
+    [0] No requests were
+    [one] { $waited } request was
+   *[other] { $waited } requests were
+ } pending during an outage{ $refused ->
+    [0] {""}
+   *[other] , and { $refused } failed
+ }.
 
-## What promises take for granted
+## The assumptions behind guarantees. Each is a clause that can follow "assuming that", alone or in a list.
 
 condition-no-disk-lost = no disk is lost
 condition-few-disks-lost = fewer than half of the disks are lost
 condition-no-power-loss = no machine loses power or its disk
-condition-synced-in-time = no crash comes before the next sync of the disk
-condition-backups-acknowledge = every backup acknowledges
+condition-synced-in-time = no node crashes before its writes are synced to disk
+condition-backups-acknowledge = every backup stores every acknowledged write
 condition-no-restart = no server restarts
-condition-no-forced-promotion = no operator promotes a server by hand
-condition-no-crash-in-move = no node crashes during a move
-condition-delays-bounded = delays are bounded
+condition-no-forced-promotion = no operator forces a promotion
+condition-no-crash-in-move = no node crashes while keys are migrating
+condition-delays-bounded = message delays are bounded
 condition-no-message-lost = no message is lost
-condition-only-crashes = failures are crashes
-condition-same-rate = clocks run at the same rate
-condition-drift-bounded = no clock drifts by more than the bound
-condition-no-jump = no clock jumps during an exchange
-condition-clocks-left-alone = nobody sets a clock
-condition-clocks-honest = no clock is more wrong than it says
-condition-nobody-pauses = nobody pauses
-condition-majority-connected = a majority is up and connected
-condition-locks-connected = a majority of lock servers and the store are up and connected
-condition-quick-beside-election = delays are far below the election timeout
-condition-quick-beside-timeout = delays are far below the timeout
-condition-quick-beside-session = delays are far below the session timeout
-condition-quick-beside-tick = delays are far below a tick
-condition-primary-up = the primary is up, or its failover timeout has passed
-condition-leader-stays = nobody takes over from the leader
-condition-chain-connected = the master and one server of the chain are up, and all that are up reach each other
-condition-load-carried = the load is below the capacity
-condition-backends-work = every backend works
-condition-balancer-up = a balancer is up
-condition-others-carry = the other backends can carry the load
-condition-checks-see = failures show in what the checks look at
+condition-only-crashes = nodes fail only by crashing
+condition-same-rate = all clocks run at the same rate
+condition-drift-bounded = clock drift stays within its bound
+condition-no-jump = no clock jumps during a measurement
+condition-clocks-left-alone = no clock is set forward or back
+condition-clocks-honest = every clock's error is within its reported uncertainty
+condition-nobody-pauses = no process pauses
+condition-majority-connected = a majority of the servers is up and connected
+condition-locks-connected = the store and a majority of the lock servers are up and connected
+condition-quick-beside-election = latency is far below the election timeout
+condition-quick-beside-timeout = latency is far below the failure detection timeout
+condition-quick-beside-session = latency is far below the session timeout
+condition-quick-beside-tick = latency is far below the tick time
+condition-primary-up = the primary is up or its failover timeout has passed
+condition-leader-stays = the leader does not change
+condition-chain-connected = the master and at least one chain server are up and all running nodes are connected
+condition-load-carried = the load is below the servers' capacity
+condition-backends-work = all backends are up and run at normal speed
+condition-balancer-up = a load balancer is up
+condition-others-carry = the remaining backends can handle the load
+condition-checks-see = health checks can detect the failure
 condition-another-answers = another backend can answer
-condition-repeatable = the request may be repeated
-condition-retry-left = a retry is left
-condition-all-reachable = every pair of nodes can reach each other, if only through others
+condition-repeatable = the request is idempotent
+condition-retry-left = retries are not exhausted
+condition-all-reachable = all nodes can reach each other directly or indirectly
 condition-out-of-safe-mode = the NameNode is not in safe mode
-condition-writes-stop = writes stop
-condition-enough-reachable = as many nodes as have to answer are up and reach each other
-condition-one-reachable = the client reaches one node that is up
+condition-writes-stop = clients eventually stop writing
+condition-enough-reachable = enough nodes for a quorum are up and reachable
+condition-one-reachable = the client can reach a running node
 condition-owner-reachable = the key's owner is up and reachable
 
-## Lessons
+## Startup and crashes. The boot-… messages cannot use selectors.
 
-pages-course = Course
-
-## The language, and what is said before all words are there
-
-language-name = English
-language-choice = Language
-language-missing = That language could not be fetched.
-boot-loading = Loading the simulator, { $size } MB
-boot-failed = netsplit could not be started: { $reason }. Reloading the page may help.
-boot-part = the system that it shows could not be fetched
-boot-needs = netsplit needs WebAssembly, and this browser has none or does not allow it here.
-stopped-title = Stopped at { $time }, internal error
-stopped-about = The simulator stopped by itself. That is a fault of netsplit, not of the run. This link reproduces it; please send it along with a report.
-stopped-link = Link that reproduces it
-stopped-again = Start anew
+boot-loading = Loading the simulator ({ $size } MB)
+boot-failed = netsplit could not start: { $reason }. Try reloading the page.
+boot-part = the code for this system could not be downloaded
+boot-needs = netsplit needs WebAssembly, which this browser does not support or has disabled.
+stopped-title = netsplit crashed at { $time }
+stopped-about = This is a bug in netsplit, not in the simulated system. The link below reproduces the run, so please include it in a bug report.
+stopped-link = Link to this run
+stopped-again = Start over

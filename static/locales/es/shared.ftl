@@ -1,13 +1,10 @@
-# Sentences and labels that every algorithm shares. Each algorithm's own are in parts/.
-
-## States of a node
+## Node statuses and roles. Saved documents refer to these by their English text.
 
 status-up = activo
 status-crashed = caído
 status-kept = { $what } en su disco
 status-paused = en pausa
 status-absent = aún no está
-
 role-client = Cliente
 role-server = Servidor
 role-backend = Backend
@@ -21,90 +18,105 @@ role-replica = Réplica
 role-shard = Shard
 role-router = Router
 role-coordinator = Coordinador
+told-alone = { $count ->
+    [one] { $count } escritura confirmada existe
+   *[other] { $count } escrituras confirmadas existen
+ } solo en este nodo
+told-lost = { $count ->
+    [one] { $count } escritura confirmada perdida
+   *[other] { $count } escrituras confirmadas perdidas
+ }
+ring-title = El anillo según este nodo
+
+## Values that a breakpoint can watch
+
 fact-state = estado
 fact-caption = rótulo
-metric-ok = Operaciones respondidas
+metric-ok = Operaciones con éxito
 metric-failed = Operaciones fallidas
-metric-waiting = Trabajo en espera
-metric-up = Servidores en marcha
-metric-together = Servidores que se alcanzan
+metric-waiting = Peticiones en cola
+metric-up = Servidores activos
+metric-together = Servidores conectados entre sí
 
-told-alone = { $count } escrituras guardadas, solo aquí
-told-lost = { $count ->
-    [one] { $count } escritura guardada, perdida
-   *[other] { $count } escrituras guardadas, perdidas
-}
-ring-title = El anillo, visto por este nodo
-
-## The event log
+## Event log
 
 entry-fault-begins = { $what }
 entry-fault-ends = Terminó: { $what }
 entry-action = { $what }
 entry-operation = Petición: { $what }
-entry-no-effect = { $what }: no tuvo efecto
+entry-no-effect = { $what } no tuvo efecto
 entry-lost = Se perdió { $message } de { $from } a { $to }
 entry-answered-read = { $client } leyó { $key } = { $value }
-entry-answered-write = { $client } escribió { $key } = { $value }, confirmado
-entry-answered-delete = { $client } borró { $key }, confirmado
-entry-answered-differs = { $client } no cambió { $key } a { $value }: no tenía el valor esperado
+entry-answered-write = { $client } escribió { $key } = { $value }, con confirmación
+entry-answered-delete = { $client } borró { $key }, con confirmación
+entry-answered-differs = { $client } no pudo cambiar { $key } a { $value }: el compare-and-set encontró otro valor
 value-none = nada
 entry-operation-failed = { $client } no pudo { $what }: { $cause }
-entry-operation-unknown = { $client } no sabe si logró { $what }: { $cause }
-
+entry-operation-unknown = { $client } intentó { $what }, pero se desconoce el resultado: { $cause }
 named-lock = el lock
 named-lock-of = el lock { $name }
+
+## Client operations. Each is a verb phrase that follows "could not" or "tried to", and also serves as a label.
+
 operation-read = leer { $key }
 operation-write = escribir { $key }
 operation-delete = borrar { $key }
-operation-cas = cambiar { $key }
-operation-call = completar su trabajo
-operation-acquire = obtener { $key }
-operation-release = devolver { $key }
-operation-enqueue = meter algo en { $key }
-operation-dequeue = sacar algo de { $key }
-operation-append = añadir a { $key }
-operation-poll = leer todo { $key }
-operation-add = sumar a { $key }
-operation-transfer = mover dinero de { $key }
-operation-balances = leer todas las cuentas
-operation-txn = hacer una transacción
-operation-remove = quitar algo de { $key }
-operation-insert = escribir texto en { $key }
-operation-erase = borrar una letra de { $key }
-operation-publish = publicar { $key }
-operation-deliver = procesar registros de { $key }
-operation-commit = guardar su posición en { $key }
+operation-cas = hacer compare-and-set en { $key }
+operation-call = llamar al servicio
+operation-acquire = adquirir { $key }
+operation-release = liberar { $key }
+operation-enqueue = encolar un elemento en { $key }
+operation-dequeue = desencolar un elemento de { $key }
+operation-append = añadir al final de { $key }
+operation-poll = leer todo el contenido de { $key }
+operation-add = añadir a { $key }
+operation-transfer = transferir dinero desde { $key }
+operation-balances = leer todos los saldos
+operation-txn = ejecutar una transacción
+operation-remove = quitar un elemento de { $key }
+operation-insert = insertar texto en { $key }
+operation-erase = borrar un carácter de { $key }
+operation-publish = publicar un registro con clave { $key }
+operation-deliver = consumir registros de { $key }
+operation-commit = hacer commit de un offset de { $key }
 operation-search = buscar { $key }
 
-cause-timeout = no hubo respuesta a tiempo
-cause-refused = conexión rechazada o cortada
-cause-error = el servidor respondió con un error
-cause-unavailable = ningún servidor podía atenderlo
-cause-overload = una cola estaba llena
-cause-client-crash = el propio cliente se cayó
+## Why an operation failed
 
-## Charts
+cause-timeout = venció el timeout
+cause-refused = la conexión fue rechazada o reiniciada
+cause-error = el servidor devolvió un error
+cause-unavailable = no había ningún servidor disponible
+cause-overload = una cola estaba llena
+cause-client-crash = el cliente se cayó
+
+## Charts and timeline lanes
 
 chart-throughput = Operaciones por segundo
 chart-latency = Latencia
-chart-queues = Trabajo en cada servidor
-chart-ok = bien
-chart-failed = con fallo
-chart-timed-out = con timeout
+chart-queues = Peticiones en cada servidor
+chart-ok = con éxito
+chart-failed = fallidas
+chart-timed-out = timeout
 chart-intended = p99 desde el inicio previsto
 chart-mean = media
 chart-most = máximo
 lane-queues = Colas
-lane-failures = Fallidas
+lane-failures = Errores
 
-## Pages of their own: the gallery and the glossary
+## Navigation
 
-pages-nav = Páginas
+pages-nav = Navegación del sitio
 pages-back = Volver a la ejecución
+pages-course = Curso
 pages-gallery = Galería
 pages-glossary = Glosario
 pages-theme = Cambiar de tema
+language-name = Español
+language-choice = Idioma
+language-missing = No se pudo cargar ese idioma. Comprueba tu conexión e inténtalo de nuevo.
+
+## Gallery
 
 gallery-title = Escenarios
 gallery-find = Busca: split brain, reintentos, CAP
@@ -112,424 +124,489 @@ search-empty = a al algo ante como con cual cuando de del desde donde e el ella 
 gallery-pattern = Patrón
 gallery-all = Todos
 gallery-topic = Tema
-gallery-any-topic = Cualquier tema
+gallery-any-topic = Todos los temas
 gallery-system = Sistema
-gallery-any-system = Cualquier sistema
-gallery-more = Todos ({ $count })
-gallery-more-of = Todos ({ $count }): { $what }
-gallery-results = Resultados
+gallery-any-system = Todos los sistemas
+gallery-more = Ver los { $count }
+gallery-more-of = Ver los { $count } escenarios de { $what }
+gallery-results = Resultados de la búsqueda
 gallery-found = { $count ->
-    [one] Un escenario
-   *[other] { $count } escenarios
-}
-gallery-none = Ningún escenario trata de eso.
-gallery-near = Ningún escenario trata de todo eso. Estos son los más parecidos.
+    [0] No se encontró ningún escenario
+    [one] { $count } escenario encontrado
+   *[other] { $count } escenarios encontrados
+ }
+gallery-none = Ningún escenario coincide. Prueba con otras palabras o quita los filtros.
+gallery-near = Ningún escenario coincide con todas tus palabras. Estos coinciden con algunas.
 gallery-stories = Historias
-gallery-stories-about = Pasa algo, y te lo contamos
-gallery-set-ups = Configuraciones
-gallery-set-ups-about = Para medir y para probar cosas
-gallery-mistakes = Errores
-gallery-mistakes-about = Una regla está rota a propósito
+gallery-stories-about = Ejecuciones narradas que explican paso a paso lo que ocurre.
+gallery-set-ups = Sandboxes
+gallery-set-ups-about = Sistemas listos para tus propios experimentos.
+gallery-mistakes = Bugs intencionados
+gallery-mistakes-about = Cada uno de estos sistemas incumple una regla a propósito.
 gallery-seeds = Ejecutar con muchas semillas
 gallery-seeds-of = Ejecutar con muchas semillas: { $title }
-gallery-asks-load-balancing = ¿Adónde va la siguiente petición?
-gallery-asks-sharding = ¿Quién tiene esta clave?
+gallery-asks-load-balancing = ¿Adónde debe ir la siguiente petición?
+gallery-asks-sharding = ¿Qué servidor guarda esta clave?
 gallery-asks-replication = ¿Cuántas copias hacen segura una escritura?
-gallery-asks-leader-election = ¿Quién es el líder, y quién cree que aún lo es?
-gallery-asks-eventual-consistency = ¿Cuándo vuelven a coincidir todas las copias?
-gallery-asks-time = ¿Qué reloj tiene razón?
+gallery-asks-leader-election = ¿Cómo acuerdan los nodos un único líder?
+gallery-asks-eventual-consistency = ¿Cuándo vuelven a coincidir las réplicas?
+gallery-asks-time = ¿Qué reloj tiene la hora correcta?
+
+## Glossary
 
 glossary-title = Glosario
-glossary-about = Las palabras que usa esta página, cada una en una o dos frases.
+glossary-about = Definiciones breves de términos de sistemas distribuidos, con escenarios que los muestran en acción.
 glossary-find = Buscar términos
-glossary-none = Ningún término se llama así.
-glossary-missing = No se pudo cargar el glosario.
-glossary-also = También: { $names }
+glossary-none = Ningún término coincide con tu búsqueda.
+glossary-missing = No se pudo cargar el glosario. Comprueba tu conexión y recarga la página.
+glossary-also = Otros nombres: { $names }
 glossary-source = Fuente: { $source }
-glossary-more = Todo lo que lo muestra
-glossary-open = En el glosario
+glossary-more = Más escenarios
+glossary-open = Abrir en el glosario
 
-## Settings that are hardly meant
+## Warnings about settings
 
-advice-timeout = Es menos de lo que tardan una petición y su respuesta: unos { $trip }.
-advice-heartbeat = Los seguidores se presentan a la elección antes del siguiente latido, que llega cada { $heartbeat }.
-advice-election = Es menos que una ida y vuelta de { $trip }: las elecciones no acabarán nunca.
-advice-range = Es menor que el mínimo.
-advice-check = Es más que los { $interval } entre dos chequeos.
-advice-check-trip = Es menos que una ida y vuelta de { $trip }: todos los chequeos fallan.
-advice-load = Es más de lo que pueden los backends: { $load } veces su capacidad.
+advice-timeout = Este timeout es menor que el tiempo medio de ida y vuelta ({ $trip }), así que vencerá en la mayoría de las peticiones.
+advice-heartbeat = El timeout de elección debería ser mayor que el intervalo de heartbeat ({ $heartbeat }). Si no, los seguidores inician elecciones aunque el líder funcione.
+advice-election = El timeout de elección es menor que el tiempo medio de ida y vuelta ({ $trip }), así que puede vencer antes de que un candidato reciba sus votos.
+advice-range = El timeout de elección máximo es menor que el mínimo.
+advice-check = Este timeout es mayor que el intervalo entre health checks ({ $interval }), así que pueden solaparse.
+advice-check-trip = Este timeout es menor que el tiempo medio de ida y vuelta ({ $trip }), así que los backends sanos no superarán sus health checks.
+advice-load = La carga es { $load } veces la capacidad de los servidores, así que no dan abasto.
 
-## Faults that do nothing in a run
+## Why a fault would have no effect. Each reason is shown alone or after idle-here.
 
-idle-clients = Aquí ningún cliente pide nada.
-idle-closed = Estos clientes esperan la respuesta antes de volver a pedir, así que un pico no trae más peticiones. Los clientes de bucle abierto no esperan.
-idle-keys = Aquí da igual qué clave se pida.
-idle-work = Aquí ningún trabajo tarda nada.
-idle-disk = Aquí no se guarda nada en disco.
-idle-clock = Aquí nadie se guía por la hora del reloj. La deriva sí cambia la velocidad de los temporizadores.
-idle-streams = Los streams entregan en orden y una sola vez. Los datagramas, no.
-idle-here = No hace nada en esta ejecución.
+idle-here = Este fallo no tiene efecto aquí.
+idle-clients = Ningún cliente envía peticiones en este escenario.
+idle-closed = Estos clientes esperan cada respuesta antes de enviar la siguiente petición, así que un pico no añade tráfico. Usa clientes de bucle abierto.
+idle-keys = En este sistema todas las claves se comportan igual.
+idle-work = Los nodos de este sistema no consumen tiempo de procesamiento, así que no hay nada que ralentizar.
+idle-disk = Con estos ajustes, el sistema no escribe en disco.
+idle-clock = Este sistema nunca consulta la hora. Prueba la deriva del reloj, que también cambia la velocidad de los temporizadores.
+idle-streams = Los enlaces de tipo stream, como TCP, entregan cada mensaje una vez y en orden. Usa enlaces de datagramas.
 
-## Servers that come and go
+## Adding and removing nodes
 
-members-start = Si lo cambias, la ejecución se reinicia.
-members-by-hand = Para que entren o salgan servidores durante la ejecución, usa las herramientas de la escena.
-members-click = Haz clic en el que debe irse.
+members-start = Cambiar esto reinicia la ejecución.
+members-by-hand = Para añadir o quitar servidores durante una ejecución, usa la barra de herramientas.
+members-click = Haz clic en un nodo para aplicarle esta acción.
 
-## The verdict
+## The consistency verdict
 
-verdict-kept = Sin violaciones
+verdict-kept = Ninguna violación en esta ejecución
 verdict-undecided = Sin decidir
 verdict-checked = { $count ->
     [one] { $count } operación comprobada
    *[other] { $count } operaciones comprobadas
- }, { $unknown } con resultado desconocido.
-verdict-promised = Se garantiza que las lecturas ven la última escritura.
-verdict-not-promised = Aquí no se garantiza: una lectura puede devolver un valor anterior.
-verdict-broken = Se garantizaba que esto no puede pasar.
-verdict-never-promised = Aquí nunca se garantizó: una lectura puede devolver un valor anterior.
-verdict-assumption-broken = Se garantizaba con una condición que esta ejecución no cumplió.
-
+ }{ $unknown ->
+    [0] {""}
+   *[other] , más { $unknown } con resultado desconocido
+ }.
+verdict-promised = Este sistema garantiza la linealizabilidad: cada lectura devuelve la última escritura.
+verdict-not-promised = Este sistema no garantiza la linealizabilidad, así que puede haber lecturas obsoletas.
+verdict-broken = Esto viola una de las garantías del sistema.
+verdict-never-promised = Este sistema no garantiza la linealizabilidad, así que este comportamiento está permitido.
+verdict-assumption-broken = El sistema solo lo garantiza bajo ciertos supuestos, y uno de ellos no se cumplió en esta ejecución.
 invariant-of = Invariante: { $what }
-invariant-broken = A los { $time }, evento { $event }, en { $nodes }: { $what }
+invariant-broken = A los { $time } (evento { $event }){ $count ->
+    [0] {""}
+   *[other] {" "}en { $nodes }
+ }: { $what }
 
-judge-linearizable = Linealizable
+## Names of the properties that are checked
+
+judge-linearizable = Linealizabilidad
 judge-sequential = Consistencia secuencial
-judge-read-your-writes = Leer tus escrituras
+judge-read-your-writes = Read your writes
 judge-monotonic-reads = Lecturas monótonas
 judge-monotonic-writes = Escrituras monótonas
-judge-writes-follow-reads = Escrituras tras lecturas
+judge-writes-follow-reads = Writes follow reads
 judge-fresh-reads = Sin lecturas obsoletas
 judge-lost-updates = Sin actualizaciones perdidas
-judge-read-lasts = Lo leído permanece
-judge-concurrent-kept = Una escritura solo cede ante las que la vieron
-judge-durable = Las escrituras confirmadas siguen ahí
-judge-eventual = Las réplicas coinciden
-judge-live = Las peticiones reciben respuesta
-judge-one-holder = Solo uno tiene el lock a la vez
-judge-strict-serializable = Estrictamente serializable
+judge-read-lasts = Durabilidad de los datos leídos
+judge-concurrent-kept = Conservación de escrituras concurrentes
+judge-durable = Durabilidad
+judge-eventual = Consistencia eventual
+judge-live = Liveness
+judge-one-holder = Exclusión mutua
+judge-strict-serializable = Serializabilidad estricta
 judge-strong-snapshot-isolation = Snapshot isolation fuerte
-judge-serializable = Serializable
+judge-serializable = Serializabilidad
 judge-snapshot-isolation = Snapshot isolation
 judge-repeatable-read = Repeatable read
 judge-read-committed = Read committed
 judge-read-uncommitted = Read uncommitted
-judge-fenced = El almacén no acepta escrituras con un token viejo
-judge-watch-gapless = Los watches se enteran de todo
+judge-fenced = Fencing
+judge-watch-gapless = Watches sin huecos
 
-judged-watched = Se vigiló después de cada evento: nada lo contradice.
-judged-kept = Nada lo contradice en { $count ->
-    [one] { $count } operación respondida
-   *[other] { $count } operaciones respondidas
+## What each check found
+
+judged-watched = Se comprobó tras cada evento y no hubo violaciones.
+judged-kept = Ninguna violación en { $count ->
+    [one] { $count } operación completada
+   *[other] { $count } operaciones completadas
  }.
-judged-undecided-budget = No bastaron los pasos que tenía para comprobarlo.
-judged-undecided-values = Algún valor se escribió dos veces en una clave: no se sabe quién escribió lo que se leyó.
-judged-undecided-nowhere = Se leyó algún valor que ninguna escritura de la ejecución había escrito.
-judged-undecided-session = Algún cliente hizo dos cosas a la vez en una misma sesión.
-judged-undecided-order = No se sabe en qué orden van las versiones.
-judged-undecided-which = Algo se ha incumplido, pero no se sabe cuál de varias garantías.
+judged-undecided-budget = El verificador alcanzó su límite de búsqueda antes de poder decidir.
+judged-undecided-values = El mismo valor se escribió más de una vez, así que no se sabe qué escritura vio una lectura.
+judged-undecided-nowhere = Una lectura devolvió un valor que ningún cliente escribió, así que no se sabe su antigüedad.
+judged-undecided-session = Un cliente ejecutó dos operaciones a la vez en una sesión, así que se desconoce su orden.
+judged-undecided-order = Esta comprobación necesita el orden de las versiones de cada clave, que se desconoce en esta ejecución.
+judged-undecided-which = Se violó una garantía de sesión, pero el historial no muestra cuál.
 judged-linearizable = { $count ->
-    [one] { $count } operación que ningún orden explica, a los { $time }.
-   *[other] { $count } operaciones que ningún orden explica, la primera a los { $time }.
+    [one] { $count } operación, a los { $time }, no encaja en ningún orden válido.
+   *[other] { $count } operaciones no encajan en ningún orden válido. La primera fue a los { $time }.
  }
-judged-model-kept = Nada de lo que vieron las transacciones lo contradice.
+judged-model-kept = Las transacciones no muestran ninguna de las anomalías que prohíbe este nivel de aislamiento.
 judged-anomalies = { $count ->
-    [one] { $count } contradicción ({ $names }), completa a los { $time }.
-   *[other] { $count } contradicciones ({ $names }), una de ellas completa a los { $time }.
+    [one] Se encontró { $count } anomalía ({ $names }) a los { $time }.
+   *[other] Se encontraron { $count } anomalías ({ $names }), una de ellas a los { $time }.
  }
-judged-sequential = Ningún orden único explica todas las operaciones, ni siquiera sin contar el tiempo real: { $shown } de ellas se contradicen.
-judged-session-read-your-writes = { $count ->
-    [one] Un cliente leyó
-   *[other] { $count } veces un cliente leyó
- } un valor anterior al que él mismo había escrito; el primero fue { $client }.
-judged-session-monotonic-reads = { $count ->
-    [one] Un cliente leyó
-   *[other] { $count } veces un cliente leyó
- } un valor anterior a otro que ya había leído; el primero fue { $client }.
-judged-session-monotonic-writes = { $count ->
-    [one] Las escrituras de un cliente llegaron
-   *[other] { $count } veces las escrituras de un cliente llegaron
- } en otro orden del que él las hizo; el primero en verlo fue { $client }.
-judged-session-writes-follow-reads = { $count ->
-    [one] Una escritura quedó
-   *[other] { $count } escrituras quedaron
- } antes de lo que su cliente ya había leído; el primero en verlo fue { $client }.
-judged-fresh-reads = { $count } de { $reads } lecturas eran obsoletas: en el peor caso, por { $longest } y { $versions ->
+judged-sequential = Ningún orden único de las operaciones explica lo que vieron los clientes, ni siquiera ignorando el tiempo real.{ $shown ->
+    [0] {""}
+    [one] {" "}Basta { $shown } operación para demostrarlo.
+   *[other] {" "}Bastan { $shown } operaciones para demostrarlo.
+ }
+judged-session-read-your-writes = { $client } no vio su propia escritura anterior ({ $count ->
+    [one] { $count } violación
+   *[other] { $count } violaciones
+ } en esta ejecución).
+judged-session-monotonic-reads = { $client } leyó un valor más antiguo después de ver uno más nuevo ({ $count ->
+    [one] { $count } violación
+   *[other] { $count } violaciones
+ } en esta ejecución).
+judged-session-monotonic-writes = { $client } vio desordenadas las escrituras de un cliente ({ $count ->
+    [one] { $count } violación
+   *[other] { $count } violaciones
+ } en esta ejecución).
+judged-session-writes-follow-reads = { $client } vio una escritura, pero no la escritura anterior de la que dependía ({ $count ->
+    [one] { $count } violación
+   *[other] { $count } violaciones
+ } en esta ejecución).
+judged-fresh-reads = { $count } de { $reads } lecturas { $count ->
+    [one] fue obsoleta
+   *[other] fueron obsoletas
+ }, con un retraso de hasta { $longest } y { $versions ->
     [one] { $versions } versión
    *[other] { $versions } versiones
  }.
 judged-lost-updates = { $count ->
-    [one] { $count } escritura confirmada se sobrescribió sin que nadie la viera, o quedó
-   *[other] { $count } escrituras confirmadas se sobrescribieron sin que nadie las viera, o quedaron
- } detrás de una más antigua.
+    [one] { $count } escritura confirmada fue sobrescrita
+   *[other] { $count } escrituras confirmadas fueron sobrescritas
+ } por un valor más antiguo o por una actualización que no { $count ->
+    [one] la
+   *[other] las
+ } había visto.
 judged-durable = { $count ->
-    [one] { $count } escritura confirmada ya no está.
-   *[other] { $count } escrituras confirmadas ya no están.
- }
+    [one] Se perdió { $count } escritura confirmada
+   *[other] Se perdieron { $count } escrituras confirmadas
+ }.
 judged-read-lasts = { $count ->
-    [one] { $count } escritura que un cliente había leído se perdió
-   *[other] { $count } escrituras que los clientes habían leído se perdieron
- } después.
-invariant-acknowledged-lasts = permanencia de las escrituras confirmadas
-lost-writes-which = A los { $time }: { $which }
-lost-writes = { $count ->
-    [one] Ha desaparecido una escritura confirmada
-   *[other] Han desaparecido { $count } escrituras confirmadas
- }: { $which }{ $more ->
-    [0] .
-   *[other] , y { $more } más.
+    [one] { $count } lectura devolvió
+   *[other] { $count } lecturas devolvieron
+ } datos que después se perdieron.
+judged-live-kept = { $count ->
+    [one] { $count } petición tuvo
+   *[other] { $count } peticiones tuvieron
+ } éxito. Salvo durante los fallos, la espera más larga por una respuesta correcta fue de { $longest }.
+judged-live = Ninguna petición tuvo éxito durante más de 10 s a partir de los { $time }, y ningún fallo lo explica.{ $count ->
+    [one] {""}
+   *[other] {" "}Ocurrió { $count } veces.
  }
+judged-live-misconfigured = Ninguna petición tuvo éxito durante más de 10 s a partir de los { $time }.{ $count ->
+    [one] {""}
+   *[other] {" "}Ocurrió { $count } veces.
+ } Los ajustes son incompatibles entre sí.
+judged-live-excused = Ninguna petición tuvo éxito durante más de 10 s a partir de los { $time }, mientras duraba un fallo o la recuperación posterior.{ $count ->
+    [one] {""}
+   *[other] {" "}Ocurrió { $count } veces.
+ }
+judged-eventual-none = Las { $replicas } réplicas activas tienen los mismos datos.
+judged-eventual = Las { $replicas } réplicas difieren en { $count ->
+    [one] { $count } clave
+   *[other] { $count } claves
+ }, pero aún pueden converger.
+
+## Invariants that are checked in every system
+
+invariant-acknowledged-lasts = durabilidad de las escrituras confirmadas
+lost-writes-which = A los { $time }: { $which }
+lost-writes = { lost-writes.headline }: { lost-writes.detail }
     .headline = { $count ->
-        [one] Ha desaparecido una escritura confirmada
-       *[other] Han desaparecido { $count } escrituras confirmadas
+        [one] Se perdió una escritura confirmada
+       *[other] Se perdieron { $count } escrituras confirmadas
      }
     .detail = { $which }{ $more ->
         [0] .
-       *[other] , y { $more } más.
+       *[other] {" "}y { $more } más.
      }
-invariant-every-key-reached = acceso a todas las claves
-unreached = Nadie llega a la clave { $key }: sus { $count } peticiones de los últimos 10 s fallaron, y otras tuvieron respuesta.
-    .headline = Nadie llega a la clave { $key }
-    .detail = sus { $count } peticiones de los últimos 10 s fallaron, y otras tuvieron respuesta.
-judged-live-kept = { $count ->
-    [one] { $count } respuesta
-   *[other] { $count } respuestas
- }. Sin un fallo activo, nadie esperó más de { $longest }.
-judged-live = { $count ->
-    [one] Una vez
-   *[other] { $count } veces
-} nadie recibió respuesta durante 10 s sin ningún fallo activo; empezó a los { $time }.
-judged-live-misconfigured = { $count ->
-    [one] Una vez
-   *[other] { $count } veces
-} no se respondió ninguna petición durante 10 s; empezó a los { $time }. Los ajustes se contradicen entre sí.
-judged-live-excused = { $count ->
-    [one] Una vez
-   *[other] { $count } veces
-} nadie recibió respuesta durante 10 s mientras se notaba un fallo; empezó a los { $time }.
-judged-eventual-none = Las { $replicas } réplicas activas tienen lo mismo.
-judged-eventual = { $replicas } réplicas difieren en { $count ->
-    [one] { $count } clave
-   *[other] { $count } claves
- } en este momento.
+invariant-every-key-reached = accesibilidad de todas las claves
+unreached = { unreached.headline }: { unreached.detail }
+    .headline = La clave { $key } es inaccesible
+    .detail = sus { $count } peticiones de los últimos 10 s fallaron, mientras que las de otras claves tuvieron éxito.
+
+## Explanations of violations
 
 finding-stale-read = Lectura obsoleta a los { $time }
-finding-stale-read-sentence = { $client } leyó { $what } después de { $newer }.
-finding-stale-read-because = Ningún orden explica a la vez { $other } y { $last }. En tiempo real, { $last } va después de { $other }; por su valor, va antes.
-finding-unwritten-value = Un valor salido de la nada a los { $time }
-finding-unwritten-value-sentence = { $client } leyó { $what }, que nadie había empezado a escribir.
-finding-unwritten-value-because = Se leyó algo que aún no estaba escrito.
-finding-no-order = Ningún orden explica a { $client } a los { $time }
-finding-no-order-sentence = Cuando termina { $what }, las operaciones sobre { $key } se contradicen.
-finding-no-order-because = En cualquier orden, alguna operación habría tenido otra respuesta.
-finding-object-sentence = { $client } { $what }. Ningún orden de las operaciones da esa respuesta.
-finding-two-holders = Dos tienen el lock a los { $time }
-finding-two-holders-sentence = { $client } obtuvo { $key } mientras lo tenía { $newer }.
-finding-two-holders-because = Nadie había devuelto el lock antes de que lo obtuviera { $client }.
-finding-anomaly = Las transacciones se contradicen a los { $time }
-finding-anomaly-sentence = { $client } { $what }, y ningún orden de las transacciones lo explica.
-anomaly-cycle = Cada una tuvo que ir antes de la siguiente, y la última antes de la primera ({ $name }).
-anomaly-cycle-in-real-time = Por lo que vieron y por el tiempo real, cada una tuvo que ir antes de la siguiente, y la última antes de la primera ({ $name }).
-anomaly-failed = Se leyó algo escrito por una transacción que no llegó a ocurrir ({ $name }).
-anomaly-garbage = Se leyó algo que los demás nunca debieron ver ({ $name }).
-anomaly-duplicate = Un elemento está dos veces en una lista ({ $name }).
-anomaly-internal = Una transacción no vio lo que ella misma había hecho ({ $name }).
-anomaly-orders = Dos vieron la misma lista en distinto orden ({ $name }).
-anomaly-lost = Varias vieron lo mismo, y cada una siguió desde ahí como si estuviera sola ({ $name }).
-before-wr = { $to } leyó { $key } con { $value }, que había añadido { $from }.
-before-ww = { $to } añadió { $after } a { $key } detrás del { $before } de { $from }.
-before-rw = { $from } leyó { $key } = { $saw }; { $to } añadió { $after } solo después.
-before-process = El mismo cliente hizo { $from } y luego { $to }.
-before-realtime = { $from } tuvo respuesta antes de que se pidiera { $to }.
-finding-real-time = { $other } terminó { $gap } antes de que empezara { $last }
-finding-by-value = { $last } vio lo que había antes de { $other }
-finding-proof = La prueba más pequeña: si quitas cualquiera de estas { $count }, un orden explica el resto. Se comprobaron { $all } operaciones, { $own } de ellas sobre { $key }.
-finding-beside = La operación { $beside } es la que mejor muestra el problema; sin ella, las demás también se contradicen. Se comprobaron { $all } operaciones.
+finding-stale-read-sentence = { $client } leyó { $what }, aunque { $newer } ya había surtido efecto.
+finding-stale-read-because = La operación { $last } empezó cuando la operación { $other } ya había terminado, pero devolvió un valor más antiguo. Eso no es linealizable.
+finding-unwritten-value = Lectura de un valor no escrito a los { $time }
+finding-unwritten-value-sentence = { $client } leyó { $what }, pero ningún cliente había empezado a escribir ese valor.
+finding-unwritten-value-because = Una lectura solo puede devolver un valor que se haya escrito.
+finding-no-order = Resultado inconsistente para { $client } a los { $time }
+finding-no-order-sentence = El resultado { $what } contradice las demás operaciones sobre { $key }.
+finding-no-order-because = Ningún orden de estas operaciones es compatible a la vez con sus tiempos y con sus resultados.
+finding-object-sentence = { $client } { $what }. Ningún orden válido de las operaciones da ese resultado.
+finding-two-holders = Dos titulares del lock a los { $time }
+finding-two-holders-sentence = { $client } adquirió { $key } mientras { $newer } aún lo tenía.
+finding-two-holders-because = El lock no se liberó antes de que { $client } lo adquiriera, lo que viola la exclusión mutua.
+finding-anomaly = Anomalía de aislamiento a los { $time }
+finding-anomaly-sentence = { $client } { $what }, lo que no encaja en ningún orden válido de las transacciones.
+anomaly-cycle = Estas dependencias forman un ciclo, así que no existe ningún orden en serie de las transacciones ({ $name ->
+    [G0] G0, escritura sucia
+    [G1c] G1c, flujo circular de información
+    [G-single] G-single, read skew
+    [G2-item] G2-item, write skew
+   *[other] { $name }
+ }).
+anomaly-cycle-in-real-time = Estas dependencias forman un ciclo, así que ningún orden en serie de las transacciones respeta el tiempo real ({ $name }).
+anomaly-failed = Se hizo visible una escritura de una transacción abortada ({ $name }).
+anomaly-garbage = Una transacción leyó un valor que nunca debió ser visible para ella ({ $name }).
+anomaly-duplicate = Un elemento que se añadió una vez aparece dos veces en una lista ({ $name }).
+anomaly-internal = Una lectura contradice lo que la misma transacción había leído o escrito antes ({ $name }).
+anomaly-orders = Dos lecturas devolvieron los elementos de una lista en órdenes incompatibles ({ $name }).
+anomaly-lost = Varias transacciones leyeron la misma versión y luego la modificaron, así que se perdió una actualización ({ $name }).
+before-wr = La transacción { $from } debe ir antes que la { $to }, porque la { $to } leyó el valor { $value } que la { $from } añadió a { $key }.
+before-ww = La transacción { $from } debe ir antes que la { $to }, porque la { $from } añadió { $before } a { $key } y la { $to } añadió { $after } a continuación.
+before-rw = La transacción { $from } debe ir antes que la { $to }, porque la { $from } leyó { $key } = { $saw }, sin el valor { $after } que añadió la { $to }.
+before-process = La transacción { $from } debe ir antes que la { $to }, porque el mismo cliente las ejecutó en ese orden.
+before-realtime = La transacción { $from } debe ir antes que la { $to }, porque la { $from } terminó antes de que empezara la { $to }.
+finding-real-time = { $other } terminó { $gap } antes de empezar { $last }
+finding-by-value = { $last } leyó un valor anterior a { $other }
+finding-proof = Estas { $count } operaciones son una prueba mínima: sin cualquiera de ellas, el resto tiene un orden válido. Se comprobaron { $all } operaciones, { $own } de ellas sobre { $key }.
+finding-beside = La operación { $beside } ayuda a ver el problema, pero las demás lo demuestran por sí solas. Se comprobaron { $all } operaciones.
 finding-checked = { $all ->
     [one] Se comprobó { $all } operación
    *[other] Se comprobaron { $all } operaciones
  }, { $own } de ellas sobre { $key }.
 
-shown-write = { $client } escribió { $what }, confirmado a los { $to }.
-shown-write-open = { $client } pidió escribir { $what } a los { $from }, y aún no tiene respuesta.
-shown-read = { $client } leyó { $what } entre { $from } y { $to }.
-shown-object = { $client } { $what }: pedido a los { $from }, respondido a los { $to }.
-shown-object-open = { $client } pidió { $what } a los { $from }, y aún no tiene respuesta.
-did-acquire = obtuvo { $key }
-did-release = devolvió { $key }
-did-enqueue = metió { $value } en { $key }
-did-dequeue = sacó { $value } de { $key }
-did-dequeue-none = encontró { $key } vacío
-did-append = añadió { $value } a { $key }
-did-poll = leyó { $value } en { $key }
-did-add = sumó { $value } a { $key }
-did-read = leyó { $value } en { $key }
-did-transfer = movió { $value } de { $key } a { $other }
-did-transfer-none = no pudo mover { $value } de { $key }: no había tanto
-did-balances = leyó { $value }
-did-txn = hizo { $value }
+## The operations in an explanation. $from is the time of the request, and $to is the time of the response.
+
+shown-write = { $client } escribió { $what }, con confirmación a los { $to }.
+shown-write-open = { $client } intentó escribir { $what } a los { $from }. La escritura no se ha confirmado, pero puede haber surtido efecto.
+shown-read = { $client } leyó { $what } entre los { $from } y los { $to }.
+shown-read-after = { $client } empezó una lectura a los { $from }, cuando la operación { $other } ya había terminado, y obtuvo { $what } a los { $to }.
+shown-object = { $client } { $what } (petición a los { $from }, respuesta a los { $to }).
+shown-object-open = { $client } intentó { $what } a los { $from }. Se desconoce el resultado.
+
+## Completed operations. Each follows a client's name.
+
+did-acquire = adquirió { $key }
+did-release = liberó { $key }
+did-enqueue = encoló { $value } en { $key }
+did-dequeue = desencoló { $value } de { $key }
+did-dequeue-none = no encontró nada en { $key }
+did-append = añadió { $value } al final de { $key }
+did-poll = leyó { $value } de { $key }
+did-add = añadió { $value } a { $key }
+did-read = leyó { $key } = { $value }
+did-transfer = transfirió { $value } de { $key } a { $other }
+did-transfer-none = no pudo transferir { $value } desde { $key } (saldo insuficiente)
+did-balances = leyó los saldos { $value }
+did-txn = ejecutó la transacción { $value }
 did-remove = quitó { $value } de { $key }
-did-remove-none = no pudo quitar { $value } de { $key }: no estaba
-did-insert = escribió { $value } en { $key }
-did-erase = borró la letra { $value } de { $key }
-did-erase-none = no pudo borrar la letra { $value } de { $key }: no hay tantas
-did-publish = publicó { $value } para { $key }
-did-deliver = recibió { $value ->
+did-remove-none = no encontró { $value } en { $key }
+did-insert = insertó { $value } en { $key }
+did-erase = borró el carácter en la posición { $value } de { $key }
+did-erase-none = no encontró nada que borrar en la posición { $value } de { $key }
+did-publish = publicó { $value } con clave { $key }
+did-deliver = consumió { $value ->
     [one] { $value } registro
    *[other] { $value } registros
  } de { $key }
-did-commit = guardó la posición { $value } en { $key }
-did-search = buscó { $key } y encontró los documentos { $value }
-did-search-part = buscó { $key } y encontró los documentos { $value } en { $other } de los shards
-shown-read-after = { $client } leyó { $what } a los { $to }; empezó a los { $from }, cuando { $other } ya había terminado.
+did-commit = hizo commit del offset { $value } de { $key }
+did-search = buscó { $key } y encontró los documentos [{ $value }]
+did-search-part = buscó { $key } y encontró los documentos [{ $value }] en { $other } de los shards
 
-## What a partition cost
+## What a partition cost. $run is the title of a run, and $silent lists or counts servers.
 
-cap-none = Corta la red con la herramienta de partición o la tecla P, y aquí verás a qué se renunció mientras tanto.
-cap-neither = { $run } no renunció a nada: todos los nodos vivos respondieron, y un orden explica todas las respuestas.
-cap-consistency = { $run } respondió en todos los nodos vivos y renunció a la consistencia: ningún orden explica { $odd } de { $all } respuestas.
-cap-availability = { $run } mantuvo consistentes todas las respuestas y renunció a la disponibilidad: { $silent } dejaron clientes sin respuesta.
-cap-both = { $run } renunció a las dos: { $silent } dejaron clientes sin respuesta, y ningún orden explica { $odd } de { $all } respuestas.
-cap-unreached = { $lost } de { $asked } peticiones no llegaron a ningún nodo.
-cap-unanswered = { $lost } de { $asked } peticiones no tuvieron respuesta.
+cap-none = Particiona la red con la herramienta de partición o la tecla P para ver a qué renuncia el sistema.
+cap-neither = { $run } no renunció ni a la consistencia ni a la disponibilidad: todos los nodos activos respondieron y todas las operaciones fueron linealizables.
+cap-consistency = { $run } siguió disponible, pero renunció a la consistencia: { $odd } de { $all } operaciones { $odd ->
+    [one] violó
+   *[other] violaron
+ } la linealizabilidad.
+cap-availability = { $run } mantuvo la consistencia, pero renunció a la disponibilidad: algunas peticiones a { $silent } quedaron sin respuesta.
+cap-both = { $run } renunció a la consistencia y a la disponibilidad: { $odd } de { $all } operaciones { $odd ->
+    [one] violó
+   *[other] violaron
+ } la linealizabilidad, y algunas peticiones a { $silent } quedaron sin respuesta.
+cap-unreached = { $lost } de { $asked } peticiones no { $lost ->
+    [one] llegó
+   *[other] llegaron
+ } a ningún nodo.
+cap-unanswered = { $lost } de { $asked } peticiones { $lost ->
+    [one] quedó
+   *[other] quedaron
+ } sin respuesta.
+
+## Misconceptions about the CAP theorem (-said) and their corrections (-true)
+
 cap-two-said = Elige dos de tres
-cap-two-true = Nadie elige las particiones: las redes se parten solas. Lo que se elige es qué hacer mientras dura una: negarse o responder con lo que se tiene. Muchas ejecuciones no renuncian a nada, y algunas renuncian a las dos cosas.
-cap-c-said = C: todos los nodos muestran los mismos datos
-cap-c-true = C es linealizabilidad. Las réplicas pueden diferir en cualquier momento, mientras los clientes no las distingan de una copia única.
-cap-a-said = A: el sistema funciona
-cap-a-true = A significa que cada petición a un nodo que no se ha caído recibe una respuesta que no es un error. Una mayoría que sigue trabajando es útil, pero no es A: los demás se niegan.
-cap-p-said = P: sobrevive a las caídas
-cap-p-true = P trata de mensajes que se pierden entre nodos que funcionan. Una caída es otro fallo, y más fácil: un nodo caído no le dice a nadie nada falso.
-cap-calm-said = CAP lo dice todo
-cap-calm-true = No dice nada del tiempo sin fallos, que es casi siempre. Entonces la consistencia se paga con latencia: una respuesta que seguro está al día tiene que esperar a otros.
-cap-copies-said = La replicación evita perder datos
-cap-copies-true = Las copias salvan los datos si se pierde un disco. Pero un borrado también se copia, y lo que se confirmó antes de copiarse puede desaparecer en un failover.
-cap-agree-said = Consenso: todos los nodos están de acuerdo
-cap-agree-true = Decide una mayoría, y no hay dos nodos que decidan cosas distintas. Los demás pueden ir con retraso, o no enterarse de nada mientras están aislados.
-cap-converge-said = Converge, así que es correcto
-cap-converge-true = Las réplicas que coinciden pueden coincidir en algo falso: también la escritura que perdió se había confirmado.
-cap-more-said = Más nodos, más throughput
-cap-more-true = No si un solo grupo decide en conjunto, ni si hay una sola clave caliente.
+cap-two-true = Las particiones de red no son opcionales. Solo puedes elegir qué pasa durante una: rechazar peticiones o responder con datos que pueden estar obsoletos. Muchas ejecuciones no renuncian ni a la consistencia ni a la disponibilidad, y algunas renuncian a ambas.
+cap-c-said = C significa que todos los nodos tienen los mismos datos
+cap-c-true = C es la linealizabilidad. Las réplicas pueden diferir en cualquier momento, siempre que los clientes no puedan distinguirlas de una sola copia.
+cap-a-said = A significa que el sistema funciona
+cap-a-true = A significa que toda petición a un nodo activo recibe una respuesta que no es un error. Un sistema en el que solo la mayoría sigue funcionando es útil, pero no está disponible en este sentido.
+cap-p-said = P significa que sobrevive a las caídas
+cap-p-true = P se refiere a los mensajes que se pierden entre nodos activos. Una caída es un fallo distinto y más sencillo, porque un nodo caído no puede devolver datos obsoletos.
+cap-calm-said = CAP cubre todos los compromisos
+cap-calm-true = CAP no dice nada sobre una red sana, que es el caso habitual. Ahí el compromiso es entre latencia y consistencia (PACELC): para asegurarse de que su respuesta está al día, un nodo debe esperar a otros nodos.
+cap-copies-said = La replicación evita la pérdida de datos
+cap-copies-true = La replicación protege frente a la pérdida de un disco. Pero un borrado accidental también se replica, y un failover puede perder escrituras que se confirmaron antes de replicarse.
+cap-agree-said = Consenso significa que todos los nodos están de acuerdo
+cap-agree-true = Basta una mayoría para decidir, y nunca hay dos nodos que decidan cosas distintas. Los demás nodos pueden ir con retraso o no enterarse de nada mientras estén aislados.
+cap-converge-said = Si converge, es correcto
+cap-converge-true = Las réplicas pueden converger a un valor incorrecto. Una escritura que pierde un conflicto se descarta aunque se haya confirmado.
+cap-more-said = Más nodos dan más rendimiento
+cap-more-true = Añadir nodos no acelera un único grupo de consenso ni ayuda con una única hot key.
 
-## Models, for whoever asks for less
+## Definitions of the consistency models
 
-model-linearizable = Cada operación tiene efecto en un instante entre su inicio y su fin, y toda lectura ve la última escritura.
-model-strict-serializable = Las transacciones ocurren una tras otra, en un orden que coincide con el tiempo real.
-model-strong-snapshot-isolation = Una transacción lee todas sus claves en un mismo instante, y no le falta nada de lo que ya tenía commit cuando empezó.
-model-serializable = Las transacciones ocurren una tras otra, en algún orden; el tiempo real no cuenta.
-model-snapshot-isolation = Una transacción lee todas sus claves en un mismo instante, que puede ser muy anterior, y nunca escriben dos a la vez en la misma clave.
-model-repeatable-read = Lo que una transacción ha leído sigue igual hasta que termina.
-model-read-committed = Una transacción solo lee datos de otras que ya hicieron commit.
-model-read-uncommitted = De dos transacciones que escriben en las mismas claves, una va primero en todas.
-model-sequential = Un solo orden de todas las operaciones explica todas las respuestas y respeta el orden de cada cliente; el tiempo real no cuenta.
-model-read-your-writes = Un cliente ve lo que él mismo escribió, o algo más nuevo.
-model-monotonic-reads = Un cliente nunca ve algo más viejo que lo que ya vio.
-model-monotonic-writes = Lo que escribe un cliente tiene efecto en todas partes en el orden en que lo escribió.
-model-writes-follow-reads = Lo que escribe un cliente va después de lo que había visto.
-model-fresh-reads = Ninguna lectura se pierde una escritura confirmada antes de que empezara.
-model-lost-updates = Ninguna escritura confirmada queda tapada por otra que nunca la vio.
-model-durable = Cada escritura confirmada sigue siendo una versión de su clave.
-model-converged = Todas las réplicas tienen lo mismo. Que coincidan no significa que tengan razón.
+model-linearizable = Cada operación parece surtir efecto en un instante entre su petición y su respuesta, como si hubiera una sola copia de los datos.
+model-strict-serializable = Las transacciones parecen ejecutarse de una en una, en un orden que respeta el tiempo real.
+model-strong-snapshot-isolation = Cada transacción lee de un snapshot consistente que incluye todos los commits anteriores a su inicio.
+model-serializable = Las transacciones parecen ejecutarse de una en una, en un orden que no tiene por qué coincidir con el tiempo real.
+model-snapshot-isolation = Cada transacción lee de un snapshot consistente, que puede ser antiguo, y dos transacciones concurrentes no pueden escribir la misma clave. Puede haber write skew.
+model-repeatable-read = Los datos que una transacción ha leído no cambian hasta que termina. Puede haber lecturas fantasma.
+model-read-committed = Las transacciones solo leen datos con commit, así que no hay lecturas sucias.
+model-read-uncommitted = No hay escrituras sucias, pero las transacciones pueden leer datos sin commit.
+model-sequential = Todos los clientes ven las operaciones en el mismo orden. Ese orden respeta el de cada cliente, pero no necesariamente el tiempo real.
+model-read-your-writes = Las lecturas de un cliente reflejan sus propias escrituras anteriores.
+model-monotonic-reads = Después de leer un valor, un cliente nunca lee otro más antiguo.
+model-monotonic-writes = Las escrituras de cada cliente surten efecto en el orden en que las hizo.
+model-writes-follow-reads = La escritura de un cliente se ordena después de las escrituras que ese cliente ya ha leído.
+model-fresh-reads = Una lectura ve todas las escrituras confirmadas antes de su inicio.
+model-lost-updates = Una escritura confirmada nunca es sobrescrita por un valor más antiguo ni por una actualización que no la vio.
+model-durable = Una escritura confirmada nunca se pierde.
+model-converged = Cuando cesan las escrituras, todas las réplicas acaban con los mismos datos, que no son necesariamente los correctos.
 
-## Branches
+## How a branch differs from its parent. $what is the label of a fault or an action.
 
 branch-with = con { $what }
-branch-changed = cambia { $what }
+branch-changed = cambio en { $what }
 branch-without = sin { $what }
-branch-same = todavía no hay diferencias
+branch-same = aún sin cambios
 branch-fork = rama a los { $at }
 
-## Undo
+## Edits, as in "Undone: seed change"
 
 step-in = { $what }
-step-out = Quitar { $what }
-step-algorithm = otro algoritmo
-step-setup = un cambio de configuración
-step-seed = otra semilla
-step-branch = otro nombre de una rama
-step-compare = lo que se compara
-step-more = { $what }, y { $count } más
+step-out = eliminación de { $what }
+step-algorithm = cambio de algoritmo
+step-setup = cambio de ajustes
+step-seed = cambio de semilla
+step-branch = cambio de nombre de una rama
+step-compare = cambio de comparación
+step-more = { $what } y { $count } más
 
-## Causes
+## Simulation events. Each follows a node's name.
 
 step-start = arranca
 step-arrive = recibe { $message } de { $peer }, enviado a los { $sent }
-step-served = ha terminado el trabajo de { $message } de { $peer }
-step-work = ha terminado una parte del trabajo
-step-timer = despierta por un temporizador
-step-synced = ha sincronizado su disco
-step-broken = se entera de que se cortó su conexión con { $peer }
+step-served = termina de procesar { $message } de { $peer }
+step-work = termina una tarea
+step-timer = atiende un temporizador
+step-synced = termina de sincronizar el disco
+step-broken = pierde su conexión con { $peer }
 step-fault = empieza o termina un fallo
-step-lost = pierde { $message } de { $peer }
-step-invoke = empieza: { $what }
-step-answered = tiene su respuesta
-step-failed = se rinde
+step-lost = nunca recibe { $message } de { $peer }
+step-invoke = inicia una petición para { $what }
+step-answered = recibe una respuesta
+step-failed = abandona su petición
+causes-again = { $steps }, { $times ->
+    [one] una vez más
+   *[other] { $times } veces más
+ }
 
-## What an event changed
+## Fields of a node in the inspector
 
 field-state = Estado
 field-log = Log
-field-queue = En servicio y esperando
-field-writes = Escrituras en su disco
-field-unsynced = Escrituras aún no durables
+field-queue = Peticiones en curso + en cola
+field-writes = Escrituras en disco
+field-unsynced = Escrituras sin sincronizar
 
-## Two runs side by side
+## Comparing two runs, A and B
 
-compare-p99 = El 1 % más lento, en el tiempo
-compare-ok = Operaciones que salen bien
-compare-failures = Operaciones que fallan
+compare-p99 = Latencia p99 a lo largo del tiempo
+compare-ok = Operaciones con éxito
+compare-failures = Errores y timeouts
 compare-latency-ms-mean = Latencia media
 compare-latency-ms-p50 = Latencia mediana
-compare-latency-ms-p99 = El 1 % más lento
-compare-latency-ms-max = La más larga
-compare-goodput-per-s = Salieron bien
-compare-operations-ok = Salieron bien, en total
-compare-operations-failed = Fallaron
-compare-operations-timed-out = Con timeout
-compare-operations-unanswered = Sin respuesta (cuentan como el timeout o más)
+compare-latency-ms-p99 = Latencia p99
+compare-latency-ms-max = Latencia máxima
+compare-goodput-per-s = Goodput
+compare-operations-ok = Con éxito
+compare-operations-failed = Fallidas
+compare-operations-timed-out = Timeouts
+compare-operations-unanswered = Sin respuesta (su latencia cuenta al menos como el timeout)
 compare-longest-queue = Cola más larga
 compare-same = igual
 compare-near = casi igual
-compare-none = ninguna
+compare-none = solo en A
 compare-only = solo en B
-compare-higher = { $times }× más alto
-compare-lower = { $times }× más bajo
+compare-higher = { $times }× mayor
+compare-lower = { $times }× menor
 compare-above = { $count } más
 compare-below = { $count } menos
-compare-contents = En las dos pasan los mismos eventos. Desde el evento { $event }, a los { $time }, dicen otra cosa: { $a }.
-compare-diverges = El evento { $event }, a los { $time }, es el primero que difiere. A: { $a }. B: { $b }.
+compare-contents = Ambas ejecuciones tienen los mismos eventos, pero su contenido difiere a partir del evento { $event }, a los { $time }: { $a }.
+compare-diverges = Las ejecuciones difieren por primera vez en el evento { $event } ({ $time }). A: { $a }. B: { $b }.
 
-## Pictures in words
+## Intervals in the space-time diagram
 
-lasting-key = Sobre las líneas
-lasting-lease = un lease, u otro derecho que termina solo
-lasting-lock = un lock: otros lo esperan
-lasting-wait = espera a propósito
-lasting-clock = lo que permite su reloj, y la hora real
-lasting-had = Tenía entonces
-lasting-over = terminado según su propio reloj
-lasting-date = con fecha { $date }
+lasting-key = Leyenda
+lasting-lease = lease u otro derecho que caduca
+lasting-lock = lock que otros deben esperar
+lasting-wait = espera deliberada, como el commit wait
+lasting-clock = incertidumbre del reloj y hora real
+lasting-had = Vigente en ese momento
+lasting-over = caducado según su reloj
+lasting-date = timestamp { $date }
 lasting-past = seguro que ya pasó
-lasting-not-past = no es seguro que haya pasado
-svg-space-time = Diagrama espacio-tiempo de { $from } a { $to }: { $nodes } nodos, { $events } eventos, { $messages ->
+lasting-not-past = quizá aún no pasó
+
+## Descriptions of exported pictures
+
+svg-space-time = Diagrama espacio-tiempo de { $from } a { $to }, con { $nodes ->
+    [one] { $nodes } nodo
+   *[other] { $nodes } nodos
+ }, { $events ->
+    [one] { $events } evento
+   *[other] { $events } eventos
+ } y { $messages ->
     [one] { $messages } mensaje
    *[other] { $messages } mensajes
- }, { $lost } de ellos perdidos. El tiempo avanza hacia la derecha; cada nodo es una línea, cada mensaje una flecha y cada pérdida una cruz.
+ } ({ $lost ->
+    [one] { $lost } perdido
+   *[other] { $lost } perdidos
+ }). El tiempo avanza de izquierda a derecha. Cada nodo es una línea, cada mensaje es una flecha y una cruz marca un mensaje perdido.
 svg-stage = A los { $at } hay { $messages ->
     [one] { $messages } mensaje
    *[other] { $messages } mensajes
- } en camino. Nodos: { $nodes }.
+ } en tránsito. Nodos: { $nodes }.
 
-## What the playback's speed follows, and what clients lived through
+## Playback speed
 
-pace-quiet = hay poca actividad
+pace-slow = Más lento ({ $why })
+pace-fast = Más rápido ({ $why })
+pace-quiet = apenas pasa nada
 pace-outage = los clientes esperan
-pace-silent = sin peticiones nuevas
-pace-usual = no viene nada especial
-pace-awaited = lo que este paso espera
-pace-moment = un momento de la historia
+pace-silent = no hay peticiones nuevas
+pace-usual = funcionamiento normal
+pace-awaited = se alcanza el objetivo
+pace-moment = un momento clave
 pace-decision = una decisión
-pace-violation = una contradicción
+pace-violation = una violación
 pace-fault = un fallo
 pace-answer = una respuesta
 pace-failed = fallan peticiones
@@ -551,134 +628,131 @@ pace-zk-elected = una elección
 pace-zk-leads = una elección
 pace-zk-stops-leading = una elección
 pace-zk-lost-leader = una elección
-ending-outage-open = Nadie tuvo servicio durante { $time }, y el sistema no se había recuperado cuando terminaron las peticiones.
-ending-outage = Nadie tuvo servicio durante { $time }.
-ending-served = { $count ->
-    [0] Ninguna petición quedó sin respuesta.
-    [one] Una petición quedó sin respuesta.
-   *[other] { $count } peticiones quedaron sin respuesta.
-}
-ending-contradicted = Algunas respuestas se contradijeron.
-ending-lost = { $count ->
-    [0] No se perdió ninguna escritura confirmada.
-    [one] Se perdió una escritura confirmada.
-   *[other] Se perdieron { $count } escrituras confirmadas.
-}
-
-pace-slow = Más lento ({ $why })
-pace-fast = Más rápido ({ $why })
-pace-reading = Tiempo para leer
-pace-by-hand = A mano
+pace-reading = Pausa para leer
+pace-by-hand = Velocidad manual
 pace-end = Fin
-pace-watched = se ve en { $count ->
+pace-watched = reproducida en { $count ->
     [one] { $count } segundo
    *[other] { $count } segundos
  }
-pace-whose = Quién marca el ritmo
-pace-storys = Ritmo del relato
-pace-runs = Auto
-pace-mine = Mi ritmo
+pace-whose = Control de velocidad
+pace-storys = Ritmo narrado
+pace-runs = Automática
+pace-mine = Manual
+run-longer = Ejecutar { $time } más
+
+## Stories
+
 story-name = Historia
-story-ahead = A punto de pasar
+story-ahead = Lo que va a pasar
 story-past = Lo que acaba de pasar
 story-with-fix = Con la solución
-story-changed = Ejecución modificada: se narra la original
-story-original = Volver al original
+story-changed = Ejecución modificada: los textos describen la original
+story-original = Volver a la original
 story-continue = Continuar
 story-moments = { $count ->
     [one] { $count } momento
    *[other] { $count } momentos
  }
 story-moment = Momento { $number } de { $of }
-story-moment-at = Momento { $number }: { $what }, { $time }
+story-moment-at = Momento { $number }, a los { $time }: { $what }
 story-previous = Momento anterior
 story-next = Momento siguiente
+
+## The card at the end of a story
+
 ending-summary = Conclusión
 ending-cause = Causa
 ending-fix = Solución
 ending-works = Por qué funciona
 ending-replay = Repetir con la solución
-ending-name = Lo que vivieron los clientes
-ending-dots = Esto es lo que vivieron los clientes: cada punto es una petición, y su altura es lo que esperó.
-ending-crosses = Una cruz se quedó sin respuesta.
+ending-again = Ver de nuevo
+ending-try = Pruébalo tú
+ending-next = Siguiente: { $title }
+ending-name = Impacto en los clientes
+ending-outage-open = Ninguna petición tuvo éxito durante { $time }, y el sistema no se había recuperado cuando los clientes pararon.
+ending-outage = Ninguna petición tuvo éxito durante { $time }.
+ending-served = { $count ->
+    [0] Todas las peticiones recibieron respuesta.
+    [one] No hubo interrupción, pero { $count } petición quedó sin respuesta.
+   *[other] No hubo interrupción, pero { $count } peticiones quedaron sin respuesta.
+ }
+ending-contradicted = Los clientes vieron resultados inconsistentes.
+ending-lost = { $count ->
+    [0] No se perdió ninguna escritura confirmada
+    [one] Se perdió { $count } escritura confirmada
+   *[other] Se perdieron { $count } escrituras confirmadas
+ }.
+ending-dots = Cada punto es una petición. Cuanto más alto está, más esperó el cliente.
+ending-crosses = Las cruces son peticiones sin respuesta.
 ending-of = { $answered } de { $asked }
 ending-answered = peticiones respondidas
 ending-longest = espera más larga
 ending-acknowledged = escrituras confirmadas
-ending-gone = de ellas, perdidas
-ending-again = Ver otra vez
-ending-try = Pruébalo tú
-ending-next = Siguiente: { $title }
-ending-from = nadie tiene servicio
-ending-unserved = aún sin servicio
+ending-gone = escrituras perdidas
+ending-from = se corta el servicio
+ending-unserved = sigue sin servicio
 ending-to = vuelve el servicio
-ending-drawing = { $waited } peticiones esperaron mientras nadie tenía servicio; { $refused } de ellas se quedaron sin respuesta.
+ending-drawing = Gráfico de la latencia de cada petición. Durante una interrupción { $waited ->
+    [0] no hubo peticiones pendientes
+    [one] hubo { $waited } petición pendiente
+   *[other] hubo { $waited } peticiones pendientes
+ }{ $refused ->
+    [0] {""}
+    [one] , y { $refused } falló
+   *[other] , y { $refused } fallaron
+ }.
 
-## The workbench
-
-run-longer = Seguir { $time } más
-causes-again = { $steps }, { $times ->
-    [one] { $times } vez
-   *[other] { $times } veces
- } más
-
-## What promises take for granted
+## The assumptions behind guarantees. Each is a clause that can follow "assuming that", alone or in a list.
 
 condition-no-disk-lost = no se pierde ningún disco
-condition-few-disks-lost = se pierden menos de la mitad de los discos
+condition-few-disks-lost = se pierde menos de la mitad de los discos
 condition-no-power-loss = ninguna máquina se queda sin corriente ni pierde su disco
-condition-synced-in-time = nadie se cae antes del siguiente sync del disco
-condition-backups-acknowledge = confirman todos los respaldos
+condition-synced-in-time = ningún nodo se cae antes de sincronizar sus escrituras en disco
+condition-backups-acknowledge = cada backup guarda todas las escrituras confirmadas
 condition-no-restart = ningún servidor se reinicia
-condition-no-forced-promotion = ningún operador promueve un servidor a mano
-condition-no-crash-in-move = ningún nodo se cae durante un traslado
-condition-delays-bounded = los retrasos tienen un límite
+condition-no-forced-promotion = ningún operador fuerza una promoción
+condition-no-crash-in-move = ningún nodo se cae durante una migración de claves
+condition-delays-bounded = los retardos de los mensajes están acotados
 condition-no-message-lost = no se pierde ningún mensaje
-condition-only-crashes = los fallos son caídas
-condition-same-rate = los relojes van a la misma velocidad
-condition-drift-bounded = ningún reloj deriva más que el límite
-condition-no-jump = ningún reloj salta durante un intercambio
-condition-clocks-left-alone = nadie cambia la hora de un reloj
-condition-clocks-honest = ningún reloj se equivoca más de lo que dice
-condition-nobody-pauses = nadie se queda en pausa
-condition-majority-connected = una mayoría está activa y conectada
-condition-locks-connected = una mayoría de los servidores de locks y el almacén están activos y conectados
-condition-quick-beside-election = los retrasos son mucho menores que el timeout de elección
-condition-quick-beside-timeout = los retrasos son mucho menores que el timeout
-condition-quick-beside-session = los retrasos son mucho menores que el timeout de sesión
-condition-quick-beside-tick = los retrasos son mucho menores que un tick
-condition-primary-up = el primario está activo, o ya pasó su timeout de failover
-condition-leader-stays = nadie releva al líder
-condition-chain-connected = el master y un servidor de la cadena están activos, y todos los activos se alcanzan entre sí
-condition-load-carried = la carga es menor que la capacidad
-condition-backends-work = todos los backends funcionan
-condition-balancer-up = hay un balanceador activo
-condition-others-carry = los demás backends pueden con la carga
-condition-checks-see = los fallos se notan en lo que miran los chequeos
+condition-only-crashes = los nodos solo fallan por caída
+condition-same-rate = todos los relojes avanzan al mismo ritmo
+condition-drift-bounded = la deriva de los relojes no supera su cota
+condition-no-jump = ningún reloj salta durante una medición
+condition-clocks-left-alone = ningún reloj se adelanta ni se atrasa a mano
+condition-clocks-honest = el error de cada reloj está dentro de la incertidumbre que declara
+condition-nobody-pauses = ningún proceso se pausa
+condition-majority-connected = una mayoría de los servidores está activa y conectada
+condition-locks-connected = el almacén y una mayoría de los servidores de locks están activos y conectados
+condition-quick-beside-election = la latencia es muy inferior al timeout de elección
+condition-quick-beside-timeout = la latencia es muy inferior al timeout de detección de fallos
+condition-quick-beside-session = la latencia es muy inferior al timeout de sesión
+condition-quick-beside-tick = la latencia es muy inferior a la duración de un tick
+condition-primary-up = el primario está activo o ha vencido su timeout de failover
+condition-leader-stays = el líder no cambia
+condition-chain-connected = el master y al menos un servidor de la cadena están activos y todos los nodos activos están conectados
+condition-load-carried = la carga es inferior a la capacidad de los servidores
+condition-backends-work = todos los backends están activos y van a velocidad normal
+condition-balancer-up = hay un balanceador de carga activo
+condition-others-carry = los backends restantes pueden soportar la carga
+condition-checks-see = los health checks pueden detectar el fallo
 condition-another-answers = otro backend puede responder
-condition-repeatable = la petición se puede repetir
-condition-retry-left = queda un reintento
-condition-all-reachable = cada par de nodos puede comunicarse, aunque sea a través de otros
+condition-repeatable = la petición es idempotente
+condition-retry-left = no se han agotado los reintentos
+condition-all-reachable = todos los nodos pueden comunicarse directa o indirectamente
 condition-out-of-safe-mode = el NameNode no está en modo seguro
-condition-writes-stop = las escrituras paran
-condition-enough-reachable = están activos y se alcanzan entre sí tantos nodos como tienen que responder
-condition-one-reachable = el cliente alcanza un nodo activo
-condition-owner-reachable = el dueño de la clave está activo y accesible
+condition-writes-stop = los clientes acaban dejando de escribir
+condition-enough-reachable = hay suficientes nodos activos y accesibles para un quórum
+condition-one-reachable = el cliente puede llegar a un nodo activo
+condition-owner-reachable = el propietario de la clave está activo y accesible
 
-## Lessons
+## Startup and crashes. The boot-… messages cannot use selectors.
 
-pages-course = Curso
-
-## El idioma, y lo que se dice antes de que estén todas las palabras
-
-language-name = Español
-language-choice = Idioma
-language-missing = No se pudo cargar ese idioma.
-boot-loading = Cargando el simulador, { $size } MB
-boot-failed = netsplit no pudo arrancar: { $reason }. Quizá ayude recargar la página.
-boot-part = no se pudo cargar el sistema que muestra
-boot-needs = netsplit necesita WebAssembly, y este navegador no lo tiene o no lo permite aquí.
-stopped-title = Detenido en { $time }, error interno
-stopped-about = El simulador se detuvo solo. Es un fallo de netsplit, no de la ejecución. Este enlace lo reproduce; envíalo, por favor, junto con un informe.
-stopped-link = Enlace que lo reproduce
+boot-loading = Cargando el simulador ({ $size } MB)
+boot-failed = netsplit no pudo iniciarse: { $reason }. Prueba a recargar la página.
+boot-part = no se pudo descargar el código de este sistema
+boot-needs = netsplit necesita WebAssembly, y este navegador no lo admite o lo tiene desactivado.
+stopped-title = netsplit falló a los { $time }
+stopped-about = Es un bug de netsplit, no del sistema simulado. El enlace de abajo reproduce la ejecución; inclúyelo en tu informe del error.
+stopped-link = Enlace a esta ejecución
 stopped-again = Empezar de nuevo

@@ -69,6 +69,7 @@ impl InvariantViolation {
             ("time", format_time(self.time)),
             ("event", self.event.to_string()),
             ("nodes", self.nodes.join(", ")),
+            ("count", self.nodes.len().to_string()),
             ("what", self.sentence.clone()),
         ];
         translate("invariant-broken", &args)

@@ -256,12 +256,9 @@ pub(super) fn register_finding(
     let title_id = format!("finding-{}", kind.replace('_', "-"));
     let has_conflict = conflict_index.is_some();
     let translate_if_conflict = |id: &str| if has_conflict { translate(id, &args) } else { String::new() };
-    // The explanation of a stale read refers to the conflicting operation.
-    let because_id = if kind == FindingKind::StaleRead.id() && !has_conflict {
-        "finding-no-order-because"
-    } else {
-        &format!("{title_id}-because")
-    };
+    // The messages for a stale read refer to the conflicting operation, so they cannot be used without one.
+    let lacks_conflict = kind == FindingKind::StaleRead.id() && !has_conflict;
+    let detail_id = if lacks_conflict { "finding-no-order" } else { title_id.as_str() };
     let proof_id =
         if witness.is_some() && operations.len() > 1 { "finding-proof" } else { "finding-checked" };
     Finding {
@@ -269,9 +266,9 @@ pub(super) fn register_finding(
         time: violation.time,
         kind,
         title: translate(&title_id, &args),
-        sentence: translate(&format!("{title_id}-sentence"), &args),
+        sentence: translate(&format!("{detail_id}-sentence"), &args),
         order: (translate_if_conflict("finding-real-time"), translate_if_conflict("finding-by-value")),
-        because: translate(because_id, &args),
+        because: translate(&format!("{detail_id}-because"), &args),
         proof: translate(proof_id, &args),
         clash: conflict_index,
         shown: operations,
