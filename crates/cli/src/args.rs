@@ -68,15 +68,22 @@ impl ParamOverrides {
 
 /// Parses `NAME=VALUE`. A value that is not valid JSON is treated as a string.
 fn parse_assignment(text: &str) -> Result<(String, Value), String> {
-    let (name, value) = text.split_once('=').ok_or("write a name and a value, such as acks=1")?;
+    let (name, value) = text.split_once('=').ok_or("expected NAME=VALUE, such as acks=1")?;
     Ok((name.trim().to_owned(), serde_json::from_str(value).unwrap_or_else(|_| value.trim().into())))
 }
 
 /// Parses `A..B`, a nonempty range of seeds.
 pub(crate) fn parse_seed_range(text: &str) -> Result<Range<u64>, String> {
-    const USAGE: &str = "write two numbers, such as 0..100";
+    const USAGE: &str = "expected a range of seeds, such as 0..100";
     let parse_seed = |text: &str| text.trim().parse::<u64>().map_err(|_| USAGE);
     let (start, end) = text.split_once("..").ok_or(USAGE)?;
     let seeds = parse_seed(start)?..parse_seed(end)?;
-    if seeds.is_empty() { Err(format!("no seed lies in {}..{}", seeds.start, seeds.end)) } else { Ok(seeds) }
+    if seeds.is_empty() {
+        Err(format!(
+            "the range {}..{} is empty; the end must be greater than the start",
+            seeds.start, seeds.end
+        ))
+    } else {
+        Ok(seeds)
+    }
 }

@@ -15,7 +15,7 @@ pub(crate) fn warnings(text: &str) -> Vec<String> {
     // Syntax errors can be ignored here, because the scenario parser reports them.
     let _ = DuplicateFinder { path: String::new(), duplicates: &mut paths }
         .deserialize(&mut serde_json::Deserializer::from_str(&text));
-    paths.iter().map(|path| format!("{path} is written twice. Only the last value counts.")).collect()
+    paths.iter().map(|path| format!("{path} appears more than once. Only the last value is used.")).collect()
 }
 
 /// Visits one JSON value and everything inside it.

@@ -46,7 +46,7 @@ pub(crate) fn load_from_gallery(id: &str) -> Result<Scenario, Failure> {
     let entry = gallery::find(id).ok_or_else(|| {
         let valid_ids: Vec<&str> = gallery::gallery().iter().map(|entry| entry.id).collect();
         Failure::BadInput(format!(
-            "gallery:{id}: there is no such scenario; there are: {}",
+            "unknown gallery scenario \"{id}\". The available ids are: {}",
             valid_ids.join(", ")
         ))
     })?;
@@ -58,11 +58,13 @@ pub(crate) fn decode_link(link: &str) -> Result<Scenario, Failure> {
     match url_params::target(link) {
         UrlTarget::Gallery(id) => load_from_gallery(&id),
         UrlTarget::Source(url) => Err(Failure::BadInput(format!(
-            "this link opens a scenario from {url}: download that file and name it here"
+            "this link loads its scenario from {url}, and netsplit does not download files. Download the file and pass its path instead."
         ))),
         UrlTarget::Link | UrlTarget::Nothing => match scenario::decode(link, catalog()) {
             Decoded::Scenario(scenario) => Ok(*scenario),
-            Decoded::Nothing => Err(Failure::bad_input("there is no scenario in this link")),
+            Decoded::Nothing => Err(Failure::bad_input(
+                "this link does not contain a scenario. Copy the whole link, including the part after \"#\".",
+            )),
             Decoded::Broken(error) => Err(Failure::BadInput(error.to_string())),
         },
     }
@@ -87,10 +89,11 @@ fn read_text(path: &str) -> Result<String, Failure> {
     if bytes.len() as u64 > max_bytes {
         return Err(Failure::with_context(
             path,
-            format!("larger than the {max_bytes} bytes that a scenario may have"),
+            format!("the file exceeds the size limit for a scenario ({max_bytes} bytes)"),
         ));
     }
-    String::from_utf8(bytes).map_err(|_| Failure::with_context(path, "this is not text in UTF-8"))
+    String::from_utf8(bytes)
+        .map_err(|_| Failure::with_context(path, "the file is not valid text. Save it as UTF-8."))
 }
 
 fn parse_scenario(json: &str, source: &str) -> Result<Scenario, Failure> {

@@ -21,9 +21,9 @@ use commands::{
 };
 use failure::Failure;
 
-/// A playground for distributed systems. Runs scenarios and links, with bit-for-bit the same results as the browser.
+/// A playground for distributed systems. Runs the same simulations as the web app, with identical results.
 #[derive(Parser)]
-#[command(name = "netsplit", version, about)]
+#[command(name = "netsplit", version)]
 struct Cli {
     #[command(subcommand)]
     command: Command,
@@ -31,13 +31,13 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Run a scenario to its end and report what happened.
+    /// Run a scenario and print its metrics and verdicts.
     Run(run::RunArgs),
     /// Run a scenario with many seeds, on all cores, and report the distribution of each metric.
     Sweep(sweep::SweepArgs),
     /// Combine the parts of a sweep that ran on several machines. The output is the same as for a single sweep.
     Merge(merge::MergeArgs),
-    /// Run the two variants that a scenario's `compare` field defines, and report how they differ.
+    /// Run two variants of a scenario with the same workload and faults, and show how they differ.
     Compare(compare::CompareArgs),
     /// Export a run's trace, metrics or diagram for use in another program.
     Export(export::ExportArgs),
@@ -45,7 +45,7 @@ enum Command {
     /// Exits with 1 if a moment never occurs.
     Story(args::InspectArgs),
     /// Draw each moment of a story as the web app shows it. Exits with 1 if a moment's subject is missing from its
-    /// picture, or if something overlaps.
+    /// picture, or if elements overlap.
     Pictures(pictures::PicturesArgs),
     /// Test a lesson by playing each step's solution. Exits with 1 if a step cannot be completed, or if it completes
     /// without any action from the learner.

@@ -34,6 +34,17 @@ pub(crate) fn print_warnings(warnings: &[String]) {
     }
 }
 
+/// Returns the text for a grade's id, such as "held" for `kept`.
+pub(crate) fn grade_label(id: &str) -> &str {
+    match id {
+        "kept" => "held",
+        "broken" => "violated",
+        "assumption_broken" => "assumption not met",
+        "never_promised" => "not guaranteed",
+        other => other,
+    }
+}
+
 pub(crate) fn write_file(path: &Path, contents: impl AsRef<[u8]>) -> Result<(), Failure> {
     fs::write(path, contents).map_err(|error| Failure::with_context(path.display(), error))
 }

@@ -209,7 +209,7 @@ fn the_expect_field_determines_the_exit_code() {
     let output = netsplit(&["run", &path]);
     assert_eq!(output.status.code(), Some(1), "{}", stdout(&output));
     let message = stderr(&output);
-    for part in ["broken: linearizable", "c1 wrote x = 7", "c1 wrote x = 9", "c2 read x = 7"] {
+    for part in ["violated: linearizable", "c1 wrote x = 7", "c1 wrote x = 9", "c2 read x = 7"] {
         assert!(message.contains(part), "{message}");
     }
     assert_eq!(netsplit(&["run", &passing_path]).status.code(), Some(0));
@@ -230,12 +230,12 @@ fn the_expect_field_determines_the_exit_code() {
     // A sweep counts the verdicts by grade and has the same exit code.
     let sweep = netsplit(&["sweep", &path, "--seeds", "0..6", "--json"]);
     assert_eq!(sweep.status.code(), Some(1));
-    assert!(stderr(&sweep).contains("linearizable in 6 of 6 seeds, first with seed 0"), "{}", stderr(&sweep));
+    assert!(stderr(&sweep).contains("linearizable in 6 of 6 runs, first with seed 0"), "{}", stderr(&sweep));
     let sweep: Value = serde_json::from_slice(&sweep.stdout).expect("JSON");
     assert_eq!(sweep["verdicts"]["linearizable"]["never_promised"], 6);
     let text_output = netsplit(&["sweep", &passing_path, "--seeds", "0..3"]);
     assert!(
-        text_output.status.success() && stdout(&text_output).contains("linearizable: never promised in 3")
+        text_output.status.success() && stdout(&text_output).contains("linearizable: not guaranteed in 3")
     );
 }
 
@@ -265,7 +265,7 @@ fn merged_parts_equal_a_single_sweep() {
             assert!(merged.stdout == single_sweep.stdout, "{}", stdout(&merged));
             assert!(
                 stderr(&merged).contains(&stderr(&single_sweep))
-                    && stderr(&single_sweep).contains("in 11 of 11 seeds")
+                    && stderr(&single_sweep).contains("in 11 of 11 runs")
             );
         }
     }
@@ -319,9 +319,9 @@ fn merge_rejects_incomplete_or_inconsistent_parts() {
     let events = text.lines().last().and_then(|line| line.split("\"events\":").nth(1)).expect("a number");
     let (a, c) = (part_path("a"), part_path("c"));
     for (parts, expected_message) in [
-        (vec![&a, &c], "no part has the seeds 2..3"),
-        (vec![&a, &part_path("other"), &c], "of another scenario than"),
-        (vec![&a, &part_path("other"), &c], "duration differ"),
+        (vec![&a, &c], "missing seeds: 2..3"),
+        (vec![&a, &part_path("other"), &c], "its scenario does not match"),
+        (vec![&a, &part_path("other"), &c], "different fields: duration"),
         (vec![&write_part("cut", text[..text.len() - 40].to_owned())], "line 3"),
         (
             vec![&write_part("short", text.lines().take(2).collect::<Vec<_>>().join("\n"))],
@@ -329,14 +329,17 @@ fn merge_rejects_incomplete_or_inconsistent_parts() {
         ),
         (
             vec![&write_part("old", text.replace(&version, "\"netsplit\":\"0.0.9\""))],
-            "made by netsplit 0.0.9",
+            "written by netsplit 0.0.9",
         ),
-        (vec![&write_part("new", text.replace("\"netsplit_sweep\":1", "\"netsplit_sweep\":2"))], "of form 2"),
+        (
+            vec![&write_part("new", text.replace("\"netsplit_sweep\":1", "\"netsplit_sweep\":2"))],
+            "format version 2",
+        ),
         (
             vec![&a, &write_part("differs", text.replace(events, &format!("9{events}")))],
-            "two different things of seed 1",
+            "conflicting results for seed 1",
         ),
-        (vec![&path], "this is no part of a sweep"),
+        (vec![&path], "not a part file"),
         (vec![&part_path("nowhere")], "nowhere"),
     ] {
         let parts: Vec<&str> = parts.into_iter().map(String::as_str).collect();
@@ -424,7 +427,11 @@ fn accepts_every_url_form_of_the_web_app() {
     }
     let remote = netsplit(&["run", "https://example.org/netsplit/?src=https://example.org/a.json"]);
     assert_eq!(remote.status.code(), Some(2));
-    assert!(stderr(&remote).contains("https://example.org/a.json: download"), "{}", stderr(&remote));
+    assert!(
+        stderr(&remote).contains("https://example.org/a.json, and netsplit does not download"),
+        "{}",
+        stderr(&remote)
+    );
 }
 
 #[test]

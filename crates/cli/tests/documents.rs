@@ -37,7 +37,7 @@ fn warnings_do_not_affect_the_exit_code() {
     assert!(out.starts_with("warning: faults[1] is scheduled for 90s") && out.ends_with("/ raft\n"), "{out}");
     let (status, out, _) =
         netsplit(&["validate", "-", "--json"], r#"{"system": "raft", "seed": 1, "seed": 2}"#);
-    let warnings = ["seed is written twice. Only the last value counts."];
+    let warnings = ["seed appears more than once. Only the last value is used."];
     let expected =
         json!({"valid": true, "pattern": "leader_election", "algorithm": "raft", "warnings": warnings});
     assert_eq!((status, parse_json(&out)), (0, expected));
@@ -55,10 +55,7 @@ fn yaml_is_recognized_even_if_it_contains_a_url() {
 fn run_reports_the_leader_and_the_write_outage() {
     let (status, out, error) = netsplit(&["run", "-"], FAILOVER);
     assert!(status == 0 && error.starts_with("warning: faults[1]"), "{error}");
-    assert!(
-        out.contains("longest time in which no write succeeded: ") && out.contains("the leader at "),
-        "{out}"
-    );
+    assert!(out.contains("longest write outage: ") && out.contains("the leader at "), "{out}");
     let report = parse_json(&netsplit(&["run", "-", "--json"], FAILOVER).1);
     assert!(report["metrics"]["longest_write_outage_ms"].as_f64().is_some_and(|ms| ms > 150.0), "{report}");
     assert_eq!(report["leader_faults"][0]["at_ns"], 2_000_000_000);
@@ -68,7 +65,7 @@ fn run_reports_the_leader_and_the_write_outage() {
 fn run_reports_the_required_operator_action() {
     let file = r#"{"system": "postgres", "duration": "10s", "faults": [{"at": "1s", "kind": "crash", "node": "leader"}]}"#;
     let (_, out, _) = netsplit(&["run", "-"], file);
-    assert!(out.contains("needs an operator: ") && out.contains(r#"(action "promote" on n"#), "{out}");
+    assert!(out.contains("operator action required: ") && out.contains(r#"(action "promote" on n"#), "{out}");
 }
 
 #[test]

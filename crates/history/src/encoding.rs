@@ -24,13 +24,13 @@ const GZIP_MAGIC: &[u8] = b"\x1f\x8b";
 
 /// The magic numbers of unsupported file types, each with a description for the error message.
 const UNSUPPORTED_FILE_TYPES: [(&[u8], &str); 7] = [
-    (b"PK\x03\x04", "a zip archive: unpack it first"),
-    (b"BZh", "packed with bzip2: unpack it first"),
-    (b"\xfd7zXZ", "packed with xz: unpack it first"),
-    (b"\x28\xb5\x2f\xfd", "packed with zstd: unpack it first"),
-    (b"JEPSEN", "Jepsen's own store: history.edn and history.txt beside it say the same"),
-    (b"\xff\xfe\0\0", "text in UTF-32: UTF-8 and UTF-16 are read"),
-    (b"\0\0\xfe\xff", "text in UTF-32: UTF-8 and UTF-16 are read"),
+    (b"PK\x03\x04", "a zip archive; extract it first"),
+    (b"BZh", "compressed with bzip2; decompress it first"),
+    (b"\xfd7zXZ", "compressed with xz; decompress it first"),
+    (b"\x28\xb5\x2f\xfd", "compressed with zstd; decompress it first"),
+    (b"JEPSEN", "in Jepsen's binary format; use history.edn or history.txt from the same directory"),
+    (b"\xff\xfe\0\0", "encoded in UTF-32; convert it to UTF-8"),
+    (b"\0\0\xfe\xff", "encoded in UTF-32; convert it to UTF-8"),
 ];
 
 type Reader<'a> = Box<dyn BufRead + 'a>;
@@ -64,7 +64,7 @@ pub fn decode<'a>(input: impl Read + 'a) -> Result<DecodedText<'a>, Error> {
     }
     if let Some((_, file_type)) = UNSUPPORTED_FILE_TYPES.iter().find(|(prefix, _)| magic.starts_with(prefix))
     {
-        return Err(Error::new(format!("this is {file_type}")));
+        return Err(Error::new(format!("this file is {file_type}")));
     }
 
     let decoder = DecodeReaderBytesBuilder::new()
@@ -89,9 +89,11 @@ pub fn decode<'a>(input: impl Read + 'a) -> Result<DecodedText<'a>, Error> {
 #[must_use]
 pub fn describe_read_error(error: &io::Error) -> String {
     match error.kind() {
-        io::ErrorKind::UnexpectedEof => "the packed data ends too early (cut short?)".to_owned(),
+        io::ErrorKind::UnexpectedEof => {
+            "the compressed data ends unexpectedly; the file may be truncated".to_owned()
+        }
         io::ErrorKind::InvalidInput | io::ErrorKind::InvalidData => {
-            format!("the packed data is broken: {error}")
+            format!("the compressed data is corrupt: {error}")
         }
         _ => error.to_string(),
     }

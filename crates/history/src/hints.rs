@@ -26,10 +26,10 @@ impl Hint {
         let inversion = time_order.first_inversion?;
         let other_inversions = match time_order.inversion_count - 1 {
             0 => String::new(),
-            count => format!(", and so it is in {count} more lines"),
+            count => format!(" (and {count} more like it)"),
         };
         let message = format!(
-            "the time of line {} is before that of line {}{other_inversions}: the order of the lines is taken for the order of real time, so sort them by time if they are several logs",
+            "line {} has an earlier timestamp than line {}{other_inversions}. The checker treats line order as real-time order, so if you combined several logs, sort them by time.",
             inversion.line, inversion.previous_line
         );
         Some(Self { id: "time_goes_back", line: Some(inversion.line), message })
@@ -37,15 +37,14 @@ impl Hint {
 
     /// No completed operation observed the state, so the history passes trivially.
     pub(crate) fn nothing_observed() -> Self {
-        let message =
-            "no operation was answered that says what was there: any order explains this".to_owned();
+        let message = "no completed operation returned a value, so there was nothing to check".to_owned();
         Self { id: "nothing_seen", line: None, message }
     }
 
     /// The read on `line` returned `observed`, while other operations use one of its [`lookalikes`].
     pub(crate) fn type_mismatch(line: u64, observed: &Value, lookalike: &Value) -> Self {
         let message = format!(
-            "line {line} has {} where the key's other operations have {}: {} and {} are never equal",
+            "line {line} has {}, but other operations on this key use {}. Check the types: {} never equals {}.",
             observed.to_text(),
             lookalike.to_text(),
             type_name(observed),
@@ -57,7 +56,7 @@ impl Hint {
     /// A read observed a write that was recorded as `fail`. It should probably have been recorded as `info`.
     pub(crate) fn failed_write_observed(read_line: u64, failure_line: u64) -> Self {
         let message = format!(
-            "what line {read_line} finds there is of an operation that failed in line {failure_line}: fail says that it did not happen; where nobody knows, it is info"
+            "line {read_line} observed the effect of an operation that failed on line {failure_line}. The type \"fail\" means that an operation did not take effect; use \"info\" if the outcome is unknown."
         );
         Self { id: "failed_was_seen", line: Some(failure_line), message }
     }
@@ -100,10 +99,10 @@ pub(crate) fn shell_quote(value: &str) -> String {
 fn type_name(value: &Value) -> &'static str {
     match value {
         Value::Null => "null",
-        Value::Bool(_) => "a truth value",
+        Value::Bool(_) => "a boolean",
         Value::SmallInt(_) | Value::Number(_) => "a number",
         Value::String(text) if text.starts_with(':') => "a keyword",
-        Value::String(_) | Value::Keyword(_) => "a text",
+        Value::String(_) | Value::Keyword(_) => "a string",
         Value::List(_) => "a list",
         Value::Map(_) => "a map",
     }

@@ -37,7 +37,7 @@ pub(crate) fn page(title: &str, history_name: &str, hints: &[Hint], body: &str) 
     for hint in hints {
         let _ = writeln!(out, "<p>Hint: {}</p>", escape(&hint.message));
     }
-    out.push_str(if body.is_empty() { "<p>There is no contradiction to show.</p>\n" } else { body });
+    out.push_str(if body.is_empty() { "<p>No witness to show.</p>\n" } else { body });
     out.push_str("</html>\n");
     out
 }

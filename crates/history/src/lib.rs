@@ -46,6 +46,7 @@ mod linearizability;
 mod objects;
 mod options;
 mod parse;
+mod plural;
 mod record;
 mod registers;
 mod report;
@@ -113,7 +114,7 @@ fn check_with(
             Some(record @ Value::Map(_)) => {
                 collector.add_record(&record, line).map_err(|message| Error::at_line(line, message))?;
             }
-            Some(_) => return Err(Error::at_line(line, "a record is an object")),
+            Some(_) => return Err(Error::at_line(line, "expected a JSON object or an EDN map")),
         }
     }
     if collector.is_empty() {

@@ -179,7 +179,7 @@ impl FromStr for Consistency {
         };
         Level::all().find(|level| level.id() == id).map(Self).ok_or_else(|| {
             let valid_ids: Vec<&str> = Level::all().map(Level::id).collect();
-            Error::new(format!("one of {} is needed", valid_ids.join(", ")))
+            Error::new(format!("expected one of: {}", valid_ids.join(", ")))
         })
     }
 }

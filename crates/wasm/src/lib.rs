@@ -123,7 +123,9 @@ impl Lab {
                 }
                 Ok(lab)
             }
-            Decoded::Nothing => Err(JsError::new("there is no scenario in this link")),
+            Decoded::Nothing => Err(JsError::new(
+                "this link does not contain a scenario; pass the whole link, including the part after \"#\"",
+            )),
             Decoded::Broken(error) => Err(JsError::new(&error.to_string())),
         }
     }
@@ -131,7 +133,9 @@ impl Lab {
     /// Opens the gallery scenario with the given id.
     #[wasm_bindgen(js_name = fromGallery)]
     pub fn from_gallery(id: &str) -> Result<Lab, JsError> {
-        let entry = gallery::find(id).ok_or_else(|| JsError::new("there is no such scenario"))?;
+        let entry = gallery::find(id).ok_or_else(|| {
+            JsError::new(&format!("no such scenario: {id:?}; call gallery() for the available ids"))
+        })?;
         let scenario =
             scenario::read(entry.json, declarations::catalog()).map_err(|problems| to_js_error(&problems))?;
         Self::open(&scenario)
@@ -277,7 +281,11 @@ impl Lab {
                 text = netsplit_lab::teach::story::Still::new(experiment, None)
                     .svg(export::poster::DEFAULT_SIZE, &experiment.document().title)
             }
-            _ => return Err(JsError::new("there is no such format")),
+            _ => {
+                let message =
+                    format!("unknown format {format:?}; expected jsonl, shiviz, csv, prometheus or svg");
+                return Err(JsError::new(&message));
+            }
         }
         Ok(text)
     }

@@ -1,17 +1,17 @@
-/** A scenario with the shorthands that reading accepts: no version, a system by name, a preset. */
+/** A scenario that may use shorthands: it can omit the version, give the system by name, or use a preset. */
 export interface ScenarioShorthand extends Omit<Scenario, "version" | "system"> {
   version?: 1;
   system?: string | (Partial<Scenario["system"]> & { preset?: string });
   preset?: string;
 }
 
-/** A scenario, as in a file or a link: see the JSON Schema (`netsplit patterns --json` lists the parameters). */
+/** A scenario, as stored in a file or a link. See the JSON Schema; `netsplit patterns --json` lists the parameters. */
 export interface Scenario {
   version: 1;
   title?: string;
   notes?: string;
   seed?: number | string;
-  /** With a unit: "60s". */
+  /** A duration with a unit, such as "60s". */
   duration?: string;
   system: {
     pattern: string;
@@ -32,7 +32,7 @@ export interface Scenario {
   [field: string]: unknown;
 }
 
-/** A fault; `at` is ignored where it is injected by hand. */
+/** A fault. `inject` ignores `at`. */
 export interface Fault {
   at?: string;
   for?: string;
@@ -48,7 +48,7 @@ export interface Fault {
   [param: string]: unknown;
 }
 
-/** Something that the operator does. */
+/** An operator action. */
 export interface Action {
   at?: string;
   kind: string;
@@ -57,13 +57,13 @@ export interface Action {
 }
 
 export interface Advance {
-  /** The cursor's time now (ns). */
+  /** The current time at the cursor (ns). */
   reached: number;
-  /** False where the budget ran out first. */
+  /** False if the event budget ran out before the target time. */
   done: boolean;
 }
 
-/** One picture of the run. Times are nanoseconds. */
+/** The state of the run at one instant, for rendering. Times are in nanoseconds. */
 export interface Frame {
   time: number;
   events: number;
@@ -88,7 +88,7 @@ export interface NodeFrame {
   mark: "none" | "leader" | "leader_in_doubt" | "candidate" | "joining";
   progress: number;
   hue: number;
-  /** How it looks in a crowd; without it full, in its hue. */
+  /** The style of the dot that represents the node in a large cluster. The default is a solid dot in its hue. */
   dot?: "faint" | "fresh" | "ring";
   caption: string;
   status: "up" | "crashed" | "paused" | "absent";
@@ -96,21 +96,21 @@ export interface NodeFrame {
   queue: [busy: number, waiting: number, limit: number] | null;
   gauge: number | null;
   cells: [label: string, hue: number, committed: boolean][];
-  /** What the cells are where they are no log. Only in what `inspect` gives. */
+  /** What the cells represent, if they are not log entries. Only `inspect` returns this. */
   cells_are?: string;
-  /** Writes that clients were told are saved: so many are here alone, so many entries follow them, so many were given up. */
+  /** Counts of acknowledged writes that exist only on this node, of the entries after them, and of lost writes. */
   told?: { alone: number; after: number; lost: number; gone: [label: string, hue: number][] };
   facts: [label: string, value: string][];
   tables: [title: string, rows: [label: string, value: string, hue: number][]][];
-  /** Ranges side by side: how wide each is beside the others, and whether it is settled. */
+  /** Rows of adjacent ranges, each with a relative width and a flag that says whether it is settled. */
   strips?: [title: string, ranges: [label: string, width: number, hue: number, settled: boolean][]][];
-  /** Trees, each row before its children. */
+  /** Trees in preorder: each row precedes its children. */
   trees?: [title: string, rows: [level: number, label: string, value: string, hue: number][]][];
   name_in_words: string;
-  /** Only in what `inspect` gives; times in ns. */
+  /** Internal state, which only `inspect` returns. Times are in ns. */
   inside?: {
     timers: [label: string, left: number, of: number][];
-    /** In all, and not durable yet. */
+    /** The total number of writes, and the number that are not yet durable. */
     writes: [made: number, unsynced: number];
     next_sync: number | null;
     clock: number;
@@ -125,11 +125,11 @@ export interface MessageFrame {
   due: number;
   kind: number;
   lost: boolean;
-  /** Held up at a cut, or at a dead machine: its stream will send it again. */
+  /** Whether the message is blocked by a cut link or a crashed node. Its connection will retransmit it. */
   held: boolean;
-  /** When it was sent, or last sent again. */
+  /** The time at which it was sent or last retransmitted. */
   left: number;
-  /** "n1>n2@12.480123456", for faults on this message. */
+  /** An id such as "n1>n2@12.480123456", which a fault can use to target this message. */
   id: string;
 }
 
@@ -173,13 +173,13 @@ export interface Band {
   to: number;
 }
 
-/** What `netsplit run --json` prints. */
+/** The report that `netsplit run --json` prints. */
 export interface Report {
   trace_hash: string;
   events: number;
   engine: { name: string; version: string; semantics: number; algorithm_semantics: number };
   metrics: {
-    /** Up to the cursor, without operations that began during the workload's `warm_up`. */
+    /** Counts up to the cursor, excluding operations that began during the workload's `warm_up`. */
     operations: { invoked: number; ok: number; failed: number; timed_out: number; open: number };
     latency_ms: Latency | null;
     latency_from_intended_ms: Latency | null;
@@ -192,16 +192,16 @@ export interface Report {
     [series: string]: unknown;
   };
   verdicts: {
-    /** The promise's id; or that of an invariant that was broken. */
+    /** The id of the guarantee, or of a violated invariant. */
     promise: string;
     aspect: "consistency" | "durability" | "liveness" | "invariant";
     promised: boolean;
     assuming: string[];
     verdict: "kept" | "broken" | "never_promised" | "assumption_broken" | "undecided";
-    /** How many violations, stale reads, lost writes … were found, and when the first was (ns). */
+    /** The number of violations (such as stale reads or lost writes), and the time of the first one (ns). */
     number: number;
     first_ns?: number;
-    /** What was found, and the operations that show it, in words. */
+    /** A description of the finding, and of the operations in its witness. */
     found?: string;
     witness?: string[];
     sentence: string;
@@ -211,9 +211,9 @@ export interface Report {
   [field: string]: unknown;
 }
 
-/** In ms. A request without an answer counts as what it took, and as the client's timeout at least. */
+/** Latencies in ms. An unanswered request counts as its elapsed time or the client's timeout, whichever is longer. */
 export interface Latency {
-  /** Requests that are counted, and those of them without an answer: failed, timed out, or open for longer than usual. */
+  /** The number of requests, and how many of them are unanswered: failed, timed out, or pending longer than usual. */
   count: number;
   unanswered: number;
   mean: number;
@@ -242,31 +242,31 @@ export interface Catalogue {
   faults: object[];
 }
 
-/** A part of the run as lanes, events and messages; times in ns. */
+/** A space-time diagram of part of the run: lanes, events and messages. Times are in ns. */
 export interface SpaceTime {
   from: number;
   to: number;
   lanes: {
     node: number; name: string; born?: number; down: [number, number][]; paused: [number, number][]; clock: [number, number][];
-    /** What it had for a time; `over`: when that had ended by its own clock, though it went on. */
+    /** Intervals such as leases. `over` is when one expired by the node's own clock, if the node kept it longer. */
     spans: {
       form: "lease" | "lock" | "wait"; label: string; hue: number; from: number; to: number; before: boolean; after: boolean;
       over?: number;
     }[];
-    /** What its clock said when a wait for a date began or ended. */
+    /** The node's clock readings at the start and end of each wait for a timestamp. */
     readings: { at: number; earliest: number; latest: number; date: number; ends: boolean }[];
   }[];
-  /** `node` is 4294967295 for the time line of faults. */
+  /** `node` is 4294967295 for events on the fault lane. */
   events: { event: number; time: number; node: number; kind: string; cause: number }[];
   arrows: {
     from: number; to: number; sent: number; at: number; kind: number; cause: number; event: number; lost: boolean;
-    /** From when until when its stream held it at a cut; `null` where it still does at the end of this part. */
+    /** The interval during which a cut link blocked the message. The end is `null` if it is still blocked. */
     held?: [number, number | null];
   }[];
   cut: boolean;
 }
 
-/** What happened before an event. */
+/** The causal past of an event. */
 export interface Past {
   event: number;
   events: number[];
@@ -278,7 +278,7 @@ export interface Past {
   older: number;
 }
 
-/** What an event changed in a node. */
+/** The changes that an event made to a node's state. */
 export interface Changed {
   event: number;
   time: number;

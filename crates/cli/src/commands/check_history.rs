@@ -12,9 +12,9 @@ use crate::{Failure, input, output};
 
 #[derive(Args)]
 pub(crate) struct CheckHistoryArgs {
-    /// A file, or `-` for standard input.
+    /// The history file, or `-` for standard input.
     history: String,
-    /// The kind of object that the operations act on.
+    /// The data model to check the history against.
     #[arg(long)]
     model: ModelArg,
     /// The initial value of every register, as JSON or EDN.
@@ -23,7 +23,7 @@ pub(crate) struct CheckHistoryArgs {
     /// The consistency model that transactions must satisfy. The default is strict-serializable.
     #[arg(long, value_name = "MODEL")]
     consistency: Option<Consistency>,
-    /// For rw-register, a guarantee that each key provides on its own. It reveals more about the order of values.
+    /// For rw-register, assume that each key is sequential or linearizable. This can reveal more anomalies.
     #[arg(long, value_name = "ORDER")]
     keys: Option<KeyOrderArg>,
     /// The expected sum of all account balances. The default is the sum in the first read.
@@ -45,8 +45,8 @@ pub(crate) struct CheckHistoryArgs {
     /// Write a self-contained HTML page that illustrates the violations.
     #[arg(long, value_name = "FILE")]
     html: Option<PathBuf>,
-    /// The step limit for each search. If it is reached, the verdict is "undecided". Because the limit is not a time,
-    /// a history gets the same verdict on every machine.
+    /// The maximum number of steps per search. If a search reaches it, the verdict is "undecided". The limit counts
+    /// steps rather than time, so the verdict is the same on every machine.
     #[arg(long, value_name = "N", default_value_t = Options::DEFAULT_MAX_STEPS)]
     #[arg(value_parser = clap::value_parser!(u64).range(1..))]
     steps: u64,
@@ -163,17 +163,17 @@ pub(crate) fn run(args: &CheckHistoryArgs) -> Result<(), Failure> {
 fn reject_inapplicable_flags(args: &CheckHistoryArgs) -> Result<(), Failure> {
     let model = Model::from(args.model);
     let message = if args.initial.is_some() && !matches!(model, Model::Register | Model::RwRegister) {
-        "--initial is for registers: all others begin with nothing"
+        "--initial requires --model register or --model rw-register"
     } else if args.consistency.is_some() && !matches!(model, Model::ListAppend | Model::RwRegister) {
-        "--consistency is for transactions: --model list-append or rw-register"
+        "--consistency requires --model list-append or --model rw-register"
     } else if args.keys.is_some() && model != Model::RwRegister {
-        "--keys is for --model rw-register: lists show their order themselves"
+        "--keys requires --model rw-register"
     } else if args.total.is_some() && model != Model::Bank {
-        "--total is for --model bank"
+        "--total requires --model bank"
     } else if args.unordered && model != Model::Queue {
-        "--unordered is for --model queue"
+        "--unordered requires --model queue"
     } else if args.allow_negative && model != Model::Bank {
-        "--allow-negative is for --model bank"
+        "--allow-negative requires --model bank"
     } else {
         return Ok(());
     };

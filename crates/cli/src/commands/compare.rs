@@ -56,15 +56,16 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
         let [a, b] = [metric.a, metric.b].map(format_value);
         // A phrase such as "16.2× lower" or "same".
         let difference = &metric.words;
-        let _ = writeln!(out, "  {label:<28} {a:>14} {b:>14}  {difference}");
+        let _ = writeln!(out, "  {label:<44} {a:>18} {b:>18}  {difference}");
     }
     for verdict in &verdicts {
-        let [a, b] = [&verdict.a, &verdict.b].map(|grade| grade.as_deref().unwrap_or("-").replace('_', " "));
-        let _ = writeln!(out, "  {:<28} {a:>14} {b:>14}", verdict.promise);
+        let [a, b] =
+            [&verdict.a, &verdict.b].map(|grade| output::grade_label(grade.as_deref().unwrap_or("-")));
+        let _ = writeln!(out, "  {:<44} {a:>18} {b:>18}", verdict.promise);
     }
     match &divergence {
         Some(divergence) => out.push_str(&compare::describe_divergence(divergence)),
-        None => out.push_str("Both runs are the same."),
+        None => out.push_str("The two runs are identical."),
     }
     output::print_line(&out)
 }

@@ -33,17 +33,17 @@ pub(crate) struct ExportArgs {
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Format {
-    /// A trace with one JSON object per event and line.
+    /// The trace as JSON Lines, one event per line.
     Jsonl,
-    /// A trace with vector clocks for ShiViz. It matches ShiViz's default regular expression.
+    /// The trace with vector clocks, in the log format that ShiViz reads by default.
     Shiviz,
-    /// The data of the charts.
+    /// The time series behind the charts.
     Csv,
     /// The metrics in Prometheus's text format.
     Prometheus,
     /// The space-time diagram.
     Svg,
-    /// An SVG picture of the map and the board at `--until`, or by default at a story's decisive moment.
+    /// An SVG image of the map and the board at `--until`. The default is the story's key moment.
     Stage,
 }
 
@@ -80,7 +80,10 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
             // Unless the user chose an end, limit the trace to a size that ShiViz can handle.
             let last_event =
                 if args.until.is_some() { NO_LAST_EVENT } else { first_event + export::trace::SHIVIZ_EVENTS };
-            eprintln!("ShiViz reads it with its default expression, {}", export::trace::SHIVIZ_PARSER);
+            eprintln!(
+                "Open this log in ShiViz with its default parsing expression: {}",
+                export::trace::SHIVIZ_PARSER
+            );
             export::trace::shiviz(&experiment, first_event, last_event, &mut write);
         }
         Format::Csv => write(&export::metrics::csv(&experiment)),

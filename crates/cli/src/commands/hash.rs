@@ -15,7 +15,7 @@ pub(crate) struct HashArgs {
     /// The hash function or placement scheme.
     #[arg(value_name = "NAME")]
     function: Function,
-    /// The number of buckets, which are servers or Kafka partitions.
+    /// The number of buckets (servers or Kafka partitions).
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     buckets: Option<u32>,
     /// The keys: strings, hexadecimal bytes prefixed with `0x`, or integers for `jump` and `mongodb-hashed`.
@@ -41,7 +41,7 @@ enum Function {
     Modulo,
     /// The bucket on a consistent hashing ring with 100 points per bucket.
     Ring,
-    /// The bucket whose name gives the highest hash when combined with the key.
+    /// The bucket chosen by rendezvous (highest random weight) hashing.
     Rendezvous,
 }
 
@@ -58,7 +58,7 @@ pub(crate) fn run(args: &HashArgs) -> Result<(), Failure> {
             Function::Crc16Xmodem => crc16(&bytes).into(),
             Function::Jump => {
                 let number = parse_integer(key)
-                    .ok_or_else(|| Failure::with_context(key, "jump takes whole numbers"))?;
+                    .ok_or_else(|| Failure::with_context(key, "jump requires integer keys"))?;
                 jump(number as u64, bucket_count).into()
             }
             Function::MongodbHashed => mongodb_hashed(to_bson(key, &bytes)),
@@ -82,9 +82,9 @@ fn bucket_count(args: &HashArgs) -> Result<u32, Failure> {
     let accepts_buckets = requires_buckets || matches!(args.function, Function::KafkaMurmur2);
     match args.buckets {
         Some(_) if !accepts_buckets => {
-            Err(Failure::bad_input("this function has no buckets: leave --buckets out"))
+            Err(Failure::bad_input("this hash function does not use buckets; remove --buckets"))
         }
-        None if requires_buckets => Err(Failure::bad_input("say how many buckets: --buckets N")),
+        None if requires_buckets => Err(Failure::bad_input("this placement scheme requires --buckets N")),
         count => Ok(count.unwrap_or(0)),
     }
 }
@@ -115,7 +115,7 @@ fn key_bytes(key: &str) -> Result<Vec<u8>, Failure> {
         _ => None,
     };
     let bytes: Option<Vec<u8>> = digits.as_bytes().chunks(2).map(decode_byte).collect();
-    bytes.ok_or_else(|| Failure::with_context(key, "after 0x come pairs of hexadecimal digits"))
+    bytes.ok_or_else(|| Failure::with_context(key, "expected an even number of hexadecimal digits after 0x"))
 }
 
 /// Infers the BSON type of a key from the way it is written.

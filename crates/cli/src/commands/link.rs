@@ -40,7 +40,7 @@ fn encode(source: &ScenarioArg) -> Result<String, Failure> {
     let link = netsplit_lab::link(scenario);
     if link.len() > limits::LINK_CHARS {
         return Err(Failure::BadInput(format!(
-            "the scenario is too large for a link: {} characters",
+            "the scenario is too large for a link ({} characters). Share it as a file instead.",
             link.len()
         )));
     }

@@ -34,13 +34,14 @@ pub(crate) fn run(args: &MergeArgs) -> Result<(), Failure> {
     let results = sort_and_deduplicate(all_results)?;
     let gaps = find_gaps(&results, args.seeds.as_ref());
     if !gaps.is_empty() {
-        return Err(Failure::BadInput(format!("no part has the seeds {}", gaps.join(", "))));
+        return Err(Failure::BadInput(format!(
+            "missing seeds: {}. Run them with `netsplit sweep --out` and merge again.",
+            gaps.join(", ")
+        )));
     }
     let duplicate_count = total_count - results.len();
     if duplicate_count > 0 {
-        eprintln!(
-            "{duplicate_count} seeds are in more than one part, with the same results: they count once"
-        );
+        eprintln!("note: the parts overlap, so duplicate results were ignored ({duplicate_count} in total)");
     }
 
     let summary = aggregate(results);
@@ -60,7 +61,10 @@ fn read_parts(paths: &[PathBuf]) -> Result<(Value, Vec<SeedResult>), Failure> {
         let expected_scenario = first_scenario.get_or_insert_with(|| header.scenario.clone());
         if header.scenario != *expected_scenario {
             let fields = differing_fields(expected_scenario, &header.scenario).join(", ");
-            let message = format!("of another scenario than {}: {fields} differ", paths[0].display());
+            let message = format!(
+                "its scenario does not match the one in {} (different fields: {fields}). All parts must use the same scenario.",
+                paths[0].display()
+            );
             return Err(Failure::with_context(path.display(), message));
         }
         results.extend(part_results);
@@ -78,7 +82,7 @@ fn sort_and_deduplicate(mut results: Vec<SeedResult>) -> Result<Vec<SeedResult>,
                 share_write_outage(previous, &mut result);
                 if *previous != result {
                     return Err(Failure::BadInput(format!(
-                        "the parts say two different things of seed {}",
+                        "the parts have conflicting results for seed {}. Run the parts that contain it again.",
                         result.seed
                     )));
                 }

@@ -52,7 +52,7 @@ fn write_algorithm(algorithm: &LazyAlgorithm, out: &mut String) {
             .filter(|alias| alias.param == param.id && alias.name != param.id);
         let alias_names: Vec<&str> = aliases.map(|alias| alias.name.as_str()).collect();
         if !alias_names.is_empty() {
-            let _ = writeln!(out, "    {:<22} also: {}", "", alias_names.join(", "));
+            let _ = writeln!(out, "    {:<22} aliases: {}", "", alias_names.join(", "));
         }
     }
 }

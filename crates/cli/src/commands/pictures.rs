@@ -17,10 +17,10 @@ use crate::{Failure, output};
 pub(crate) struct PicturesArgs {
     #[command(flatten)]
     scenario: ScenarioArg,
-    /// Write the pictures into this folder, as 1.svg, 2.svg and so on. The replay's are fix-1.svg and so on.
+    /// Save the pictures in this folder as 1.svg, 2.svg, etc. Pictures of the replay are named fix-1.svg, etc.
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
-    /// The screen to draw for.
+    /// The screen size to draw for.
     #[arg(long, default_value = STAGE_SIZES[0].0, value_parser = PossibleValuesParser::new(STAGE_SIZES.map(|size| size.0)))]
     size: String,
     /// Also print each picture as text, with the ids that a moment can use as subjects.
@@ -32,7 +32,8 @@ pub(crate) fn run(args: &PicturesArgs) -> Result<(), Failure> {
     let scenario = args.scenario.load()?.scenario;
     if scenario.moments.is_empty() {
         return Err(Failure::BadInput(
-            "this scenario has no moments; `export --format stage` draws any run".to_owned(),
+            "this scenario has no story moments. To draw it anyway, use `netsplit export --format stage`."
+                .to_owned(),
         ));
     }
     let mut problem_count = draw_story(args, &scenario, "")?;
@@ -88,7 +89,7 @@ fn describe(still: &Still, width: f64, height: f64) -> Vec<String> {
     lines.extend(describe_board(snapshot));
     lines.push(format!("subjects: {}", Vec::from_iter(ids).join(" ")));
     if !picture.omitted.is_empty() {
-        lines.push(format!("shortened or left out: {}", picture.omitted.join("; ")));
+        lines.push(format!("shortened or omitted: {}", picture.omitted.join("; ")));
     }
     lines
 }

@@ -31,7 +31,7 @@ pub(crate) struct RunArgs {
     /// Stop after N events and print the last one. This helps to find where two runs diverge.
     #[arg(long, value_name = "N", conflicts_with = "until")]
     events: Option<u64>,
-    /// Instead of running, print the scenario with its chaos entries expanded into ordinary faults.
+    /// Print the scenario with its chaos entries expanded into ordinary faults, without running it.
     #[arg(long)]
     expand: bool,
     /// Print the result as a JSON object.
@@ -98,7 +98,7 @@ fn check_expectations(expected_promises: &[String], verdicts: &[Verdict]) -> Res
         if expected_promises.contains(&verdict.promise) && verdict.is_violated() {
             let _ = writeln!(
                 message,
-                "broken: {}: {}",
+                "violated: {}: {}",
                 verdict.promise,
                 verdict.found.as_deref().unwrap_or_default()
             );
@@ -116,15 +116,15 @@ fn format_report(report: &Report) -> String {
     let _ = writeln!(out, "{title}");
     let _ = writeln!(
         out,
-        "  {} / {}, seed {}, {} of simulated time, {} events (ended by: {})",
+        "  {} / {}, seed {}, {} of simulated time, {} events ({})",
         report.pattern,
         report.algorithm,
         report.seed,
         format_duration(report.time_ns),
         report.events,
-        report.ended
+        describe_ending(&report.ended)
     );
-    let _ = writeln!(out, "  trace {}", report.trace_hash);
+    let _ = writeln!(out, "  trace hash: {}", report.trace_hash);
     write_metrics(&report.metrics, &mut out);
     for fault in &report.leader_faults {
         let _ =
@@ -132,14 +132,17 @@ fn format_report(report: &Report) -> String {
     }
     if let Some(remedy) = &report.remedy {
         let on_node = remedy.node.as_ref().map(|node| format!(" on {node}")).unwrap_or_default();
-        let _ =
-            writeln!(out, "  needs an operator: {} (action \"{}\"{on_node})", remedy.sentence, remedy.action);
+        let _ = writeln!(
+            out,
+            "  operator action required: {} (action \"{}\"{on_node})",
+            remedy.sentence, remedy.action
+        );
     }
     for label in &report.no_effect {
-        let _ = writeln!(out, "  had no effect: {label}");
+        let _ = writeln!(out, "  fault had no effect: {label}");
     }
     for verdict in &report.verdicts {
-        let grade = verdict.verdict.replace('_', " ");
+        let grade = output::grade_label(&verdict.verdict);
         let _ = writeln!(out, "  {} ({grade}): {}", verdict.promise, verdict.sentence);
         let violation_count = verdict.number;
         // Omit the details of a property that was neither promised nor violated.
@@ -152,23 +155,32 @@ fn format_report(report: &Report) -> String {
     out
 }
 
+/// Says why a run stopped. `ended` is the report's field of that name.
+fn describe_ending(ended: &str) -> String {
+    match ended {
+        "duration" => "ran to the end".to_owned(),
+        "until" => "stopped early".to_owned(),
+        limit => format!("stopped by a limit: {limit}"),
+    }
+}
+
 fn write_metrics(metrics: &Metrics, out: &mut String) {
     let operations = &metrics.operations;
     let _ = writeln!(
         out,
-        "  operations: {} ok, {} failed, {} timed out, {} open; {:.1}/s ok",
+        "  operations: {} succeeded, {} failed, {} timed out, {} in progress; goodput {:.1}/s",
         operations.ok, operations.failed, operations.timed_out, operations.open, metrics.goodput_per_s
     );
     for (cause, count) in &operations.by_cause {
         let _ = writeln!(out, "    {cause}: {count}");
     }
     let latencies =
-        [("latency", metrics.latency_ms), ("from the intended start", metrics.latency_from_intended_ms)];
+        [("latency", metrics.latency_ms), ("latency from scheduled start", metrics.latency_from_intended_ms)];
     for (name, latency) in latencies {
         let Some(latency) = latency else { continue };
         let unanswered_note = match latency.unanswered {
             0 => String::new(),
-            count => format!("; {count} without an answer count as the timeout or more"),
+            count => format!(" (includes {count} unanswered, counted as at least the timeout)"),
         };
         let _ = writeln!(
             out,
@@ -179,11 +191,8 @@ fn write_metrics(metrics: &Metrics, out: &mut String) {
     if let Some(outage) = metrics.longest_write_outage {
         let duration = format_duration((outage.ms * 1e6).round() as u64);
         let start = format_time(outage.from_ns);
-        let ongoing_note = if outage.ongoing { " to the end" } else { "" };
-        let _ = writeln!(
-            out,
-            "  longest time in which no write succeeded: {duration}, from {start}{ongoing_note}"
-        );
+        let ongoing_note = if outage.ongoing { " until the end of the run" } else { "" };
+        let _ = writeln!(out, "  longest write outage: {duration}, from {start}{ongoing_note}");
     }
     // These are the metrics that only this system has.
     for (name, value) in &metrics.own {

@@ -34,7 +34,7 @@ pub(crate) fn run(args: &InspectArgs) -> Result<(), Failure> {
     if missing_moments.is_empty() {
         return Ok(());
     }
-    Err(Failure::CheckFailed(Some(format!("these moments do not come: {}", missing_moments.join(", ")))))
+    Err(Failure::CheckFailed(Some(format!("moments that never occur: {}", missing_moments.join(", ")))))
 }
 
 /// The wall-clock seconds that the web app takes to play the story from its opening to its last moment.
@@ -64,14 +64,14 @@ fn to_json(scenario: &Scenario, lookahead: &Lookahead) -> Value {
 fn to_text(scenario: &Scenario, lookahead: &Lookahead) -> String {
     let mut out = format!("{}\n", scenario.title);
     if scenario.moments.is_empty() {
-        out += "  It has no moments.\n";
+        out += "  This scenario has no story moments.\n";
     }
     for (number, (moment, timing)) in (1..).zip(scenario.moments.iter().zip(lookahead.moments())) {
         let time = match timing {
             MomentTime::At(time) => format_time(*time),
             MomentTime::Ahead | MomentTime::Never => "never".to_owned(),
             // The moment's condition refers to a name that the run does not have.
-            MomentTime::Meaningless => "never: the run has nothing of this name".to_owned(),
+            MomentTime::Meaningless => "never (the condition uses an unknown name)".to_owned(),
         };
         let _ = writeln!(out, "  {number:>2}  {time:>10}  {}", moment.label);
         let _ = writeln!(out, "                  {}", moment.text);
@@ -81,7 +81,7 @@ fn to_text(scenario: &Scenario, lookahead: &Lookahead) -> String {
     if let (Some(opening), Some(seconds)) = (lookahead.opening_time(), viewing_seconds(lookahead, &plan)) {
         let _ = writeln!(
             out,
-            "It opens at {}; its last moment comes after {seconds:.0} s.",
+            "Playback starts at {} and takes {seconds:.0} s to reach the last moment.",
             format_time(opening)
         );
     }

@@ -27,7 +27,7 @@ pub(crate) fn run(args: &InspectArgs) -> Result<(), Failure> {
     for warning in &warnings {
         output::print_line(&format!("warning: {warning}"))?;
     }
-    output::print_line(&format!("fine: {} / {}", system.pattern, system.algorithm))
+    output::print_line(&format!("valid scenario: {} / {}", system.pattern, system.algorithm))
 }
 
 /// Sets up the scenario's simulation, which finds errors that parsing alone does not.

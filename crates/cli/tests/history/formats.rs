@@ -37,7 +37,7 @@ fn a_history_without_client_operations_is_an_error() {
         (" \n\n", "no record"),
         ("[]", "no record"),
         (r#"{"process":"nemesis","type":"info","f":"start"}"#, "nemesis"),
-        (r#"{"process":"a","type":"invoke","f":"get"}"#, "a register has read, write and cas"),
+        (r#"{"process":"a","type":"invoke","f":"get"}"#, "the register model supports read, write and cas"),
         ("{:process :nemesis, :type :info, :f :start}", "nemesis"),
         ("INFO  jepsen.core - Worker 0 starting\n", "no line has"),
     ] {
@@ -45,7 +45,7 @@ fn a_history_without_client_operations_is_an_error() {
             let (status, message) = status_and_stderr(history.as_bytes(), json);
             assert_eq!(status, Some(2), "{history}");
             assert!(
-                message.contains("no operation of a client") && message.contains(expected_message),
+                message.contains("no client operations") && message.contains(expected_message),
                 "{message}"
             );
         }
@@ -88,7 +88,7 @@ fn processes_have_numbers_or_names() {
     assert!(status == Some(2) && message.starts_with("-:2: process a: f is"), "{message}");
     let mixed: Vec<&str> = mixed.lines().rev().collect();
     let (status, message) = status_and_stderr(mixed.join("\n").as_bytes(), &[]);
-    assert!(status == Some(2) && message.contains("in line 1: f is"), "{message}");
+    assert!(status == Some(2) && message.contains("on line 1 is invalid: f is"), "{message}");
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn reads_multiline_json() {
     }
     let (status, message) =
         status_and_stderr(b"[\n{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"},\n{\"process\":\n", &[]);
-    assert!(status == Some(2) && message.starts_with("-:3: ") && message.contains("cut short"), "{message}");
+    assert!(status == Some(2) && message.starts_with("-:3: ") && message.contains("truncated"), "{message}");
 }
 
 #[test]
@@ -185,16 +185,16 @@ fn rejects_oversized_or_corrupt_input() {
     let compressed = gzip(HISTORY.as_bytes());
     let deep = format!("[{{\"process\":{}0{}}}]", "[".repeat(100), "]".repeat(100)).into_bytes();
     let cases: [(&[u8], &str); 10] = [
-        (&bomb(b' '), "-:2: a line of more than"),
-        (&bomb(b'\n'), "without a record"),
-        (&bomb(b'['), "-:2: a line of more than"),
-        (&compressed[..compressed.len() / 2], "ends too early"),
+        (&bomb(b' '), "-:2: the line is longer than"),
+        (&bomb(b'\n'), "without finding a record"),
+        (&bomb(b'['), "-:2: the line is longer than"),
+        (&compressed[..compressed.len() / 2], "ends unexpectedly"),
         (&deep, "-:1: column"),
         // This is how a spreadsheet exports a value that contains quotes.
-        (b"0\t:invoke\t:write\t\"[:x \"\"a\"\"]\"", "where a space should be"),
+        (b"0\t:invoke\t:write\t\"[:x \"\"a\"\"]\"", "expected a space"),
         (b"PK\x03\x04 and so on", "zip"),
         (b"{\"process\": 0, \"type\": \"invoke\", \"f\": \"read\", \"key\": \"\xe9\"}", "UTF-8"),
-        (b"process,type,f,value\n0,invoke,read,\n", "-:1: this begins like none of"),
+        (b"process,type,f,value\n0,invoke,read,\n", "-:1: unrecognized format"),
         (b"{:process 0 :type :invoke :f :read}\n\n{:process 0 :type", "-:3: "),
     ];
     for (history, expected_message) in cases {

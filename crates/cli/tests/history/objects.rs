@@ -269,12 +269,12 @@ fn nemesis_records_are_skipped() {
 #[test]
 fn rejects_invalid_records_and_flags() {
     for (model, history, arguments, expected_message) in [
-        ("queue", write("append", json!(1)), &[][..], "a queue has enqueue and dequeue"),
-        ("queue", operation(0, "enqueue", json!(1), json!(2)), &[], "was of 1, and is answered as one of 2"),
-        ("set", read("read", json!(5)), &[], "a list is needed"),
-        ("counter", read("read", json!("5")), &[], "a whole number"),
+        ("queue", write("append", json!(1)), &[][..], "the queue model supports enqueue, dequeue"),
+        ("queue", operation(0, "enqueue", json!(1), json!(2)), &[], "invoked with 1 but completed with 2"),
+        ("set", read("read", json!(5)), &[], "expected a list"),
+        ("counter", read("read", json!("5")), &[], "a 64-bit integer"),
         ("set", write("add", json!(1)), &["--unordered"], "--model queue"),
-        ("set", write("add", json!(1)), &["--initial", "1"], "registers"),
+        ("set", write("add", json!(1)), &["--initial", "1"], "--model register"),
     ] {
         let output = check(json_lines(&history).as_bytes(), &[&["--model", model], arguments].concat());
         let message = String::from_utf8_lossy(&output.stderr).into_owned();

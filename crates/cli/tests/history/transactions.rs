@@ -132,13 +132,13 @@ fn a_witness_explains_each_dependency() {
     assert_eq!(
         witness["because"],
         json!([
-            {"from": "T1", "to": "T2", "kind": "wr", "sentence": "T2 read x with 1, which T1 appended"},
-            {"from": "T2", "to": "T1", "kind": "rw", "sentence": "T2 read y = [], T1 appended 1 after it"},
+            {"from": "T1", "to": "T2", "kind": "wr", "sentence": "T2 read x and saw 1, which T1 appended"},
+            {"from": "T2", "to": "T1", "kind": "rw", "sentence": "T2 read y = [] and missed the 1 that T1 appended"},
         ])
     );
     let html = std::fs::read_to_string(page).expect("the file is accessible");
     assert!(
-        html.contains("T1 appended 1 after it")
+        html.contains("missed the 1 that T1 appended")
             && html.matches("class=\"edge").count() == 2
             && !html.contains("http")
     );
@@ -265,7 +265,7 @@ fn a_completion_must_include_every_invoked_write() {
 "#;
     let message = rejection_message(history, &["--model", "list-append"]);
     assert!(
-        message.contains("-:2: the transaction of line 1 writes 1 to x, and its answer leaves that out"),
+        message.contains("-:2: the transaction invoked on line 1 writes 1 to x, but its completion omits"),
         "{message}"
     );
     // A completion may have a write that its invocation lacks.
@@ -322,18 +322,18 @@ fn rejects_invalid_records_with_their_line() {
         ("", "no record"),
         (r#"{"process":0,"type":"invoke","f":"write","value":1}"#, "f is \"write\""),
         (r#"{"process":0,"type":"invoke","value":[["w","x",1]]}"#, "--model rw-register"),
-        (r#"{"process":0,"type":"ok","value":[["r","x",5]]}"#, "a list is needed"),
-        (r#"{"process":0,"type":"ok","value":[["cas","x",5]]}"#, "cas is no step"),
-        (r#"{"process":0,"type":"ok","value":[["r"]]}"#, "is no step"),
+        (r#"{"process":0,"type":"ok","value":[["r","x",5]]}"#, "expected a list"),
+        (r#"{"process":0,"type":"ok","value":[["cas","x",5]]}"#, "cas is not a valid micro-operation"),
+        (r#"{"process":0,"type":"ok","value":[["r"]]}"#, "is not a valid micro-operation"),
         (r#"{"process":0,"type":"ok","value":7}"#, "-:1: the value is 7"),
         (r#"{"process":0,"value":[["r","x",[5]]]}"#, "type is missing"),
         (
             "{\"process\":0,\"type\":\"ok\",\"value\":[[\"append\",\"x\",5]]}\n{\"process\":1,\"type\":\"ok\",\"value\":[[\"append\",\"x\",5]]}",
-            "-:2: 5 is appended to x a second time (line 1 did first)",
+            "-:2: 5 is appended to x twice (first on line 1)",
         ),
         (
             "{\"process\":0,\"type\":\"invoke\",\"value\":[]}\n{\"process\":0,\"type\":\"invoke\",\"value\":[]}",
-            "-:2: process 0 begins a transaction while that of line 1 is open",
+            "-:2: process 0 invokes a transaction while its transaction on line 1 is still pending",
         ),
     ] {
         let message = rejection_message(history, &lists);
@@ -343,11 +343,14 @@ fn rejects_invalid_records_with_their_line() {
     let appends = r#"{"process":0,"type":"ok","value":[["append","x",5]]}"#;
     assert!(rejection_message(appends, &["--model", "rw-register"]).contains("--model list-append"));
     for (arguments, expected_message) in [
-        (&["--model", "list-append", "--initial", "0"][..], "--initial is for registers"),
-        (&["--model", "register", "--consistency", "serializable"], "--consistency is for transactions"),
-        (&["--model", "list-append", "--keys", "linearizable"], "--keys is for --model rw-register"),
-        (&["--model", "kv", "--total", "3"], "--total is for --model bank"),
-        (&["--model", "kv", "--allow-negative"], "--allow-negative is for --model bank"),
+        (&["--model", "list-append", "--initial", "0"][..], "--initial requires --model register"),
+        (
+            &["--model", "register", "--consistency", "serializable"],
+            "--consistency requires --model list-append",
+        ),
+        (&["--model", "list-append", "--keys", "linearizable"], "--keys requires --model rw-register"),
+        (&["--model", "kv", "--total", "3"], "--total requires --model bank"),
+        (&["--model", "kv", "--allow-negative"], "--allow-negative requires --model bank"),
         (&["--model", "bank", "--total", "much"], "--total much"),
     ] {
         assert!(rejection_message(appends, arguments).contains(expected_message), "{expected_message}");
@@ -372,7 +375,7 @@ fn a_long_cycle_is_truncated() {
         (Some(100), &json!(900))
     );
     let text_report = check(history.as_bytes(), &["--model", "list-append"]);
-    assert!(String::from_utf8_lossy(&text_report.stdout).contains("and so on, through 900 more, back to T1"));
+    assert!(String::from_utf8_lossy(&text_report.stdout).contains("through 900 more and returns to T1"));
 }
 
 /// The running time must stay proportional to the history's length even if it has many anomalies.

@@ -97,25 +97,25 @@ fn rejects_invalid_records_with_their_line() {
     let deep = format!("{{\"process\":0,\"value\":{}}}", "[".repeat(100_000));
     let huge = r#"{"process":0,"type":"ok","f":"write","value":1e999}"#;
     let cases: [(&str, &str); 19] = [
-        (r#"{"process":0,"type":"ok","f":"wri"#, "cut short"),
+        (r#"{"process":0,"type":"ok","f":"wri"#, "truncated"),
         ("nonsense", "column 1"),
-        (&long, "more than"),
+        (&long, "longer than"),
         (&deep, "deeper"),
         (huge, "out of range"),
-        (r#"{"process":0,"type":"ok","f":"write","value":NaN}"#, "where a value"),
-        (r#"{"process":0,"type":"ok","f":"write","value":2}"#, "was of 1"),
-        (r#"{"process":0,"type":"ok","f":"read","value":1}"#, "is a write"),
-        (r#"{"process":0,"type":"invoke","f":"read"}"#, "while its write of line 1 is open"),
-        (r#"{"process":1,"type":"ok","f":"write","value":1}"#, "none is open"),
-        (r#"{"process":1,"type":"info","f":"write","value":1}"#, "none is open"),
+        (r#"{"process":0,"type":"ok","f":"write","value":NaN}"#, "expected a value"),
+        (r#"{"process":0,"type":"ok","f":"write","value":2}"#, "invoked with 1"),
+        (r#"{"process":0,"type":"ok","f":"read","value":1}"#, "has f = write"),
+        (r#"{"process":0,"type":"invoke","f":"read"}"#, "while its write on line 1 is still pending"),
+        (r#"{"process":1,"type":"ok","f":"write","value":1}"#, "no matching invocation"),
+        (r#"{"process":1,"type":"info","f":"write","value":1}"#, "no matching invocation"),
         (r#"{"process":1e3000,"type":"invoke","f":"read"}"#, "out of range"),
-        (r#"{"process":99999999999999999999,"type":"invoke","f":"read"}"#, "whole number"),
+        (r#"{"process":99999999999999999999,"type":"invoke","f":"read"}"#, "integer"),
         (r#"{"process":0,"type":"maybe","f":"write"}"#, "maybe"),
         (r#"{"process":0,"type":"ok","f":"increment"}"#, "read, write and cas"),
         (r#"{"process":1,"type":"invoke","f":"cas","value":[1,2,3]}"#, "[old, new]"),
         (r#"{"process":0,"type":"ok","f":"write","key":"x","value":1}"#, "the key is"),
         ("[]", "object"),
-        (r#"{"process":null,"type":"ok","f":"write"}"#, "whole number"),
+        (r#"{"process":null,"type":"ok","f":"write"}"#, "integer"),
     ];
     for (bad, expected_message) in cases {
         let output = check(format!("{good}\n{bad}\n").as_bytes(), &["--model", "register"]);
@@ -131,7 +131,7 @@ fn rejects_invalid_records_with_their_line() {
     );
     assert!(output.status.code() == Some(2) && String::from_utf8_lossy(&output.stderr).contains("UTF-8"));
     let output = check(b"{:process 0 :type", &["--model", "register", "--format", "edn"]);
-    assert!(output.status.code() == Some(2) && String::from_utf8_lossy(&output.stderr).contains("cut short"));
+    assert!(output.status.code() == Some(2) && String::from_utf8_lossy(&output.stderr).contains("truncated"));
 }
 
 #[test]
@@ -177,7 +177,7 @@ fn a_witness_is_rendered_as_json_text_and_html() {
     assert!(html.contains("<svg") && html.contains("read -&gt; 38") && !html.contains("http"));
     let text_report = check(history.as_bytes(), &["--model", "register"]);
     let text_report = String::from_utf8_lossy(&text_report.stdout).into_owned();
-    assert!(text_report.contains("no order explains") && text_report.contains("line 161"), "{text_report}");
+    assert!(text_report.contains("no valid order") && text_report.contains("line 161"), "{text_report}");
     // HTML in the history is escaped.
     let hostile = r#"{"process":0,"type":"invoke","f":"read","key":"<script>"}
 {"process":0,"type":"ok","f":"read","key":"<script>","value":"<img>&"}"#;

@@ -47,8 +47,12 @@ impl std::error::Error for ParseAmountError {}
 
 /// Converts a number to billionths.
 pub(super) fn parse_amount(value: &Value) -> Result<i128, String> {
-    let error =
-        || format!("{} is no amount of up to {FRACTION_DIGITS} digits after the point", value.to_text());
+    let error = || {
+        format!(
+            "{} is not a valid amount; expected a number with at most {FRACTION_DIGITS} decimal places",
+            value.to_text()
+        )
+    };
     let text = match value {
         Value::SmallInt(number) => return Ok(i128::from(*number) * 10_i128.pow(FRACTION_DIGITS as u32)),
         Value::Number(text) => text,

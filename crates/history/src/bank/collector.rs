@@ -137,7 +137,7 @@ impl BankCollector {
         {
             None => Ok(()),
             Some(previous) => Err(format!(
-                "process {} begins an operation while that of line {} is open",
+                "process {} invokes an operation while its operation on line {} is still pending",
                 self.clients.names.name(process),
                 previous.line
             )),
@@ -154,7 +154,11 @@ impl BankCollector {
     ) -> Result<(), String> {
         let start_position = match process.and_then(|process| self.pending.remove(&process)) {
             Some(pending) if pending.function == function => pending.start_position,
-            Some(_) => return Err("this answers another operation than the process began".to_owned()),
+            Some(_) => {
+                return Err(
+                    "this completion has a different f from the process's pending invocation".to_owned()
+                );
+            }
             // Some histories record only completions. Such an operation is treated as instantaneous.
             None => self.position,
         };
@@ -233,15 +237,20 @@ impl BankCollector {
             Value::List(balances) => {
                 (0..).zip(balances).map(|(account, balance)| Ok((account, parse_balance(balance)?))).collect()
             }
-            other => Err(format!("a read saw {}; the balance of each account is needed", other.to_text())),
+            other => {
+                Err(format!("a read returned {}; expected the balance of each account", other.to_text()))
+            }
         }
     }
 
     fn parse_transfer(&mut self, value: &Value, line: u64) -> Result<Transfer, String> {
         let field = |name: &str| {
-            value
-                .get(name)
-                .ok_or_else(|| format!("a transfer needs from, to and amount, not {}", value.to_text()))
+            value.get(name).ok_or_else(|| {
+                format!(
+                    "a transfer needs the fields from, to and amount, but its value is {}",
+                    value.to_text()
+                )
+            })
         };
         Ok(Transfer {
             from: self.account_id(field("from")?),
@@ -270,7 +279,9 @@ impl Collector for BankCollector {
         let function = match record::function_name(record) {
             Some("read") => Ok(Function::Read),
             Some("transfer") => Ok(Function::Transfer),
-            name => Err(format!("f is {}; a bank has read and transfer", name.unwrap_or("missing"))),
+            name => {
+                Err(format!("f is {}; the bank model supports read and transfer", name.unwrap_or("missing")))
+            }
         };
         let Some(function) = self.clients.filter_operation(process.as_ref(), function, line)? else {
             return Ok(());

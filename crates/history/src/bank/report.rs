@@ -10,6 +10,7 @@ use super::collector::{BankCollector, Counts, InvalidRead, Snapshot, Transfer};
 use crate::Model;
 use crate::hints::{Hint, write_hints};
 use crate::html::{escape, page};
+use crate::plural::counted;
 use crate::record::{Clients, Symbols};
 use crate::report::{ModelReport, Verdict};
 
@@ -42,12 +43,13 @@ impl BankReport {
         let Counts { successful_reads, invalid_reads, accounts, .. } = self.counts;
         let total = self
             .expected_total
-            .map_or_else(String::new, |total| format!(", {} together", format_amount(total)));
-        let size = format!("{successful_reads} reads of {accounts} accounts{total}");
+            .map_or_else(String::new, |total| format!(", expected total {}", format_amount(total)));
+        let size =
+            format!("{} of {}{total}", counted(successful_reads, "read"), counted(accounts, "account"));
         if invalid_reads == 0 {
             format!("balanced: {size}")
         } else {
-            format!("not balanced: {invalid_reads} reads are wrong; {size}")
+            format!("not balanced: {}; {size}", counted(invalid_reads, "invalid read"))
         }
     }
 
@@ -58,11 +60,14 @@ impl BankReport {
         };
         match &read.violation {
             Violation::Accounts(accounts) => {
-                format!("it has accounts that the first read did not have: {}", list(accounts))
+                format!("accounts that were not in the first read: {}", list(accounts))
             }
-            Violation::Missing(accounts) => format!("there is no balance of {}", list(accounts)),
+            Violation::Missing(accounts) => format!("missing balance for {}", list(accounts)),
             Violation::Negative(accounts) => {
-                format!("below zero: {} (--allow-negative allows that)", list(accounts))
+                format!(
+                    "negative balance for {} (pass --allow-negative if overdrafts are allowed)",
+                    list(accounts)
+                )
             }
             Violation::Total(observed_total) => {
                 self.explain_wrong_total(*observed_total, read.suspect_transfer)
@@ -73,7 +78,7 @@ impl BankReport {
     fn explain_wrong_total(&self, observed_total: i128, suspect_transfer: Option<Transfer>) -> String {
         let expected_total = self.expected_total.unwrap_or(0);
         let mut text = format!(
-            "together {}, {} {} than {}",
+            "the balances sum to {}, which is {} {} than {}",
             format_amount(observed_total),
             format_amount((observed_total - expected_total).abs()),
             if observed_total > expected_total { "more" } else { "less" },
@@ -82,7 +87,7 @@ impl BankReport {
         if let Some(transfer) = suspect_transfer {
             let _ = write!(
                 text,
-                "; as if one half had been seen of the transfer of {} from {} to {} (line {})",
+                "; the read may have seen only one side of the transfer of {} from {} to {} (line {})",
                 format_amount(transfer.amount),
                 self.symbols.display(transfer.from),
                 self.symbols.display(transfer.to),
@@ -127,7 +132,7 @@ impl BankReport {
         let cell = |amount: Option<i128>| amount.map_or_else(|| EMPTY_CELL.to_owned(), format_amount);
         let _ = writeln!(
             out,
-            "<h2>Line {line}{}</h2>\n<p>{}</p>\n<table><tr><th>Account<th>Before, in line {}<th>In line {line}</tr>",
+            "<h2>Line {line}{}</h2>\n<p>{}</p>\n<table><tr><th>Account<th>Last valid read (line {})<th>Invalid read (line {line})</tr>",
             escape(&self.process_suffix(read)),
             escape(&self.explain(read)),
             last_valid.map_or_else(|| EMPTY_CELL.to_owned(), |snapshot| snapshot.line.to_string())
@@ -166,10 +171,14 @@ impl ModelReport for BankReport {
             let line = read.snapshot.line;
             let _ = writeln!(out, "\nline {line}{}: {}", self.process_suffix(read), self.explain(read));
             if let Some(last_valid) = &read.last_valid {
-                let _ =
-                    writeln!(out, "  line {} was right: {}", last_valid.line, self.balances_text(last_valid));
+                let _ = writeln!(
+                    out,
+                    "  last valid read (line {}): {}",
+                    last_valid.line,
+                    self.balances_text(last_valid)
+                );
             }
-            let _ = writeln!(out, "  line {line} is not: {}", self.balances_text(&read.snapshot));
+            let _ = writeln!(out, "  invalid read (line {line}): {}", self.balances_text(&read.snapshot));
         }
         let omitted = self.counts.invalid_reads - self.invalid_reads.len() as u64;
         if omitted > 0 {

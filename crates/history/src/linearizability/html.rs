@@ -28,7 +28,7 @@ pub(super) fn render(report: &LinearizabilityReport, history_name: &str) -> Stri
         let Some(witness) = witness else { continue };
         let _ = writeln!(
             body,
-            "<h2>{}: no order explains these{}</h2>\n<p>From line {line} on. Removing any one more read, or write that nobody saw, would leave something that can be explained.</p>",
+            "<h2>{}: witness{}</h2>\n<p>The history stops being linearizable at line {line}. The operations below have no valid order. Removing any read, or any write that was never observed, would make them linearizable.</p>",
             escape(&key_label(key.as_deref())),
             witness.brute_force_note()
         );
@@ -36,7 +36,11 @@ pub(super) fn render(report: &LinearizabilityReport, history_name: &str) -> Stri
         write_table(&witness.operations, &report.clients.names, &mut body);
         let order: Vec<String> = witness.valid_order_numbers().map(|number| number.to_string()).collect();
         if !order.is_empty() {
-            let _ = writeln!(body, "<p>An order that explains all but the last: {}.</p>", order.join(", "));
+            let _ = writeln!(
+                body,
+                "<p>A valid order without the highlighted operation: {}.</p>",
+                order.join(", ")
+            );
         }
     }
     page(&report.title(), history_name, &report.hints, &body)
@@ -66,7 +70,7 @@ fn write_timeline(operations: &[WitnessOperation], names: &ProcessNames, out: &m
 
     let _ = writeln!(
         out,
-        "<figure><svg role=\"img\" aria-label=\"Operations as bars, one row a process; the table below says the same\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\">"
+        "<figure><svg role=\"img\" aria-label=\"Timeline of the operations, with one row per process. The table below lists the same operations.\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\">"
     );
     for (row, (_, name)) in rows.iter().enumerate() {
         let y = row_y(row);
@@ -103,7 +107,7 @@ fn write_timeline(operations: &[WitnessOperation], names: &ProcessNames, out: &m
             escape(&truncate(text, MAX_LABEL_CHARS))
         );
     }
-    out.push_str("</svg><figcaption>Numbers below are lines of the history: the order of real time.</figcaption></figure>\n");
+    out.push_str("</svg><figcaption>Time runs from left to right. The axis shows line numbers in the history.</figcaption></figure>\n");
 }
 
 /// Returns a bar's CSS classes. `last` marks the operation that causes the violation, and `open` one that
@@ -123,10 +127,10 @@ fn bar_classes(operation: &WitnessOperation) -> String {
 }
 
 fn write_table(operations: &[WitnessOperation], names: &ProcessNames, out: &mut String) {
-    out.push_str("<table><tr><th>#<th>Process<th>Operation<th>Invoked in line<th>Answered in line</tr>\n");
+    out.push_str("<table><tr><th>#<th>Process<th>Operation<th>Invoked on line<th>Completed on line</tr>\n");
     for (number, operation) in (1..).zip(operations) {
         let class = if operation.is_last { " class=\"last\"" } else { "" };
-        let note = if operation.is_last { " (nothing explains it)" } else { "" };
+        let note = if operation.is_last { " (cannot be linearized)" } else { "" };
         let _ = writeln!(
             out,
             "<tr><td>{number}<td>{}<td{class}><code>{}</code>{note}<td>{}<td>{}</tr>",

@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 
 use crate::Model;
 use crate::hints::{Hint, write_hints};
+use crate::plural::counted;
 use crate::record::{Clients, RecordType};
 use crate::report::{ModelReport, Verdict, json_or_string};
 
@@ -85,7 +86,11 @@ pub(crate) struct UndecidedKey {
 
 impl UndecidedKey {
     pub(crate) fn out_of_steps(key: Option<String>, max_steps: u64) -> Self {
-        Self { key, reason: "budget", message: format!("{max_steps} steps did not do (--steps)") }
+        Self {
+            key,
+            reason: "budget",
+            message: format!("the search reached its limit of {max_steps} steps; raise it with --steps"),
+        }
     }
 }
 
@@ -107,7 +112,7 @@ impl Witness {
     }
 
     fn brute_force_note(&self) -> &'static str {
-        if self.brute_forced { " (every order was tried)" } else { "" }
+        if self.brute_forced { " (verified by trying every order)" } else { "" }
     }
 }
 
@@ -151,45 +156,46 @@ impl LinearizabilityReport {
         let key_count = self.key_count;
         let on_keys = if key_count == 1 { String::new() } else { format!(" on {key_count} keys") };
         let OperationCounts { invoked, unknown, .. } = self.counts;
-        let size = format!("{invoked} operations{on_keys}, {unknown} of unknown outcome");
+        let size = format!("{}{on_keys}, {unknown} with unknown outcome", counted(invoked, "operation"));
+        let keys = counted(key_count, "key");
         match self.verdict() {
             Verdict::Violated => {
-                format!("not linearizable: {} of {key_count} keys; {size}", self.violations.len())
+                format!("not linearizable: {} of {keys}; {size}", self.violations.len())
             }
-            Verdict::Undecided => format!("undecided: {} of {key_count} keys; {size}", self.undecided.len()),
+            Verdict::Undecided => format!("undecided: {} of {keys}; {size}", self.undecided.len()),
             Verdict::Holds => format!("linearizable: {size}"),
         }
     }
 
     fn write_witness(&self, witness: &Witness, out: &mut String) {
         let heading = if witness.operations.len() == 1 {
-            "this needs no other to be wrong"
+            "witness: this operation is invalid on its own"
         } else {
-            "these contradict each other"
+            "witness: these operations have no valid order"
         };
         let _ = writeln!(out, "  {heading}{}:", witness.brute_force_note());
         for (number, operation) in (1..).zip(&witness.operations) {
-            let marker = if operation.is_last { "  <-- from its end on, nothing explains them" } else { "" };
+            let marker = if operation.is_last { "  <-- cannot be linearized" } else { "" };
             let _ = writeln!(out, "    ({number}) {}{marker}", self.operation_text(operation));
         }
         let order: Vec<String> = witness.valid_order_numbers().map(|number| format!("({number})")).collect();
         if !order.is_empty() {
-            let _ = writeln!(out, "  an order that explains all but the last: {}", order.join(" "));
+            let _ = writeln!(out, "  valid order without the marked operation: {}", order.join(" "));
         }
         if !witness.possible_values.is_empty() {
             let values = witness.possible_values.join(", ");
-            let _ = writeln!(out, "  what was there at that time, in some order: {values}");
+            let _ = writeln!(out, "  possible values at that point: {values}");
         }
     }
 
     fn operation_text(&self, operation: &WitnessOperation) -> String {
         let text = &operation.description.text;
         if operation.is_start {
-            return format!("{text} in line {}", operation.completion_line.unwrap_or(0));
+            return format!("{text} on line {}", operation.completion_line.unwrap_or(0));
         }
         let completion = match operation.completion_line {
-            Some(line) => format!("answered in line {line}"),
-            None => "no answer".to_owned(),
+            Some(line) => format!("completed on line {line}"),
+            None => "outcome unknown".to_owned(),
         };
         let process = self.clients.names.name(operation.process);
         format!("process {process}, line {}: {text}, {completion}", operation.invocation_line)
@@ -251,7 +257,7 @@ impl ModelReport for LinearizabilityReport {
         if reuses > 0 {
             let _ = writeln!(
                 out,
-                "  {reuses} times a process went on after an operation of unknown outcome, which stays in doubt"
+                "  processes that continued after an operation with an unknown outcome: {reuses}"
             );
         }
         self.clients.write_skipped_note(&mut out);
@@ -265,13 +271,13 @@ impl ModelReport for LinearizabilityReport {
             let process = self.clients.names.name(*process);
             let _ = writeln!(
                 out,
-                "\n{}: no order explains the operations from line {line} on: process {process}, {operation}",
+                "\n{}: not linearizable at line {line} (process {process}, {operation})",
                 key_label(key.as_deref())
             );
             match witness {
                 Some(witness) => self.write_witness(witness, &mut out),
                 None => {
-                    out.push_str("  (what it contradicts is not kept, or --steps did not do to find it)\n")
+                    out.push_str("  no witness: the earlier operations are no longer in memory, or the search reached the --steps limit\n")
                 }
             }
         }
@@ -310,5 +316,5 @@ fn undecided_json(UndecidedKey { key, reason, message }: &UndecidedKey) -> Value
 }
 
 fn key_label(key: Option<&str>) -> String {
-    key.map_or_else(|| "the one object".to_owned(), |key| format!("key {key}"))
+    key.map_or_else(|| "default key".to_owned(), |key| format!("key {key}"))
 }

@@ -101,8 +101,9 @@ impl<M: ObjectModel> ObjectCollector<M> {
     fn parse_function(record: &Value) -> Result<&'static str, String> {
         let name = record::function_name(record).ok_or("f is missing")?;
         let function = M::FUNCTIONS.iter().copied().find(|function| *function == name);
-        function
-            .ok_or_else(|| format!("f is {name:?}; a {} has {}", M::MODEL.name(), M::FUNCTIONS.join(" and ")))
+        function.ok_or_else(|| {
+            format!("f is {name:?}; the {} model supports {}", M::MODEL.name(), M::FUNCTIONS.join(", "))
+        })
     }
 
     fn invoke(
@@ -114,7 +115,7 @@ impl<M: ObjectModel> ObjectCollector<M> {
     ) -> Result<(), String> {
         if let Some(pending) = self.pending.get(&process) {
             return Err(format!(
-                "process {} begins an operation while its {} of line {} is open",
+                "process {} invokes an operation while its {} on line {} is still pending",
                 self.clients.names.name(process),
                 pending.function,
                 pending.line
@@ -210,13 +211,13 @@ impl<M: ObjectModel> ObjectCollector<M> {
     fn take_pending(&mut self, process: u64, function: &str) -> Result<PendingOperation, String> {
         let process_name = || self.clients.names.name(process);
         let Some(pending) = self.pending.remove(&process) else {
-            return Err(format!("an operation of process {} ends, but none is open", process_name()));
+            return Err(format!("this completion has no matching invocation by process {}", process_name()));
         };
         // Older Jepsen tests record a drain as a series of drains that each complete as a dequeue.
         let is_legacy_drain = pending.function == "drain" && function == "dequeue";
         if pending.function != function && !is_legacy_drain {
             return Err(format!(
-                "process {} is answered a {function}, but its operation of line {} is a {}",
+                "process {} completes with f = {function}, but its invocation on line {} has f = {}",
                 process_name(),
                 pending.line,
                 pending.function

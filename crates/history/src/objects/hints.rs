@@ -36,7 +36,7 @@ fn wrong_order<M: ObjectModel>(violation: &Violation<M>, max_steps: u64) -> Opti
         return None;
     }
     let message = format!(
-        "only the order is broken: if elements may come out of this {} in any order, all is explained (--unordered)",
+        "only the ordering is violated. If this {} may return elements in any order, pass --unordered",
         M::MODEL.name()
     );
     Some(Hint { id: "order", line: Some(violation.line()), message })
@@ -81,16 +81,17 @@ fn lost_elements<M: ObjectModel>(violation: &Violation<M>, symbols: &Symbols) ->
     let line = violation.lines[final_read].completion;
     let model = M::MODEL.name();
     let evidence = if M::READS_ALL_ELEMENTS {
-        format!("not there in line {line}, where this {model} was read for the last time")
+        format!("missing from the last read of the {model} on line {line}")
     } else {
-        format!("never taken, though this {model} was empty in line {line}")
+        format!("never dequeued, although the {model} was empty on line {line}")
     };
     let caveat = match unknown_dequeues {
         0 => String::new(),
-        1 => "; one operation that was not answered may have taken some of them".to_owned(),
-        count => format!("; {count} operations that were not answered may have taken some of them"),
+        1 => "; an operation with an unknown outcome may have removed some of them".to_owned(),
+        count => format!("; {count} operations with unknown outcomes may have removed some of them"),
     };
-    let message = format!("lost: acknowledged and {evidence}: {}{caveat}", list_elements(&lost, symbols));
+    let message =
+        format!("lost elements, acknowledged but {evidence}: {}{caveat}", list_elements(&lost, symbols));
     Some(Hint { id: "lost", line: Some(line), message })
 }
 
@@ -130,7 +131,7 @@ fn vanished_element<M: ObjectModel>(violation: &Violation<M>, symbols: &Symbols)
 
         let line = lines[read].completion;
         let mut message = format!(
-            "vanished: {} is there in line {}, gone in line {line}",
+            "element {} is present on line {}, missing on line {line}",
             symbols.display(first.element),
             lines[first.read].completion
         );
@@ -138,11 +139,11 @@ fn vanished_element<M: ObjectModel>(violation: &Violation<M>, symbols: &Symbols)
         if let Some(&later_read) =
             later_reads.iter().find(|&&read| elements_of(read).contains(&first.element))
         {
-            message += &format!(", and there again in line {}", lines[later_read].completion);
+            message += &format!(", and present again on line {}", lines[later_read].completion);
         }
         let other_count = vanished.count();
         if other_count > 0 {
-            message += &format!(" ({other_count} more are gone there)");
+            message += &format!(" ({other_count} more disappeared in the same read)");
         }
         return Some(Hint { id: "vanished", line: Some(line), message });
     }

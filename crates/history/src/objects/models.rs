@@ -80,7 +80,7 @@ impl ObjectModel for Queue {
                 format!("dequeue -> {}", symbols.text(element)),
             ),
             queue::Action::Empty => {
-                Description::read("dequeue", json!(null), "dequeue -> null (it was empty)".to_owned())
+                Description::read("dequeue", json!(null), "dequeue -> null (queue empty)".to_owned())
             }
             queue::Action::Take => Description::read("dequeue", json!(null), "dequeue".to_owned()),
             queue::Action::Drain => Description::read("drain", json!(null), "drain".to_owned()),
@@ -262,7 +262,7 @@ impl ObjectModel for Counter {
             counter::Action::Add(delta) => {
                 if !value.is_null() && parse_integer("an add", value)? != delta {
                     return Err(format!(
-                        "this add was of {delta}, and is answered as one of {}",
+                        "this add was invoked with {delta} but completed with {}",
                         value.to_text()
                     ));
                 }
@@ -332,7 +332,7 @@ fn check_acknowledgment(
         return Ok(());
     }
     Err(format!(
-        "this {function} was of {}, and is answered as one of {}",
+        "this {function} was invoked with {} but completed with {}",
         symbols.text(element),
         value.to_text()
     ))
@@ -343,7 +343,7 @@ fn parse_elements(function: &str, value: &Value, symbols: &mut Symbols) -> Resul
     match value {
         Value::Null => Ok(Vec::new()),
         Value::List(elements) => Ok(elements.iter().map(|element| symbols.intern(element)).collect()),
-        other => Err(format!("a {function} was answered with {}; a list is needed", other.to_text())),
+        other => Err(format!("a {function} returned {}; expected a list", other.to_text())),
     }
 }
 
@@ -355,9 +355,8 @@ fn parse_integer(operation: &str, value: &Value) -> Result<i64, String> {
         Value::Number(text) => text.parse().ok(),
         _ => None,
     };
-    integer.ok_or_else(|| {
-        format!("the value of {operation} is {}; a whole number of 64 bits is needed", value.to_text())
-    })
+    integer
+        .ok_or_else(|| format!("the value of {operation} is {}; expected a 64-bit integer", value.to_text()))
 }
 
 fn describe_write(function: &'static str, element: u32, symbols: &Symbols) -> Description {

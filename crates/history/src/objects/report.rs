@@ -39,7 +39,8 @@ pub(super) fn check_objects<M: ObjectModel>(
     let mut violation_hints = Vec::new();
     for object in objects {
         if object.overflowed {
-            let message = format!("more than {MAX_CALLS} operations");
+            let message =
+                format!("the object exceeds the limit of {MAX_CALLS} operations; split the history");
             undecided.push(UndecidedKey { key: object.key, reason: "too_many", message });
             continue;
         }
@@ -156,7 +157,7 @@ impl<M: ObjectModel> Violation<'_, M> {
             let mut description = self.describe_operation(call, violation_position, symbols);
             if is_start {
                 description.text =
-                    format!("held {}, as process {} saw", description.value, names.name(process));
+                    format!("starting value {}, read by process {}", description.value, names.name(process));
             } else if succeeded && let Some(text) = self.abridge_drain(call, &witness.calls, symbols) {
                 description.text = text;
             }
@@ -190,6 +191,6 @@ impl<M: ObjectModel> Violation<'_, M> {
             relevant_calls.map(|&call| &self.calls[call].action).collect();
         let omitted = drain_calls.len().saturating_sub(relevant_actions.len());
         (drain_calls.len() > MAX_UNABRIDGED_CALLS && omitted > 0)
-            .then(|| format!("{} among {omitted} others", M::describe(&relevant_actions, symbols).text))
+            .then(|| format!("{} (and {omitted} more)", M::describe(&relevant_actions, symbols).text))
     }
 }

@@ -123,7 +123,7 @@ impl Parser<'_> {
         }
         match text.strip_prefix("0x").and_then(|digits| u128::from_str_radix(digits, 16).ok()) {
             Some(number) => Ok(Value::number(number.to_string())),
-            None => Err(format!("column {}: this is no number", start + 1)),
+            None => Err(format!("column {}: invalid number", start + 1)),
         }
     }
 }

@@ -37,7 +37,7 @@ pub(super) fn parse_line(line: &str) -> Result<Option<Value>, String> {
         Ok(value) => value,
         // An unsuccessful operation can have a free-form error message in place of its value.
         Err(_) if matches!(record_type, ":fail" | ":info") => Value::Null,
-        Err(message) => return Err(format!("the value: {message}")),
+        Err(message) => return Err(format!("invalid value: {message}")),
     };
     let string = |text: &str| Value::String(text.to_owned());
     let function = if function == "nil" { Value::Null } else { string(function) };

@@ -56,7 +56,7 @@ impl<'a> RecordReader<'a> {
             Some(Format::Edn) => parse_edn(text).map(Some),
             Some(Format::JepsenLog) => jepsen_log::parse_line(text),
             None => {
-                Err("this begins like none of JSON, EDN and Jepsen's log (--format says which it is)"
+                Err("unrecognized format; expected JSON, EDN or a Jepsen log. Use --format to specify it."
                     .to_owned())
             }
         };

@@ -42,7 +42,11 @@ fn parse(text: &str, syntax: Syntax) -> Result<Value, String> {
     parser.skip_whitespace(0)?;
     match parser.peek() {
         None => Ok(value),
-        Some(byte) => Err(format!("column {}: {} after the end", parser.column(), describe_byte(byte))),
+        Some(byte) => Err(format!(
+            "column {}: unexpected {} after the end of the value",
+            parser.column(),
+            describe_byte(byte)
+        )),
     }
 }
 
@@ -84,16 +88,19 @@ impl Parser<'_> {
     /// Returns the error for input that does not continue with `expectation`.
     pub(super) fn expected<T>(&self, expectation: &str) -> Result<T, String> {
         Err(match self.peek() {
-            None => format!("it ends where {expectation} should be (cut short?)"),
+            None => format!("expected {expectation}, but the input ended; it may be truncated"),
             Some(byte) => {
-                format!("column {}: {} where {expectation} should be", self.column(), describe_byte(byte))
+                format!("column {}: expected {expectation}, found {}", self.column(), describe_byte(byte))
             }
         })
     }
 
     fn check_depth(&self, depth: u32) -> Result<(), String> {
         if depth > MAX_DEPTH {
-            return Err(format!("column {}: nested deeper than {MAX_DEPTH}", self.column()));
+            return Err(format!(
+                "column {}: values are nested deeper than {MAX_DEPTH} levels",
+                self.column()
+            ));
         }
         Ok(())
     }
@@ -165,7 +172,7 @@ impl Parser<'_> {
             Some(b':') if self.is_edn() => {
                 self.position += 1;
                 let name = self.take_token();
-                if name.is_empty() { self.expected("a keyword's name") } else { Ok(Value::Keyword(name)) }
+                if name.is_empty() { self.expected("a keyword name") } else { Ok(Value::Keyword(name)) }
             }
             Some(b'-' | b'0'..=b'9') => self.parse_number(),
             Some(b'+') if self.is_edn() => self.parse_number(),
@@ -206,7 +213,7 @@ impl Parser<'_> {
             self.skip_whitespace(depth)?;
             if self.eat(b"}") {
                 return match find_duplicate_key(&entries) {
-                    Some(key) => Err(format!("column {}: {} is there twice", self.position, key.to_text())),
+                    Some(key) => Err(format!("column {}: duplicate key {}", self.position, key.to_text())),
                     None => Ok(entries),
                 };
             }
@@ -215,7 +222,7 @@ impl Parser<'_> {
                     self.skip_separator(b',', depth)?;
                 }
                 if self.peek() != Some(b'"') {
-                    return self.expected("a field's name");
+                    return self.expected("a field name");
                 }
             }
             let key = self.parse_value(depth + 1)?;
@@ -278,7 +285,7 @@ impl Parser<'_> {
             return self.expected("a digit");
         }
         if self.is_json() && digit_count > 1 && self.text.as_bytes()[digits_start] == b'0' {
-            return Err(format!("column {}: a number does not begin with 0", digits_start + 1));
+            return Err(format!("column {}: a JSON number cannot have a leading zero", digits_start + 1));
         }
         if self.is_edn() && matches!(self.peek(), Some(b'/' | b'x')) {
             return self.parse_ratio_or_hex(start);
@@ -288,7 +295,7 @@ impl Parser<'_> {
         let text = &self.text[start..self.position];
         let column = start + 1;
         if text.len() > MAX_NUMBER_LENGTH {
-            return Err(format!("column {column}: a number of more than {MAX_NUMBER_LENGTH} digits"));
+            return Err(format!("column {column}: the number has more than {MAX_NUMBER_LENGTH} digits"));
         }
         let canonical = if is_float {
             canonical_float(text).ok_or_else(|| format!("column {column}: {text} is out of range"))?
@@ -299,7 +306,7 @@ impl Parser<'_> {
             // Clojure marks big integers with `N` and big decimals with `M`.
             self.eat(b"NM");
             if !self.take_token().is_empty() {
-                return Err(format!("column {column}: this is no number"));
+                return Err(format!("column {column}: invalid number"));
             }
         }
         Ok(Value::number(canonical))
@@ -330,7 +337,7 @@ impl Parser<'_> {
             let is_special = |c: char| c == '"' || c == '\\' || (self.is_json() && c < ' ');
             let Some(plain_length) = rest.find(is_special) else {
                 self.position = self.text.len();
-                return self.expected("the end of a text");
+                return self.expected("a closing quote");
             };
             string.push_str(&rest[..plain_length]);
             self.position += plain_length;
@@ -360,7 +367,7 @@ impl Parser<'_> {
             b'u' => self.parse_unicode_escape()?,
             _ => {
                 self.position -= 1;
-                return self.expected("an escape");
+                return self.expected("a valid escape sequence");
             }
         })
     }
@@ -513,16 +520,16 @@ mod tests {
     #[test]
     fn errors_describe_the_problem() {
         for (text, expected) in [
-            ("", "ends where a value"),
-            ("{\"a\":1", "cut short"),
+            ("", "expected a value"),
+            ("{\"a\":1", "truncated"),
             ("{\"a\" 1}", "column 6"),
             ("[1 2]", "','"),
-            ("NaN", "where a value"),
+            ("NaN", "expected a value"),
             ("1e999", "out of range"),
-            ("01", "begin with 0"),
-            ("\"a", "end of a text"),
+            ("01", "leading zero"),
+            ("\"a", "closing quote"),
             ("{} x", "after the end"),
-            ("{\"a\":1,\"a\":2}", "twice"),
+            ("{\"a\":1,\"a\":2}", "duplicate key"),
             ("\"\\x\"", "escape"),
         ] {
             let message = parse_json(text).expect_err(text);

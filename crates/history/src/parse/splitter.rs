@@ -13,7 +13,7 @@ use crate::encoding::describe_read_error;
 /// The maximum size of a record, and of the gap between two records.
 const MAX_RECORD_BYTES: usize = 1 << 20;
 
-const TRUNCATED_MESSAGE: &str = "it ends in the midst of a record (cut short?)";
+const TRUNCATED_MESSAGE: &str = "the input ends in the middle of a record; it may be truncated";
 
 /// The unparsed text of a record.
 #[derive(Debug, PartialEq, Eq)]
@@ -65,7 +65,10 @@ impl<'a> Splitter<'a> {
             if self.buffer.last() == Some(&b'\n') {
                 self.buffer.pop();
             } else if length > MAX_RECORD_BYTES {
-                return Err(Error::at_line(line, format!("a line of more than {MAX_RECORD_BYTES} bytes")));
+                return Err(Error::at_line(
+                    line,
+                    format!("the line is longer than the limit of {MAX_RECORD_BYTES} bytes"),
+                ));
             }
             if !self.buffer.trim_ascii().is_empty() {
                 return self.current_record(line).map(Some);
@@ -146,9 +149,9 @@ impl<'a> Splitter<'a> {
                 } else if closes_form || ends_atom {
                     Some(Ok(Item::Form))
                 } else if syntax == Syntax::Json && scanner.in_string && byte == b'\n' {
-                    Some(Err("a text does not end on its line (cut short?)".to_owned()))
+                    Some(Err("unterminated string; the line may be truncated".to_owned()))
                 } else if self.buffer.len() > MAX_RECORD_BYTES {
-                    Some(Err(format!("a record of more than {MAX_RECORD_BYTES} bytes")))
+                    Some(Err(format!("the record is longer than the limit of {MAX_RECORD_BYTES} bytes")))
                 } else {
                     continue;
                 };
@@ -168,7 +171,10 @@ impl<'a> Splitter<'a> {
             Ok(text) => Ok(RawRecord { line, text: text.trim_start_matches('\u{feff}') }),
             Err(error) => {
                 let byte_number = error.valid_up_to() + 1;
-                Err(Error::at_line(line, format!("byte {byte_number} is no text in UTF-8: save it as that")))
+                Err(Error::at_line(
+                    line,
+                    format!("invalid UTF-8 at byte {byte_number}; save the file as UTF-8"),
+                ))
             }
         }
     }
@@ -179,7 +185,7 @@ fn read_error(line: u64, error: &io::Error) -> Error {
 }
 
 fn gap_too_long(line: u64) -> Error {
-    Error::at_line(line, format!("more than {MAX_RECORD_BYTES} bytes without a record"))
+    Error::at_line(line, format!("read more than {MAX_RECORD_BYTES} bytes without finding a record"))
 }
 
 /// Finds the end of a form by counting brackets, one byte at a time. It ignores brackets in strings, comments,
@@ -283,7 +289,7 @@ mod tests {
         let mut input = vec![b'\n'; 2];
         input.resize(MAX_RECORD_BYTES + 10, b'x');
         let error = Splitter::new(&input[..]).next_line().expect_err("the line is too long");
-        assert!(error.line() == Some(3) && error.message().contains("more than"), "{error}");
+        assert!(error.line() == Some(3) && error.message().contains("longer than"), "{error}");
     }
 
     #[test]

@@ -41,7 +41,7 @@ impl Clients {
         let (name, reason) = match (process, operation) {
             // The nemesis is skipped even if its record looks like a valid operation.
             (Some(Process::Name(name)), _) if name == "nemesis" => {
-                (name, "the nemesis is no client".to_owned())
+                (name, "the nemesis is not a client".to_owned())
             }
             (Some(Process::Name(name)), Err(reason)) => (name, reason),
             (_, Ok(operation)) => return Ok(Some(operation)),
@@ -70,7 +70,7 @@ impl Clients {
             && let Some(skipped) = self.non_clients.get(name)
         {
             return Err(format!(
-                "process {name} is a client, but in line {}: {}",
+                "process {name} is a client, but its record on line {} is invalid: {}",
                 skipped.line, skipped.reason
             ));
         }
@@ -97,19 +97,19 @@ impl Clients {
         let first_skipped = self.non_clients.iter().min_by_key(|(_, record)| record.line);
         let cause = match first_skipped {
             Some((name, SkippedRecord { line, reason })) => format!(
-                "{} records are of others, the first in line {line} of {name} ({reason})",
+                "all records were skipped ({} in total), starting with process {name} on line {line} ({reason})",
                 self.skipped_records
             ),
-            None if self.skipped_records > 0 => "no line has process, type and function".to_owned(),
-            None => "there is no record".to_owned(),
+            None if self.skipped_records > 0 => "no line has a process, a type and a function".to_owned(),
+            None => "it contains no records".to_owned(),
         };
-        format!("no operation of a client was read: {cause}")
+        format!("the history has no client operations: {cause}")
     }
 
     /// Appends a line about skipped records to a text report, if there were any.
     pub(crate) fn write_skipped_note(&self, out: &mut String) {
         if self.skipped_records > 0 {
-            let _ = writeln!(out, "  {} records are no client's and were passed over", self.skipped_records);
+            let _ = writeln!(out, "  non-client records skipped: {}", self.skipped_records);
         }
     }
 }

@@ -60,7 +60,7 @@ impl RecordType {
             Some("info") => Ok(Self::Info),
             _ => {
                 let actual = field.map_or_else(|| "missing".to_owned(), Value::to_text);
-                Err(format!("type is {actual}; one of invoke, ok, fail, info is needed"))
+                Err(format!("type is {actual}; expected invoke, ok, fail or info"))
             }
         }
     }
@@ -98,7 +98,7 @@ pub(crate) fn check_completion_key(
 ) -> Result<(), String> {
     match completion_key {
         Some(key) if completion_key != invocation_key => Err(format!(
-            "the key is {key}, but that of the invocation in line {invocation_line} is {}",
+            "the key is {key}, but the key of the invocation on line {invocation_line} is {}",
             invocation_key.unwrap_or("absent")
         )),
         _ => Ok(()),

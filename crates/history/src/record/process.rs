@@ -27,7 +27,7 @@ pub(crate) enum Process {
 impl Process {
     /// Reads the field for a model that requires it.
     pub(crate) fn required(record: &Value) -> Result<Self, String> {
-        Self::from_value(record.get("process").ok_or("there is no process")?)
+        Self::from_value(record.get("process").ok_or("process is missing")?)
     }
 
     /// Reads the field for a model that allows it to be missing or null.
@@ -39,11 +39,11 @@ impl Process {
         match value {
             Value::SmallInt(number) => Ok(Self::Number(u64::from(*number))),
             Value::Number(text) if text.parse::<u64>().is_err() => {
-                Err(format!("process is {text}; a whole number from 0 on, or a name, is needed"))
+                Err(format!("process is {text}; expected a non-negative integer or a name"))
             }
             Value::Number(text) => Ok(Self::from_text(text)),
             Value::String(_) | Value::Keyword(_) => Ok(Self::from_text(value.as_name().unwrap_or_default())),
-            other => Err(format!("process is {}; a whole number or a name is needed", other.to_text())),
+            other => Err(format!("process is {}; expected an integer or a name", other.to_text())),
         }
     }
 
@@ -94,7 +94,7 @@ impl ProcessNames {
         match self.names_by_id.get(&id) {
             Some(name) => name.clone(),
             None if id < FIRST_NAMED_ID => id.to_string(),
-            None => format!("#{id:x} (its name is forgotten)"),
+            None => format!("#{id:x} (name not stored)"),
         }
     }
 

@@ -65,7 +65,7 @@ impl RegisterCollector {
     fn invoke(&mut self, process: u64, record: OperationRecord, line: u64) -> Result<(), String> {
         if let Some(pending) = self.pending.get(&process) {
             return Err(format!(
-                "process {} begins an operation while its {} of line {} is open",
+                "process {} invokes an operation while its {} on line {} is still pending",
                 record.process,
                 pending.function.name(self.kind),
                 pending.line
@@ -88,7 +88,7 @@ impl RegisterCollector {
             }
             Function::Cas => {
                 let (old, new) = value.as_pair().ok_or_else(|| {
-                    format!("the value of a cas is {}; [old, new] is needed", value.to_text())
+                    format!("the value of a cas is {}; expected [old, new]", value.to_text())
                 })?;
                 expected = self.encode_value(old, function)?;
                 argument = self.encode_value(new, function)?;
@@ -108,12 +108,12 @@ impl RegisterCollector {
 
     fn complete(&mut self, process: u64, record: &OperationRecord, line: u64) -> Result<(), String> {
         let Some(pending) = self.pending.remove(&process) else {
-            return Err(format!("an operation of process {} ends, but none is open", record.process));
+            return Err(format!("this completion has no matching invocation by process {}", record.process));
         };
         let function_name = pending.function.name(self.kind);
         if pending.function != record.function {
             return Err(format!(
-                "process {} is answered a {}, but its operation of line {} is a {function_name}",
+                "process {} completes with f = {}, but its invocation on line {} has f = {function_name}",
                 record.process,
                 record.function.name(self.kind),
                 pending.line
@@ -132,7 +132,7 @@ impl RegisterCollector {
             (RecordType::Ok, _) if acknowledges(&record.value, &pending.value) => Response::Done,
             (RecordType::Ok, _) => {
                 return Err(format!(
-                    "the {function_name} of line {} was of {}, and is answered as one of {}",
+                    "the {function_name} on line {} was invoked with {} but completed with {}",
                     pending.line,
                     pending.value.to_text(),
                     record.value.to_text()
@@ -165,7 +165,7 @@ impl RegisterCollector {
             (Kind::Kv, Value::String(text)) => Ok(Some(text.clone())),
             (Kind::Kv, Value::Null) if function == Function::Read => Ok(Some(String::new())),
             (Kind::Kv, other) => Err(format!(
-                "the value of a {} is {}; a text is needed",
+                "the value of this {} is {}; expected a string",
                 function.name(self.kind),
                 other.to_text()
             )),

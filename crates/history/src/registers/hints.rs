@@ -58,7 +58,7 @@ fn wrong_initial_value(findings: &Findings, violation: &Violation) -> Option<Hin
     let value = violation.names.text(violation.clues.initial?);
     let line = violation_line(violation);
     let message = format!(
-        "line {line} finds {value}, which nobody had written, and the register began with {}: if it began with {value}, say --initial {}",
+        "line {line} observed {value} before any write of that value, and the initial value is assumed to be {}. If the register started at {value}, pass --initial {}",
         findings.initial,
         shell_quote(value)
     );
@@ -83,7 +83,7 @@ fn null_read(findings: &Findings, violation: &Violation) -> Option<Hint> {
     }
     let line = violation_line(violation);
     let message = format!(
-        "line {line} reads null, which is an answer here: nothing was there. Knossos takes it for an answer that is not known; to say that, leave the read without one, or let it be info"
+        "line {line} reads null, which netsplit treats as an empty register. Knossos treats it as an unknown result; if that is what you mean, record the read as \"info\" or omit its completion."
     );
     Some(Hint { id: "null_was_read", line: Some(line), message })
 }

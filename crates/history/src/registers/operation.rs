@@ -23,8 +23,10 @@ impl Function {
             (Kind::Register, "write") | (Kind::Kv, "put") => Ok(Self::Write),
             (Kind::Register, "cas") => Ok(Self::Cas),
             (Kind::Kv, "append") => Ok(Self::Append),
-            (Kind::Register, _) => Err(format!("f is {name:?}; a register has read, write and cas")),
-            (Kind::Kv, _) => Err(format!("f is {name:?}; a kv has get, put and append")),
+            (Kind::Register, _) => {
+                Err(format!("f is {name:?}; the register model supports read, write and cas"))
+            }
+            (Kind::Kv, _) => Err(format!("f is {name:?}; the kv model supports get, put and append")),
         }
     }
 
@@ -71,7 +73,7 @@ impl OperationRecord {
         let cas_matched = match record.get("result") {
             None | Some(Value::Null) => None,
             Some(Value::Bool(matched)) => Some(*matched),
-            Some(other) => return Err(format!("result is {}; true or false is needed", other.to_text())),
+            Some(other) => return Err(format!("result is {}; expected true or false", other.to_text())),
         };
         let mut key = record::key(record);
         let mut value = record::value(record);
@@ -143,7 +145,7 @@ mod tests {
         for (text, expected) in [
             (r#"{"type":"ok","f":"read"}"#, "process"),
             (r#"{"process":-1,"type":"ok","f":"read"}"#, "process is -1"),
-            (r#"{"process":1.5,"type":"ok","f":"read"}"#, "whole number"),
+            (r#"{"process":1.5,"type":"ok","f":"read"}"#, "integer"),
             (r#"{"process":1,"f":"read"}"#, "type"),
             (r#"{"process":1,"type":"okay","f":"read"}"#, "okay"),
             (r#"{"process":1,"type":"ok"}"#, "f is missing"),

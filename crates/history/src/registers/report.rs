@@ -76,7 +76,7 @@ impl Findings {
             UndecidedReason::NeverQuiet => {
                 let max_retained = self.limits.kept;
                 let message = format!(
-                    "{max_retained} operations, and never a read that nothing overlapped, after which what came before could be forgotten"
+                    "reached the limit of {max_retained} operations in memory. Older operations can be discarded only after a read that overlaps no other operation."
                 );
                 UndecidedKey { key, reason: "never_quiet", message }
             }
@@ -106,7 +106,7 @@ impl Findings {
             {
                 let reader = self.clients.names.name(operation.process);
                 description.text =
-                    format!("held {}, as process {reader} saw", self.value_text(value, values));
+                    format!("starting value {}, read by process {reader}", self.value_text(value, values));
             }
             // The completion line is 0 if the operation is pending.
             let has_completion = matches!(operation.end, End::Done(_)) && source.end > 0;
@@ -153,7 +153,7 @@ impl Findings {
             Action::Differs(old) => Description {
                 function: "cas",
                 value: json!([json(old), null]),
-                text: format!("cas: found something else than {}", text(old)),
+                text: format!("cas failed: the value was not {}", text(old)),
                 is_read: true,
                 comparison_failed: true,
             },

@@ -95,7 +95,7 @@ impl TransactionCollector {
             && let Some(function) = record::function_name(record)
             && function != "txn"
         {
-            return Err(format!("f is {function:?}; a transaction is \"txn\""));
+            return Err(format!("f is {function:?}; expected \"txn\""));
         }
         // An unsuccessful transaction can have an error message in place of its steps.
         if parsed.is_err() && matches!(record_type, RecordType::Fail | RecordType::Info) {
@@ -108,7 +108,7 @@ impl TransactionCollector {
     fn invoke(&mut self, process: u64, line: u64) -> Result<(), String> {
         if let Some(pending) = self.pending.get(&process) {
             return Err(format!(
-                "process {} begins a transaction while that of line {} is open",
+                "process {} invokes a transaction while its transaction on line {} is still pending",
                 self.history.clients.names.name(process),
                 pending.line
             ));
@@ -202,7 +202,7 @@ impl TransactionCollector {
                 && completed_writes.binary_search(&(key, value)).is_err()
             {
                 return Err(format!(
-                    "the transaction of line {} writes {} to {}, and its answer leaves that out: nobody can tell whether it took effect",
+                    "the transaction invoked on line {} writes {} to {}, but its completion omits that write. A completion must list every write of its invocation.",
                     pending.line,
                     self.history.symbols.display(value),
                     self.history.symbols.display(key)
@@ -216,7 +216,7 @@ impl TransactionCollector {
         let key = self.history.symbols.display(key);
         let value = self.history.symbols.display(value);
         format!(
-            "{value} is appended to {key} a second time (line {line} did first): every element needs a value of its own, or nobody can tell who appended it"
+            "{value} is appended to {key} twice (first on line {line}). Elements must be unique per key, so that each can be traced to one transaction."
         )
     }
 }

@@ -20,26 +20,34 @@ const MAX_SHOWN_TRANSACTIONS: usize = 100;
 /// Returns a one-line definition of an anomaly.
 pub(super) fn define_anomaly(anomaly: Anomaly) -> String {
     let definition = match anomaly.kind {
-        Kind::DuplicateElements => "an element stands twice in a list",
-        Kind::CyclicVersions => "values of a key would come before themselves, if keys were what --keys says",
-        Kind::G0 => "writes over writes form a cycle (write cycle)",
-        Kind::IncompatibleOrder => "two reads of a list cannot both be true",
-        Kind::GarbageRead => "something was read that nobody wrote",
-        Kind::G1a => "something was read whose transaction failed (aborted read)",
-        Kind::DirtyUpdate => "something that stayed was built on what failed",
-        Kind::G1b => "something was read that its own transaction then wrote over (intermediate read)",
-        Kind::G1c => "writes and reads of them form a cycle (circular information flow)",
-        Kind::FutureRead => "a transaction read what it only wrote later",
-        Kind::Internal => "a transaction contradicts what it had read or written itself",
-        Kind::LostUpdate => "several transactions read the same and wrote over it",
-        Kind::GSingle => "a cycle in which one read misses a write (read skew)",
-        Kind::GNonadjacent => "a cycle in which several reads miss writes, no two in a row (long fork)",
-        Kind::G2Item => "a cycle in which several reads miss writes (write skew)",
+        Kind::DuplicateElements => "a list contains the same element twice",
+        Kind::CyclicVersions => {
+            "the inferred order of a key's versions has a cycle, which contradicts --keys"
+        }
+        Kind::G0 => "a cycle of write-write dependencies (write cycle)",
+        Kind::IncompatibleOrder => "two reads of a list disagree about the order of its elements",
+        Kind::GarbageRead => "a transaction read a value that was never written",
+        Kind::G1a => "a transaction read a value written by an aborted transaction (aborted read)",
+        Kind::DirtyUpdate => "a committed write builds on a write by an aborted transaction",
+        Kind::G1b => {
+            "a transaction read a value that its writer later overwrote in the same transaction (intermediate read)"
+        }
+        Kind::G1c => "a cycle of write-write and write-read dependencies (circular information flow)",
+        Kind::FutureRead => "a transaction read one of its own writes before making it",
+        Kind::Internal => "a read is inconsistent with earlier reads or writes in the same transaction",
+        Kind::LostUpdate => {
+            "several transactions read the same version of a key, and each of them overwrote it"
+        }
+        Kind::GSingle => "a dependency cycle with exactly one anti-dependency (read skew)",
+        Kind::GNonadjacent => {
+            "a dependency cycle with several anti-dependencies, none of them adjacent (long fork)"
+        }
+        Kind::G2Item => "a dependency cycle with several anti-dependencies (write skew)",
     };
     let order = match anomaly.order {
         Order::Data => "",
-        Order::Process => ", by the order of a process",
-        Order::RealTime => ", by real time",
+        Order::Process => ", when process order is included",
+        Order::RealTime => ", when real-time order is included",
     };
     format!("{definition}{order}")
 }
@@ -103,12 +111,12 @@ impl<'a> Explainer<'a> {
         let lines = match (source.begin, source.end) {
             (Some(begin), Some(end)) => format!("lines {begin} to {end}"),
             (Some(line), None) | (None, Some(line)) => format!("line {line}"),
-            (None, None) => "no line".to_owned(),
+            (None, None) => "line unknown".to_owned(),
         };
         let outcome = match source.outcome {
             Outcome::Done => "",
             Outcome::Failed => ", failed",
-            Outcome::Unknown => ", of unknown outcome",
+            Outcome::Unknown => ", outcome unknown",
         };
         format!("{process}{lines}{outcome}")
     }
@@ -120,34 +128,34 @@ impl<'a> Explainer<'a> {
             Witness::Cycle(dependencies) => return self.explain_cycle(dependencies),
             Witness::Failed { reader, key, value, writer } => {
                 format!(
-                    "{}, but {}, which wrote it, failed",
+                    "{}, but that value was written by {}, which aborted",
                     self.read_clause(*reader, *key, *value),
                     self.label(*writer)
                 )
             }
             Witness::Intermediate { reader, key, value, writer } => format!(
-                "{} read {} as {writer} left it with {}, before {writer} wrote it again",
+                "{} read {} and saw {}, an intermediate value that {writer} wrote before writing the key again",
                 self.label(*reader),
                 self.key(*key),
                 self.value(*value),
                 writer = self.label(*writer)
             ),
             Witness::Garbage { reader, key, value } => {
-                format!("{}, which nobody wrote", self.read_clause(*reader, *key, *value))
+                format!("{}, but no transaction wrote that value", self.read_clause(*reader, *key, *value))
             }
             Witness::Duplicate { reader, key, value } => {
-                format!("{} twice, which was appended once", self.read_clause(*reader, *key, *value))
+                format!("{} twice, but it was appended only once", self.read_clause(*reader, *key, *value))
             }
             Witness::Future { reader, key, value } => {
-                format!("{}, which it wrote only afterwards", self.read_clause(*reader, *key, *value))
+                format!("{} before writing that value itself", self.read_clause(*reader, *key, *value))
             }
             Witness::Internal { reader, key, saw: observed, expected, whole: expects_whole_value } => {
                 format!(
-                    "{} read {} = {}; by its own earlier steps that {} {}",
+                    "{} read {} = {}, but given its own earlier operations, the result {} {}",
                     self.label(*reader),
                     self.key(*key),
                     self.read_result(observed),
-                    if *expects_whole_value { "had to be" } else { "had to end with" },
+                    if *expects_whole_value { "should have been" } else { "should have ended with" },
                     self.read_result(expected)
                 )
             }
@@ -156,7 +164,7 @@ impl<'a> Explainer<'a> {
                 let next_element =
                     |list: &[u32]| list.get(common_length).map_or_else(String::new, |&id| self.value(id));
                 format!(
-                    "{first} and {second} read {} alike for {common_length} elements; then {first} saw {}, and {second} saw {}",
+                    "{first} and {second} both read {} and disagree at index {common_length}: {first} saw {}, but {second} saw {}",
                     self.key(*key),
                     next_element(first_list),
                     next_element(second_list),
@@ -169,7 +177,7 @@ impl<'a> Explainer<'a> {
                 failed: (aborted_writer, aborted_element),
                 stayed: (later_writer, later_element),
             } => format!(
-                "in {} stands {} of {} behind {} of {}, which failed",
+                "{} contains {} (appended by {}) after {} (appended by {}, which aborted)",
                 self.key(*key),
                 self.value(*later_element),
                 self.label(*later_writer),
@@ -181,7 +189,7 @@ impl<'a> Explainer<'a> {
                     writers.iter().take(MAX_LISTED_ITEMS).map(|&writer| self.label(writer)).collect();
                 let and_others = if labels.len() < writers.len() { " and others" } else { "" };
                 format!(
-                    "{}{and_others} all read {} = {}, and then wrote it",
+                    "{}{and_others} each read {} = {} and then overwrote it",
                     labels.join(", "),
                     self.key(*key),
                     self.read_result(observed)
@@ -190,11 +198,7 @@ impl<'a> Explainer<'a> {
             Witness::Versions { key, values } => {
                 let values: Vec<String> =
                     values.iter().take(MAX_LISTED_ITEMS).map(|&id| self.value(id)).collect();
-                format!(
-                    "{} had the values {}, each of which would come before the others",
-                    self.key(*key),
-                    values.join(", ")
-                )
+                format!("the versions of {} form a cycle: {}", self.key(*key), values.join(", "))
             }
         };
         vec![sentence]
@@ -205,7 +209,8 @@ impl<'a> Explainer<'a> {
         let mut sentences: Vec<String> =
             shown_dependencies.map(|dependency| self.explain_dependency(dependency)).collect();
         if self.omitted_count > 0 {
-            sentences.push(format!("and so on, through {} more, back to T1", self.omitted_count));
+            sentences
+                .push(format!("the cycle continues through {} more and returns to T1", self.omitted_count));
         }
         sentences
     }
@@ -221,7 +226,7 @@ impl<'a> Explainer<'a> {
                 let key = self.key(*key);
                 let value = self.value(*value);
                 match object {
-                    Object::List => format!("{to} read {key} with {value}, which {from} appended"),
+                    Object::List => format!("{to} read {key} and saw {value}, which {from} appended"),
                     Object::Register => format!("{to} read {key} = {value}, which {from} wrote"),
                 }
             }
@@ -235,7 +240,7 @@ impl<'a> Explainer<'a> {
                         format!("{to} appended {after} to {key} after {from} had appended {before}")
                     }
                     Object::Register => {
-                        format!("{to} wrote {key} = {after} over {before}, which {from} wrote")
+                        format!("{to} wrote {key} = {after}, overwriting the {before} that {from} wrote")
                     }
                 }
             }
@@ -245,27 +250,31 @@ impl<'a> Explainer<'a> {
                 let observed = self.read_result(observed);
                 let after = self.value(*after);
                 match object {
-                    Object::List => format!("{from} read {key} = {observed}, {to} appended {after} after it"),
-                    Object::Register => format!("{from} read {key} = {observed}, {to} wrote {after} over it"),
+                    Object::List => {
+                        format!("{from} read {key} = {observed} and missed the {after} that {to} appended")
+                    }
+                    Object::Register => {
+                        format!("{from} read {key} = {observed}, which {to} overwrote with {after}")
+                    }
                 }
             }
             Dependency::Session => {
                 let process = transactions.info(dependency.from).process.unwrap_or_default();
-                format!("process {} did {from} before {to}", clients.names.name(process))
+                format!("process {} ran {from} before {to}", clients.names.name(process))
             }
             Dependency::RealTime => {
                 let format_line =
                     |line: Option<u64>| line.map_or_else(|| "?".to_owned(), |line| line.to_string());
                 let end_line = format_line(transactions.info(dependency.from).end);
                 let start_line = format_line(transactions.info(dependency.to).begin);
-                format!("{from} had ended (line {end_line}) when {to} began (line {start_line})")
+                format!("{from} completed (line {end_line}) before {to} began (line {start_line})")
             }
         }
     }
 
     /// Returns the start of a sentence about a read, such as `T1 read x with 5`.
     fn read_clause(&self, reader: u32, key: u32, value: u32) -> String {
-        format!("{} read {} with {}", self.label(reader), self.key(key), self.value(value))
+        format!("{} read {} and saw {}", self.label(reader), self.key(key), self.value(value))
     }
 
     /// Formats the result of a read. For a register, an empty result means the initial value.

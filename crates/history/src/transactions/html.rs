@@ -15,6 +15,7 @@ use super::collector::History;
 use super::explain::{Explainer, define_anomaly};
 use super::report::TransactionReport;
 use crate::html::{escape, page};
+use crate::plural::counted;
 
 // The diagram's dimensions, in pixels.
 const LABEL_WIDTH: i64 = 110;
@@ -35,7 +36,12 @@ pub(super) fn render(report: &TransactionReport, history_name: &str) -> String {
     let mut body = String::new();
     for (&anomaly, cases) in &report.findings.anomalies {
         let definition = escape(&define_anomaly(anomaly));
-        let _ = writeln!(body, "<h2>{}</h2>\n<p>{definition} ({} in all)</p>", anomaly.id(), cases.count);
+        let _ = writeln!(
+            body,
+            "<h2>{}</h2>\n<p>Found {}: {definition}.</p>",
+            anomaly.id(),
+            counted(cases.count, "case")
+        );
         for witness in &cases.witnesses {
             let explainer = Explainer::new(&report.history, witness);
             if !explainer.shown_transactions.is_empty() && explainer.omitted_count == 0 {
@@ -184,7 +190,7 @@ impl Diagram {
         let Self { width, height, .. } = self;
         let _ = writeln!(
             out,
-            "<figure><svg role=\"img\" aria-label=\"Transactions as boxes and an arrow to each that comes after; the sentences below say the same\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\">"
+            "<figure><svg role=\"img\" aria-label=\"Dependency graph of the transactions. The text below describes each dependency.\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\">"
         );
         self.write_rows(out);
         for bar in &self.bars {
@@ -199,7 +205,7 @@ impl Diagram {
             }
         }
         self.write_axis(out);
-        out.push_str("</svg><figcaption>Each arrow leads to what must have come after. Dashed: a read that missed a write. Numbers below are lines of the history: the order of real time.</figcaption></figure>\n");
+        out.push_str("</svg><figcaption>Each arrow points to a transaction that must come later. A dashed arrow is an anti-dependency: a read that missed a write. The axis shows line numbers in the history.</figcaption></figure>\n");
     }
 
     /// Writes each row's name and guide line.

@@ -16,6 +16,7 @@ use super::explain::{Explainer, define_anomaly};
 use super::hints::find_hints;
 use super::html;
 use crate::hints::{Hint, write_hints};
+use crate::plural::counted;
 use crate::report::{ModelReport, Verdict};
 use crate::{Consistency, KeyOrder, Model, Options};
 
@@ -50,8 +51,11 @@ impl TransactionReport {
         let History { transactions, counts, .. } = &self.history;
         let key_count = transactions.key_count();
         let on_keys = if key_count == 1 { String::new() } else { format!(" on {key_count} keys") };
-        let size =
-            format!("{} transactions{on_keys}, {} of unknown outcome", transactions.len(), counts.unknown);
+        let size = format!(
+            "{}{on_keys}, {} with unknown outcome",
+            counted(transactions.len(), "transaction"),
+            counts.unknown
+        );
         let anomalies =
             self.findings.anomalies.keys().map(|anomaly| anomaly.id()).collect::<Vec<_>>().join(", ");
         let level = self.required_level.id();
@@ -73,8 +77,12 @@ impl TransactionReport {
             count => format!("{count} times"),
         };
         // `beside` means that these transactions are also in cycles of data dependencies, which say more.
-        let note = if cases.beside { "; what is above says more of these transactions" } else { "" };
-        let _ = writeln!(out, "\n{}, {frequency}: {}{note}", anomaly.id(), define_anomaly(anomaly));
+        let note = if cases.beside {
+            "; these transactions also appear in a more specific anomaly above"
+        } else {
+            ""
+        };
+        let _ = writeln!(out, "\n{} (found {frequency}): {}{note}", anomaly.id(), define_anomaly(anomaly));
         let shown_count = cases.witnesses.len().min(MAX_TEXT_WITNESSES);
         for (index, witness) in cases.witnesses[..shown_count].iter().enumerate() {
             if index > 0 {
@@ -102,7 +110,7 @@ impl TransactionReport {
         let sentences = explainer.sentences();
         for (index, sentence) in sentences.iter().enumerate() {
             let closes_cycle = index > 0 && index + 1 == sentences.len() && explainer.omitted_count == 0;
-            let _ = writeln!(out, "  => {}{sentence}", if closes_cycle { "yet " } else { "" });
+            let _ = writeln!(out, "  => {}{sentence}", if closes_cycle { "but " } else { "" });
         }
     }
 
@@ -191,21 +199,21 @@ impl ModelReport for TransactionReport {
             // `ruled` is the set of levels that the anomalies rule out.
             let weakest_violated = level_ids(self.findings.ruled.weakest()).join(", ");
             let strongest_allowed = level_ids(self.findings.ruled.strongest()).join(", ");
-            let strongest_allowed = if strongest_allowed.is_empty() { "nothing" } else { &strongest_allowed };
-            let _ = writeln!(out, "  ruled out: {weakest_violated}, and all that is stronger");
-            let _ = writeln!(out, "  the strongest that nothing here contradicts: {strongest_allowed}");
+            let strongest_allowed = if strongest_allowed.is_empty() { "none" } else { &strongest_allowed };
+            let _ = writeln!(out, "  ruled out: {weakest_violated}, and all stronger models");
+            let _ = writeln!(out, "  strongest models not ruled out: {strongest_allowed}");
         }
         let reuses = self.history.counts.process_reuses;
         if reuses > 0 {
             let _ = writeln!(
                 out,
-                "  {reuses} times a process went on after a transaction of unknown outcome, which stays in doubt"
+                "  processes that continued after a transaction with an unknown outcome: {reuses}"
             );
         }
         self.history.clients.write_skipped_note(&mut out);
         if self.ran_out_of_steps() {
             out.push_str(
-                "  the search for the shortest cycles was given up: there may be shorter ones than these\n",
+                "  the search for the shortest cycles reached its step limit, so shorter ones may exist\n",
             );
         }
         write_hints(&self.hints, &mut out);

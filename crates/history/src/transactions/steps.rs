@@ -38,13 +38,19 @@ impl StepParser<'_> {
             Value::String(text) if text.starts_with('[') => {
                 self.parse(&parse_json(text).or_else(|_| parse_edn(text))?, steps)
             }
-            other => Err(format!("the value is {}; {} are needed", excerpt(other), self.valid_steps())),
+            other => {
+                Err(format!("the value is {}; expected a list of {}", excerpt(other), self.valid_steps()))
+            }
         }
     }
 
     fn add_step(&mut self, step: &Value, steps: &mut Steps) -> Result<(), String> {
         let Some(RawStep { function, key, value }) = RawStep::from_value(step) else {
-            return Err(format!("{} is no step; {} are needed", excerpt(step), self.valid_steps()));
+            return Err(format!(
+                "{} is not a valid micro-operation; expected {}",
+                excerpt(step),
+                self.valid_steps()
+            ));
         };
         match (function, self.object) {
             ("r" | "read", _) if self.record_type != RecordType::Ok => {}
@@ -54,7 +60,7 @@ impl StepParser<'_> {
                     Value::List(elements) => elements,
                     other => {
                         return Err(format!(
-                            "a read of {} saw {}; a list is needed",
+                            "a read of {} returned {}; expected a list",
                             key.to_text(),
                             excerpt(other)
                         ));
@@ -71,12 +77,17 @@ impl StepParser<'_> {
                 steps.write(self.symbols.intern(key), self.intern_register_value(value))
             }
             ("append", Object::Register) => {
-                return Err("there are appends: that is --model list-append".to_owned());
+                return Err("this history appends to lists; use --model list-append".to_owned());
             }
             ("w" | "write", Object::List) => {
-                return Err("there are writes of registers: that is --model rw-register".to_owned());
+                return Err("this history writes to registers; use --model rw-register".to_owned());
             }
-            _ => return Err(format!("{function} is no step; {} are needed", self.valid_steps())),
+            _ => {
+                return Err(format!(
+                    "{function} is not a valid micro-operation; expected {}",
+                    self.valid_steps()
+                ));
+            }
         }
         Ok(())
     }
@@ -88,8 +99,8 @@ impl StepParser<'_> {
     /// Describes the syntax of a step for error messages.
     fn valid_steps(&self) -> &'static str {
         match self.object {
-            Object::List => "[append, key, element] and [r, key, list]",
-            Object::Register => "[w, key, value] and [r, key, value]",
+            Object::List => "[append, key, element] or [r, key, list]",
+            Object::Register => "[w, key, value] or [r, key, value]",
         }
     }
 }

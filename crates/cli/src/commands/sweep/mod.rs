@@ -32,20 +32,24 @@ pub(crate) struct SweepArgs {
     seeds: Range<u64>,
     #[command(flatten)]
     overrides: ParamOverrides,
-    /// The number of seeds to run in parallel. The default is one per core. It does not affect the results.
+    /// The number of seeds to run in parallel. The default is one per core. The results are the same either way.
     #[arg(long)]
     jobs: Option<usize>,
     /// Print the result as a JSON object.
     #[arg(long)]
     json: bool,
-    /// Write the results to this file instead of reporting on them. `netsplit merge` combines and checks such files.
+    /// Save the results to a part file instead of printing a summary. Use `netsplit merge` to combine part files.
     #[arg(long, value_name = "PART", conflicts_with = "json")]
     out: Option<PathBuf>,
 }
 
 fn parse_limited_seed_range(text: &str) -> Result<Range<u64>, String> {
     let seeds = parse_seed_range(text)?;
-    if seeds.end - seeds.start > MAX_SEEDS { Err(format!("at most {MAX_SEEDS} seeds")) } else { Ok(seeds) }
+    if seeds.end - seeds.start > MAX_SEEDS {
+        Err(format!("a sweep can run at most {MAX_SEEDS} seeds; split the range and use --out"))
+    } else {
+        Ok(seeds)
+    }
 }
 
 pub(crate) fn run(args: &SweepArgs) -> Result<(), Failure> {
@@ -90,7 +94,7 @@ pub(super) fn check_expectations(expected_promises: &[String], summary: &Sweep) 
             summary.seeds.iter().filter(|result| result.against.contains(promise)).collect();
         if let Some(first) = violating.first() {
             return Err(Failure::CheckFailed(Some(format!(
-                "broken: {promise} in {} of {} seeds, first with seed {}",
+                "violated: {promise} in {} of {} runs, first with seed {}",
                 violating.len(),
                 summary.seeds.len(),
                 first.seed
@@ -106,7 +110,7 @@ fn format_table(summary: &Sweep) -> String {
     let _ = writeln!(
         out,
         "{:<32} {:>6} {:>12} {:>12} {:>26} {:>12} {:>12} {:>12} {:>12}",
-        "", "seeds", "mean", "median", "95 % interval of median", "p90", "p99", "p99.9", "max"
+        "", "seeds", "mean", "median", "95% CI of the median", "p90", "p99", "p99.9", "max"
     );
     let distributions = &summary.spreads;
     for (metric, stats) in distributions {
@@ -121,7 +125,9 @@ fn format_table(summary: &Sweep) -> String {
     for (promise, grade_counts) in &summary.verdicts {
         let grades: Vec<String> = grade_counts
             .iter()
-            .map(|(grade, count)| format!("{} in {count}", grade.replace('_', " ")))
+            .map(|(grade, count)| {
+                format!("{} in {count} of {} runs", output::grade_label(grade), summary.seeds.len())
+            })
             .collect();
         let _ = writeln!(out, "{promise}: {}", grades.join(", "));
     }

@@ -61,7 +61,10 @@ impl PartWriter {
     /// Creates the temporary file next to `path`.
     pub(super) fn create(path: &Path) -> Result<Self, Failure> {
         let Some(file_name) = path.file_name().filter(|_| !path.is_dir()) else {
-            return Err(Failure::with_context(path.display(), "this is a folder"));
+            return Err(Failure::with_context(
+                path.display(),
+                "this is a directory; --out needs a file name",
+            ));
         };
         // Other machines may be writing the same part to a shared directory, so look for an unused name.
         let mut attempt = 0_u64;
@@ -119,16 +122,22 @@ pub(crate) fn read(path: &Path) -> Result<(Header, Vec<SeedResult>), String> {
     let mut results = Vec::new();
     // The header is line 1.
     for (line_number, seed) in (2..).zip(from..to) {
-        let line =
-            next_line()?.ok_or_else(|| format!("cut short: it ends before seed {seed} of {from}..{to}"))?;
+        let line = next_line()?.ok_or_else(|| {
+            format!("the file is truncated: it ends before seed {seed} of {from}..{to}. Run this part again.")
+        })?;
         let result = parse_result(&line).map_err(|message| format!("line {line_number}: {message}"))?;
         if result.seed != seed {
-            return Err(format!("line {line_number}: seed {} where {seed} belongs", result.seed));
+            return Err(format!(
+                "line {line_number}: expected seed {seed}, found seed {}. Run this part again.",
+                result.seed
+            ));
         }
         results.push(result);
     }
     if next_line()?.is_some_and(|line| !line.trim().is_empty()) {
-        return Err(format!("more lines than the seeds {from}..{to}"));
+        return Err(format!(
+            "the file has extra lines after the results for seeds {from}..{to}. Pass each part as a separate file."
+        ));
     }
     Ok((header, results))
 }
@@ -137,19 +146,21 @@ fn parse_header(line: &str) -> Result<Header, String> {
     // The format version is checked first, because another version may have different fields.
     let json: Value = serde_json::from_str(line).unwrap_or_default();
     let format_version =
-        json.get("netsplit_sweep").ok_or("this is no part of a sweep (`netsplit sweep --out` writes one)")?;
+        json.get("netsplit_sweep").ok_or("not a part file. Create one with `netsplit sweep --out`.")?;
     if *format_version != FORMAT_VERSION {
-        return Err(format!("a part of form {format_version}; this netsplit reads form {FORMAT_VERSION}"));
+        return Err(format!(
+            "the file uses format version {format_version}, but this netsplit reads version {FORMAT_VERSION}. Merge it with the netsplit that wrote it."
+        ));
     }
     let header: Header = serde_json::from_value(json).map_err(|error| format!("line 1: {error}"))?;
     if header.netsplit != PROGRAM_VERSION {
         return Err(format!(
-            "made by netsplit {}, and this is {PROGRAM_VERSION}: all has to be of one",
+            "the file was written by netsplit {}, but this is {PROGRAM_VERSION}. Use the same version to sweep and to merge.",
             header.netsplit
         ));
     }
     if header.from >= header.to {
-        return Err(format!("line 1: no seed lies in {}..{}", header.from, header.to));
+        return Err(format!("line 1: the seed range {}..{} is empty", header.from, header.to));
     }
     Ok(header)
 }
@@ -174,7 +185,7 @@ fn parse_result(line: &str) -> Result<SeedResult, String> {
     let mut values = BTreeMap::new();
     for (metric, raw_value) in raw_values {
         let value = raw_value.get().parse().ok().filter(|value: &f64| value.is_finite());
-        values.insert(metric, value.ok_or("a number is too large")?);
+        values.insert(metric, value.ok_or("a metric is not a finite number")?);
     }
     Ok(SeedResult { seed, trace_hash, events, values, verdicts, against })
 }

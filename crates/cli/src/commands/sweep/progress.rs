@@ -77,7 +77,7 @@ impl Progress {
         let finished_units = self.finished_units.load(Relaxed);
         let fraction = finished_units as f64 / (UNITS_PER_SEED * self.seed_count) as f64;
         let mut line = format!(
-            "{} of {} seeds done, {:.0} % of the work",
+            "{} of {} seeds finished, {:.0}% complete",
             self.finished_seeds.load(Relaxed),
             self.seed_count,
             fraction * 100.0
@@ -98,12 +98,12 @@ mod tests {
     fn the_status_line_includes_seeds_that_are_still_running() {
         let progress = Progress::new(4);
         let status = || progress.status_line(STATUS_INTERVAL);
-        assert_eq!(status(), "0 of 4 seeds done, 0 % of the work");
+        assert_eq!(status(), "0 of 4 seeds finished, 0% complete");
         progress.track_seed(|on_progress| {
             on_progress(0.25);
             on_progress(0.5);
-            assert_eq!(status(), "0 of 4 seeds done, 12 % of the work, about 70 s left");
+            assert_eq!(status(), "0 of 4 seeds finished, 12% complete, about 70 s left");
         });
-        assert_eq!(status(), "1 of 4 seeds done, 25 % of the work, about 30 s left");
+        assert_eq!(status(), "1 of 4 seeds finished, 25% complete, about 30 s left");
     }
 }
