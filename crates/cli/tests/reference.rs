@@ -26,7 +26,7 @@ fn values(decl: &ParamDecl) -> String {
         }
         ParamKind::Distribution { max } => format!("distribution up to {max}"),
         ParamKind::Text { max } => format!("text of up to {max} characters"),
-        ParamKind::Node => "a node".to_owned(),
+        ParamKind::Node => "a node name".to_owned(),
     }
 }
 
@@ -36,7 +36,7 @@ fn write_row(out: &mut String, decl: &ParamDecl, help_suffix: &str) {
     let _ = writeln!(out, "| `{}` | {help}{help_suffix} | {values} | {} |", decl.id, escape_cell(&default));
 }
 
-const PARAM_TABLE_HEADER: &str = "| field | | values | default |\n| --- | --- | --- | --- |\n";
+const PARAM_TABLE_HEADER: &str = "| Field | Description | Values | Default |\n| --- | --- | --- | --- |\n";
 
 /// Describes all parameters of a fault in one table cell.
 fn params_cell(params: &[ParamDecl]) -> String {
@@ -44,12 +44,44 @@ fn params_cell(params: &[ParamDecl]) -> String {
     escape_cell(&params.iter().map(describe).collect::<Vec<_>>().join(" "))
 }
 
+/// Describes a fault's effect. The help of most faults says what to select on the map, which does not apply to a file.
+fn fault_effect<'a>(kind: &str, help: &'a str) -> &'a str {
+    match kind {
+        "restart" => "Brings back a crashed or paused node. A crashed node recovers from its disk.",
+        "pause" => "The node freezes. It keeps its memory, and incoming messages queue up.",
+        "slow" => "All of the node's work takes longer.",
+        "disk_lost" => "The node's disk is wiped, and the node restarts with no data.",
+        "disk_stalled" => "No fsync completes until the fault ends.",
+        "disk_full" => "Disk writes fail until the fault ends.",
+        "unsynced_lost" => "The machine loses power and its unsynced writes, then restarts immediately.",
+        "clock_offset" => "The node's wall clock is ahead or behind by a fixed amount.",
+        "clock_drift" => "The node's clocks run fast or slow.",
+        "clock_jump" => "The node's wall clock jumps forward or backward once.",
+        "partition" => "Splits the network into groups that cannot reach each other.",
+        "one_way" => "Blocks messages in one direction only.",
+        "cut" => "Blocks all messages on the link.",
+        "flap" => "The link repeatedly goes down and comes back up.",
+        "loss" => "Messages are dropped at random.",
+        "duplicate" => "Some datagrams are delivered twice.",
+        "reorder" => "Some datagrams are delivered out of order.",
+        "latency" => "Adds a delay to every message.",
+        "bandwidth" => "Limits the link's bandwidth. Messages queue up when the link is full.",
+        "drop_message" => "Drops one message.",
+        "delay_message" => "Delays one message.",
+        "duplicate_message" => "Delivers one message twice.",
+        _ => {
+            assert!(!help.starts_with("Select "), "add a description of `{kind}` to `fault_effect`");
+            help
+        }
+    }
+}
+
 /// Generates the tables of products, presets and product-specific setting names.
 fn product_tables(catalog: &Catalogue) -> String {
-    let mut products = "\n## Products\n\n| name | algorithm | preset |\n| --- | --- | --- |\n".to_owned();
+    let mut products = "\n## Products\n\n| Product | Algorithm | Preset |\n| --- | --- | --- |\n".to_owned();
     let mut presets =
-        "\n## Presets\n\n| system | preset | product | summary |\n| --- | --- | --- | --- |\n".to_owned();
-    let mut settings = "\n## Product settings\n\n| system | product's name | parameter | values |\n| --- | --- | --- | --- |\n".to_owned();
+        "\n## Presets\n\n| System | Preset | Product | Description |\n| --- | --- | --- | --- |\n".to_owned();
+    let mut settings = "\n## Product settings\n\n| System | Product setting | Parameter | Notes |\n| --- | --- | --- | --- |\n".to_owned();
     for pattern in &catalog.patterns {
         // All load balancers have the same presets and settings, so they are listed once.
         let aliases = &pattern.algorithms[0].names().aliases;
@@ -72,10 +104,8 @@ fn product_tables(catalog: &Catalogue) -> String {
             for alias in &algorithm.names().aliases {
                 let mut notes: Vec<String> =
                     alias.values.iter().map(|(theirs, ours)| format!("`\"{theirs}\"` → `{ours}`")).collect();
-                notes.extend(
-                    (!alias.unit.is_empty()).then(|| format!("a bare number is in `{}`", alias.unit)),
-                );
-                notes.extend(alias.nonzero.then(|| "not 0".to_owned()));
+                notes.extend((!alias.unit.is_empty()).then(|| format!("default unit: `{}`", alias.unit)));
+                notes.extend(alias.nonzero.then(|| "cannot be 0".to_owned()));
                 let _ = writeln!(
                     settings,
                     "| `{system}` | `{}` | `{}` | {} |",
@@ -95,20 +125,17 @@ fn generate_reference(catalog: &Catalogue) -> String {
         let _ = write!(out, "\n## `{name}`\n\n{PARAM_TABLE_HEADER}");
         decls.iter().for_each(|decl| write_row(&mut out, decl, ""));
     }
-    out += "\n## `faults`\n\n| kind | | whom it hits | lasts (`for`) | takes |\n| --- | --- | --- | --- | --- |\n";
+    out += "\n## `faults`\n\n| Kind | Effect | Target fields | Accepts `for` | Parameters |\n| --- | --- | --- | --- | --- |\n";
     for fault in &catalog.faults {
         let target: Vec<String> = fault.target.fields().iter().map(|name| format!("`{name}`")).collect();
-        let (target, lasts) = (target.join(", "), if fault.has_duration { "yes" } else { "" });
-        // Instructions for the web app's controls do not apply to files, so that sentence is dropped.
-        let is_ui_instruction = ["Click ", "Press "].iter().any(|verb| fault.help.starts_with(verb));
-        let help =
-            fault.help.split_once(". ").filter(|_| is_ui_instruction).map_or(&*fault.help, |(_, help)| help);
-        let (help, takes) = (escape_cell(help), params_cell(&fault.params));
-        let _ = writeln!(out, "| `{}` | {help} | {target} | {lasts} | {takes} |", fault.kind);
+        let (target, lasts) = (target.join(", "), if fault.has_duration { "yes" } else { "no" });
+        let effect = escape_cell(fault_effect(&fault.kind, &fault.help));
+        let params = params_cell(&fault.params);
+        let _ = writeln!(out, "| `{}` | {effect} | {target} | {lasts} | {params} |", fault.kind);
     }
     for pattern in &catalog.patterns {
         let _ = write!(out, "\n## `{}`\n\n", pattern.id);
-        out += "| algorithm | | nodes | promises | actions | messages |\n| --- | --- | --- | --- | --- | --- |\n";
+        out += "| Algorithm | Description | Nodes | Guarantees | Actions | Message types |\n| --- | --- | --- | --- | --- | --- |\n";
         for algorithm in pattern.offered() {
             let list =
                 |ids: Vec<&String>| ids.iter().map(|id| format!("`{id}`")).collect::<Vec<_>>().join(", ");
@@ -116,7 +143,7 @@ fn generate_reference(catalog: &Catalogue) -> String {
             let actions = list(algorithm.actions.iter().map(|action| &action.kind).collect());
             let messages = list(algorithm.messages.iter().collect());
             let (summary, nodes) = (escape_cell(&algorithm.summary), algorithm.nodes);
-            let nodes = format!("{} to {}, {} if not said", nodes.min, nodes.max, nodes.default);
+            let nodes = format!("{} to {} (default: {})", nodes.min, nodes.max, nodes.default);
             let _ = writeln!(
                 out,
                 "| `{}` | {summary} | {nodes} | {promises} | {actions} | {messages} |",
@@ -127,7 +154,7 @@ fn generate_reference(catalog: &Catalogue) -> String {
             if let Some(instead) = &old.instead {
                 let _ = write!(
                     out,
-                    "\nDocuments that name `{}` run as ever; `{instead}` is offered in its place.\n",
+                    "\n`{}` still works, but new scenarios should use `{instead}` instead.\n",
                     old.id
                 );
             }
@@ -143,13 +170,13 @@ fn generate_reference(catalog: &Catalogue) -> String {
                 }
             }
         }
-        let _ = write!(out, "\nFields of `params`:\n\n{PARAM_TABLE_HEADER}");
+        let _ = write!(out, "\nParameters (set these in `system.params`):\n\n{PARAM_TABLE_HEADER}");
         for (decl, algorithm_ids) in params {
             let all = algorithm_ids.len() == pattern.offered().count();
             write_row(
                 &mut out,
                 decl,
-                &if all { String::new() } else { format!(" Only {}.", algorithm_ids.join(", ")) },
+                &if all { String::new() } else { format!(" Only for {}.", algorithm_ids.join(", ")) },
             );
         }
     }

@@ -25,7 +25,7 @@ fn format_amount(value: f64, unit: &str) -> String {
 
 fn comparison() -> String {
     let mut table = format!("\nThe netsplit column is the median of {} seeds.\n", Figure::SEEDS);
-    table += "\n| experiment | figure | real | netsplit |\n| --- | --- | --- | --- |\n";
+    table += "\n| Experiment | Measurement | Real product | netsplit |\n| --- | --- | --- | --- |\n";
     for figure in FIGURES.iter().copied().flatten() {
         let [real, simulated] =
             [figure.real, figure.simulated()].map(|value| format_amount(value, figure.unit));

@@ -70,7 +70,7 @@ pub const FIGURES: &[Figure] = &[
     },
     Figure {
         experiment: "NGINX, silent host returns",
-        quantity: "most late answers within 100 ms",
+        quantity: "largest burst of late responses in 100 ms",
         unit: "",
         real: 5.0,
         measure: |seed| {

@@ -20,7 +20,7 @@ pub const FIGURES: &[Figure] = &[
     },
     Figure {
         experiment: "Redis Cluster, master killed and back after 2 s",
-        quantity: "share of its keys that are lost (1 is all)",
+        quantity: "fraction of its keys that are lost",
         unit: "",
         real: 1.0,
         measure: share_lost_in_quick_restart,
