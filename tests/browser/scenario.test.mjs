@@ -26,7 +26,7 @@ test('scenarios have pages, with what previews show', async () => {
 test('its link opens that run', async () => {
   const { page, errors } = await site.page();
   await page.goto(`${site.server.url}scenario/no-quorum/`);
-  await page.getByRole('link', { name: 'Open this run' }).click();
+  await page.getByRole('link', { name: 'Open in the simulator' }).click();
   await ready(page);
   const { title } = scenarios.find((entry) => entry.id === 'no-quorum');
   assert.match(await page.getByRole('banner').textContent(), new RegExp(title.slice(0, 20)));

@@ -55,10 +55,10 @@ impl Files for Packed {
 pub fn listen(address: IpAddr, port: Option<u16>) -> Result<TcpListener, String> {
     let bind = |port| TcpListener::bind((address, port));
     match port {
-        Some(port) => bind(port).map_err(|error| format!("port {port} cannot be used: {error}")),
-        None => (FIRST_PORT..FIRST_PORT + 100)
-            .find_map(|port| bind(port).ok())
-            .ok_or_else(|| format!("no free port from {FIRST_PORT} on; name one with --port")),
+        Some(port) => bind(port).map_err(|error| format!("could not listen on port {port}: {error}")),
+        None => (FIRST_PORT..FIRST_PORT + 100).find_map(|port| bind(port).ok()).ok_or_else(|| {
+            format!("could not find a free port starting at {FIRST_PORT}; choose one with --port")
+        }),
     }
 }
 
@@ -118,10 +118,10 @@ impl Response<'_> {
 
 fn respond<'f>(files: &'f impl Files, method: &str, target: &str) -> Response<'f> {
     if !matches!(method, "GET" | "HEAD") {
-        return Response::plain_text("405 Method Not Allowed", "GET and HEAD only.\n");
+        return Response::plain_text("405 Method Not Allowed", "Only GET and HEAD requests are supported.\n");
     }
     let Some((path, body)) = resolve(files, target) else {
-        return Response::plain_text("404 Not Found", "There is no such file.\n");
+        return Response::plain_text("404 Not Found", "File not found.\n");
     };
     // Relative URLs in a directory's index page only resolve correctly if the page's URL ends in a slash.
     if lacks_trailing_slash(&path, target) {

@@ -59,7 +59,7 @@ pub fn write(out_dir: &Path, site_url: Option<&str>, scenarios: &[Scenario]) -> 
         let body = format!(
             "<h1>{title_html}</h1>\n      <p>{notes_html}</p>\n      \
              <a class=\"open\" href=\"../../?scenario={id}\">\
-             <img src=\"../../{image}\" alt=\"\" />Open this run</a>\n      \
+             <img src=\"../../{image}\" alt=\"\" />Open in the simulator</a>\n      \
              <p><a href=\"../\">All scenarios</a></p>"
         );
         let page = render_page(&preview, "../../", site_url, &body)?;
@@ -72,7 +72,7 @@ pub fn write(out_dir: &Path, site_url: Option<&str>, scenarios: &[Scenario]) -> 
 fn render_index(list_items: &str, site_url: Option<&str>) -> Result<String> {
     let preview = Preview {
         title: "Scenarios",
-        description: "Distributed systems that fail in instructive ways, each a run to open, break and rewind.",
+        description: "Interactive simulations of how distributed systems fail. Inject faults and rewind time.",
         path: &format!("{FOLDER}/"),
         image: DEFAULT_IMAGE,
     };

@@ -15,7 +15,7 @@ pub fn run(args: &[String]) -> Result {
         Some((first, rest)) if first.parse::<u64>().is_ok() => (first.as_str(), rest),
         _ => (DEFAULT_SECONDS, args),
     };
-    log(&format!("soak: random fault schedules for {seconds} s per algorithm"));
+    log(&format!("soak: running random fault schedules for {seconds} s per algorithm"));
     let mut chaos = release_tests(&["--test", "soak"]);
     shell::run(chaos.arg("--nocapture").args(test_args).env("NETSPLIT_SOAK_SECONDS", seconds))?;
     let mut consensus = release_tests(&["--test", "raft", "--test", "etcd", "--test", "zookeeper"]);
@@ -26,16 +26,16 @@ pub fn run(args: &[String]) -> Result {
         return Ok(());
     }
 
-    log("soak: the native tests with all their seeds, and the whole fault matrices");
+    log("soak: running the native tests with all seeds and the full fault matrices");
     let mut native = release_tests(&["--tests"]);
     shell::run(native.args(test_args).envs([("NETSPLIT_SOAK", "1"), ("NETSPLIT_CELLS", "all")]))?;
 
-    log("soak: every planted bug's scenario, 200 seeds with the bug and 1,000 without");
+    log("soak: running each planted bug's scenario on 200 seeds with the bug and 1,000 without it");
     shell::run(
         release_tests(&["--test", "planted_bugs"]).args(["--ignored", "--nocapture"]).args(test_args),
     )?;
 
-    log("soak: the browser tests, with every lesson and every algorithm");
+    log("soak: running the browser tests on every lesson and every algorithm");
     page::build(BuildMode::Release, None)?;
     page::build_api()?;
     browser::run_chromium_tests(&[("NETSPLIT_SOAK", "1")]).map(drop)
@@ -43,7 +43,7 @@ pub fn run(args: &[String]) -> Result {
 
 /// Runs `cargo xtask theory`, which compares the load balancers with queueing theory.
 pub fn theory() -> Result {
-    log("theory: ten million jobs for each row");
+    log("theory: simulating ten million jobs per case");
     let mut tests = release_tests(&["--test", "load_balancing"]);
     shell::run(tests.args(["queueing::", "--include-ignored", "--nocapture"]).env("NETSPLIT_SOAK", "1"))
 }
