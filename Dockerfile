@@ -1,4 +1,4 @@
-# The command with the page in it, from this source tree:
+# Builds the netsplit command, including the web app, from this source tree:
 #
 #   docker build -t netsplit .
 #   docker run --rm --init -p 8080:8080 netsplit          then open http://localhost:8080/
@@ -11,13 +11,13 @@ RUN apt-get update \
 WORKDIR /netsplit
 COPY . .
 RUN cargo xtask build \
- && cargo build --release --locked -p netsplit-cli --features page
+ && NETSPLIT_DIST=/netsplit/dist cargo build --release --locked -p netsplit-cli --features page
 
 FROM debian:trixie-slim
 COPY --from=build /netsplit/target/release/netsplit /usr/local/bin/
 USER 10001:10001
 EXPOSE 8080
-# There is nothing to save, and the first process of a container ignores a polite signal.
+# There is no state to save, and a container's first process ignores SIGTERM by default.
 STOPSIGNAL SIGKILL
 ENTRYPOINT ["netsplit"]
 CMD ["serve", "--host", "0.0.0.0", "--port", "8080"]

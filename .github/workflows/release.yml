@@ -68,7 +68,9 @@ jobs:
         run: |
           rustup toolchain install "$RUST_VERSION" --profile minimal --target "$TARGET"
           rustup default "$RUST_VERSION"
-      - name: Build, with the page in it
+      - name: Build the command with the embedded web app
+        env:
+          NETSPLIT_DIST: ${{ github.workspace }}/dist
         run: |
           mkdir dist
           tar -xzf "release/netsplit-$GITHUB_REF_NAME-page.tar.gz" -C dist

@@ -13,7 +13,7 @@ use std::time::Instant;
 use crate::browser::EnvVars;
 use crate::shell::{cargo, command, log, run};
 use crate::workspace::{FULL_CHECK_PROFILE, PRODUCT_PACKAGES, root, target_dir};
-use crate::{Result, browser, javascript, renew, setup, size, wasm};
+use crate::{Result, browser, javascript, renew, setup, size};
 
 /// The Cargo arguments that select xtask, in the profile that it has already been compiled with.
 const XTASK_PACKAGE: [&str; 4] = ["-p", "xtask", "--profile", "xtask"];
@@ -33,7 +33,7 @@ pub fn run_full() -> Result {
     // Set up the required tools first, so that a missing one fails now and not after twenty minutes.
     setup::ensure_rustfmt_and_clippy()?;
     setup::ensure_wasm_target()?;
-    setup::ensure_npm_packages(wasm::WASM_OPT_FOLDER, "wasm-opt")?;
+    setup::ensure_wasm_opt()?;
     let page_build = BackgroundPageBuild::spawn()?;
     setup::ensure_npm_packages(browser::TESTS_FOLDER, "the browser driver")?;
     setup::ensure_headless_chrome()?;

@@ -57,6 +57,8 @@ Build:
   build [--api] [--url URL]     Build the page into dist/, ready for any static host
                                 --api: also build the JavaScript API into dist/api/
                                 --url: the site's public URL, which enables images in link previews
+  bundle                        Build the page into target/bundle/, without writing to the source tree
+                                (the netsplit command's `page` feature runs this)
   gallery FOLDER                Write the translations, scenario pages and thumbnails (Trunk runs this)
   shots [NAME…]                 Take screenshots for tests/browser/shots/ and the README
 
@@ -105,6 +107,10 @@ fn dispatch(command: &str, args: &[String]) -> Result {
             flags.finish()?;
             page::build(BuildMode::Release, site_url.as_deref())?;
             if with_api { page::build_api() } else { Ok(()) }
+        }
+        "bundle" => {
+            flags.finish()?;
+            page::build_into(&workspace::target_dir().join("bundle"), BuildMode::Release, None)
         }
         "test" => {
             let quick = flags.take("--quick");

@@ -18,12 +18,18 @@ pub fn dist() -> PathBuf {
 
 /// Builds the page into `dist/`. Link previews have images only if `site_url`, the public URL, is given.
 pub fn build(mode: BuildMode, site_url: Option<&str>) -> Result {
+    build_into(&dist(), mode, site_url)
+}
+
+/// Like [`build`], but replaces the folder `out_dir` instead of `dist/`.
+pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Result {
     let start = Instant::now();
     let wasm_dir = wasm::build(mode, wasm::PAGE_PACKAGE)?;
 
-    // Assemble the site in a staging folder, so that a failed build leaves the previous `dist/` intact.
-    log("page: assembling dist/");
-    let io_error = |error: io::Error| format!("could not write dist/: {error}");
+    // Assemble the site in a staging folder, so that a failed build leaves the previous one intact.
+    let folder_name = out_dir.file_name().unwrap_or_default().display();
+    log(&format!("page: assembling {folder_name}/"));
+    let io_error = |error: io::Error| format!("could not write {folder_name}/: {error}");
     let staging = target_dir().join("page-staging");
     if staging.exists() {
         fs::remove_dir_all(&staging).map_err(io_error)?;
@@ -46,8 +52,8 @@ pub fn build(mode: BuildMode, site_url: Option<&str>) -> Result {
     // This file stops GitHub Pages from running the site through Jekyll.
     fs::write(staging.join(".nojekyll"), "").map_err(io_error)?;
 
-    replace_dir(&staging, &dist()).map_err(io_error)?;
-    log(&format!("page: built dist/ in {:.1} s", start.elapsed().as_secs_f64()));
+    replace_dir(&staging, out_dir).map_err(io_error)?;
+    log(&format!("page: built {folder_name}/ in {:.1} s", start.elapsed().as_secs_f64()));
     Ok(())
 }
 

@@ -7,10 +7,14 @@ use std::{env, fs};
 use crate::Result;
 use crate::browser::EnvVars;
 use crate::shell::{capture_output, cargo, command, log, run};
-use crate::workspace::root;
+use crate::workspace::{root, target_dir};
 
 /// The Debian package with the fonts that the layout tests assume.
 const FONTS_PACKAGE: &str = "fonts-liberation";
+/// The folder whose npm lock file pins the version of wasm-opt.
+const WASM_OPT_FOLDER: &str = "crates/xtask/npm";
+const NODE_REQUIRED: &str =
+    "Node.js 20.19 or later is required, with npm. Install it from https://nodejs.org";
 
 /// Adds the WebAssembly target to the active Rust toolchain, if it is missing.
 pub fn ensure_wasm_target() -> Result {
@@ -37,9 +41,25 @@ pub fn ensure_rustfmt_and_clippy() -> Result {
     Ok(())
 }
 
+/// Returns the path of the wasm-opt script, which runs in Node.js. It is installed in the target directory,
+/// because `cargo install` must not write to the source tree.
+pub fn ensure_wasm_opt() -> Result<PathBuf> {
+    capture_output(command("node").arg("--version")).map_err(|error| format!("{error}\n{NODE_REQUIRED}"))?;
+    let folder = target_dir().join("wasm-opt");
+    let io_error = |error: std::io::Error| format!("{}: {error}", folder.display());
+    fs::create_dir_all(&folder).map_err(io_error)?;
+    for file in ["package.json", "package-lock.json"] {
+        // `fs::copy` would also copy a read-only permission, and fail on the next build.
+        let content = fs::read(root().join(WASM_OPT_FOLDER).join(file)).map_err(io_error)?;
+        fs::write(folder.join(file), content).map_err(io_error)?;
+    }
+    ensure_npm_packages(&folder, "wasm-opt")?;
+    Ok(folder.join("node_modules/binaryen/bin/wasm-opt"))
+}
+
 /// Runs `npm ci` in `folder`, unless the packages of its current lock file are already installed.
 /// `description` names the packages in the progress message.
-pub fn ensure_npm_packages(folder: &str, description: &str) -> Result {
+pub fn ensure_npm_packages(folder: impl AsRef<Path>, description: &str) -> Result {
     let folder = root().join(folder);
     let lock = fs::read_to_string(folder.join("package-lock.json")).map_err(|error| error.to_string())?;
     // A copy of the lock file as of the last successful installation.
@@ -50,7 +70,7 @@ pub fn ensure_npm_packages(folder: &str, description: &str) -> Result {
     log(&format!("setup: installing {description} (npm ci)"));
     let npm = if cfg!(windows) { "npm.cmd" } else { "npm" };
     run(command(npm).current_dir(&folder).args(["ci", "--no-audit", "--no-fund", "--loglevel=error"]))
-        .map_err(|error| format!("{error}\nNode.js 20.19 or later is required, with npm"))?;
+        .map_err(|error| format!("{error}\nCould not install {description}. {NODE_REQUIRED}"))?;
     fs::write(installed_lock_path, lock).map_err(|error| error.to_string())
 }
 

@@ -21,8 +21,6 @@ use crate::{Result, gallery, setup, split};
 pub const PAGE_PACKAGE: &str = "netsplit-web";
 /// The package of the JavaScript API.
 pub const API_PACKAGE: &str = "netsplit-wasm";
-/// The folder whose npm lock file pins the version of wasm-opt.
-pub const WASM_OPT_FOLDER: &str = "crates/xtask/npm";
 
 /// The script in `web/` that loads parts at run time.
 const PART_LOADER: &str = "parts.js";
@@ -50,6 +48,10 @@ impl BuildMode {
 /// Builds [`PAGE_PACKAGE`] or [`API_PACKAGE`]. Returns the folder that contains the WebAssembly and its
 /// bindings.
 pub fn build(mode: BuildMode, package: &str) -> Result<PathBuf> {
+    if mode == BuildMode::Release {
+        // A missing tool should fail now, and not after minutes of compiling.
+        setup::ensure_wasm_opt()?;
+    }
     compile(mode, package)?;
     let input = cargo_output(mode, package);
     let out_dir = target_dir().join("page").join(mode.cargo_profile()).join(package);
@@ -146,10 +148,9 @@ fn generate_bindings(package: &str, input: &Path, out_dir: &Path) -> Result {
 
 /// Runs wasm-opt on the module in `out_dir`, in place.
 fn optimize(package: &str, out_dir: &Path) -> Result {
-    setup::ensure_npm_packages(WASM_OPT_FOLDER, "wasm-opt")?;
+    let wasm_opt = setup::ensure_wasm_opt()?;
     log(&format!("{package}: optimizing the WebAssembly (wasm-opt)"));
     let module_path = out_dir.join(format!("{package}_bg.wasm"));
-    let wasm_opt = root().join(WASM_OPT_FOLDER).join("node_modules/binaryen/bin/wasm-opt");
     // No feature flags are needed, because the module lists its features in a custom section.
     // Never add `--ignore-implicit-traps`: it moves loads ahead of the checks that guard their addresses.
     let options = [

@@ -25,12 +25,17 @@ const WEB_APP_FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page
 #[cfg(not(feature = "page"))]
 const WEB_APP_FILES: &[(&str, &[u8])] = &[];
 
+const NO_WEB_APP: &str = "\
+this build of netsplit does not include the web app. To get it, do one of the following:
+  - Reinstall with the `page` feature, which needs Node.js. URL is the address of netsplit's Git repository:
+      cargo install --git URL netsplit-cli --features page
+  - Download a release binary, which includes the web app.
+  - In a clone of the repository, run `cargo xtask serve`.";
+
 /// Serves until interrupted.
 pub(crate) fn run(args: &ServeArgs) -> Result<(), Failure> {
     if WEB_APP_FILES.is_empty() {
-        let message = "this netsplit was built without its page. In the source tree `cargo xtask serve` makes and serves it; \
-                   `cargo xtask build`, then `cargo build --release -p netsplit-cli --features page`, puts it in here.";
-        return Err(Failure::bad_input(message));
+        return Err(Failure::bad_input(NO_WEB_APP));
     }
     let listener = netsplit_serve::listen(args.host, args.port).map_err(Failure::BadInput)?;
     let port = listener.local_addr().map_err(|error| Failure::BadInput(error.to_string()))?.port();
@@ -38,7 +43,7 @@ pub(crate) fn run(args: &ServeArgs) -> Result<(), Failure> {
     let url = format!("http://{}/", SocketAddr::new(browser_host, port));
     output::print_line(&format!("netsplit is at {url} (stop with Ctrl-C)"))?;
     if args.open && open::that_detached(&url).is_err() {
-        eprintln!("no browser could be opened: open that address yourself");
+        eprintln!("could not start a browser; open the address above manually");
     }
     netsplit_serve::serve(&listener, netsplit_serve::Packed(WEB_APP_FILES));
     Ok(())
