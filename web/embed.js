@@ -65,7 +65,7 @@ export class NetsplitLab extends HTMLElement {
     this.#eye?.disconnect();
     this.#port?.close();
     this.#port = this.#frame = undefined;
-    this.#open.forEach(([, refuse]) => refuse(new Error('the element was taken out of its page')));
+    this.#open.forEach(([, refuse]) => refuse(new Error('the element was removed from the page')));
     this.#open.clear();
     this.shadowRoot?.replaceChildren();
   }
@@ -93,7 +93,7 @@ export class NetsplitLab extends HTMLElement {
     if (this.#frame || !this.shadowRoot) return;
     this.#eye?.disconnect();
     const frame = document.createElement('iframe');
-    frame.title = this.textContent?.trim() || 'netsplit: a running distributed system';
+    frame.title = this.textContent?.trim() || 'netsplit: an interactive simulation of a distributed system';
     // No origin of its own: it can reach nothing of this page. "Open in netsplit" needs the other two.
     frame.setAttribute('sandbox', 'allow-scripts allow-popups allow-popups-to-escape-sandbox');
     frame.allow = 'fullscreen; clipboard-write';
@@ -105,7 +105,7 @@ export class NetsplitLab extends HTMLElement {
 
   #poster() {
     const button = document.createElement('button');
-    const words = this.textContent?.trim() || 'A running distributed system';
+    const words = this.textContent?.trim() || 'Distributed system simulation';
     button.className = this.getAttribute('theme') ?? declared(this);
     button.setAttribute('aria-label', `Play: ${words}`);
     const [ring, title] = [document.createElement('i'), document.createElement('span')];
