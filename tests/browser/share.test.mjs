@@ -48,6 +48,8 @@ test('every snippet shows the same run in its platform\'s page', async () => {
   }
   errors.none();
   for (const [name, make] of Object.entries(MADE)) {
+    assert.match(snippets[name], /sandbox="allow-scripts /, name);
+    assert.match(snippets[name], /max-?width: ?'?100%/i, name);
     const made = make(snippets[name]);
     assert.doesNotMatch(made, /[{}`]|%%/, name);
     host.extra['/course'] = `<!doctype html><title>${name}</title><main style="width:640px">${made}</main>`;

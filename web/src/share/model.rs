@@ -1,10 +1,11 @@
 //! The data behind the share dialog, and the URL and HTML snippet for embedding a run in another page.
 //!
-//! Learning platforms sanitize pasted HTML, so their snippets use only the `<iframe>` attributes that survive:
+//! Learning platforms may sanitize pasted HTML, so their snippets use only simple `<iframe>` attributes:
 //!
 //! - Canvas (`canvas_sanitize.rb`) keeps `src`, `width`, `height`, `sandbox`, `allowfullscreen`, `title`, and a
 //!   `style` with `border` and `max-width`.
-//! - Moodle (HTML Purifier) keeps `src`, `width`, `height`, `title`, `frameborder` and `scrolling`.
+//! - Moodle leaves a teacher's page or label unchanged. Where it does sanitize (HTML Purifier), it keeps `src`,
+//!   `width`, `height`, `title`, `frameborder` and `scrolling`, so its snippet also has `frameborder`.
 
 use crate::embed;
 
@@ -162,7 +163,9 @@ impl EmbedOptions {
             }
             Platform::Quarto => format!("```{{=html}}\n{standard}\n```"),
             Platform::Jupyter => format!("%%html\n{standard}"),
-            Platform::Moodle => iframe("frameborder=\"0\""),
+            Platform::Moodle => {
+                iframe(&format!("frameborder=\"0\" {sandbox}\n  style=\"border:0;max-width:100%\""))
+            }
             Platform::Canvas => iframe(&format!("{sandbox}\n  style=\"border: 0; max-width: 100%;\"")),
         }
     }
