@@ -23,7 +23,7 @@ const fidelity = new URL('./fidelity.json?v=__VERSION__', import.meta.url);
 
 // The page as one file, made when somebody asks for it.
 const onefile = new URL('./onefile.js?v=__VERSION__', import.meta.url);
-globalThis.netsplitPage = async (run) => (await import(onefile.href)).make(run);
+globalThis.netsplitPage = async (...contents) => (await import(onefile.href)).make(...contents);
 
 // Workers run the same file: this says where it is, and where the other files are.
 globalThis.netsplitProgram = Object.fromEntries(
@@ -68,8 +68,8 @@ try {
   const { default: start } = await import(script.href);
   await start({ module_or_path: wasm });
   // From now on it works without a network, where it is a page of its own.
-  if (isSecureContext && origin !== 'null' && parent === window) {
-    navigator.serviceWorker?.register(new URL(`./sw.js?lang=${lang}`, import.meta.url)).catch(() => {});
+  if (isSecureContext && origin !== 'null' && parent === window && !('onefile' in document.documentElement.dataset)) {
+    navigator.serviceWorker?.register(new URL('./sw.js', import.meta.url)).catch(() => {});
   }
 } catch (error) {
   fail(error);

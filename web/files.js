@@ -1,27 +1,36 @@
-// All files of the page. `cargo xtask build` puts this in front of what needs them: sw.js and onefile.js.
+// Downloads the files of the page. `cargo xtask build` prepends this script to sw.js and onefile.js.
 // @ts-check
 
 /**
- * What the entry page names, and what that names: files with a version in their address, those first that others need,
- * the entry page ('./') last.
- * @param {string | URL} base where the page is
- * @param {string} lang the language whose words are wanted
- * @returns {Promise<Map<string, Response>>} by the address that stands in the other files
+ * Fetches the entry page and, recursively, every versioned file that it refers to.
+ * @param {string | URL} base the URL of the page
+ * @param {string[]} languages the codes to substitute for `${lang}` in a file name
+ * @param {(address: string) => boolean} wanted returns false for a file to skip
+ * @returns {Promise<Map<string, Response>>} the files by relative URL. A script comes after the scripts that it refers
+ *   to, and the entry page ('./') is last.
  */
-async function files(base, lang) {
+async function files(base, languages, wanted = () => true) {
   /** @type {Map<string, Response>} */
   const found = new Map();
   const seen = new Set();
+  const translated = new Set();
   const bring = async (/** @type {string} */ address) => {
-    if (seen.has(address)) return;
+    if (seen.has(address) || !wanted(address)) return;
     seen.add(address);
-    const response = await fetch(new URL(address, base));
+    const response = await fetch(new URL(address, base), { priority: 'low' });
     if (!response.ok) throw new Error(`${response.status} for ${response.url}`);
-    // Whole at once: an answer that nobody reads to its end keeps others waiting.
+    // Read the whole body now, because an unread response blocks its connection.
     const content = await response.blob();
     if (/html|javascript/.test(response.headers.get('Content-Type') ?? '')) {
-      const text = (await content.text()).replaceAll('${lang}', lang);
-      for (const [name] of text.matchAll(/[\w-]+(?:\.[\w-]+)+\?v=[0-9a-f]{11}/g)) await bring(name);
+      const text = (await content.text()).replaceAll('${lang}', '__lang__');
+      for (const [name] of text.matchAll(/[\w-]+(?:\.[\w-]+)+\?v=[0-9a-f]{11}/g)) {
+        if (name.includes('__lang__')) translated.add(name);
+        else await bring(name);
+      }
+    }
+    // The translations come late, so that they do not compete with what a first visit is waiting for.
+    if (address === './') {
+      for (const name of translated) for (const lang of languages) await bring(name.replace('__lang__', lang));
     }
     found.set(address, new Response(content, { headers: response.headers }));
   };

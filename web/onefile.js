@@ -1,46 +1,91 @@
-// The run in hand as one HTML file that needs nothing else: no host, no network. It has all files of the page in it, and
-// makes addresses of them when it is opened.
+// Saves a run as one HTML file that works without a server or a network. The file contains the app, all languages and the
+// run's systems, each gzipped and in base64. It leaves out the other systems, the gallery and its thumbnails.
 // @ts-check
 
-/** What the file does first: it stands in there as text, so it knows nothing of what is around it here. */
-const begin = async (/** @type {Record<string, [string, string]>} */ files, /** @type {string} */ run) => {
+/** Starts the saved page. Its source code is copied into the file, so it cannot refer to anything else in this script. */
+const begin = async (
+  /** @type {Record<string, [string, string]>} */ files,
+  /** @type {string} */ run,
+  /** @type {Record<string, string>} */ languages,
+) => {
+  // The language menu stores its choice, or puts it in the URL if storage is blocked.
+  let chosen = new URLSearchParams(location.search).get('lang');
+  try {
+    chosen ??= localStorage.getItem('netsplit-language');
+  } catch {
+    // The page keeps the language that it was saved in.
+  }
+  if (chosen && Object.hasOwn(languages, chosen)) document.documentElement.lang = chosen;
+  Object.assign(globalThis, { netsplitLanguages: languages });
+
   /** @type {[string, string][]} */
   const made = [];
-  for (const [address, [type, data]] of Object.entries(files)) {
+  // Scripts come last, because they need the URLs of the other files.
+  const isScript = (/** @type {[string, [string, string]]} */ [, [type]]) => Number(type.includes('javascript'));
+  for (const [address, [type, data]] of Object.entries(files).sort((a, b) => isScript(a) - isScript(b))) {
+    const binary = atob(data);
+    const bytes = new Uint8Array(binary.length);
+    for (let at = 0; at < binary.length; at += 1) bytes[at] = binary.charCodeAt(at);
     /** @type {BlobPart} */
-    let content = Uint8Array.from(atob(data), (letter) => letter.charCodeAt(0));
+    let content = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).arrayBuffer();
     if (type.includes('javascript')) {
       let text = new TextDecoder().decode(content).replaceAll('${lang}', document.documentElement.lang);
       for (const [name, there] of made) text = text.replaceAll(`./${name}`, there);
-      content = text;
+      // The scripts also build URLs for files that were left out, which throws if the base is a blob URL.
+      content = text.replaceAll('import.meta.url', '"file:///"');
     }
     made.push([address, URL.createObjectURL(new Blob([content], { type }))]);
   }
-  if (!location.hash) location.replace(run);
+  // Open the saved run, unless a reload is restoring another. If the fragment names the glossary, the run goes in the query.
+  const restores = history.state && performance.getEntriesByType('navigation')[0]?.type !== 'navigate';
+  if (!restores && !/[?#&]s=/.test(location.search + location.hash)) {
+    const query = location.search ? `${location.search}&` : '?';
+    history.replaceState(null, '', location.hash ? query + run.slice(1) + location.hash : run);
+  }
   const boot = made.find(([address]) => address.startsWith('boot.js'));
   await import(/** @type {[string, string]} */ (boot)[1]);
 };
 
-/** Bytes as text. */
-const packed = async (/** @type {Response} */ response) => {
-  const bytes = new Uint8Array(await response.arrayBuffer());
+/** Compresses a file with gzip, and encodes it in base64. */
+const packed = async (/** @type {Blob} */ content) => {
+  const bytes = new Uint8Array(await new Response(content.stream().pipeThrough(new CompressionStream('gzip'))).arrayBuffer());
   let text = '';
   for (let at = 0; at < bytes.length; at += 0x8000) text += String.fromCharCode(...bytes.subarray(at, at + 0x8000));
   return btoa(text);
 };
 
 /**
- * The file.
- * @param {string} run the end of the run's link, from its `#` on
+ * Removes all scenarios but one from a language bundle, which has messages, a blank line, and one line per scenario.
+ * @param {string} bundle
+ * @param {string} galleryId
+ */
+const withOneScenario = (bundle, galleryId) => {
+  const start = bundle.indexOf('\n\n') + 2;
+  const line = bundle.slice(start).split('\n').find((candidate) => candidate.startsWith(`${galleryId}\t`));
+  return bundle.slice(0, start) + (line ? `${line}\n` : '');
+};
+
+/**
+ * Builds the file.
+ * @param {string} run the fragment of the run's link, including the `#`
+ * @param {string} systems the systems that the run needs, separated by spaces
+ * @param {string} galleryId the gallery scenario that the run came from, whose translations are kept
  * @returns {Promise<Blob>}
  */
-export async function make(run) {
-  // Nothing of a scenario gets into the markup but these characters.
-  if (!/^#s=[\w.-]+(&story=1)?$/.test(run)) throw new Error('this is no link');
+export async function make(run, systems, galleryId) {
+  // Only these characters of a scenario can end up in the markup.
+  if (!/^#s=[\w.-]+(&story=1)?$/.test(run)) throw new Error('the link to the run is not valid');
   const { lang } = document.documentElement;
-  const all = await files(new URL('./', import.meta.url), lang);
+  const languages = globalThis.netsplitLanguages;
+  const parts = ['bg', 'shared', ...systems.split(' ')];
+  const wanted = (/** @type {string} */ address) => {
+    const part = /^netsplit-web_(\w+)\.wasm/.exec(address)?.[1];
+    return part ? parts.includes(part) || part.startsWith('board_') : !/^(cards\.svg|icon|first\.js|onefile\.js)/.test(address);
+  };
+  const all = await files(new URL('./', import.meta.url), Object.keys(languages), wanted);
   const page = new DOMParser().parseFromString(await (/** @type {Response} */ (all.get('./'))).text(), 'text/html');
   page.documentElement.lang = lang;
+  page.documentElement.dataset.onefile = '';
   all.delete('./');
   page.querySelectorAll('link, script, meta[http-equiv], .boot-late, .boot.first').forEach((element) => element.remove());
 
@@ -61,9 +106,10 @@ export async function make(run) {
   for (const [address, response] of all) {
     const type = response.headers.get('Content-Type') ?? '';
     if (type.startsWith('text/css')) styles += `<style nonce="${nonce}">${await response.text()}</style>\n`;
-    else kept[address] = [type, await packed(response)];
+    else if (address.startsWith('words-')) kept[address] = [type, await packed(new Blob([withOneScenario(await response.text(), galleryId)]))];
+    else kept[address] = [type, await packed(await response.blob())];
   }
-  const script = `(${begin})(${JSON.stringify(kept)}, ${JSON.stringify(run)});`;
+  const script = `(${begin})(${JSON.stringify(kept)}, ${JSON.stringify(run)}, ${JSON.stringify(languages)});`;
   page.body.append(put('script', { type: 'module', nonce }, script));
   const html = page.documentElement.outerHTML.replace('</head>', () => `${styles}</head>`);
   return new Blob(['<!doctype html>\n', html], { type: 'text/html' });

@@ -40,7 +40,7 @@ const pieces = (() => {
   const need = (at) => {
     const name = names[at];
     if (there.has(name)) return;
-    console.warn(`netsplit: part ${name} was needed before it was brought`);
+    console.warn(`netsplit: part ${name} was not preloaded, so it is being fetched synchronously`);
     const request = new XMLHttpRequest();
     request.open('GET', address(name), false);
     request.overrideMimeType('text/plain; charset=x-user-defined');

@@ -6,12 +6,12 @@ const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (
 const { scope } = worker.registration;
 /** Changes with every file, so that browsers notice a new version. */
 const VERSION = '__VERSION__';
-/** The language in which the page was visited last: its words are kept. */
-const LANG = new URL(worker.location.href).searchParams.get('lang') ?? 'en';
+/** The codes of all languages. Each one is cached, so that the language menu works offline. */
+const LANGUAGES = __LANGUAGES__;
 /** The caches of this page; its host may have others. */
 const OWN = `netsplit ${scope} `;
 /** The one that is filled now. */
-const NOW = `${OWN}${VERSION} ${LANG}`;
+const NOW = `${OWN}${VERSION}`;
 
 /** A kept file, from the newest version that has it; the entry page is kept last, so where it is everything is. */
 async function kept(/** @type {string} */ address) {
@@ -24,7 +24,7 @@ async function kept(/** @type {string} */ address) {
 }
 
 worker.addEventListener('install', (event) => event.waitUntil((async () => {
-  const all = await files(scope, LANG);
+  const all = await files(scope, LANGUAGES);
   const cache = await caches.open(NOW);
   for (const [address, response] of all) await cache.put(new URL(address, scope), response);
 })()));
@@ -33,6 +33,8 @@ worker.addEventListener('install', (event) => event.waitUntil((async () => {
 worker.addEventListener('activate', (event) => event.waitUntil((async () => {
   const old = (await caches.keys()).filter((name) => name.startsWith(OWN) && name !== NOW);
   await Promise.all(old.map((name) => caches.delete(name)));
+  // Take over the first visit's tab too, so that it keeps working offline without a reload.
+  await worker.clients.claim();
 })()));
 
 worker.addEventListener('fetch', (event) => {
@@ -43,9 +45,6 @@ worker.addEventListener('fetch', (event) => {
     const asked = fetch(url, { cache: 'no-cache', redirect: 'manual' });
     event.respondWith(asked.catch(async () => await kept(scope) ?? Response.error()));
   } else if (url.startsWith(scope) && searchParams.has('v')) {
-    // Without a network somebody may ask for another language than there is.
-    const instead = url.replace(/(words-|glossary\.)[\w-]+(?=\.\w+\?)/, `$1${LANG}`);
-    const fetched = () => fetch(event.request).catch(async () => await kept(instead) ?? Response.error());
-    event.respondWith(kept(url).then((found) => found ?? fetched()));
+    event.respondWith(kept(url).then((found) => found ?? fetch(event.request)));
   }
 });

@@ -1,12 +1,12 @@
 // The page without a network: after the first visit, and as a file from disk.
 
 import assert from 'node:assert/strict';
-import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { DIST, listen, ready, startServer, suite } from './support.mjs';
+import { DIST, gallery, listen, ready, startServer, suite } from './support.mjs';
 
 const site = suite({}, { serviceWorker: true });
 let folder;
@@ -64,6 +64,34 @@ test('after the first visit it runs without a network, and a new version is ther
   errors.none();
 });
 
+/** Chooses a language in the visible menu, and waits until the page has reloaded in it. */
+async function switchLanguage(page, code) {
+  await Promise.all([page.waitForEvent('load'), page.locator('.tongue:visible select').selectOption(code)]);
+  await ready(page);
+  assert.equal(await page.locator('html').getAttribute('lang'), code);
+}
+
+const titleIn = (lang, id) => gallery(lang).find((entry) => entry.id === id).title;
+
+test('after a first visit in English, every language works offline, with its glossary and lessons', async () => {
+  const { page, context, errors } = await site.page();
+  await page.goto(`${host.url}?scenario=lesson-leader-crashes`);
+  await ready(page);
+  await kept(page);
+  await context.setOffline(true);
+  // There is no reload here: the tab of the first visit must work too.
+  for (const lang of ['de', 'es']) {
+    await switchLanguage(page, lang);
+    await page.locator('.top h1', { hasText: titleIn(lang, 'lesson-leader-crashes') }).waitFor();
+    const [{ term }] = JSON.parse(await readFile(join(DIST, `glossary.${lang}.json`), 'utf8'));
+    await page.evaluate(() => { location.hash = '#glossary'; });
+    await page.locator('.termcard h2', { hasText: term }).first().waitFor();
+    await page.goBack();
+    await page.locator('.pages').waitFor({ state: 'detached' });
+  }
+  errors.none();
+});
+
 test('it can be installed', async () => {
   const { page, context } = await site.open();
   const session = await context.newCDPSession(page);
@@ -113,4 +141,54 @@ test('a run is saved as one file, which opens from disk at the same moment', asy
   await saved.getByRole('button', { name: 'Play', exact: true }).click();
   await saved.locator('[data-playing=true]').waitFor();
   heard.none();
+});
+
+/** Saves the run at `query` as one file and opens that offline. Returns the new page and the file's size. */
+async function saveAndOpen(query) {
+  const { page, context } = await site.open(query, { serviceWorker: false, fluent: true });
+  await page.locator('.top .btn.line:has([href$="i-share"])').click();
+  await page.getByRole('dialog').getByRole('tab').last().click();
+  const [download] = await Promise.all([page.waitForEvent('download'), page.locator('[data-save=page]').click()]);
+  const file = join(folder, 'one.html');
+  await download.saveAs(file);
+  await page.close();
+  await context.setOffline(true);
+  const saved = await context.newPage();
+  const errors = listen(saved);
+  await saved.goto(pathToFileURL(file).href);
+  await ready(saved);
+  return { saved, errors, bytes: (await stat(file)).size };
+}
+
+test('a saved file has every language, but only the systems of its run', async () => {
+  const id = 'kafka-three-copies';
+  const { saved, errors, bytes } = await saveAndOpen(`?scenario=${id}&autoplay=0`);
+  assert.equal(await saved.locator('a[href="#gallery"]:visible').count(), 0);
+  for (const lang of ['de', 'es', 'en']) {
+    await switchLanguage(saved, lang);
+    await saved.locator('.top h1', { hasText: titleIn(lang, id) }).waitFor();
+  }
+  await saved.evaluate(() => { location.hash = '#glossary'; });
+  await saved.locator('.termcard').first().waitFor();
+  await switchLanguage(saved, 'de');
+  await saved.locator('.termcard').first().waitFor();
+  await saved.keyboard.press('Escape');
+  await saved.locator('.top h1', { hasText: titleIn('de', id) }).waitFor();
+  errors.none();
+
+  // Only a release build is optimized and split into systems.
+  if (!await saved.evaluate(() => 'netsplitParts' in globalThis)) return;
+  assert.ok(bytes < 3e6, `${bytes} bytes`);
+  const [chooser] = await Promise.all([saved.waitForEvent('filechooser'), saved.locator('[data-open-file]').click()]);
+  const buffer = Buffer.from('{"version":1,"system":{"pattern":"leader_election","algorithm":"bully"}}');
+  await chooser.setFiles({ name: 'bully.json', mimeType: 'application/json', buffer });
+  await saved.locator('.toast', { hasText: 'gespeicherte Seite' }).waitFor();
+});
+
+test('a saved lesson opens as a lesson', async () => {
+  const { saved, errors } = await saveAndOpen('?scenario=lesson-leader-crashes');
+  await saved.locator('.app.taught').waitFor();
+  await switchLanguage(saved, 'es');
+  await saved.locator('.taught .top h1', { hasText: titleIn('es', 'lesson-leader-crashes') }).waitFor();
+  errors.none();
 });

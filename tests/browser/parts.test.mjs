@@ -142,6 +142,6 @@ test('what nobody has brought is fetched at the last moment', async () => {
   await page.locator('[data-pattern=sharding]').click();
   await page.locator('[data-pattern=sharding][aria-selected=true]').waitFor();
   await moves(page);
-  const late = errors.heard.map((line) => /part (\w+) was needed before it was brought/.exec(line)?.[1]);
+  const late = errors.heard.map((line) => /part (\w+) was not preloaded/.exec(line)?.[1]);
   assert.deepEqual(once(late), ['consistent_hashing', 'raft', 'shared']);
 });

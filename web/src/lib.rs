@@ -18,6 +18,7 @@
 //! | `app` | The root component, the message router and the render loop. Start here. |
 //! | `shell` | Modes, tabs, dialogs, toasts and the top bar |
 //! | `navigation`, `loading` | Opening scenarios, browser history, and fetching systems on demand |
+//! | `open_file` | Opening a scenario or lesson file from disk |
 //! | `run` | The open run: the simulation session, edits and undo |
 //! | `playback`, `timeline` | Playing, seeking, and the lanes under the stage |
 //! | `stage`, `faults` | The cluster drawing and the fault injection tools |
@@ -57,6 +58,7 @@ mod language;
 mod lesson;
 mod loading;
 mod navigation;
+mod open_file;
 mod pages;
 mod playback;
 mod run;

@@ -17,6 +17,8 @@ use crate::{Result, cards};
 
 /// The file that combines all style sheets, so that the first paint waits for only one request.
 const STYLE_SHEET: &str = "page.css";
+/// The script that opens files from disk. Trunk loads it with its own tag, but here it becomes part of `boot.js`.
+const OPEN_FILE_SCRIPT: &str = "openfile.js";
 
 /// Returns the content of `index.html`, and writes the files that it links to into `out_dir`.
 ///
@@ -53,6 +55,8 @@ pub fn build(
     let selector_url = format!("{SELECTOR_SCRIPT}?v={}", content_hash(&[selector_script.as_bytes()]));
     let source = source.replace(&format!("src=\"{SELECTOR_SCRIPT}\""), &format!("src=\"{selector_url}\""));
 
+    let source = source.replace(&format!("<script type=\"module\" src=\"{OPEN_FILE_SCRIPT}\"></script>"), "");
+
     let mut styles = String::new();
     let page = html::replace_trunk_links(&source, |link| match link {
         TrunkLink::Rust => {
@@ -74,8 +78,8 @@ pub fn build(
         TrunkLink::Icon(path) => {
             copy_asset(&path, out_dir).map(|url| format!("<link rel=\"icon\" href=\"{url}\" />"))
         }
-        // This script was written above, with its placeholders filled in.
-        TrunkLink::CopyFile(path) if path == SELECTOR_SCRIPT => Ok(String::new()),
+        // These scripts need processing, and are written elsewhere.
+        TrunkLink::CopyFile(path) if path == SELECTOR_SCRIPT || path == OPEN_FILE_SCRIPT => Ok(String::new()),
         TrunkLink::CopyFile(path) => copy_asset(&path, out_dir).map(|_| String::new()),
         TrunkLink::Inline(path) => read_web_file(&path),
     })?;
@@ -85,8 +89,9 @@ pub fn build(
 
 /// Returns the content of `sw.js`. Its version is the hash of `index_html`, which contains the versions of
 /// the other files, so browsers install a new service worker when one of them changes.
-pub fn service_worker(index_html: &str) -> Result<String> {
-    Ok(read_script_with_file_list("sw.js")?.replace("__VERSION__", &content_hash(&[index_html.as_bytes()])))
+pub fn service_worker(index_html: &str, languages: &Languages) -> Result<String> {
+    let script = read_script_with_file_list("sw.js")?.replace("__LANGUAGES__", &languages.codes_json());
+    Ok(script.replace("__VERSION__", &content_hash(&[index_html.as_bytes()])))
 }
 
 /// Writes `boot.js`, which starts the WebAssembly. Returns the hash of the script.
@@ -100,6 +105,8 @@ fn write_boot_script(
         .replace("__VERSION__", version)
         .replace("__SIZE__", megabytes)
         .replace("__TEXTS__", &languages.boot_messages_json()?);
+    // The braces keep the two scripts' variables apart.
+    let script = format!("{{\n{}}}\n{script}", read_web_file(OPEN_FILE_SCRIPT)?);
     fs::write(out_dir.join("boot.js"), &script).map_err(|error| error.to_string())?;
     Ok(content_hash(&[script.as_bytes()]))
 }

@@ -36,6 +36,11 @@ impl Languages {
         Ok(Self(languages))
     }
 
+    /// Returns the language codes as a JSON array.
+    pub fn codes_json(&self) -> String {
+        self.0.iter().map(|(code, _)| code.as_str()).collect::<Value>().to_string()
+    }
+
     /// Writes the bundles, the glossaries and the systems' fidelity notes into `out_dir`. Returns the
     /// concatenated content of those files, for hashing.
     pub fn write_files(&self, out_dir: &Path) -> Result<Vec<u8>> {

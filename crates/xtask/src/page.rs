@@ -47,7 +47,8 @@ pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Re
     }
 
     let index_html = entry_page::build(&staging, site_url, &languages, &language_bytes)?;
-    fs::write(staging.join("sw.js"), entry_page::service_worker(&index_html)?).map_err(io_error)?;
+    fs::write(staging.join("sw.js"), entry_page::service_worker(&index_html, &languages)?)
+        .map_err(io_error)?;
     fs::write(staging.join("index.html"), index_html).map_err(io_error)?;
     // This file stops GitHub Pages from running the site through Jekyll.
     fs::write(staging.join(".nojekyll"), "").map_err(io_error)?;

@@ -8,6 +8,7 @@ use super::App;
 use super::msg::{BrowserMsg, Msg};
 use crate::browser;
 use crate::browser::Listener;
+use crate::open_file::update::file_listener;
 
 /// Returns a handler that forwards an event to the app, and prevents its default action if `captures` says
 /// so.
@@ -43,6 +44,7 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Msg>) -> V
         Listener::new(&document, "fullscreenchange", emit(|| BrowserMsg::FullscreenChanged)),
         Listener::new(&window, "popstate", emit(|| BrowserMsg::UrlChanged)),
         Listener::new(&window, "pagehide", |_| browser::save_cursor()),
+        file_listener(dispatch.clone()),
     ];
     for query in ["(prefers-color-scheme: light)", "(forced-colors: active)"] {
         if let Ok(Some(list)) = window.match_media(query) {

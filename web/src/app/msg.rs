@@ -1,5 +1,7 @@
 //! The app's message type, which wraps the messages of every feature.
 
+use std::rc::Rc;
+
 use web_sys::Event;
 
 use super::timers::Timer;
@@ -9,6 +11,7 @@ use crate::charts::model::ChartMsg;
 use crate::compare::model::CompareMsg;
 use crate::event_log::model::EventLogMsg;
 use crate::lesson::model::LessonMsg;
+use crate::open_file::model::ChosenFile;
 use crate::playback::model::PlaybackMsg;
 use crate::run::actions::RunMsg;
 use crate::setup::model::SetupMsg;
@@ -77,6 +80,8 @@ pub enum BrowserMsg {
     VisibilityChanged(bool),
     /// A JSON message from the host page.
     HostMessage(String),
+    /// The user picked or dropped a file.
+    FileChosen(Rc<ChosenFile>),
 }
 
 macro_rules! impl_from_feature_msg {

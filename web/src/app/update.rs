@@ -133,6 +133,7 @@ impl App {
             }
             BrowserMsg::VisibilityChanged(visible) => self.offscreen = !visible,
             BrowserMsg::HostMessage(text) => self.on_host_message(text),
+            BrowserMsg::FileChosen(file) => self.open_file(file),
             // `update_and_refresh` has already handled these.
             BrowserMsg::KeyDown(_)
             | BrowserMsg::StageWheel(_)

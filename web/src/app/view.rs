@@ -23,6 +23,7 @@ use crate::faults::palette::fault_palette;
 use crate::inspector::view::inspector_panel;
 use crate::lesson::tracker::goal_tracker;
 use crate::lesson::view::lesson_panel;
+use crate::open_file::view::drop_hint;
 use crate::playback::view::playback_controls;
 use crate::setup::view::pattern_tabs;
 use crate::sheets::model::Sheet;
@@ -116,6 +117,7 @@ impl App {
             )
             .child(fragment().child(terms::tooltip_host()))
             .child(toast_view(ui, dispatch))
+            .child(drop_hint())
             // The class "sr" hides an element from everything but screen readers.
             .child(el("div").class("sr").attr("aria-live", "polite").child(&ui.announcer.text))
             .child(el("div").class("sr").attr("role", "alert").child(&ui.alert))

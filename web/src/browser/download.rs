@@ -33,13 +33,28 @@ extern "C" {
     /// Returns a promise of a `Blob` with the app as a single HTML file. Only the `boot.js` loader defines
     /// it.
     #[wasm_bindgen(js_name = netsplitPage, catch)]
-    fn build_standalone_page(link: &str) -> Result<JsValue, JsValue>;
+    fn build_standalone_page(link: &str, systems: &str, gallery_id: &str) -> Result<JsValue, JsValue>;
 }
 
-/// Downloads a standalone HTML file that opens the run with this link suffix. Calls `done` with whether that
-/// succeeded.
-pub fn download_page(link: &str, file_name: &'static str, done: impl FnOnce(bool) + 'static) {
-    let Ok(promise) = build_standalone_page(link) else { return done(false) };
+/// What a standalone HTML file contains.
+pub struct StandaloneContents<'a> {
+    /// The fragment of the run's link.
+    pub link: &'a str,
+    /// The systems to include, separated by spaces.
+    pub systems: &'a str,
+    /// The gallery scenario whose translations to include, or an empty string.
+    pub gallery_id: &'a str,
+}
+
+/// Downloads a standalone HTML file. Calls `done` with whether that succeeded.
+pub fn download_page(
+    contents: &StandaloneContents<'_>,
+    file_name: &'static str,
+    done: impl FnOnce(bool) + 'static,
+) {
+    let Ok(promise) = build_standalone_page(contents.link, contents.systems, contents.gallery_id) else {
+        return done(false);
+    };
     on_settled(&promise, move |blob| {
         let blob = blob.and_then(|blob| blob.dyn_into::<web_sys::Blob>().ok());
         done(blob.is_some_and(|blob| save_blob(&blob, file_name)));

@@ -22,7 +22,7 @@ const STORAGE_KEY: &str = "netsplit-language";
 static AVAILABLE: OnceLock<Vec<(String, String)>> = OnceLock::new();
 static EXPLICIT_CHOICE: OnceLock<String> = OnceLock::new();
 
-/// Returns the code and the native name of each language. The list is empty in a standalone HTML file.
+/// Returns the code and the native name of each language.
 pub fn available() -> &'static [(String, String)] {
     AVAILABLE.get().map_or(&[], Vec::as_slice)
 }

@@ -68,6 +68,10 @@ impl App {
                 Ok(HostCommand::Open(request)) => systems_for_request(&request),
                 _ => Vec::new(),
             },
+            Msg::Browser(BrowserMsg::FileChosen(file)) => file.scenario().map_or_else(
+                |_| Vec::new(),
+                |scenario| systems_for_request(&OpenRequest::Scenario(scenario)),
+            ),
             Msg::Browser(BrowserMsg::UrlChanged) if Route::parse(&browser::url_fragment()).is_none() => {
                 systems_for_request(&request::from_url(&browser::requested_run()))
             }
@@ -114,7 +118,9 @@ impl App {
     pub fn on_systems_loaded(&mut self, success: bool, deferred: Option<Msg>) {
         self.ui.loading = false;
         if !success {
-            self.show_toast(Toast::notice(translate("fetch-failed", &[]), 8000.0));
+            let is_standalone = browser::element_exists("[data-onefile]");
+            let text = translate(if is_standalone { "file-system-not-saved" } else { "fetch-failed" }, &[]);
+            self.show_toast(Toast::notice(text, 8000.0));
         } else if let Some(msg) = deferred {
             self.dispatch.emit(msg);
         }

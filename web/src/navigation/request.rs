@@ -3,7 +3,9 @@
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{self, translate, translate_count};
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
-use netsplit_lab::scenario::{BrokenLink, BrokenLinkKind, Decoded, Problem, Scenario, decode, read};
+use netsplit_lab::scenario::{
+    BrokenLink, BrokenLinkKind, Decoded, Problem, Problems, Scenario, decode, read,
+};
 use netsplit_lab::{default_scenario, gallery};
 
 /// The most validation problems to list for a broken link.
@@ -104,10 +106,23 @@ pub fn from_json(text: &str, name: &str) -> OpenRequest {
         Err(problems) => OpenRequest::Invalid(BadLink {
             title: translate("link-unfit", &[]),
             reason: translate("link-unfit-why", &[("name", name.to_owned())]),
-            problems: problems.list.iter().map(localize_problem).collect(),
+            problems: list_problems(&problems),
             requested_by_name: true,
         }),
     }
+}
+
+/// Translates the first few problems, and adds a line that counts the rest.
+pub fn list_problems(problems: &Problems) -> Vec<LinkProblem> {
+    let mut list: Vec<LinkProblem> =
+        problems.list.iter().take(MAX_LISTED_PROBLEMS).map(localize_problem).collect();
+    // `more` counts the problems that did not even fit in `problems.list`.
+    let omitted_count = problems.list.len().saturating_sub(MAX_LISTED_PROBLEMS) + problems.more;
+    if omitted_count > 0 {
+        let message = translate_count("link-more", omitted_count as u64);
+        list.push(LinkProblem { path: String::new(), message });
+    }
+    list
 }
 
 fn localize_problem(problem: &Problem) -> LinkProblem {
@@ -123,19 +138,7 @@ fn explain_broken_link(broken: &BrokenLink) -> BadLink {
         BrokenLinkKind::TooLong => ("link-too-long", "link-too-long-why"),
     };
     let problems = match &broken.reason {
-        BrokenLinkKind::Invalid(problems) | BrokenLinkKind::NewerVersion(problems) => {
-            let mut list: Vec<LinkProblem> =
-                problems.list.iter().take(MAX_LISTED_PROBLEMS).map(localize_problem).collect();
-            // `more` counts the problems that did not even fit in `problems.list`.
-            let omitted_count = problems.list.len().saturating_sub(MAX_LISTED_PROBLEMS) + problems.more;
-            if omitted_count > 0 {
-                list.push(LinkProblem {
-                    path: String::new(),
-                    message: translate_count("link-more", omitted_count as u64),
-                });
-            }
-            list
-        }
+        BrokenLinkKind::Invalid(problems) | BrokenLinkKind::NewerVersion(problems) => list_problems(problems),
         _ => Vec::new(),
     };
     BadLink {

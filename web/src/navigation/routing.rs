@@ -13,7 +13,7 @@ use crate::shell::model::Dialog;
 
 impl App {
     /// Returns the page that the URL names. Embeds have no pages.
-    fn requested_route(&self) -> Option<Route> {
+    pub fn requested_route(&self) -> Option<Route> {
         Route::parse(&browser::url_fragment()).filter(|_| self.ui.mode != Mode::Embed)
     }
 

@@ -13,6 +13,7 @@ use super::gallery::parse_thumbnails;
 use super::keyboard::on_list_key;
 use crate::browser;
 use crate::lesson::progress::{LessonRecord, PROGRESS_STORAGE_KEY, Progress, Score};
+use crate::open_file::view::open_file_button;
 use crate::util::format;
 use crate::widgets::icons::icon;
 
@@ -163,6 +164,7 @@ pub fn Course(props: &Props) -> Html {
                     <span class="parts" aria-hidden="true">{for progress_segments}</span>
                 </div>
                 {for continue_button}
+                {open_file_button("btn line").build()}
             </div>
             <ul class="scenes lessons">{for lessons.iter().copied().map(card)}</ul>
             <section class="shelf">

@@ -22,6 +22,7 @@ use super::search::{Concept, SearchResults};
 use super::terms::{self, Term};
 use crate::browser;
 use crate::browser::Listener;
+use crate::open_file::view::open_file_button;
 use crate::setup::view::pattern_icon;
 use crate::widgets::icons::icon;
 
@@ -134,6 +135,7 @@ pub fn Gallery(props: &Props) -> Html {
                 <h1 tabindex="-1">{translate("gallery-title", &[])}</h1>
                 {search_field(&query, &on_query)}
                 {filter_dropdowns(&index, &query, &on_query)}
+                {open_file_button("btn line").build()}
                 {pattern_chips(&index, &query, &on_query)}
             </div>
             <p class="sr" role="status">{announcement}</p>

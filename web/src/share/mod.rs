@@ -2,5 +2,6 @@
 
 pub mod export;
 pub mod model;
+mod standalone;
 mod update;
 pub mod view;

@@ -3,10 +3,12 @@
 use netsplit_lab::i18n::text::{translate, translate_count};
 
 use super::model::ShareInfo;
+use super::standalone;
 use crate::app::App;
-use crate::browser;
+use crate::browser::{self, StandaloneContents};
 use crate::run::session::document::LinkTarget;
 use crate::setup::params;
+use crate::sheets::update::cap_systems;
 use crate::shell::mode::Mode;
 use crate::shell::model::{Dialog, ShellMsg};
 use crate::story::link::STORY_SUFFIX;
@@ -44,7 +46,17 @@ impl App {
     /// Downloads the run as a self-contained HTML page and reports the result in a toast.
     pub fn export_page(&self) {
         let dispatch = self.dispatch.clone();
-        browser::download_page(&self.share_link(LinkTarget::Cursor), "netsplit.html", move |succeeded| {
+        let Some(session) = self.run.session.as_ref() else { return };
+        let document =
+            self.ui.lesson.as_ref().map_or_else(|| session.document(), |lesson| lesson.link_document());
+        let mut systems = standalone::required_systems(&document);
+        systems.extend(cap_systems(session));
+        let contents = StandaloneContents {
+            link: &self.share_link(LinkTarget::Cursor),
+            systems: &systems.join(" "),
+            gallery_id: document.view.story.as_deref().unwrap_or_default(),
+        };
+        browser::download_page(&contents, "netsplit.html", move |succeeded| {
             let text_id = if succeeded { "save-page" } else { "save-no-page" };
             dispatch.emit(ShellMsg::ShowToast(translate(text_id, &[])).into());
         });

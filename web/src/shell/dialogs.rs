@@ -9,6 +9,7 @@ use super::top_bar::{self, RunTitle};
 use crate::app::msg::Msg;
 use crate::faults::dialog::FaultTargets;
 use crate::navigation::request::{BadLink, LinkProblem};
+use crate::open_file::view::file_error_dialog;
 use crate::pages;
 use crate::run::model::Run;
 use crate::widgets::dom::{El, el, fragment};
@@ -62,6 +63,9 @@ pub fn dialog_view(
         Dialog::BadLink(link) => {
             ("dlg msg mid", "alertdialog", "", bad_link_body(run, dispatch, link, autofocus))
         }
+        Dialog::BadFile(error) => {
+            ("dlg msg mid", "alertdialog", "", file_error_dialog(error, dispatch, autofocus))
+        }
         Dialog::Page(route) => return fragment().child(pages::view(route, dispatch)),
     };
     let header = || {
@@ -83,7 +87,7 @@ pub fn dialog_view(
 }
 
 /// The keyboard shortcuts, each as its keys (literal text or a message id) and the message id of its effect.
-const SHORTCUTS: [(&str, &str); 34] = [
+const SHORTCUTS: [(&str, &str); 35] = [
     ("key-space", "help-play"),
     ("key-undo", "button-undo"),
     ("key-redo", "button-redo"),
@@ -116,6 +120,7 @@ const SHORTCUTS: [(&str, &str); 34] = [
     ("V, Esc", "tool-away"),
     ("1 2 3 4", "help-tabs"),
     ("A", "help-present"),
+    ("file-open-keys", "file-open-help"),
     ("/", "help-search"),
     ("?", "help-page"),
 ];
@@ -132,8 +137,8 @@ fn help_body() -> El {
         .child(el("div").class("keys").children(SHORTCUTS.into_iter().map(row)))
 }
 
-/// Explains why a link could not be opened, and offers ways to continue.
-fn bad_link_body(run: &Run, dispatch: &Callback<Msg>, link: &BadLink, autofocus: impl Fn(El) -> Html) -> El {
+/// Renders an error's heading and explanation, followed by a list of validation problems.
+pub fn error_body(title: &str, reason: &str, problems: &[LinkProblem]) -> El {
     let problem_row = |LinkProblem { path, message }: &LinkProblem| {
         let location = || fragment().child(el("b").class("mono").child(path)).child("  ");
         el("li")
@@ -141,12 +146,17 @@ fn bad_link_body(run: &Run, dispatch: &Callback<Msg>, link: &BadLink, autofocus:
             .child(el("span").child((!path.is_empty()).then(location)).child(message))
             .child(el("em"))
     };
-    let problems = || el("ul").class("facts").children(link.problems.iter().map(problem_row));
-    let body = el("div")
+    let problem_list = || el("ul").class("facts").children(problems.iter().map(problem_row));
+    el("div")
         .class("body")
-        .child(el("h2").attr("id", "dialog-title").child(&link.title))
-        .child(el("p").class("lead").child(&link.reason))
-        .child((!link.problems.is_empty()).then(problems))
+        .child(el("h2").attr("id", "dialog-title").child(title.to_owned()))
+        .child(el("p").class("lead").child(reason.to_owned()))
+        .child((!problems.is_empty()).then(problem_list))
+}
+
+/// Explains why a link could not be opened, and offers ways to continue.
+fn bad_link_body(run: &Run, dispatch: &Callback<Msg>, link: &BadLink, autofocus: impl Fn(El) -> Html) -> El {
+    let body = error_body(&link.title, &link.reason, &link.problems)
         .child((!link.requested_by_name).then(|| paste_link_form(dispatch)));
     // Another run is open behind the dialog. Name it, so that it is not mistaken for the linked one.
     let fallback_note = el("span").class("grow").child(run.session.is_some().then(|| {

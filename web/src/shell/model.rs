@@ -8,6 +8,7 @@ use super::announcer::Announcer;
 use super::mode::{Mode, UrlOptions};
 use crate::lesson::model::ActiveLesson;
 use crate::navigation::request::BadLink;
+use crate::open_file::model::FileError;
 use crate::pages::route::Route;
 use crate::run::model::Run;
 use crate::share::model::ShareInfo;
@@ -97,6 +98,8 @@ pub enum Dialog {
     Faults,
     /// The error for a link that cannot be opened.
     BadLink(Rc<BadLink>),
+    /// The error for a file that cannot be opened.
+    BadFile(Rc<FileError>),
 }
 
 /// The panel that is open over the stage in a narrow window.

@@ -8,6 +8,7 @@ use super::mode::Mode;
 use super::model::{Dialog, Drawer, ShellMsg, Ui};
 use crate::app::msg::Msg;
 use crate::language::view::language_picker;
+use crate::open_file::view::open_file_button;
 use crate::run::model::Run;
 use crate::setup::params;
 use crate::widgets::dom::{El, el};
@@ -112,6 +113,7 @@ pub fn top_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         .child(course_link)
         .child(gallery_link.child(icon("i-gallery", "")).child(label("pages-gallery")))
         .child((ui.mode == Mode::Welcome).then(glossary_link))
+        .child(open_file_button("btn"))
         .child(
             button("btn line", ShellMsg::OpenShareDialog.into())
                 .child(icon("i-share", ""))

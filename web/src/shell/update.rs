@@ -112,6 +112,9 @@ impl App {
 
     /// Opens a dialog, or closes the current one. Playback pauses while a dialog is open.
     pub fn set_dialog(&mut self, dialog: Option<Dialog>) {
+        // A file error replaces a page such as the gallery, so closing the error returns to that page.
+        let was_file_error = matches!(self.ui.dialog, Some(Dialog::BadFile(_)));
+        let dialog = dialog.or_else(|| self.requested_route().filter(|_| was_file_error).map(Dialog::Page));
         // Returns whether the run was playing before.
         let set_playing = |app: &mut Self, playing: bool| {
             let session = app.run.session.as_mut();

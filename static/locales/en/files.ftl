@@ -1,0 +1,23 @@
+# Opening a scenario or lesson file from disk. web/openfile.js chooses some of the errors.
+
+file-open = Open file
+file-open-tooltip = Open a scenario or lesson file (Ctrl+O). You can also drop the file on this page.
+file-open-help = Open a scenario or lesson file
+file-open-keys = Ctrl+O
+file-drop-hint = Drop a scenario or lesson file to open it
+file-error-title = Could not open { $name }
+file-run-unchanged = Your current run has not changed.
+file-invalid = The file is not a valid scenario or lesson. Fix the following and open it again.
+file-too-large = The file is too large. A scenario or lesson can be at most 1 MB.
+file-empty = The file is empty.
+file-binary = This is a binary file. Scenarios and lessons are text files in JSON format.
+file-archive = This is a compressed archive. Extract it, then open the JSON file inside.
+file-bad-gzip = The gzip file is damaged or incomplete.
+file-encoding = The file's text encoding is not supported. Save it as UTF-8 and try again.
+file-unreadable = The browser could not read it. Check that it is a file, not a folder, and that it has not been moved.
+file-several = You can only open one file at a time.
+file-no-scenario = The file contains a link, but the link has no scenario in it.
+file-remote-link = The file contains a link to a scenario on another site. Paste that link into the address bar instead.
+
+# Shown in a run that was saved as one HTML file.
+file-system-not-saved = This saved page only includes the systems that its run uses. Open the netsplit website to use the others.

@@ -1,0 +1,174 @@
+// Opening a scenario or lesson file from disk, with the picker or by drag and drop.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import { linkTo } from './links.mjs';
+import { gallery, ready, shot, suite } from './support.mjs';
+
+const site = suite();
+const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true };
+const RUN = '?scenario=minority-leader&autoplay=0';
+
+const scenario = (title, fields = {}) => ({ version: 1, title, system: { pattern: 'leader_election', algorithm: 'bully' }, ...fields });
+const json = (title, fields) => JSON.stringify(scenario(title, fields), null, 2);
+const utf16 = (text) => Buffer.from(text, 'utf16le');
+const heading = (page, name) => page.locator('.app > .top').getByRole('heading', { name, exact: true });
+const traceHash = (page) => page.locator('[data-hash]').getAttribute('data-hash');
+
+/** Opens the picker with `trigger`, which defaults to a click on the visible button, and chooses a file. */
+async function pick(page, name, content, trigger = () => page.locator('[data-open-file]:visible').last().click()) {
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), trigger()]);
+  await chooser.setFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(content) });
+}
+
+/** Sends a drag event with these text files. Returns whether the page prevented the browser's default action. */
+const drag = (page, type, files) => page.evaluate(([type, files]) => {
+  const dataTransfer = new DataTransfer();
+  for (const [name, text] of Object.entries(files)) dataTransfer.items.add(new File([text], name));
+  return !document.body.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
+}, [type, files]);
+
+test('a dropped file opens from the first screen, the workbench, the gallery and the course', async () => {
+  for (const where of ['?first=1', RUN, '#gallery', '#course']) {
+    const { page, errors } = await site.open(where);
+    const files = { 'mine.json': json('My run') };
+    const hint = page.locator('.drop-hint');
+    assert.ok(await drag(page, 'dragover', files), where);
+    await hint.waitFor();
+    await drag(page, 'dragleave', files);
+    await hint.waitFor({ state: 'hidden' });
+    await drag(page, 'dragover', files);
+    assert.ok(await drag(page, 'drop', files), where);
+    await heading(page, 'My run').waitFor();
+    assert.ok(await hint.isHidden(), where);
+    await page.reload();
+    await heading(page, 'My run').waitFor();
+    errors.none();
+    await page.close();
+  }
+});
+
+test('the picker opens by keyboard and on a phone, and Back returns to the previous run', async () => {
+  const { page, errors } = await site.open(RUN);
+  const previousTitle = await page.locator('.top h1').textContent();
+  await pick(page, 'a.json', json('First'), () => page.keyboard.press('Control+o'));
+  await heading(page, 'First').waitFor();
+  await pick(page, 'a.json', json('Second'), () => page.locator('[data-open-file]').press('Enter'));
+  await heading(page, 'Second').waitFor();
+  await page.goBack();
+  await heading(page, 'First').waitFor();
+  await page.goBack();
+  await heading(page, previousTitle).waitFor();
+  errors.none();
+
+  for (const where of [RUN, '#gallery', '#course']) {
+    const phone = await site.open(where, PHONE);
+    await pick(phone.page, 'a.json', json('On a phone'));
+    await heading(phone.page, 'On a phone').waitFor();
+    await phone.page.close();
+  }
+});
+
+test('files open in every form that the command line accepts', async () => {
+  const { page, errors } = await site.open(RUN);
+  const commented = (title) => `// See https://example.org/?scenario=x\n${json(title).replace(/\n}$/, ', /* end */\n}')}`;
+  const forms = {
+    'BOM': (title) => `\ufeff${json(title)}`,
+    'comments': commented,
+    'CRLF': (title) => commented(title).replaceAll('\n', '\r\n'),
+    'CR': (title) => commented(title).replaceAll('\n', '\r'),
+    'UTF-16LE': (title) => utf16(`\ufeff${json(title)}`),
+    'UTF-16BE': (title) => utf16(`\ufeff${json(title)}`).swap16(),
+    'UTF-16 without a BOM': (title) => utf16(json(title)),
+    'gzip': (title) => gzipSync(utf16(json(title))),
+    'link': (title) => `https://example.org/${linkTo(scenario(title))}\r\n`,
+    'shortcut': (title) => `[InternetShortcut]\r\nURL=https://example.org/${linkTo(scenario(title))}\r\n`,
+  };
+  for (const [name, encode] of Object.entries(forms)) {
+    await pick(page, 'run.txt', encode(`Größe: ${name}`));
+    await heading(page, `Größe: ${name}`).waitFor();
+  }
+  errors.none();
+});
+
+test('a lesson file opens as a lesson', async () => {
+  const { id, ...lesson } = gallery().find((entry) => entry.id === 'lesson-leader-crashes');
+  const { page, errors } = await site.open('?first=1');
+  await pick(page, `${id}.json`, JSON.stringify({ ...lesson, title: 'My lesson' }));
+  await heading(page, 'My lesson').waitFor();
+  await page.locator('.app.taught').waitFor();
+  errors.none();
+});
+
+test('an error names the file and the cause, and keeps the open lesson', async () => {
+  const { page, errors } = await site.open('?scenario=lesson-leader-crashes');
+  const [hash, url] = [await traceHash(page), page.url()];
+  const dialog = page.getByRole('alertdialog');
+  const cases = [
+    ['empty.json', ' \n', /is empty/],
+    ['syntax.json', '{"version": 1,\n  "title" "x"}', /line 2/i],
+    ['unknown.json', json('x', { system: { pattern: 'leader_election', algorithm: 'rafft' } }), /system\.algorithm/],
+    ['node.json', json('x', { faults: [{ at: '1s', kind: 'crash', node: 'n99' }] }), /n99/],
+    ['large.json', json('x') + ' '.repeat(2 ** 20), /too large/],
+    ['huge.json', Buffer.alloc(5e6, ' '), /too large/],
+    ['expands.json.gz', gzipSync(Buffer.alloc(2e7, ' ')), /too large/],
+    ['cut.json.gz', gzipSync(json('x')).subarray(0, 40), /damaged/],
+    ['photo.png', Buffer.from('89504e470d0a1a0a0000000d', 'hex'), /binary/],
+    ['lesson.zip', 'PK\x03\x04', /archive/],
+    ['ansi.json', Buffer.from(json('Größe'), 'latin1'), /UTF-8/],
+    ['link.txt', 'https://example.org/', /no scenario/],
+    ['<b>.json', 'Some notes', /not a valid scenario/],
+  ];
+  for (const [name, content, cause] of cases) {
+    await pick(page, name, content);
+    await dialog.getByRole('heading', { name }).waitFor();
+    assert.match(await dialog.innerText(), cause, name);
+    if (name === 'unknown.json') await shot(page, 'open-file-error');
+  }
+  await drag(page, 'drop', { 'a.json': json('A'), 'b.json': json('B') });
+  await dialog.getByRole('heading', { name: 'a.json, b.json' }).waitFor();
+  assert.match(await dialog.innerText(), /one file at a time/);
+  await page.keyboard.press('Escape');
+  await dialog.waitFor({ state: 'detached' });
+  await page.locator('.app.taught').waitFor();
+  assert.deepEqual([await traceHash(page), page.url()], [hash, url]);
+  errors.none();
+});
+
+test('closing an error returns to the gallery, and another file can be picked from the error', async () => {
+  const { page, errors } = await site.open('#gallery');
+  await pick(page, 'empty.json', '');
+  await page.getByRole('alertdialog').locator('.btn.solid').click();
+  await page.locator('.finder').waitFor();
+  await pick(page, 'empty.json', '');
+  await pick(page, 'good.json', json('Good'), () => page.getByRole('alertdialog').locator('[data-open-file]').click());
+  await heading(page, 'Good').waitFor();
+  assert.equal(new URL(page.url()).hash, '');
+  errors.none();
+});
+
+test('a file that is dropped while the app is loading opens once it has started', async () => {
+  const { page, errors } = await site.page({ fluent: true });
+  let release;
+  const released = new Promise((resolve) => { release = resolve; });
+  await page.route('**/words-*', (route) => released.then(() => route.continue()));
+  await page.goto(site.server.url, { waitUntil: 'commit' });
+  await page.waitForFunction(() => globalThis.netsplitProgram);
+  assert.ok(await drag(page, 'drop', { 'early.json': json('Early') }));
+  release();
+  await ready(page);
+  await heading(page, 'Early').waitFor();
+  errors.none();
+});
+
+test('an embed ignores a dropped file and does not navigate to it', async () => {
+  const { page, errors } = await site.open(`${RUN}&embed=1`);
+  const files = { 'mine.json': json('My run') };
+  assert.ok(await drag(page, 'dragover', files));
+  assert.ok(await page.locator('.drop-hint').isHidden());
+  assert.ok(await drag(page, 'drop', files));
+  await page.waitForTimeout(300);
+  assert.equal(await heading(page, 'My run').count(), 0);
+  errors.none();
+});

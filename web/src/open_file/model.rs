@@ -1,0 +1,74 @@
+//! Turns the text of a file into a scenario, or into an error that names the file.
+
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::scenario::{Problems, Scenario, limits, read};
+
+use crate::navigation::request::{self, LinkProblem, OpenRequest};
+
+/// A file that the user has picked or dropped.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ChosenFile {
+    /// The file's name. If several files were dropped, this lists their names.
+    pub name: String,
+    /// The decoded text, or the id of the message that explains why there is none.
+    pub text: Result<String, String>,
+}
+
+/// A translated explanation of why a file cannot be opened.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FileError {
+    /// A headline with the file's name.
+    pub title: String,
+    pub reason: String,
+    /// The syntax error or the validation errors, if there are any.
+    pub problems: Vec<LinkProblem>,
+}
+
+impl ChosenFile {
+    /// Parses the file. As on the command line, it may contain a scenario document or a link.
+    pub fn scenario(&self) -> Result<Box<Scenario>, FileError> {
+        let text = self.text.as_ref().map_err(|reason_id| self.error(reason_id))?;
+        if text.len() > limits::DOCUMENT_BYTES {
+            return Err(self.error("file-too-large"));
+        }
+        let Some(link) = self.link() else {
+            return read(text, catalog()).map(Box::new).map_err(|problems| self.invalid(&problems));
+        };
+        match request::from_url(link) {
+            OpenRequest::Scenario(scenario) => Ok(scenario),
+            OpenRequest::Invalid(bad_link) => Err(FileError {
+                reason: format!("{}. {}", bad_link.title, bad_link.reason),
+                problems: bad_link.problems,
+                ..self.error("file-invalid")
+            }),
+            OpenRequest::Remote(_) => Err(self.error("file-remote-link")),
+            OpenRequest::Empty => Err(self.error("file-no-scenario")),
+        }
+    }
+
+    /// Returns the file's text if it is a link, as opposed to a document that mentions a URL in a comment.
+    pub fn link(&self) -> Option<&str> {
+        let text = self.text.as_ref().ok()?.trim();
+        let is_document = text.starts_with(['{', '[', '/']);
+        let has_link = ["#s=", "s=1.", "scenario=", "src=http"].iter().any(|marker| text.contains(marker));
+        // A bare link has the form `VERSION.PAYLOAD.CHECKSUM`.
+        let starts_like_link = text.starts_with("http") || text.starts_with("1.");
+        // A Windows shortcut (`.url`) also starts with a bracket.
+        let is_shortcut = text.starts_with("[InternetShortcut]");
+        (is_shortcut || (!is_document && (has_link || starts_like_link))).then_some(text)
+    }
+
+    /// Returns the error for a file whose scenario has these problems.
+    pub fn invalid(&self, problems: &Problems) -> FileError {
+        FileError { problems: request::list_problems(problems), ..self.error("file-invalid") }
+    }
+
+    fn error(&self, reason_id: &str) -> FileError {
+        FileError {
+            title: translate("file-error-title", &[("name", self.name.clone())]),
+            reason: translate(reason_id, &[]),
+            problems: Vec::new(),
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! Receives a file from `web/openfile.js` and opens it. A file that cannot be opened leaves the run unchanged.
+
+use std::rc::Rc;
+
+use js_sys::{Array, Reflect};
+use netsplit_lab::scenario::Scenario;
+use wasm_bindgen::JsCast;
+use web_sys::Event;
+use yew::Callback;
+
+use super::model::{ChosenFile, FileError};
+use crate::app::App;
+use crate::app::msg::{BrowserMsg, Msg};
+use crate::browser::{self, Listener};
+use crate::lesson::update::resume_lesson;
+use crate::navigation::request::OpenRequest;
+use crate::run::session::Session;
+use crate::shell::model::Dialog;
+
+/// Listens for the script's event, whose `detail` is `[name, text, id of an error message]`.
+pub fn file_listener(dispatch: Callback<Msg>) -> Listener {
+    Listener::new(&browser::window(), "netsplit-file", move |event: Event| {
+        let Ok(detail) = Reflect::get(&event, &"detail".into()) else { return };
+        let field = |index| detail.unchecked_ref::<Array>().get(index).as_string();
+        let text = field(1).ok_or_else(|| field(2).unwrap_or_default());
+        let file = ChosenFile { name: field(0).unwrap_or_default(), text };
+        // The script repeats the event until it is canceled, because the app may still be loading.
+        event.prevent_default();
+        dispatch.emit(BrowserMsg::FileChosen(Rc::new(file)).into());
+    })
+}
+
+impl App {
+    /// Opens the file in a new history entry, so that Back returns to the current run.
+    pub fn open_file(&mut self, file: &ChosenFile) {
+        // Closing an earlier error restores the page that it replaced, such as the gallery.
+        if matches!(self.ui.dialog, Some(Dialog::BadFile(_))) {
+            self.set_dialog(None);
+        }
+        match runnable_scenario(file) {
+            Ok(scenario) => {
+                // If a page is open, closing it adds the history entry.
+                if !matches!(self.ui.dialog, Some(Dialog::Page(_))) {
+                    self.save_run_to_history();
+                    browser::push_run_url();
+                }
+                self.open_request(OpenRequest::Scenario(scenario), file.link().unwrap_or_default());
+            }
+            Err(error) => self.set_dialog(Some(Dialog::BadFile(Rc::new(error)))),
+        }
+    }
+}
+
+/// Returns the file's scenario after checking that it starts. Some problems, such as a fault on a node that does
+/// not exist, only show once the cluster is built.
+fn runnable_scenario(file: &ChosenFile) -> Result<Box<Scenario>, FileError> {
+    let scenario = file.scenario()?;
+    let mut trial =
+        resume_lesson(&scenario).map_or_else(|| Scenario::clone(&scenario), |lesson| lesson.base_scenario());
+    // Without a cursor, the trial does not have to simulate up to it.
+    trial.view.cursor = None;
+    Session::open(trial).map(|_| scenario).map_err(|problems| file.invalid(&problems))
+}
