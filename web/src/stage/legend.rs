@@ -3,7 +3,7 @@
 use netsplit_lab::LegendEntry;
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::stage::{self, Color, LegendItem, Shape, svg};
+use netsplit_lab::stage::{Color, LegendItem, Shape, svg};
 
 use super::crowd::{self, DotStyle, StateGroup};
 use super::layout::is_huge_graph;
@@ -24,7 +24,7 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
     let groups = if is_crowd { crowd::group_by_state(&run.frame) } else { Vec::new() };
     // A count is not informative if all nodes are in the same state.
     let groups = if groups.len() > 1 { groups.as_slice() } else { &[] };
-    let mut symbols = stage::legend(stage.renderer.snapshot());
+    let mut symbols = stage.legend_symbols();
     if is_crowd {
         // The symbols that follow the board's samples belong to the map, which a crowd does not use.
         symbols.truncate(stage.renderer.snapshot().scene.legend.len());

@@ -9,6 +9,7 @@ use netsplit_lab::Frame;
 use netsplit_lab::i18n::numbers::normalize_input;
 use netsplit_lab::scenario::catalogue::TargetKind;
 use netsplit_lab::scenario::{Duration, Fault};
+use netsplit_lab::stage::{self, LegendItem};
 use serde_json::Value;
 
 use super::board::BoardState;
@@ -165,6 +166,8 @@ pub struct StageState {
     legend_kinds: Vec<(u8, f64)>,
     /// When a lost message was last visible, if the legend has an entry for lost messages.
     lost_last_seen_ms: Option<f64>,
+    /// The legend's symbols as of its last update. `None` means that they follow the current snapshot.
+    held_symbols: Option<Vec<LegendItem>>,
     gesture: Gesture,
     last_press_was_touch: bool,
     pointers: Vec<PressedPointer>,
@@ -209,14 +212,18 @@ impl StageState {
         self.tool.as_ref().is_some_and(|tool| tool.decl.target == TargetKind::Groups)
     }
 
-    /// Updates which message kinds the legend lists.
+    /// Updates which symbols and message kinds the legend lists.
     ///
     /// During playback, entries linger so that the legend does not flicker. While the user is pointing at the
     /// legend (`in_use`), it does not change at all.
     pub fn update_legend(&mut self, frame: &Frame, playing: bool, wall_ms: f64, in_use: bool) {
+        let current_symbols = || stage::legend(self.renderer.snapshot());
         if in_use {
+            // A new symbol would push the glossary links after it out from under the pointer.
+            self.held_symbols.get_or_insert_with(current_symbols);
             return;
         }
+        self.held_symbols = playing.then(current_symbols);
         let lingers = |last_seen: f64| playing && wall_ms - last_seen < LEGEND_LINGER_MS;
         self.legend_kinds.retain(|(_, last_seen)| lingers(*last_seen));
         self.lost_last_seen_ms = self.lost_last_seen_ms.filter(|last_seen| lingers(*last_seen));
@@ -229,6 +236,11 @@ impl StageState {
                 None => self.legend_kinds.push((message.kind, wall_ms)),
             }
         }
+    }
+
+    /// Returns the symbols of the picture that the legend explains.
+    pub fn legend_symbols(&self) -> Vec<LegendItem> {
+        self.held_symbols.clone().unwrap_or_else(|| stage::legend(self.renderer.snapshot()))
     }
 
     /// Returns whether the legend lists the message kind with this index.
