@@ -118,7 +118,7 @@ test('a frame in another page keeps nothing', async () => {
 test('a run is saved as one file, which opens from disk at the same moment', async () => {
   const { page, context, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await page.waitForFunction(() => Number(document.querySelector('[aria-label="Time line"]').getAttribute('aria-valuenow')) > 0.5);
+  await page.waitForFunction(() => Number(document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow')) > 0.5);
   await page.getByRole('button', { name: 'Share' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('tab', { name: 'File' }).click();

@@ -43,7 +43,7 @@ test('a first visit fetches the page alone, whatever it does there', async () =>
   const { page, pieces, errors } = await open('', { first: true });
   await moves(page);
   await page.getByRole('button', { name: 'Slow b4 down' }).click();
-  await page.getByRole('button', { name: 'Undo it' }).waitFor();
+  await page.getByRole('button', { name: 'Undo', exact: true }).waitFor();
   await page.getByRole('button', { name: 'Open the workbench' }).click();
   await page.getByRole('complementary', { name: 'Analysis' }).waitFor();
   assert.deepEqual(pieces, ['bg']);
@@ -62,7 +62,7 @@ test('another system, a sheet and a link fetch their systems, each once', async 
     assert.deepEqual(took(pieces), parts, pattern);
   }
   await page.locator('body').press('g');
-  await page.getByRole('region', { name: 'What was given up' }).waitFor();
+  await page.getByRole('region', { name: 'Consistency vs. availability' }).waitFor();
   assert.deepEqual(took(pieces), ['multi_leader']);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Share' }).click();
@@ -114,7 +114,7 @@ test('a part that cannot be fetched is a sentence, and is fetched the next time'
   const { page } = await open('');
   await page.route(/_consistent_hashing\.wasm/, (route) => route.abort());
   await page.locator('[data-pattern=sharding]').click();
-  await page.getByText('A part of netsplit could not be fetched.').waitFor();
+  await page.getByText('Part of netsplit failed to load.').waitFor();
   assert.equal(await page.locator('[data-pattern=leader_election]').getAttribute('aria-selected'), 'true');
   await page.unroute(/_consistent_hashing\.wasm/);
   await page.locator('[data-pattern=sharding]').click();
@@ -125,7 +125,7 @@ test('a page whose system cannot be fetched says so', async () => {
   const { page } = await site.page();
   await page.route(/_raft\.wasm/, (route) => route.abort());
   await page.goto(site.server.url);
-  await page.getByText('could not be started: the system that it shows could not be fetched').waitFor();
+  await page.getByText('could not start: the code for this system could not be downloaded').waitFor();
 });
 
 test('what nobody has brought is fetched at the last moment', async () => {

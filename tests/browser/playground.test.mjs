@@ -19,11 +19,11 @@ const PATTERNS = [
 ];
 
 /** The cursor in seconds. */
-const now = async (page) => Number(await page.locator('[aria-label="Time line"]').getAttribute('aria-valuenow'));
+const now = async (page) => Number(await page.locator('[aria-label="Timeline"]').getAttribute('aria-valuenow'));
 
 /** Waits until the cursor is at or after an instant. */
 const reach = (page, seconds) => page.waitForFunction((least) =>
-  Number(document.querySelector('[aria-label="Time line"]')?.getAttribute('aria-valuenow')) >= least, seconds);
+  Number(document.querySelector('[aria-label="Timeline"]')?.getAttribute('aria-valuenow')) >= least, seconds);
 
 const pause = async (page) => {
   const button = page.getByRole('contentinfo').getByRole('button', { name: 'Pause', exact: true });
@@ -75,7 +75,7 @@ const shared = async (page) => {
 
 /** Runs to the end of the scenario, and waits for it. */
 const toEnd = async (page) => {
-  const slider = page.getByRole('slider', { name: 'Time line' });
+  const slider = page.getByRole('slider', { name: 'Timeline' });
   await slider.focus();
   await slider.press('End');
   await page.getByText('end of the run').waitFor({ timeout: 60_000 });
@@ -94,10 +94,10 @@ for (const [tab, first, algorithms] of PATTERNS) {
       const [old, was] = [await picker.inputValue(), await now(page)];
       await picker.selectOption(name);
       // The run before stays until the new one's part of the program is there.
-      if ((await picker.inputValue()) !== old) await page.waitForFunction((was) => Number(document.querySelector('[aria-label="Time line"]').getAttribute('aria-valuenow')) < was, was);
+      if ((await picker.inputValue()) !== old) await page.waitForFunction((was) => Number(document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow')) < was, was);
       await reach(page, 0.2);
       await moves(page, name);
-      const slider = page.getByRole('slider', { name: 'Time line' });
+      const slider = page.getByRole('slider', { name: 'Timeline' });
       await slider.focus();
       await slider.press('PageUp');
       await page.waitForFunction(() => /[1-9]/.test(document.querySelector('[aria-label="Verdict"]').textContent));
@@ -202,7 +202,7 @@ test('with the keyboard alone: crash, step, heal', async () => {
 test('what is folded away stays open, and says how much of it is set', async () => {
   const { page, errors } = await site.open();
   const fold = (name) => page.locator('.rail details').filter({ has: page.locator('summary', { hasText: name }) });
-  const more = fold('More workload');
+  const more = fold('More workload settings');
   const summary = more.locator('summary');
   assert.equal(await more.getAttribute('open'), null);
   await summary.focus();
@@ -212,9 +212,9 @@ test('what is folded away stays open, and says how much of it is set', async () 
   // The run goes on, and leaves alone what is being typed.
   await page.waitForTimeout(500);
   await retries.press('Enter');
-  await summary.getByText('1 set').waitFor();
+  await summary.getByText('1 changed').waitFor();
   await more.getByRole('switch', { name: 'Sessions' }).click();
-  await summary.getByText('2 set').waitFor();
+  await summary.getByText('2 changed').waitFor();
   // A skew of the clients means something only where nobody waits for answers.
   assert.equal(await more.getByRole('slider', { name: 'Client skew' }).count(), 0);
   await page.getByRole('button', { name: 'Open loop' }).click();
@@ -222,14 +222,14 @@ test('what is folded away stays open, and says how much of it is set', async () 
   assert.notEqual(await more.getAttribute('open'), null, 'it is still open');
   await retries.fill('0');
   await retries.press('Enter');
-  await summary.getByText('1 set').waitFor();
-  assert.equal(await fold('More network').getAttribute('open'), null, 'the other one is still closed');
+  await summary.getByText('1 changed').waitFor();
+  assert.equal(await fold('More network settings').getAttribute('open'), null, 'the other one is still closed');
   errors.none();
 });
 
 test("a product's defaults are chosen, and say where they come from", async () => {
   const { page, errors } = await site.open('?scenario=queue-in-balancer');
-  const defaults = page.getByRole('combobox', { name: 'Defaults of' });
+  const defaults = page.getByRole('combobox', { name: 'Preset', exact: true });
   const chosen = () => defaults.evaluate((list) => list.selectedOptions[0].textContent);
   const becomes = (name) => page.waitForFunction((start) =>
     document.querySelector('#preset').selectedOptions[0].textContent.startsWith(start), name);
@@ -237,7 +237,7 @@ test("a product's defaults are chosen, and say where they come from", async () =
   assert.match(await chosen(), /custom/i, 'a limit of connections is nobody\'s default');
   await defaults.selectOption(await defaults.locator('option', { hasText: 'HAProxy' }).innerText());
   await becomes('HAProxy');
-  await fold('Health checks').locator('summary').getByText(/\d set/).waitFor();
+  await fold('Health checks').locator('summary').getByText(/\d changed/).waitFor();
   // Where the values come from: a link for each, to the product's own page.
   await page.locator('.rail summary', { hasText: 'Where these values come from' }).click();
   const links = page.locator('.rail details a[href^="https://"]');
@@ -248,7 +248,7 @@ test("a product's defaults are chosen, and say where they come from", async () =
   const fall = fold('Health checks').getByRole('textbox', { name: 'Unhealthy threshold, value' });
   await fall.fill('5');
   await fall.press('Enter');
-  await becomes('custom');
+  await becomes('Custom');
   await page.getByRole('button', { name: 'Undo' }).first().click();
   await becomes('HAProxy');
   await defaults.selectOption(await defaults.locator('option', { hasText: 'netsplit' }).innerText());
@@ -260,12 +260,12 @@ test("a product's defaults are chosen, and say where they come from", async () =
 test('a list shows what holds, also after an undo', async () => {
   const { page, errors } = await site.open();
   await reach(page, 0.1);
-  await page.locator('.rail summary', { hasText: 'More network' }).click();
+  await page.locator('.rail summary', { hasText: 'More network settings' }).click();
   const transport = page.getByRole('combobox', { name: 'Transport' });
   const undo = page.getByRole('button', { name: 'Undo' }).first();
   for (const [choice, value] of [['Datagrams', 'datagram'], ['Streams', 'stream'], ['Datagrams', 'datagram']]) {
     await transport.selectOption(choice);
-    await page.getByText('Started anew').waitFor();
+    await page.getByText('Restarted the run').waitFor();
     assert.equal(await transport.inputValue(), value);
     await page.waitForTimeout(300);
   }
@@ -287,10 +287,10 @@ test('a fault from the list of all faults', async () => {
   }
   await dialog.locator('[data-kind="loss"]').click();
   await dialog.getByRole('button', { name: 'n2', exact: true }).click();
-  await dialog.getByRole('textbox', { name: 'Lasts' }).fill('2s');
-  await dialog.getByRole('textbox', { name: 'Lasts' }).press('Tab');
+  await dialog.getByRole('textbox', { name: 'Duration' }).fill('2s');
+  await dialog.getByRole('textbox', { name: 'Duration' }).press('Tab');
   await shot(page, 'fault-list');
-  await dialog.getByRole('button', { name: 'Apply now' }).click();
+  await dialog.getByRole('button', { name: 'Inject now' }).click();
   await page.getByRole('button', { name: /^Fault: / }).first().waitFor();
   errors.none();
 });
@@ -313,7 +313,7 @@ test('a shared run opens at the same moment with the same hash, in another brows
 
   const other = await site.open(first.link.slice(first.link.indexOf('#')));
   await other.page.waitForFunction((there) =>
-    Number(document.querySelector('[aria-label="Time line"]')?.getAttribute('aria-valuenow')) >= there - 0.001, moment);
+    Number(document.querySelector('[aria-label="Timeline"]')?.getAttribute('aria-valuenow')) >= there - 0.001, moment);
   await pause(other.page);
   assert.equal((await shared(other.page)).link.length > 0, true);
   assert.equal(await now(other.page), moment);
@@ -345,10 +345,10 @@ test('each way in which a link can be bad is told apart', async () => {
   const [, payload, check] = fragment.match(/^#s=1\.([\w-]+)\.([0-9a-f]{8})$/);
   const cases = [
     [fragment.slice(0, -20), /cut short/],
-    [`#s=1.${payload.slice(0, 30)}${payload[30] === 'A' ? 'B' : 'A'}${payload.slice(31)}.${check}`, /changed on its way/],
-    [`#s=9.${payload}.${check}`, /newer netsplit/],
+    [`#s=1.${payload.slice(0, 30)}${payload[30] === 'A' ? 'B' : 'A'}${payload.slice(31)}.${check}`, /link is damaged/],
+    [`#s=9.${payload}.${check}`, /newer version of netsplit/],
     [`#s=1.${'A'.repeat(70_000)}.00000000`, /too long/],
-    ['?scenario=no-such-thing', /no such scenario/],
+    ['?scenario=no-such-thing', /Scenario not found/],
   ];
   for (const [where, says] of cases) {
     const { page: visitor, errors } = await site.open(where);
@@ -356,9 +356,9 @@ test('each way in which a link can be bad is told apart', async () => {
     await dialog.waitFor();
     assert.match(await dialog.innerText(), says);
     // What is seen behind it is named; a name of the gallery that is wrong has no rest to be pasted.
-    assert.match(await dialog.innerText(), /Shown instead: Leader election \(Raft, 5 nodes, 3 clients\)\./);
+    assert.match(await dialog.innerText(), /Showing instead: Leader election \(Raft, 5 nodes, 3 clients\)\./);
     assert.equal(await dialog.getByRole('textbox').count(), where.startsWith('#') ? 1 : 0);
-    await dialog.getByRole('button', { name: 'Go on with this run' }).click();
+    await dialog.getByRole('button', { name: 'Continue with this run' }).click();
     await visitor.getByRole('heading', { level: 1, name: 'Leader election' }).waitFor();
     await dialog.waitFor({ state: 'detached' });
     // It is played, and the address no longer asks for what could not be opened.
@@ -405,7 +405,7 @@ test('200 nodes with 2,000 messages in flight play', async () => {
   await reach(page, 0.8);
   await page.waitForTimeout(500);
   const verdict = await page.getByRole('region', { name: 'Verdict' }).innerText();
-  const flying = Number(verdict.match(/([\d,]+) messages on the way/)?.[1].replaceAll(',', ''));
+  const flying = Number(verdict.match(/([\d,]+) messages in flight/)?.[1].replaceAll(',', ''));
   assert.ok(flying >= 1900, `${flying} messages`);
   await shot(page, 'crowd');
   errors.none();

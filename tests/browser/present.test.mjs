@@ -39,7 +39,7 @@ for (const theme of ['dark', 'light']) {
     await measure(page);
     await page.goto(`${site.server.url}?scenario=minority-leader&story=0&theme=${theme}`);
     await page.getByRole('button', { name: 'Board', exact: true }).click();
-    await page.getByRole('button', { name: 'For an audience' }).click();
+    await page.getByRole('button', { name: 'Presentation mode' }).click();
     await page.locator('.app.presenting').waitFor();
     await page.waitForTimeout(500);
     const { least, count, scale } = await smallest(page);
@@ -61,7 +61,7 @@ test('a story has the largest type at which its map and its board still fit', as
   const { page, errors } = await site.page({ story: true, viewport: { width: 1920, height: 1080 } });
   await measure(page);
   await page.goto(`${site.server.url}?scenario=minority-leader`);
-  await page.getByRole('button', { name: 'For an audience' }).click();
+  await page.getByRole('button', { name: 'Presentation mode' }).click();
   await page.locator('.app.presenting .caption').waitFor();
   await page.waitForTimeout(500);
   const { least } = await smallest(page);

@@ -89,8 +89,8 @@ test('an address opens a scenario from another site, or says why not', async () 
   for (const [path, why] of [
     ['/closed.json', /Access-Control-Allow-Origin/],
     ['/none.json', /status 404/],
-    ['/odd.json', /does not fit/],
-    ['/huge.json', /larger than/],
+    ['/odd.json', /is not a valid scenario/],
+    ['/huge.json', /exceeds the [\d,]+ KiB limit/],
   ]) {
     const { page } = await opens(path);
     assert.match(await page.getByRole('alertdialog').innerText(), why, path);

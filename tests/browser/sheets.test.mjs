@@ -17,11 +17,11 @@ const audit = async (page, where) => {
 };
 const time = (page) => page.locator('[data-time]').first().getAttribute('data-time').then(Number);
 const verdict = (page) => page.getByRole('region', { name: 'Verdict' });
-const stopped = (page) => page.locator('.clock small').filter({ hasText: 'paused on a violation' }).waitFor({ timeout: 40_000 });
+const stopped = (page) => page.locator('.clock small').filter({ hasText: 'paused at a violation' }).waitFor({ timeout: 40_000 });
 
 /** Plays until an instant (s), stopped there to the tenth of a second. */
 const until = async (page, seconds) => {
-  await page.getByRole('slider', { name: 'Time line' }).focus();
+  await page.getByRole('slider', { name: 'Timeline' }).focus();
   for (let at = await time(page); at < seconds * 1e9; at = await time(page)) {
     await page.keyboard.press('Shift+ArrowRight');
     // Keys that are pressed before the time is shown would go too far.
@@ -37,7 +37,7 @@ const select = { pointer: async (page, name) => {
 } };
 const ask = async (page, by, node, line) => {
   await select[by](page, node);
-  await page.getByRole('textbox', { name: new RegExp(`^Ask ${node}:`) }).fill(line);
+  await page.getByRole('textbox', { name: new RegExp(`^Command for ${node}:`) }).fill(line);
   await page.keyboard.press('Enter');
 };
 
@@ -73,17 +73,17 @@ for (const by of ['pointer', 'keys']) {
     await stopped(page);
     const at = await time(page);
     await verdict(page).getByText(/^Stale read at/).waitFor();
-    await verdict(page).getByText('not promised').first().waitFor();
+    await verdict(page).getByText('not guaranteed').first().waitFor();
     if (by === 'pointer') await verdict(page).getByRole('button', { name: 'Show why' }).click();
     else await page.locator('body').press('w');
     await page.locator('.chain li').first().waitFor();
     const steps = await page.locator('.chain li').allTextContents();
     assert.deepEqual(steps.slice(0, 3).map((step) => /x = \d/.exec(step)[0]), ['x = 7', 'x = 9', 'x = 7']);
-    assert.match(steps[3], /^No order explains both 2 and 3/);
+    assert.match(steps[3], /^Operation 3 started after operation 2 had finished, but it returned an older value/);
     await shot(page, `stale-by-${by}`);
     await audit(page, 'why');
     // Its second mark: where the write was acknowledged that the read missed.
-    const mark = page.getByRole('button', { name: /^Go to 2, / });
+    const mark = page.getByRole('button', { name: /^Go to operation 2 at / });
     if (by === 'pointer') await mark.click();
     else await mark.press('Enter');
     await page.waitForFunction((at) => Number(document.querySelector('[data-time]').dataset.time) < at, at);
@@ -115,21 +115,21 @@ for (const theme of ['dark', 'light']) {
   test(`what a partition cost, beside other settings with the same faults, ${theme}`, async () => {
     const { page, errors } = await site.open(`?scenario=drift-apart&autoplay=0&theme=${theme}`);
     await until(page, 16);
-    await verdict(page).getByRole('button', { name: 'What it cost' }).click();
-    const sheet = page.getByRole('region', { name: 'What was given up' });
+    await verdict(page).getByRole('button', { name: 'Show trade-offs' }).click();
+    const sheet = page.getByRole('region', { name: 'Consistency vs. availability' });
     await page.waitForFunction(() => !document.querySelector('.cap .wait') && document.querySelectorAll('.cmp thead th').length >= 3, undefined, { timeout: 60_000 });
     const row = (name) => sheet.getByRole('row', { name }).first().getByRole('cell').allInnerTexts();
-    const given = await row(/^Given up/);
+    const given = await row(/^What the system gave up/);
     assert.equal(given[0], 'consistency');
     assert.ok(given.includes('availability'), given.join());
     // Each run is called by what it is, in the table and in the sentence below it.
     const names = (await page.locator('.cmp thead th').allInnerTexts()).slice(1);
     assert.match(names[0], /^Anti-entropy/);
     assert.ok(names.every((name) => name.length > 1), names.join());
-    const [own] = await row(/^Live servers that answer/);
+    const [own] = await row(/^Live servers that responded/);
     assert.equal(own, '5 of 5');
-    assert.match((await row(/^Answered, n1 n2/))[0], /^(\d+) of \1$/);
-    assert.match(await sheet.locator('.say p').innerText(), new RegExp(`^“${names[0]}” answered at every live node and gave up consistency: .* “${names[1]}” kept every answer consistent`));
+    assert.match((await row(/^Requests answered by n1 n2/))[0], /^(\d+) of \1$/);
+    assert.match(await sheet.locator('.say p').innerText(), new RegExp(`^“${names[0]}” stayed available but gave up consistency: .* “${names[1]}” stayed consistent but gave up availability`));
     await sheet.getByRole('img').waitFor();
     await shot(page, `cap-${theme}`);
     await audit(page, 'cap');
@@ -150,9 +150,9 @@ test('the sheets fit a phone', async () => {
   await page.getByRole('heading', { name: 'Why is this a violation?' }).waitFor();
   assert.equal(await fits(), 0);
   await audit(page, 'why');
-  await page.getByRole('button', { name: 'Back to stage' }).tap();
+  await page.getByRole('button', { name: 'Back to the run' }).tap();
   await page.locator('body').press('g');
-  await page.getByRole('region', { name: 'What was given up' }).waitFor();
+  await page.getByRole('region', { name: 'Consistency vs. availability' }).waitFor();
   await page.waitForFunction(() => document.querySelector('.cmp') && !document.querySelector('.cap .wait'), undefined, { timeout: 60_000 });
   assert.equal(await fits(), 0);
   await shot(page, 'cap-phone');
@@ -173,18 +173,18 @@ test('a broken invariant stops the run, is named and explained', async () => {
   await stopped(page);
   const at = await time(page);
   assert.ok(at >= 6e9);
-  await verdict(page).getByText(/acknowledged writes are gone/).first().waitFor();
-  await verdict(page).getByText('excused').first().waitFor();
+  await verdict(page).getByText(/acknowledged writes were lost/).first().waitFor();
+  await verdict(page).getByText('assumption not met').first().waitFor();
   await verdict(page).getByRole('button', { name: 'Show why' }).click();
   const panel = page.getByRole('tabpanel', { name: 'Inspector' });
-  await panel.getByRole('heading', { name: /^An invariant is broken/ }).waitFor();
+  await panel.getByRole('heading', { name: /^Invariant violation/ }).waitFor();
   assert.ok(await panel.getByRole('button', { name: /^n\d$/ }).count() >= 1, 'its nodes are named');
   // Three disks were lost, which excuses it: it looks as it does under the stage.
   const mark = (place) => place.locator('svg').first().evaluate((svg) => [svg.firstChild.getAttribute('href'), getComputedStyle(svg).color]);
   const excused = await mark(panel.locator('.why .strong'));
   assert.equal(excused[0], '#i-warn');
   assert.deepEqual(await mark(verdict(page)), excused);
-  await panel.getByText('excused: it assumes that no disk is lost').waitFor();
+  await panel.getByText('assumption not met (the invariant assumes that no disk is lost)').waitFor();
   await shot(page, 'breach');
   await audit(page, 'breach');
   // Once for each kind: played on, it does not stop for the next of the same.
@@ -198,18 +198,18 @@ test('a breach without an excuse is marked as one, in the inspector as under the
   await stopped(page);
   await verdict(page).getByRole('button', { name: 'Show why' }).click();
   const panel = page.getByRole('tabpanel', { name: 'Inspector' });
-  await panel.getByRole('heading', { name: /^An invariant is broken/ }).waitFor();
+  await panel.getByRole('heading', { name: /^Invariant violation/ }).waitFor();
   const marks = [panel.locator('.why .strong'), verdict(page)].map((place) => place.locator('svg use').first().getAttribute('href'));
   assert.deepEqual(await Promise.all(marks), ['#i-bad', '#i-bad']);
-  assert.equal(await panel.getByText('excused').count(), 0);
+  assert.equal(await panel.getByText('assumption not met').count(), 0);
   errors.none();
 });
 
 test('transactions that contradict each other: an arrow for each reason, by its letter', async () => {
   const { page, errors } = await site.open('?scenario=spanner-lying-clock');
-  await page.getByRole('slider', { name: 'Time line' }).focus();
+  await page.getByRole('slider', { name: 'Timeline' }).focus();
   await page.keyboard.press('End');
-  await verdict(page).getByText(/^Transactions contradict each other/).waitFor();
+  await verdict(page).getByText(/^Isolation anomaly at/).waitFor();
   await verdict(page).getByRole('button', { name: 'Show why' }).waitFor();
   await page.keyboard.press('w');
   await page.locator('.chain li').first().waitFor();
@@ -217,7 +217,7 @@ test('transactions that contradict each other: an arrow for each reason, by its 
   const reasons = await page.locator('.chain li:has(.l)').allTextContents();
   assert.ok(reasons.length >= 2, `a cycle has two reasons at least: ${reasons}`);
   assert.deepEqual(reasons.map((reason) => reason[0]), [...'abcdefgh'].slice(0, reasons.length));
-  for (const reason of reasons) assert.match(reason, /read|append|began|answered|before/, reason);
+  for (const reason of reasons) assert.match(reason, /must come before .+, because .*(read|appended|finished before|ran them)/, reason);
   // Each is an arrow on the plot, from one transaction's bar to another's.
   const marks = await page.locator('.tmark + .tname').allTextContents();
   assert.deepEqual(marks.sort(), reasons.map((reason) => reason[0]));

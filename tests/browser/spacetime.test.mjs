@@ -42,7 +42,7 @@ test('a key opens the diagram, keys walk along lanes and messages, and the chain
   assert.ok(await steps.count() > 1);
   // The chain's last step is the selected event; a click on another one selects that.
   assert.equal(await steps.last().locator('button').getAttribute('aria-current'), 'true');
-  const older = page.getByRole('button', { name: 'Older causes' });
+  const older = page.getByRole('button', { name: 'Show earlier causes' });
   if (await older.count()) {
     const before = await steps.count();
     await older.click();
@@ -73,11 +73,11 @@ test('a click selects, a drag moves time, buttons zoom', async () => {
     }
   }
   assert.ok(await event(page) > 0, 'no event was hit');
-  assert.match(await page.locator('.because p').first().innerText(), /could have influenced it/);
-  await page.getByRole('button', { name: 'Show all' }).click();
+  assert.match(await page.locator('.because p').first().innerText(), /causal past includes [\d,]+ of the [\d,]+ event/);
+  await page.getByRole('button', { name: 'Clear selection' }).click();
   const count = async () => Number(await shown(page).getAttribute('data-shown'));
   const before = await count();
-  await page.getByRole('button', { name: 'More of time' }).click();
+  await page.getByRole('button', { name: 'Show a longer time range' }).click();
   await page.waitForFunction((before) => Number(document.querySelector('.spacetime').dataset.shown) > before, before);
   const label = await shown(page).getAttribute('aria-label');
   await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
@@ -108,9 +108,9 @@ test('two fingers zoom it', async () => {
   const { page, context, errors } = await site.open('?scenario=minority-leader&autoplay=0', {
     viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true,
   });
-  await page.getByRole('button', { name: 'Metrics' }).tap();
+  await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Metrics' }).tap();
   await page.getByRole('tab', { name: 'Space-time' }).tap();
-  await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Stage' }).tap();
+  await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Map' }).tap();
   await shown(page).waitFor();
   const box = await shown(page).boundingBox();
   const count = async () => Number(await shown(page).getAttribute('data-shown'));
@@ -223,7 +223,7 @@ test('it is there on a phone as well', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&panels=space-time', {
     viewport: { width: 390, height: 844 }, hasTouch: true,
   });
-  await page.getByRole('button', { name: 'Metrics' }).click();
+  await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Metrics' }).click();
   await page.getByRole('tab', { name: 'Space-time' }).click();
   await shown(page).waitFor();
   const box = await shown(page).boundingBox();

@@ -61,7 +61,7 @@ test('a node is moved by a drag and by Alt with arrows, and is still looked into
   await page.mouse.click(...pushed.n2);
   await page.getByRole('tab', { name: 'Inspector', selected: true }).waitFor();
   await shot(page, 'moved-node');
-  await page.getByRole('button', { name: 'Tidy and fit' }).click();
+  await page.getByRole('button', { name: 'Reset view' }).click();
   await until(page, (now) => apart(now.n2, first.n2) <= 1, 'tidy');
   errors.none();
 });

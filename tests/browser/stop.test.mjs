@@ -8,7 +8,7 @@ const site = suite({}, { traps: true });
 
 test('a stop of the engine is shown with the link that reproduces it', async () => {
   const { page } = await site.open();
-  await page.waitForFunction(() => Number(document.querySelector('[aria-label="Time line"]')?.getAttribute('aria-valuenow')) >= 2.05);
+  await page.waitForFunction(() => Number(document.querySelector('[aria-label="Timeline"]')?.getAttribute('aria-valuenow')) >= 2.05);
   await page.evaluate(async () => {
     const program = await import(globalThis.netsplitProgram.script);
     const exports = await program.default();
@@ -21,5 +21,5 @@ test('a stop of the engine is shown with the link that reproduces it', async () 
   const alert = page.getByRole('alertdialog');
   await alert.waitFor();
   assert.match(await alert.getByRole('textbox').inputValue(), /#s=1\./);
-  assert.match(await alert.innerText(), /Stopped at 2/);
+  assert.match(await alert.innerText(), /netsplit crashed at 2/);
 });

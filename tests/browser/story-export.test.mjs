@@ -59,7 +59,7 @@ test("the exported SVG shows the map and the board, and escapes the user's text"
   const { page, errors } = await site.open(`?autoplay=0&story=1${linkTo(story)}`);
   await page.keyboard.press('PageDown');
   await page.locator('[data-time="1000000000"][data-playing=false]').waitFor();
-  const svg = await readFile(await (await download(page, 'Picture', 'stage-svg')).path(), 'utf8');
+  const svg = await readFile(await (await download(page, 'Image', 'stage-svg')).path(), 'utf8');
   const { text, unexpectedElements } = await page.evaluate((source) => {
     const image = new DOMParser().parseFromString(source, 'image/svg+xml');
     return { text: image.documentElement.textContent, unexpectedElements: image.querySelectorAll('b, parsererror').length };

@@ -30,7 +30,7 @@ test('a story opens just before its first moment, which comes within five second
   await page.keyboard.press('Space');
   await reached(page, 3.7e9);
   assert.ok(Date.now() - start < 8_000, `${Date.now() - start} ms on a busy machine`);
-  await page.locator('.pacing').filter({ hasText: /^Time to read/ }).waitFor();
+  await page.locator('.pacing').filter({ hasText: /^Paused for reading/ }).waitFor();
   await told.getByRole('heading', { name: 'What just happened' }).waitFor();
   await shot(page, 'story-slow');
   errors.none();
@@ -49,8 +49,8 @@ test('one goes from moment to moment, and the end says what clients lived throug
   await next.click();
   await page.locator('.moments').getByText('Moment 6 of 6').waitFor();
   await next.click();
-  const end = page.getByRole('region', { name: 'What clients lived through' });
-  await end.getByRole('heading', { name: /^Nobody was served for .+ No acknowledged write was lost\.$/ }).waitFor();
+  const end = page.getByRole('region', { name: 'Impact on clients' });
+  await end.getByRole('heading', { name: /^No request succeeded for .+ No acknowledged writes were lost\.$/ }).waitFor();
   // Beside the stage, never over it.
   const [card, stage] = [await end.boundingBox(), await page.locator('.stage').boundingBox()];
   assert.ok(card.x + card.width <= stage.x + 1, JSON.stringify({ card, stage }));
@@ -76,16 +76,16 @@ test('the workbench is one click away, and stays for who wants it', async () => 
 
 test('who sets the speed has it, and can give it back', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', STORY);
-  const [own, mine] = ["Story's pace", 'My pace'].map((name) => page.getByRole('button', { name }));
+  const [own, mine] = ['Story speed', 'Manual'].map((name) => page.getByRole('button', { name }));
   assert.equal(await own.getAttribute('aria-pressed'), 'true');
   await page.keyboard.press(']');
-  await page.locator('.pacing').filter({ hasText: /^By hand/ }).waitFor();
+  await page.locator('.pacing').filter({ hasText: /^Manual speed/ }).waitFor();
   assert.equal(await mine.getAttribute('aria-pressed'), 'true');
   await own.click();
-  await page.locator('.pacing').filter({ hasText: /^By hand/ }).waitFor({ state: 'detached' });
+  await page.locator('.pacing').filter({ hasText: /^Manual speed/ }).waitFor({ state: 'detached' });
   // An address that names a speed keeps it.
   await page.goto(`${site.server.url}?scenario=leader-crash&autoplay=0&speed=0.5`);
-  await page.locator('.pacing').filter({ hasText: /^By hand/ }).waitFor();
+  await page.locator('.pacing').filter({ hasText: /^Manual speed/ }).waitFor();
   errors.none();
 });
 
@@ -101,7 +101,7 @@ test('a phone has the sentence, the moments and the end as well', async () => {
     await page.locator('.moments').getByText(`Moment ${at} of 6`).waitFor();
   }
   await next.tap();
-  await page.getByRole('region', { name: 'What clients lived through' }).waitFor();
+  await page.getByRole('region', { name: 'Impact on clients' }).waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), true);
   await shot(page, 'story-end-phone');
   errors.none();

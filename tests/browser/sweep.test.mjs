@@ -20,9 +20,9 @@ const audit = async (page, where) => {
   const violations = await axe(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${where}: ${id} ${nodes[0].html.slice(0, 200)}`), []);
 };
-const sheet = (page) => page.getByRole('region', { name: 'Sweep over seeds' });
+const sheet = (page) => page.getByRole('region', { name: 'Sweep results' });
 const told = (page) => page.locator('.told');
-const finished = (page, count) => told(page).getByText(`All ${count} done`).waitFor({ timeout: 90_000 });
+const finished = (page, count) => told(page).getByText(`Finished all ${count} runs`).waitFor({ timeout: 90_000 });
 const figures = async (page) => {
   const entries = await page.locator('.figures > div').evaluateAll((list) => list.map((each) => [each.querySelector('dt').innerText, each.querySelector('dd').innerText]));
   return Object.fromEntries(entries);
@@ -42,15 +42,15 @@ const known = (count) => {
 
 test('in workers: progress, figures as on the command line, a bar opens its run', async () => {
   const { page, errors } = await site.open(WHERE);
-  await page.getByRole('button', { name: 'Run over many seeds' }).click();
+  await page.getByRole('button', { name: 'Run with many seeds' }).click();
   await sheet(page).waitFor();
   await shot(page, 'sweep-empty');
-  await page.getByRole('combobox', { name: 'How many' }).selectOption('50');
+  await page.getByRole('combobox', { name: 'Number of seeds' }).selectOption('50');
   let workers = 0;
   page.on('worker', () => { workers += 1; });
-  await page.getByRole('button', { name: 'Run them' }).click();
+  await page.getByRole('button', { name: 'Run sweep' }).click();
   await finished(page, 50);
-  assert.match(await told(page).innerText(), /in \d+ workers?$/);
+  assert.match(await told(page).innerText(), /using \d+ workers?$/);
   assert.ok(workers >= 1, 'there were no workers');
   assert.equal(page.workers().length, 0, 'the workers are ended');
   const reference = known(50);
@@ -70,20 +70,20 @@ test('in workers: progress, figures as on the command line, a bar opens its run'
   await bar.click();
   await sheet(page).waitFor({ state: 'detached' });
   assert.equal(await page.getByRole('textbox', { name: 'Seed' }).inputValue(), String(seed));
-  await page.getByRole('slider', { name: 'Time line' }).press('End');
+  await page.getByRole('slider', { name: 'Timeline' }).press('End');
   const hash = reference.seeds.find((each) => each.seed === seed).trace_hash;
   await page.waitForFunction((hash) => document.querySelector('[data-hash]').dataset.hash === hash, hash, { timeout: 30_000 });
   // The results are still there.
   await page.keyboard.press('n');
-  await told(page).getByText('All 50 done').waitFor();
+  await told(page).getByText('Finished all 50 runs').waitFor();
   errors.none();
 });
 
 test('by keys: bars are walked along, Enter opens one; as a table', async () => {
   const { page, errors } = await site.open(WHERE);
   await open(page);
-  await page.getByRole('combobox', { name: 'How many' }).selectOption('50');
-  await page.getByRole('button', { name: 'Run them' }).press('Enter');
+  await page.getByRole('combobox', { name: 'Number of seeds' }).selectOption('50');
+  await page.getByRole('button', { name: 'Run sweep' }).press('Enter');
   await finished(page, 50);
   const bars = sheet(page).getByRole('toolbar').first().getByRole('button');
   await bars.first().focus();
@@ -106,11 +106,11 @@ test('by keys: bars are walked along, Enter opens one; as a table', async () => 
 test('it can be cancelled, and what is done stays', async () => {
   const { page, errors } = await site.open(WHERE);
   await open(page);
-  await page.getByRole('combobox', { name: 'How many' }).selectOption('1000');
-  await page.getByRole('button', { name: 'Run them' }).click();
+  await page.getByRole('combobox', { name: 'Number of seeds' }).selectOption('1000');
+  await page.getByRole('button', { name: 'Run sweep' }).click();
   await page.locator('.histogram').waitFor({ timeout: 30_000 });
   await page.getByRole('button', { name: 'Cancel' }).click();
-  await told(page).getByText(/^Cancelled after \d+ of 1,000$/).waitFor();
+  await told(page).getByText(/^Canceled after \d+ of 1,000 runs$/).waitFor();
   assert.equal(page.workers().length, 0);
   const words = await told(page).innerText();
   await page.waitForTimeout(500);
@@ -133,9 +133,9 @@ for (const [how, block] of Object.entries(BLOCKED)) {
     await page.goto(site.server.url + WHERE);
     await ready(page);
     await open(page);
-    await page.getByRole('combobox', { name: 'How many' }).selectOption('50');
-    await page.getByRole('button', { name: 'Run them' }).click();
-    await told(page).getByText("on the page's own thread").waitFor({ timeout: 30_000 });
+    await page.getByRole('combobox', { name: 'Number of seeds' }).selectOption('50');
+    await page.getByRole('button', { name: 'Run sweep' }).click();
+    await told(page).getByText('on the main thread').waitFor({ timeout: 30_000 });
     await finished(page, 50);
     const reference = known(50);
     await page.getByRole('combobox', { name: 'Metric' }).selectOption('operations.ok');
@@ -149,9 +149,9 @@ test('in a sandboxed frame without an origin of its own', async () => {
   await page.goto(`${site.server.origin}/host.html`);
   const frame = page.frames()[1];
   await ready(frame);
-  await frame.getByRole('button', { name: 'Run over many seeds' }).click();
-  await frame.getByRole('combobox', { name: 'How many' }).selectOption('50');
-  await frame.getByRole('button', { name: 'Run them' }).click();
+  await frame.getByRole('button', { name: 'Run with many seeds' }).click();
+  await frame.getByRole('combobox', { name: 'Number of seeds' }).selectOption('50');
+  await frame.getByRole('button', { name: 'Run sweep' }).click();
   await finished(frame, 50);
   errors.none(/Worker/);
 });
@@ -160,7 +160,7 @@ test('the paper\'s figure from the gallery: its sweep runs, with the published n
   const { page, errors } = await site.open('');
   await page.keyboard.press('/');
   await page.getByRole('searchbox').fill('figure 16');
-  const title = 'Run over many seeds: Figure 16 of the Raft paper: timeouts from 150 to 300 ms';
+  const title = 'Run with many seeds: Figure 16 of the Raft paper: timeouts from 150 to 300 ms';
   await page.getByRole('button', { name: title }).click();
   await sheet(page).waitFor();
   await finished(page, 200);
@@ -179,8 +179,8 @@ for (const options of [{ colorScheme: 'light' }, { colorScheme: 'dark' }, PHONE]
     const { page, errors } = await site.open(WHERE, options);
     await open(page);
     await audit(page, 'empty');
-    await page.getByRole('combobox', { name: 'How many' }).selectOption('50');
-    await page.getByRole('button', { name: 'Run them' }).click();
+    await page.getByRole('combobox', { name: 'Number of seeds' }).selectOption('50');
+    await page.getByRole('button', { name: 'Run sweep' }).click();
     await finished(page, 50);
     await audit(page, 'done');
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);

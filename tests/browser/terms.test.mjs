@@ -1,6 +1,7 @@
 // Words that explain themselves: by pointer, by keyboard and by touch; dismissible, hoverable, persistent (WCAG 1.4.13).
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { axe } from './axe.mjs';
 import { shot, suite } from './support.mjs';
@@ -8,7 +9,9 @@ import { shot, suite } from './support.mjs';
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const RAFT = '?scenario=minority-leader';
+const GLOSSARY = JSON.parse(readFileSync(new URL('../../static/glossary.json', import.meta.url), 'utf8'));
 
+const definition = (id) => GLOSSARY.find((term) => term.id === id).text;
 const said = (page) => page.locator('.explained');
 const gone = (page) => said(page).waitFor({ state: 'detached' });
 
@@ -16,7 +19,7 @@ test('under a pointer: it stays while the pointer is on it, and Escape takes it 
   const { page, errors } = await site.open(RAFT);
   const word = page.locator('.legend [data-term=heartbeat]');
   await word.hover();
-  await said(page).getByText('I am alive').waitFor();
+  await said(page).getByText(definition('heartbeat')).waitFor();
   await page.locator('.legend [data-term=heartbeat][aria-describedby=explained]').waitFor();
   await said(page).hover();
   await page.waitForTimeout(700);
@@ -39,8 +42,8 @@ test('with the focus it is said as well, and Enter leads into the glossary', asy
   const { page, errors } = await site.open(RAFT);
   const word = page.locator('.legend [data-term=append-entries]');
   await word.focus();
-  await said(page).getByText('new entries for its log').waitFor();
-  assert.match(await page.locator('#explained').textContent(), /leader to a follower/);
+  await said(page).getByText(definition('append-entries')).waitFor();
+  assert.equal(await page.locator('#explained').textContent(), definition('append-entries'));
   await page.keyboard.press('Enter');
   await page.waitForFunction(() => document.activeElement.id === 'glossary/append-entries');
   await gone(page);
@@ -53,13 +56,13 @@ test('the first touch explains, the second one leads on', async () => {
   const { page, errors } = await site.open(RAFT, PHONE);
   const word = page.locator('.legend [data-term=heartbeat]');
   await word.tap();
-  await said(page).getByText('I am alive').waitFor();
+  await said(page).getByText(definition('heartbeat')).waitFor();
   const box = await said(page).boundingBox();
   assert.ok(box.x >= 0 && box.x + box.width <= 390 && box.y >= 0 && box.y + box.height <= 844, JSON.stringify(box));
   await page.getByRole('heading', { level: 1 }).tap();
   await gone(page);
   await word.tap();
-  await said(page).getByRole('link', { name: 'In the glossary' }).tap();
+  await said(page).getByRole('link', { name: 'Open in the glossary' }).tap();
   await page.getByRole('heading', { level: 1, name: 'Glossary' }).waitFor();
   errors.none();
 });

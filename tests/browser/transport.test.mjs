@@ -16,10 +16,10 @@ test('keys and buttons go to what is worth seeing, also where it has yet to be s
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) >= 5e9);
   const cut = await now(page);
   assert.equal(cut, 5e9);
-  await page.getByRole('button', { name: /^Next thing worth seeing/ }).click();
+  await page.getByRole('button', { name: /^Next marker/ }).click();
   await page.waitForFunction((was) => Number(document.querySelector('[data-time]').dataset.time) > was, cut);
   assert.ok(await now(page) < 7e9, 'a new leader, or operations that fail');
-  await page.waitForFunction(() => /^Mark \d+ of \d+$/.test(document.querySelector('.jump span').textContent));
+  await page.waitForFunction(() => /^Marker \d+ of \d+$/.test(document.querySelector('.jump span').textContent));
   await page.locator('body').press(',');
   await page.waitForFunction((was) => Number(document.querySelector('[data-time]').dataset.time) === was, cut);
   await page.locator('body').press(',');
@@ -58,12 +58,12 @@ test('a chart is also a table', async () => {
 
 test('settings that make no sense together are spoken of beside them', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
-  const rail = page.getByRole('complementary', { name: 'Setup' });
+  const rail = page.getByRole('complementary', { name: 'Settings' });
   assert.equal(await rail.getByRole('status').count(), 0);
   const heartbeat = rail.getByRole('textbox', { name: 'Heartbeat interval, value' });
   await heartbeat.fill('400');
   await heartbeat.press('Tab');
-  await rail.getByText('Followers stand before the next heartbeat', { exact: false }).waitFor();
+  await rail.getByText('The election timeout should be longer than the heartbeat interval', { exact: false }).waitFor();
   await shot(page, 'advice');
   await page.keyboard.press('Control+z');
   await page.waitForFunction(() => !document.querySelector('.advice'));
@@ -73,7 +73,7 @@ test('settings that make no sense together are spoken of beside them', async () 
 test('an entry of the event log leads to its moment and its node, by pointer and by keys', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   const stands = (want) => page.waitForFunction((want) => Math.abs(Number(document.querySelector('[data-time]').dataset.time) / 1e9 - want) < 0.001, want);
-  await page.getByRole('slider', { name: 'Time line' }).focus();
+  await page.getByRole('slider', { name: 'Timeline' }).focus();
   for (let at = 0; at < 4; at += 1) await page.keyboard.press('PageUp');
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) >= 9e9);
   await page.getByRole('tab', { name: 'Events' }).click();
@@ -116,7 +116,7 @@ test('charts are read at an instant, by pointer and by keys', async () => {
   await page.waitForFunction(() => !document.querySelector('.readl'));
   await chart.focus();
   await page.keyboard.press('ArrowLeft');
-  await page.locator('.charts [role=status]').filter({ hasText: / at .* ok\b/ }).waitFor({ state: 'attached' });
+  await page.locator('.charts [role=status]').filter({ hasText: / at .* succeeded\b/ }).waitFor({ state: 'attached' });
   await page.keyboard.press('Escape');
   await page.waitForFunction(() => !document.querySelector('.readl'));
   errors.none();
@@ -128,14 +128,14 @@ test('the inspector tells memory from disk, own clock from true time, and lives'
   await button.focus();
   await page.keyboard.press('Enter');
   const panel = page.getByRole('tabpanel', { name: 'Inspector' });
-  for (const name of [/^Timers/, /^Memory and disk.* writes$/, /^Clock.*as true time$/, /^Lives.*1st life since/]) {
+  for (const name of [/^Timers/, /^Memory and disk.* writes$/, /^Clock.*accurate$/, /^Uptime.*up since .*\(incarnation 1\)/]) {
     await panel.getByRole('heading', { name }).waitFor();
   }
-  await panel.getByRole('button', { name: 'Kill the process' }).click();
-  await panel.getByRole('heading', { name: /^Lives.*down since/ }).waitFor();
+  await panel.getByRole('button', { name: /^Crash/ }).click();
+  await panel.getByRole('heading', { name: /^Uptime.*down since/ }).waitFor();
   await panel.getByRole('button', { name: 'Restart' }).click();
   await page.locator('body').press('ArrowRight');
-  await panel.getByRole('heading', { name: /^Lives.*2nd life since/ }).waitFor();
+  await panel.getByRole('heading', { name: /^Uptime.*up since .*\(incarnation 2\)/ }).waitFor();
   await shot(page, 'lives');
   assert.deepEqual((await axe(page)).map((found) => found.id), []);
   errors.none();

@@ -36,17 +36,17 @@ test('a crash, a parameter and another algorithm are undone and done again, by k
   const toast = page.locator('.toast');
   assert.match(await toast.innerText(), /^Undone: crash n3 \(4\.\d+ s\)/);
   await page.keyboard.press('Control+Shift+z');
-  await page.waitForFunction(() => /^Done again: crash n3/.test(document.querySelector('.toast').innerText));
+  await page.waitForFunction(() => /^Redone: crash n3/.test(document.querySelector('.toast').innerText));
   await hashIs(page, broken);
   // Another seed starts anew; undone, the run stands where it was left.
-  await page.getByRole('button', { name: 'Draw a new seed' }).click();
+  await page.getByRole('button', { name: 'Pick a random seed' }).click();
   await page.waitForFunction((value) => document.querySelector('[data-hash]').dataset.hash !== value, broken);
   await undo.click();
   await hashIs(page, broken);
   await undo.click();
   assert.ok(await undo.isDisabled());
   // Back to where nothing had been done, at the moment of the beginning.
-  await page.getByRole('slider', { name: 'Time line' }).focus();
+  await page.getByRole('slider', { name: 'Timeline' }).focus();
   await page.keyboard.press('Home');
   await page.keyboard.press('Escape');
   await redo.click();
@@ -62,7 +62,7 @@ test('on a phone, undo and redo stand among the tools once something was done, a
   const [undo, redo] = [/^Undo/, /^Redo/].map((name) => tools.getByRole('button', { name }));
   assert.equal(await undo.count() + await redo.count(), 0);
   const first = await hash(page);
-  await tools.getByRole('button', { name: /^Kill the process/ }).tap();
+  await tools.getByRole('button', { name: /^Crash/ }).tap();
   await clickNode(page.locator('.nodes button[data-name=n3]'));
   await undo.and(page.getByRole('button', { name: /^Undo: crash n3 \(\d\.\d+ s\)$/ })).waitFor();
   const box = await undo.boundingBox();
@@ -80,14 +80,14 @@ test('another set-up and another seed are named by the buttons that undo them', 
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   const undo = page.getByRole('contentinfo').getByRole('button', { name: /^Undo/ });
   const named = (name) => page.waitForFunction((name) => document.querySelector('.ctrl [aria-label^=Undo]').getAttribute('aria-label') === name, name);
-  await page.getByRole('button', { name: 'Draw a new seed' }).click();
-  await named('Undo: another seed');
+  await page.getByRole('button', { name: 'Pick a random seed' }).click();
+  await named('Undo: seed change');
   const nodes = page.getByRole('textbox', { name: 'Nodes, value' });
   await nodes.fill('7');
   await nodes.press('Enter');
-  await named('Undo: a change of the set-up');
+  await named('Undo: settings change');
   await undo.click();
-  await named('Undo: another seed');
+  await named('Undo: seed change');
   await undo.click();
   await named('Undo');
   errors.none();
@@ -114,7 +114,7 @@ test('what was done in a branch is named by the button that undoes it, and when 
   for (const key of ['Shift+ArrowRight', 'Shift+ArrowRight', 'Shift+ArrowLeft']) at = await moved(key, at);
   // In the past: the changed run is a branch.
   await crash('n3');
-  await page.waitForFunction(() => /^A branch: /.test(document.querySelector('.toast')?.innerText ?? ''));
+  await page.waitForFunction(() => /^Created the branch /.test(document.querySelector('.toast')?.innerText ?? ''));
   await named(true, '^Undo: crash n3 \\(4\\.\\d+ s\\)$');
   // Something more in it, where nothing was simulated yet.
   for (let step = 0; step < 2; step += 1) at = await moved('Shift+ArrowRight', at);

@@ -7,10 +7,10 @@ import { shot, suite } from './support.mjs';
 
 const site = suite();
 const audit = async (page) => assert.deepEqual((await axe(page)).map((found) => found.id), []);
-const stopped = (page) => page.locator('.clock small').filter({ hasText: 'paused on a violation' }).waitFor({ timeout: 30_000 });
+const stopped = (page) => page.locator('.clock small').filter({ hasText: 'paused at a violation' }).waitFor({ timeout: 30_000 });
 /** To the first mark on the lane of violations, once the whole run is there. */
 const first = async (page) => {
-  await page.getByRole('slider', { name: 'Time line' }).press('End');
+  await page.getByRole('slider', { name: 'Timeline' }).press('End');
   await page.locator('.clock small').filter({ hasText: 'end of the run' }).waitFor({ timeout: 30_000 });
   await page.locator('.vbtn').first().click();
   await stopped(page);
@@ -27,9 +27,9 @@ test('a stale read that nobody ruled out does not stop the run; it is explained,
   await page.locator('body').press('Space');
   await page.locator('.clock small').filter({ hasText: 'end of the run' }).waitFor({ timeout: 30_000 });
   // What the story is about is told, in sober colours: none of it was promised.
-  await verdict.getByText(/^\d+ acknowledged writes are gone$/).waitFor();
+  await verdict.getByText(/^\d+ acknowledged writes were lost$/).waitFor();
   await verdict.getByText(/^At 15\.\d+ s: k\d+ = c1:\d+, .* more\.$/).waitFor();
-  await verdict.getByText('not promised').first().waitFor();
+  await verdict.getByText('not guaranteed').first().waitFor();
   assert.equal(await page.locator('.verdict .alarm').count(), 0);
   assert.equal(await page.locator('.vmark:not(.never)').count(), 0);
   assert.ok(await page.locator('.vmark.never').count() > 1);
@@ -44,9 +44,9 @@ test('a stale read that nobody ruled out does not stop the run; it is explained,
   await why.locator('.chain li').first().waitFor();
   const steps = await why.locator('.chain li').allInnerTexts();
   assert.ok(steps.length >= 3, steps.join());
-  assert.match(steps.at(-2), /read k\d+ = /);
-  assert.match(steps.at(-1), /^No order explains/);
-  assert.equal(await page.getByRole('button', { name: 'Back to stage' }).evaluate((back) => back === document.activeElement), true);
+  assert.match(steps.at(-2), /(read|started a read .* and got) k\d+ = /);
+  assert.match(steps.at(-1), /^Operation \d+ started after operation \d+ had finished, but it returned an older value/);
+  assert.equal(await page.getByRole('button', { name: 'Back to the run' }).evaluate((back) => back === document.activeElement), true);
   const drawing = page.getByRole('region', { name: 'Operations around the violation' });
   assert.equal(await drawing.getByRole('img').count(), 1);
   assert.equal(await drawing.getByRole('button').count(), steps.length - 1);
@@ -60,16 +60,16 @@ test('a stale read that nobody ruled out does not stop the run; it is explained,
   await verdict.getByText('No violation in this run').waitFor();
   await page.locator('.wbtn').nth(1).click();
   await page.waitForFunction((begun) => Number(document.querySelector('[data-time]').dataset.time) > begun, begun);
-  await why.getByRole('button', { name: /^Go to 1, / }).click();
+  await why.getByRole('button', { name: /^Go to operation 1 at / }).click();
   await page.waitForFunction((begun) => Number(document.querySelector('[data-time]').dataset.time) === begun, begun);
-  await page.getByRole('button', { name: /^Jump to / }).click();
+  await page.getByRole('button', { name: /^Jump to \d/ }).click();
   await page.waitForFunction((at) => Number(document.querySelector('[data-time]').dataset.time) === at, at);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Show why' }).waitFor();
   assert.equal(await why.count(), 0);
 
   // Back before it there was nothing to explain; the mark on the time line leads there again.
-  await page.getByRole('slider', { name: 'Time line' }).focus();
+  await page.getByRole('slider', { name: 'Timeline' }).focus();
   await page.keyboard.press('Home');
   await verdict.getByText('No violation in this run').waitFor();
   await page.locator('.vbtn').first().click();
@@ -127,17 +127,17 @@ test('what is typed at one node is read at another, and travels in the link', as
   const at = async (node, line) => {
     await page.locator(`.nodes [data-name=${node}]`).focus();
     await page.keyboard.press('Enter');
-    await page.getByRole('textbox', { name: new RegExp(`^Ask ${node}:`) }).fill(line);
+    await page.getByRole('textbox', { name: new RegExp(`^Command for ${node}:`) }).fill(line);
     await page.keyboard.press('Enter');
   };
   const play = async (seconds) => {
     const goal = await time(page) + seconds * 1e9;
-    await page.getByRole('slider', { name: 'Time line' }).focus();
+    await page.getByRole('slider', { name: 'Timeline' }).focus();
     while (await time(page) < goal) await page.keyboard.press('ArrowRight');
   };
   await at('n1', 'put x 1');
   await play(1);
-  const answers = page.getByRole('list', { name: /^Answers/ });
+  const answers = page.getByRole('list', { name: /^Responses/ });
   await answers.getByText(/^c\d wrote x = 1, acknowledged$/).waitFor();
   await at('n1', 'get x');
   await play(1);
@@ -171,7 +171,7 @@ test('on a phone a touch tells all of a cell, and a scenario says at first what 
   await notes.getByRole('button', { name: 'Close the notes' }).tap();
   await notes.waitFor({ state: 'detached' });
   await page.locator('.verdict .whole').first().tap();
-  await toast.getByText(/^No violation in this run\. \d+ operations checked, \d+ unknown\.$/).waitFor();
+  await toast.getByText(/^No violation in this run\. \d+ operations checked(, plus \d+ with an unknown outcome)?\.$/).waitFor();
   await toast.getByRole('button', { name: 'Close' }).tap();
   await toast.waitFor({ state: 'detached' });
   // In a sentence that has no room in one line nothing is left out.
