@@ -12,7 +12,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile:
 const RAFT = '?scenario=minority-leader';
 
 /** The cursor in seconds. */
-const now = async (page) => Number(await page.getByRole('slider', { name: 'Time line' }).getAttribute('aria-valuenow'));
+const now = async (page) => Number(await page.getByRole('slider', { name: 'Timeline' }).getAttribute('aria-valuenow'));
 
 const pause = async (page) => {
   const button = page.getByRole('contentinfo').getByRole('button', { name: 'Pause', exact: true });
@@ -112,7 +112,7 @@ for (const theme of ['dark', 'light']) {
     const { page } = await site.open(RAFT, { colorScheme, ...PHONE });
     await pause(page);
     await audit(page, 'phone');
-    for (const name of ['Setup', 'Metrics', 'Events']) {
+    for (const name of ['Settings', 'Metrics', 'Events']) {
       await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name }).click();
       await page.waitForTimeout(400);
       await audit(page, `phone, ${name}`);
@@ -287,7 +287,7 @@ test('the focus is never lost', async () => {
     document.addEventListener('focusout', (event) => { window.nowhere += event.relatedTarget ? 0 : 1; });
   });
   await page.keyboard.press('Enter');
-  await page.waitForFunction(() => document.activeElement.textContent === 'Undo it', undefined, { timeout: 5000 });
+  await page.waitForFunction(() => document.activeElement.textContent === 'Undo', undefined, { timeout: 5000 });
   await page.getByRole('button', { name: 'Open the workbench' }).focus();
   await page.keyboard.press('Enter');
   // The rest of the page is made for the first time in between.
@@ -331,7 +331,7 @@ test('a whole session by keyboard: choose, run, break, read, share', async () =>
   await tabTo(/^(Pause|Play)$/);
   const since = await now(page);
   await page.waitForFunction((least) =>
-    Number(document.querySelector('[aria-label="Time line"]').getAttribute('aria-valuenow')) > least, since + 0.05);
+    Number(document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow')) > least, since + 0.05);
   await page.keyboard.press('Enter');
   // The result in words: verdict and events.
   assert.match(await page.getByRole('region', { name: 'Verdict' }).innerText(), /1 node down/);
@@ -349,9 +349,9 @@ test('a whole session by keyboard: choose, run, break, read, share', async () =>
 test('a whole session by touch on a phone', async () => {
   const { page, errors } = await site.open('', PHONE);
   const nav = page.getByRole('navigation', { name: 'Panels' });
-  await nav.getByRole('button', { name: 'Setup' }).tap();
+  await nav.getByRole('button', { name: 'Settings' }).tap();
   await page.getByRole('tab', { name: 'Replication' }).tap();
-  await nav.getByRole('button', { name: 'Stage' }).tap();
+  await nav.getByRole('button', { name: 'Map' }).tap();
   await page.getByRole('heading', { level: 1, name: 'Replication' }).waitFor();
   await page.locator('.palette [data-tool=crash]').tap();
   const box = await page.locator('.nodes [data-name=n1]').boundingBox();
@@ -359,7 +359,7 @@ test('a whole session by touch on a phone', async () => {
   await page.waitForFunction(() => /crashed/i.test(document.querySelector('.nodes [data-name=n1]').ariaLabel));
   const before = await now(page);
   await page.waitForFunction((least) =>
-    Number(document.querySelector('[aria-label="Time line"]').getAttribute('aria-valuenow')) > least, before + 0.02);
+    Number(document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow')) > least, before + 0.02);
   await page.locator('.play').tap();
   await page.keyboard.press('Escape');
   assert.match(await page.getByRole('region', { name: 'Verdict' }).innerText(), /1 node down/);
@@ -369,7 +369,7 @@ test('a whole session by touch on a phone', async () => {
   const sheet = await page.locator('.side').boundingBox();
   assert.ok(sheet.y > 844 * 0.35, 'the stage stays visible');
   await shot(page, 'phone-sheet');
-  await nav.getByRole('button', { name: 'Stage' }).tap();
+  await nav.getByRole('button', { name: 'Map' }).tap();
   await page.getByRole('button', { name: 'Share', exact: true }).tap();
   assert.match(await page.getByRole('dialog').getByRole('textbox', { name: 'Link' }).inputValue(), /#s=1\./);
   errors.none();

@@ -37,8 +37,8 @@ async function expectCutOff(page, servers) {
 }
 
 for (const [action, tool, menuItem, expect] of [
-  ['crashes', 'crash', 'Kill the process', expectCrashed],
-  ['cuts off', 'partition', 'Cut off from the rest', expectCutOff],
+  ['crashes', 'crash', 'Crash', expectCrashed],
+  ['cuts off', 'partition', 'Isolate from the rest', expectCutOff],
 ]) {
   test(`one click ${action} a whole rack`, async () => {
     const { page, errors } = await site.open(RACKS, LAPTOP);

@@ -28,45 +28,45 @@ test('at an instant, on an event, on a number, on a fact: playing stops there, a
   const { page, errors } = await site.open(RAFT);
   await page.getByRole('tab', { name: 'Events' }).click();
   await list(page).getByRole('button', { name: /^Breakpoints/ }).click();
-  const form = list(page).getByRole('group', { name: 'A breakpoint' });
-  await form.getByRole('textbox', { name: 'Instant' }).fill('4.25');
+  const form = list(page).getByRole('group', { name: 'Breakpoint settings' });
+  await form.getByRole('textbox', { name: 'Pause at' }).fill('4.25');
   await form.getByRole('button', { name: 'Add' }).click();
   await play(page);
   assert.equal(await now(page), 4_250_000_000);
-  assert.match(await page.getByRole('alert').first().innerText(), /^Stopped at 4\.250 s\. Breakpoint 1: At 4\.25 s\.$/);
-  assert.equal(await page.locator('.clock small').innerText(), 'stopped at a breakpoint');
+  assert.match(await page.getByRole('alert').first().innerText(), /^Paused at 4\.250 s by breakpoint 1: At 4\.25 s\.$/);
+  assert.equal(await page.locator('.clock small').innerText(), 'paused at a breakpoint');
   assert.equal(await page.locator('.brk').count(), 1);
   assert.equal(await list(page).locator('.hit').count(), 1);
   await shot(page, 'breakpoints');
 
-  await form.getByRole('combobox', { name: 'Kind' }).selectOption('event');
+  await form.getByRole('combobox', { name: 'Type' }).selectOption('event');
   await form.getByRole('combobox', { name: 'Event' }).selectOption('fault');
   await form.getByRole('button', { name: 'Add' }).click();
   await play(page);
   const fault = await now(page);
   assert.ok(fault > 4_250_000_000);
-  assert.match(await page.getByRole('alert').first().innerText(), /Breakpoint 2: A fault begins or ends\.$/);
+  assert.match(await page.getByRole('alert').first().innerText(), /by breakpoint 2: A fault starts or ends\.$/);
   // Switched off it stops nothing; a number does.
   await list(page).getByRole('switch', { name: /^Breakpoint 2/ }).click();
-  await form.getByRole('combobox', { name: 'Kind' }).selectOption('metric');
+  await form.getByRole('combobox', { name: 'Type' }).selectOption('metric');
   await form.getByRole('combobox', { name: 'Metric' }).selectOption('failed');
-  await form.getByRole('textbox', { name: 'Limit' }).fill('8');
+  await form.getByRole('textbox', { name: 'Threshold' }).fill('8');
   await form.getByRole('button', { name: 'Add' }).click();
   await play(page);
-  assert.match(await page.getByRole('alert').first().innerText(), /Breakpoint 3: Operations failed rises above 8\.$/);
+  assert.match(await page.getByRole('alert').first().innerText(), /by breakpoint 3: Failed operations rises above 8\.$/);
 
   // A fact, from the start anew: the first leader.
   for (const at of [3, 2, 1]) await list(page).getByRole('button', { name: new RegExp(`^Remove breakpoint ${at}`) }).click();
   assert.equal(await page.locator('.brk').count(), 0);
-  await form.getByRole('combobox', { name: 'Kind' }).selectOption('fact');
+  await form.getByRole('combobox', { name: 'Type' }).selectOption('fact');
   await form.getByRole('combobox', { name: 'Node' }).selectOption({ label: 'n1' });
-  await form.getByRole('textbox', { name: 'Becomes' }).fill('crashed');
-  await form.getByRole('textbox', { name: 'Becomes' }).press('Enter');
+  await form.getByRole('textbox', { name: 'Changes to' }).fill('crashed');
+  await form.getByRole('textbox', { name: 'Changes to' }).press('Enter');
   await list(page).getByText(/: state becomes crashed$/).waitFor();
   // Changed in the form.
   await list(page).getByText(/: state becomes crashed$/).click();
-  await form.getByRole('textbox', { name: 'Becomes' }).fill('Candidate');
-  await form.getByRole('button', { name: 'Change 1' }).click();
+  await form.getByRole('textbox', { name: 'Changes to' }).fill('Candidate');
+  await form.getByRole('button', { name: 'Update breakpoint 1' }).click();
   await list(page).getByText(/: state becomes Candidate$/).waitFor();
   // What is missing is said.
   await form.getByRole('button', { name: 'Add' }).click();
@@ -78,7 +78,7 @@ test('at an instant, on an event, on a number, on a fact: playing stops there, a
 test('by keys alone', async () => {
   const { page, errors } = await site.open(RAFT);
   await page.keyboard.press('b');
-  await page.waitForFunction(() => document.activeElement?.getAttribute('aria-label') === 'Kind');
+  await page.waitForFunction(() => document.activeElement?.getAttribute('aria-label') === 'Type');
   await page.keyboard.press('Tab');
   await page.keyboard.type('4.5 s');
   await page.keyboard.press('Enter');
@@ -103,9 +103,9 @@ test('by keys alone', async () => {
 test('they travel in the link, on or off, and stop the run where it is opened', async () => {
   const { page, errors } = await site.open(RAFT);
   await page.keyboard.press('b');
-  const form = list(page).getByRole('group', { name: 'A breakpoint' });
+  const form = list(page).getByRole('group', { name: 'Breakpoint settings' });
   const add = async (kind, fields) => {
-    await form.getByRole('combobox', { name: 'Kind' }).selectOption(kind);
+    await form.getByRole('combobox', { name: 'Type' }).selectOption(kind);
     for (const [name, value] of fields) {
       const field = form.getByLabel(name, { exact: true });
       if (await field.evaluate((field) => field.tagName) === 'SELECT') await field.selectOption(value);
@@ -113,10 +113,10 @@ test('they travel in the link, on or off, and stop the run where it is opened', 
     }
     await form.getByRole('button', { name: 'Add' }).click();
   };
-  await add('time', [['Instant', '4.5']]);
+  await add('time', [['Pause at', '4.5']]);
   await add('event', [['Event', { label: 'Vote arrives' }]]);
-  await add('metric', [['Metric', 'failed'], ['Limit', '8.5']]);
-  await add('fact', [['Node', { label: 'n2' }], ['Becomes', 'Leader "<2>" \u2028']]);
+  await add('metric', [['Metric', 'failed'], ['Threshold', '8.5']]);
+  await add('fact', [['Node', { label: 'n2' }], ['Changes to', 'Leader "<2>" \u2028']]);
   await list(page).getByRole('switch', { name: /^Breakpoint 2/ }).click();
   const said = (page) => list(page).locator('li').evaluateAll((all) => all.map((one) =>
     `${one.querySelector('[role=switch]').ariaChecked} ${one.querySelector('.say').textContent}`));
@@ -144,12 +144,12 @@ test('with reduced motion as well, and on a phone', async () => {
   await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Events' }).tap();
   await list(page).getByRole('button', { name: /^Breakpoints/ }).tap();
   const at = ((await now(page)) + 5_000_000) / 1e9;
-  await list(page).getByRole('textbox', { name: 'Instant' }).fill(String(at));
+  await list(page).getByRole('textbox', { name: 'Pause at' }).fill(String(at));
   await list(page).getByRole('button', { name: 'Add' }).tap();
   await shot(page, 'breakpoints-phone');
   await audit(page, 'phone');
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
-  await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Stage' }).tap();
+  await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Map' }).tap();
   const before = await now(page);
   await page.getByRole('button', { name: 'Play', exact: true }).tap();
   await goes(page, before);
@@ -163,16 +163,16 @@ for (const by of ['pointer', 'keys']) {
     // n1 is cut off with n2 and its successor is elected: somebody becomes a candidate.
     await page.keyboard.press('b');
     await page.keyboard.press('Tab');
-    const form = list(page).getByRole('group', { name: 'A breakpoint' });
-    await form.getByRole('combobox', { name: 'Kind' }).selectOption('event');
+    const form = list(page).getByRole('group', { name: 'Breakpoint settings' });
+    await form.getByRole('combobox', { name: 'Type' }).selectOption('event');
     await form.getByRole('combobox', { name: 'Event' }).selectOption('fault');
     await form.getByRole('button', { name: 'Add' }).click();
     await play(page);
     await list(page).getByRole('button', { name: /^Remove/ }).click();
     for (const name of ['n3', 'n4', 'n5']) {
-      await form.getByRole('combobox', { name: 'Kind' }).selectOption('fact');
+      await form.getByRole('combobox', { name: 'Type' }).selectOption('fact');
       await form.getByRole('combobox', { name: 'Node' }).selectOption({ label: name });
-      await form.getByRole('textbox', { name: 'Becomes' }).fill('Candidate');
+      await form.getByRole('textbox', { name: 'Changes to' }).fill('Candidate');
       await form.getByRole('button', { name: 'Add' }).click();
     }
     await play(page);
@@ -189,9 +189,9 @@ for (const by of ['pointer', 'keys']) {
     const panel = page.getByRole('tabpanel', { name: 'Inspector' });
     await panel.getByRole('heading', { name: /^Last event/ }).waitFor();
     const changed = await panel.locator('.kv.c').allInnerTexts();
-    assert.ok(changed.some((row) => /State\s*Candidate\s*before:\s*Follower/.test(row.replace(/\n/g, ' '))), changed.join(' | '));
-    const term = changed.map((row) => row.replace(/\n/g, ' ')).find((row) => /^On the stage/.test(row));
-    const [, after, before] = /term (\d+)\s+before:\s*term (\d+)/.exec(term);
+    assert.ok(changed.some((row) => /State\s*Candidate\s*previously:\s*Follower/.test(row.replace(/\n/g, ' '))), changed.join(' | '));
+    const term = changed.map((row) => row.replace(/\n/g, ' ')).find((row) => /^Summary/.test(row));
+    const [, after, before] = /term (\d+)\s+previously:\s*term (\d+)/.exec(term);
     assert.equal(Number(after), Number(before) + 1, term);
     await shot(page, `inspector-before-${by}`);
     await audit(page, 'inspector');

@@ -53,7 +53,7 @@ test('acting in the past makes a branch and keeps what was there, to the very ha
   await page.keyboard.press('Escape');
   assert.equal(await lanes(page).count(), 2);
   assert.match(await shown(page), /with crash n3/);
-  assert.match(await page.locator('.toast').textContent(), /A branch: with crash n3/);
+  assert.match(await page.locator('.toast').textContent(), /Created the branch "with crash n3"/);
   await move(page, 10);
   const branch = await hash(page);
   assert.notEqual(branch, main);
@@ -132,7 +132,7 @@ test('what is made of a branch is made of it, not of the line that it left', asy
   // Its many seeds have its fault: the run behind a bar is one with it.
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press('n');
-  await page.getByRole('button', { name: 'Run them' }).click();
+  await page.getByRole('button', { name: 'Run sweep' }).click();
   await page.getByRole('button', { name: /^Open seed/ }).first().click();
   await page.waitForFunction(() => document.querySelectorAll('.bbtn').length === 0);
   assert.match(await faults(), /Crash n3/);
@@ -148,7 +148,7 @@ test('what is made of a branch is made of it, not of the line that it left', asy
 test('two runs beside each other, by pointer: algorithm, numbers, the first difference, a fault in both', async () => {
   const { page, errors } = await site.open('?scenario=closed-loop-hides&autoplay=0', TALL);
   await page.getByRole('button', { name: 'Compare', exact: true }).click();
-  await page.getByRole('combobox', { name: 'Algorithm of B' }).selectOption({ label: 'Two choices' });
+  await page.getByRole('combobox', { name: 'Algorithm for run B' }).selectOption({ label: 'Two choices' });
   await page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);
   await page.getByRole('contentinfo').getByRole('button', { name: 'Play' }).click();
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) > 4e9);
@@ -159,8 +159,8 @@ test('two runs beside each other, by pointer: algorithm, numbers, the first diff
   // Both are in each chart: the distribution of latency, the slowest, what succeeds, what fails; none lies over another.
   const charts = page.locator('.res svg[role=img]');
   const said = await charts.evaluateAll((all) => all.map((chart) => chart.getAttribute('aria-label')));
-  for (const [at, words] of [/^Latency: 99% .* in A, .* in B$/, /^Slowest 1% over time: A [\d.]+ ms, B [\d.]+ ms$/,
-    /^Operations that succeed: A [\d.]+ \/s, B [\d.]+ \/s$/, /^Operations that fail: A 0 \/s, B 0 \/s$/].entries()) assert.match(said[at], words);
+  for (const [at, words] of [/^Latency: 99% .* in A, .* in B$/, /^p99 latency over time: A [\d.]+ ms, B [\d.]+ ms$/,
+    /^Successful operations: A [\d.]+ \/s, B [\d.]+ \/s$/, /^Failed or timed-out operations: A 0 \/s, B 0 \/s$/].entries()) assert.match(said[at], words);
   assert.equal(said.length, 4);
   assert.equal(await page.locator('.res .ln.ra').count(), 4);
   assert.equal(await page.locator('.res .ln.rb').count(), 4);
@@ -172,8 +172,8 @@ test('two runs beside each other, by pointer: algorithm, numbers, the first diff
   assert.ok(apart);
   assert.equal(await page.locator('.two .verdict > div').count(), 3);
   // The same requests have come in both; the first event that is another is found and gone to.
-  await page.getByRole('button', { name: 'Go there' }).click();
-  await page.waitForFunction(() => /is the first that differs/.test(document.querySelector('.toast')?.textContent));
+  await page.getByRole('button', { name: 'Jump to it' }).click();
+  await page.waitForFunction(() => /The runs first differ at event/.test(document.querySelector('.toast')?.textContent));
   // A fault from either stage is one in both.
   await page.keyboard.press('c');
   const box = await page.locator('.half').nth(1).locator('canvas').first().boundingBox();
@@ -187,7 +187,7 @@ test('two runs beside each other, by pointer: algorithm, numbers, the first diff
   await there.page.goto(await link(page));
   await ready(there.page);
   await there.page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);
-  assert.equal(await there.page.getByRole('combobox', { name: 'Algorithm of B' }).inputValue(), 'two_choices');
+  assert.equal(await there.page.getByRole('combobox', { name: 'Algorithm for run B' }).inputValue(), 'two_choices');
   await there.page.waitForFunction((want) => document.querySelector('[data-hash]').dataset.hash === want, await hash(page));
   there.errors.none();
   await page.getByRole('button', { name: 'Exit' }).click();
@@ -199,16 +199,16 @@ test('two runs that differ in a parameter, and in a branch, by keyboard', async 
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', TALL);
   await page.keyboard.press('m');
   await page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);
-  const differs = page.getByRole('combobox', { name: 'What the runs differ in' });
+  const differs = page.getByRole('combobox', { name: 'Setting to compare' });
   await differs.selectOption({ label: 'Heartbeat interval' });
-  const value = page.getByRole('textbox', { name: 'Heartbeat interval of B' });
+  const value = page.getByRole('textbox', { name: 'Heartbeat interval for run B' });
   await value.focus();
   await page.keyboard.press('Control+a');
   await page.keyboard.type('20');
   await page.keyboard.press('Enter');
-  await page.waitForFunction(() => document.querySelector('[aria-label="Heartbeat interval of B"]').value === '20');
+  await page.waitForFunction(() => document.querySelector('[aria-label="Heartbeat interval for run B"]').value === '20');
   const title = (want) => page.waitForFunction((want) => document.querySelector('.title .sub').textContent === want, want);
-  await title('Raft: Heartbeat interval 50\u00a0ms against 20\u00a0ms');
+  await title('Raft: Heartbeat interval 50\u00a0ms vs. 20\u00a0ms');
   await page.keyboard.press('Escape');
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press('Shift+ArrowRight');
@@ -221,12 +221,12 @@ test('two runs that differ in a parameter, and in a branch, by keyboard', async 
   await page.keyboard.press('Enter');
   await page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);
   assert.match(await page.locator('.sh').first().textContent(), /Main/);
-  const branch = await page.getByRole('combobox', { name: 'What the runs differ in' }).locator('option:checked').textContent();
-  assert.match(branch, /^fork at /);
-  await title(`Raft: Main against ${branch}`);
+  const branch = await page.getByRole('combobox', { name: 'Setting to compare' }).locator('option:checked').textContent();
+  assert.match(branch, /^branch at /);
+  await title(`Raft: Main vs. ${branch}`);
   await page.evaluate(() => document.activeElement.blur());
   // The numbers are those of the playhead, wherever it stands.
-  const counted = (at) => page.locator('.numbers .hint').getByText(`Counted up to ${(at / 1e9).toFixed(2)} s.`).waitFor();
+  const counted = (at) => page.locator('.numbers .hint').getByText(`Measured up to ${(at / 1e9).toFixed(2)} s.`).waitFor();
   const before = await time(page);
   await counted(before);
   await page.keyboard.press('Shift+ArrowRight');
@@ -234,8 +234,8 @@ test('two runs that differ in a parameter, and in a branch, by keyboard', async 
   await page.keyboard.press('Shift+ArrowLeft');
   await counted(before);
   await page.keyboard.press('Shift+ArrowRight');
-  await page.getByRole('button', { name: 'Go there' }).click();
-  await page.waitForFunction(() => /both runs are the same/.test(document.querySelector('.toast')?.textContent));
+  await page.getByRole('button', { name: 'Jump to it' }).click();
+  await page.waitForFunction(() => /The two runs are identical so far/.test(document.querySelector('.toast')?.textContent));
   errors.none();
 });
 
@@ -243,7 +243,7 @@ test('the nodes of both runs have buttons: one that is picked in either is picke
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0');
   await page.keyboard.press('m');
   await two(page);
-  await page.getByRole('combobox', { name: 'What the runs differ in' }).selectOption('nodes');
+  await page.getByRole('combobox', { name: 'Setting to compare' }).selectOption('nodes');
   await of(page, 1, 'n7').waitFor({ state: 'attached' });
   assert.equal(await of(page, 0, 'n7').count(), 0);
   const names = await page.locator('.half').nth(1).locator('.nodes button').evaluateAll((all) => all.map((node) => node.ariaLabel));
@@ -292,7 +292,7 @@ test('what the second run violates is marked on the time line, stops the playbac
   await page.evaluate(() => document.querySelectorAll('.rail details').forEach((part) => { part.open = true; }));
   await page.locator('.rail').getByLabel('Planted bug', { exact: true }).first().selectOption('none');
   await page.waitForFunction(() => /None/.test(document.querySelector('.sh').textContent));
-  const mistake = page.getByRole('combobox', { name: 'Planted bug of B' });
+  const mistake = page.getByRole('combobox', { name: 'Planted bug for run B' });
   assert.equal(await mistake.inputValue(), 'none');
   await mistake.selectOption('log_not_persisted');
   await page.evaluate(() => document.activeElement.blur());
@@ -303,8 +303,8 @@ test('what the second run violates is marked on the time line, stops the playbac
     return playing === 'false' && Number(time) > begun;
   }, begun, { timeout: 60_000 });
   const at = await time(page);
-  assert.match(await page.locator('.sr[role=alert]').innerText(), /^In B: .+ Paused\.$/);
-  assert.match(await page.locator('.two .verdict > div').nth(1).innerText(), /^B: 1 breach of an invariant/);
+  assert.match(await page.locator('.sr[role=alert]').innerText(), /^In run B: .+ Playback is paused\.$/);
+  assert.match(await page.locator('.two .verdict > div').nth(1).innerText(), /^B: 1 invariant violation/);
   assert.match(await page.locator('.two .verdict > div').first().innerText(), /^A: No violation/);
   await page.locator('.vbtn').first().waitFor({ state: 'attached' });
   // Told apart by the lane's name, the mark's shape, and its name.
@@ -313,13 +313,13 @@ test('what the second run violates is marked on the time line, stops the playbac
   const lanes = await page.locator('.line-area text').allTextContents();
   assert.ok(lanes.includes('A: Violations') && lanes.includes('B: Violations'));
   const mark = page.locator('.vbtn').first();
-  assert.match(await mark.getAttribute('aria-label'), /^(Violation|Broken invariant) 1 of \d+ in B, /);
+  assert.match(await mark.getAttribute('aria-label'), /^(Violation|Invariant violation) 1 of \d+ in run B, at /);
   await audit(page, 'a violation of the second run');
   // By pointer …
   await move(page, -1);
   await mark.click();
   await timeIs(page, at);
-  await page.waitForFunction(() => /^In B: /.test(document.querySelector('.toast')?.textContent));
+  await page.waitForFunction(() => /^In run B: /.test(document.querySelector('.toast')?.textContent));
   // … and by keys.
   await move(page, -1);
   for (let before = await time(page); before < at; before = await time(page)) {
@@ -348,7 +348,7 @@ test('at the size of a tablet no tool lies over a node of two runs, and bars hav
   await audit(page, 'two runs on a tablet');
   await page.keyboard.press('m');
   await page.keyboard.press('n');
-  await page.getByRole('button', { name: 'Run them' }).click();
+  await page.getByRole('button', { name: 'Run sweep' }).click();
   await page.locator('.hbars').waitFor();
   const seen = await page.evaluate(() => {
     const bars = document.querySelector('.hbars').getBoundingClientRect();
@@ -364,14 +364,14 @@ test('at the size of a phone a run is forked and compared by finger', async () =
   const nav = page.getByRole('navigation', { name: 'Panels' });
   await nav.getByRole('button', { name: 'Metrics' }).tap();
   await page.getByRole('tab', { name: 'Inspector' }).tap();
-  await page.getByRole('button', { name: 'Fork from here' }).tap();
+  await page.getByRole('button', { name: 'Branch from here' }).tap();
   assert.ok(await page.getByRole('textbox', { name: 'Name' }).isVisible());
   await audit(page, 'a branch on a phone');
   await page.getByRole('tabpanel').getByRole('button', { name: 'Compare' }).tap();
   await page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);
   await nav.getByRole('button', { name: 'Metrics' }).tap();
   await page.waitForFunction(() => document.querySelector('.side .numbers table'));
-  await nav.getByRole('button', { name: 'Stage' }).tap();
+  await nav.getByRole('button', { name: 'Map' }).tap();
   await audit(page, 'two runs on a phone');
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
   errors.none();

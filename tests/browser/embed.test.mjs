@@ -34,7 +34,7 @@ const open = async (path, options) => {
   return { ...opened, frame };
 };
 
-const now = async (frame) => Number(await frame.getByRole('slider', { name: 'Time line' }).getAttribute('aria-valuenow'));
+const now = async (frame) => Number(await frame.getByRole('slider', { name: 'Timeline' }).getAttribute('aria-valuenow'));
 const waits = (page) => page.waitForTimeout(700);
 
 test('it waits until it is asked, in a sandbox where storage throws', async () => {
@@ -53,7 +53,7 @@ test('it waits until it is asked, in a sandbox where storage throws', async () =
   assert.equal(await now(frame), before);
   await frame.getByRole('button', { name: 'Play', exact: true }).click();
   await frame.waitForFunction((since) =>
-    Number(document.querySelector('[aria-label="Time line"]').getAttribute('aria-valuenow')) > since, before);
+    Number(document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow')) > since, before);
   await frame.getByRole('button', { name: 'Faults', exact: true }).click();
   await frame.locator('.palette [data-tool=crash]').click();
   await frame.locator('.nodes [data-name=n1]').press('Enter');
@@ -85,7 +85,7 @@ test('it stands still while nobody can see it, and goes on when somebody can', a
   const { page, frame, errors } = await open('/plays');
   const start = await now(frame);
   await frame.waitForFunction((since) =>
-    Number(document.querySelector('[aria-label="Time line"]').getAttribute('aria-valuenow')) > since, start);
+    Number(document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow')) > since, start);
   assert.equal(await frame.getByRole('combobox', { name: 'Speed' }).inputValue(), '0.2');
   await page.evaluate(() => scrollTo(0, 2000));
   await waits(page);
@@ -94,7 +94,7 @@ test('it stands still while nobody can see it, and goes on when somebody can', a
   assert.equal(await now(frame), hidden, 'it stands still');
   await page.evaluate(() => scrollTo(0, 0));
   await frame.waitForFunction((since) =>
-    Number(document.querySelector('[aria-label="Time line"]').getAttribute('aria-valuenow')) > since, hidden);
+    Number(document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow')) > since, hidden);
   // What it missed it does not make up for.
   assert.ok(await now(frame) < hidden + 0.5);
   errors.none();
@@ -112,7 +112,7 @@ test('it takes no keys until it has the focus', async () => {
   // A key that goes to the frame but to nothing in it is the host's: the page scrolls.
   await frame.evaluate(() => document.body.dispatchEvent(new KeyboardEvent('keydown', { key: ' ', bubbles: true, cancelable: true })));
   assert.equal(await playing(), 'false');
-  await frame.getByRole('slider', { name: 'Time line' }).focus();
+  await frame.getByRole('slider', { name: 'Timeline' }).focus();
   await page.keyboard.press('Space');
   await frame.locator('[data-playing=true]').waitFor();
   errors.none();
@@ -160,7 +160,7 @@ test('wishes that are not understood are named on the console and do nothing', a
 test('controls, editing and panels can be left out or put in', async () => {
   const bare = await site.open('?embed=1&scenario=slow-backend&controls=0&editable=0', { viewport: { width: 480, height: 320 } });
   assert.ok(await bare.page.getByRole('button', { name: 'Play', exact: true }).isVisible());
-  assert.equal(await bare.page.getByRole('slider', { name: 'Time line' }).isVisible(), false);
+  assert.equal(await bare.page.getByRole('slider', { name: 'Timeline' }).isVisible(), false);
   assert.equal(await bare.page.getByRole('button', { name: 'Faults', exact: true }).count(), 0);
   await bare.page.locator('.play').focus();
   await bare.page.keyboard.press('c');

@@ -30,7 +30,7 @@ const busy = () => {
 
 test('tens of thousands of entries: few rows, a scroll to any of them, filters by kind, node and text', async () => {
   const { page, errors } = await site.open(busy());
-  const line = page.getByRole('slider', { name: 'Time line' });
+  const line = page.getByRole('slider', { name: 'Timeline' });
   await line.press('End');
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) >= 59e9, undefined, { timeout: 90_000 });
   assert.ok(Number(await page.locator('[data-events]').first().getAttribute('data-events')) > 100_000);
@@ -48,7 +48,7 @@ test('tens of thousands of entries: few rows, a scroll to any of them, filters b
   assert.ok(Date.now() - started < 2000, 'the end came late');
   assert.ok(await rows.count() < 100);
   // What playing adds moves nothing that is read; the way back is offered.
-  await page.getByRole('button', { name: 'To the cursor' }).click();
+  await page.getByRole('button', { name: 'Jump to current time' }).click();
   await page.locator('[aria-posinset="1"]').waitFor();
 
   const kind = page.getByRole('group', { name: 'Filter' });
@@ -65,14 +65,14 @@ test('tens of thousands of entries: few rows, a scroll to any of them, filters b
   await page.waitForFunction((own) => Number(document.querySelector('.ev')?.dataset.of) < own, own);
   for (const words of await rows.allInnerTexts()) assert.ok(words.includes(phrase), words);
   await page.getByRole('searchbox', { name: 'Search events' }).fill('nothing is like this');
-  await page.getByText('No event is like that.').waitFor();
+  await page.getByText('No events match your search.').waitFor();
   errors.none();
 });
 
 for (const by of ['pointer', 'keys']) {
   test(`one selection: an entry chosen in the log is chosen in the diagram and on the stage (${by})`, async () => {
     const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
-    await page.getByRole('slider', { name: 'Time line' }).focus();
+    await page.getByRole('slider', { name: 'Timeline' }).focus();
     for (let at = 0; at < 4; at += 1) await page.keyboard.press('PageUp');
     await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) >= 9e9);
     await page.evaluate(() => document.activeElement.blur());

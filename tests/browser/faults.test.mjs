@@ -63,7 +63,7 @@ test('by keys: moved, stretched, looked into, edited and taken out', async () =>
   await timesAre(page, (now) => now[1] < moved[1] && now[0] === moved[0], 'stretched');
   await page.keyboard.press('Enter');
   const panel = page.getByRole('tabpanel', { name: 'Inspector' });
-  const from = panel.getByRole('textbox', { name: 'From' });
+  const from = panel.getByRole('textbox', { name: 'Start', exact: true });
   await from.fill('4s');
   await from.press('Tab');
   await timesAre(page, (now) => now[0] === 4, 'typed');
@@ -89,7 +89,7 @@ test('servers join and leave by the tools of the stage, and what does nothing he
   const time = () => page.locator('[data-time]').first().getAttribute('data-time').then(Number);
   const on = async (seconds) => {
     const goal = await time() + seconds * 1e9;
-    await page.getByRole('slider', { name: 'Time line' }).focus();
+    await page.getByRole('slider', { name: 'Timeline' }).focus();
     while (await time() < goal) await page.keyboard.press('Shift+ArrowRight');
   };
   assert.equal(await page.locator('.nodes [data-name=n6]').count(), 0);
@@ -97,20 +97,20 @@ test('servers join and leave by the tools of the stage, and what does nothing he
   await on(0.5);
   await page.locator('.nodes [data-name=n6]').waitFor();
   await tools.getByRole('button', { name: 'Remove server' }).click();
-  await page.getByText('Click the one that is to go.').waitFor();
+  await page.getByText('Click a node to apply this action to it.').waitFor();
   await page.locator('.nodes [data-name=n5]').press('Enter');
   await on(1);
   await page.getByRole('tab', { name: 'Events' }).click();
   await page.getByText(/^Remove server n5$/).first().waitFor();
 
   // Nobody reads a wall clock in Raft, and its clients wait for their answers.
-  assert.match(await page.locator('[data-tool=clock_offset]').getAttribute('aria-description'), /^Does nothing in this run\./);
+  assert.match(await page.locator('[data-tool=clock_offset]').getAttribute('aria-description'), /^This fault has no effect here\./);
   assert.equal(await page.locator('[data-tool=crash]').getAttribute('aria-description'), null);
   await tools.getByRole('button', { name: 'More' }).click();
   await page.locator('[data-kind=traffic_spike]').click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByText(/^Does nothing in this run\. These clients wait/).waitFor();
-  await dialog.getByRole('button', { name: 'Apply now' }).click();
+  await dialog.getByText(/^This fault has no effect here\. These clients wait/).waitFor();
+  await dialog.getByRole('button', { name: 'Inject now' }).click();
   // It is not in force: at most the story's own partition is.
   await page.getByRole('region', { name: 'Verdict' }).getByTitle(/^(No active faults|Partitioned for .*)$/).waitFor();
 
@@ -128,7 +128,7 @@ const linkTo = (scenario) => {
 
 test('after a power cut HDFS asks for a failover, and the button performs it', async () => {
   const { page, errors } = await site.open(linkTo({ system: 'hdfs', duration: '20s' }));
-  await page.locator('.palette').getByRole('button', { name: /^Cut the power/ }).click();
+  await page.locator('.palette').getByRole('button', { name: /^Power cut/ }).click();
   await page.locator('.nodes [data-name=nn1]').press('Enter');
   assert.match(await block(page).getAttribute('aria-label'), /Power cut nn1/);
   await skip(page, 20);

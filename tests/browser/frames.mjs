@@ -190,7 +190,7 @@ async function diagram(browser, url) {
   const box = await page.locator('.spacetime').boundingBox();
   const shown = async () => Number(await page.locator('.spacetime').getAttribute('data-shown'));
   for (let at = 0; at < 30 && await shown() < 18000; at += 1) {
-    await page.getByRole('button', { name: 'More of time' }).click();
+    await page.getByRole('button', { name: 'Show a longer time range' }).click();
     await page.waitForTimeout(150);
   }
   const session = await browser.newBrowserCDPSession();

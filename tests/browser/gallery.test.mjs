@@ -27,7 +27,7 @@ test('what students say finds what shows it, and the list stays in the address',
   }
   assert.match(page.url(), /#gallery&find=what\+happens/);
   await page.locator('.pagefind').fill('xyzzy');
-  await page.getByText('No scenario is about that.').waitFor();
+  await page.getByText('No scenarios match.').waitFor();
   await page.keyboard.press('Escape');
   await page.waitForFunction((all) => document.querySelectorAll('.scene').length === all, all);
   errors.none();
@@ -47,7 +47,7 @@ test('mistakes stand apart, systems and patterns narrow the list', async () => {
   const group = page.getByRole('group', { name: 'Pattern' });
   await group.getByRole('button', { name: /^Shard/ }).click();
   assert.ok((await ids(page)).includes('hot-key'));
-  await group.getByRole('button', { name: /^Mistakes/ }).click();
+  await group.getByRole('button', { name: /^Planted bugs/ }).click();
   assert.ok((await ids(page)).every((id) => id.startsWith('broken-')));
   await group.getByRole('button', { name: /^All/ }).click();
   await page.getByRole('combobox', { name: 'System' }).selectOption('zookeeper');

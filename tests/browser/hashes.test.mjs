@@ -72,7 +72,7 @@ test('the gallery runs the same natively and in Chromium', async (t) => {
 test('the page itself reaches the hash of the command line', async () => {
   for (const id of ['slow-backend', 'one-more-shard', 'acknowledged-then-gone', 'minority-leader', 'fast-clock']) {
     const { page, errors } = await site.open(`?scenario=${id}`);
-    const slider = page.getByRole('slider', { name: 'Time line' });
+    const slider = page.getByRole('slider', { name: 'Timeline' });
     await slider.focus();
     await slider.press('End');
     await page.getByText('end of the run').waitFor({ timeout: 60_000 });

@@ -59,7 +59,7 @@ test('by hand it changes, is kept, and the run stays where it is', async () => {
   const { page, errors } = await site.open(`?${RUN}`, { serviceWorker: true });
   const heading = page.getByRole('heading', { level: 1 }).first();
   const english = await heading.textContent();
-  await page.getByRole('slider', { name: 'Time line' }).press('ArrowRight');
+  await page.getByRole('slider', { name: 'Timeline' }).press('ArrowRight');
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) > 0);
   const before = await stands(page);
   await Promise.all([page.waitForEvent('load'), choice(page).selectOption({ label: 'Deutsch' })]);

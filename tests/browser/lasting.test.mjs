@@ -8,8 +8,8 @@ const site = suite();
 
 test('at its end a run goes on: the time line grows, what was stays', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
-  const line = page.getByRole('slider', { name: 'Time line' });
-  const longer = page.getByRole('button', { name: /^Go on for/ });
+  const line = page.getByRole('slider', { name: 'Timeline' });
+  const longer = page.getByRole('button', { name: /^Run .+ longer/ });
   assert.equal(await longer.count(), 0);
   const end = Number(await line.getAttribute('aria-valuemax'));
   const faults = await page.locator('button[data-fault]').count();

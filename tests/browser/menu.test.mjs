@@ -22,7 +22,7 @@ test('the right button offers what fits a node, and a link, and it happens', asy
   await menu.waitFor();
   await shot(page, 'menu');
   assert.deepEqual(await axe(page), []);
-  await menu.getByRole('menuitem', { name: 'Kill the process', exact: true }).click();
+  await menu.getByRole('menuitem', { name: 'Crash', exact: true }).click();
   await down(page, 'n3');
   assert.equal(await page.getByRole('menu').count(), 0);
   // What is down can be brought back.
@@ -36,7 +36,7 @@ test('the right button offers what fits a node, and a link, and it happens', asy
   const between = [a[0] * 0.4 + b[0] * 0.6, a[1] * 0.4 + b[1] * 0.6];
   await page.mouse.click(...between, { button: 'right' });
   await page.getByRole('menu', { name: /Link n1 – n5/ }).waitFor();
-  await page.getByRole('menuitem', { name: 'Look into it' }).click();
+  await page.getByRole('menuitem', { name: 'Inspect' }).click();
   const panel = page.getByRole('tabpanel');
   await panel.getByText('n1 to n5').waitFor();
   await panel.getByRole('button', { name: 'Cut', exact: false }).first().click();
@@ -81,14 +81,14 @@ test('the menu key opens it on the node in focus; arrows walk, Escape gives the 
   await node(page, 'n2').focus();
   await page.keyboard.press('Shift+F10');
   await page.getByRole('menu', { name: 'n2' }).waitFor();
-  await page.waitForFunction(() => document.activeElement.textContent === 'Look into it');
+  await page.waitForFunction(() => document.activeElement.textContent === 'Inspect');
   await page.keyboard.press('ArrowDown');
-  await page.waitForFunction(() => document.activeElement.matches('[role=menuitem]') && document.activeElement.textContent !== 'Look into it');
+  await page.waitForFunction(() => document.activeElement.matches('[role=menuitem]') && document.activeElement.textContent !== 'Inspect');
   await page.keyboard.press('Escape');
   await page.waitForFunction(() => document.activeElement.dataset.name === 'n2');
   await page.keyboard.press('Shift+F10');
-  await page.waitForFunction(() => document.activeElement.textContent === 'Look into it');
-  await page.getByRole('menuitem', { name: 'Kill the process', exact: true }).focus();
+  await page.waitForFunction(() => document.activeElement.textContent === 'Inspect');
+  await page.getByRole('menuitem', { name: 'Crash', exact: true }).focus();
   await page.keyboard.press('Enter');
   await down(page, 'n2');
   errors.none();
@@ -102,7 +102,7 @@ test('a finger that rests on a node opens it', async () => {
   await page.getByRole('menu', { name: 'n5' }).waitFor();
   await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   await shot(page, 'menu-phone');
-  await page.getByRole('menuitem', { name: 'Kill the process', exact: true }).tap();
+  await page.getByRole('menuitem', { name: 'Crash', exact: true }).tap();
   await down(page, 'n5');
   errors.none();
 });

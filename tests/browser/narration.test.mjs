@@ -114,7 +114,7 @@ test('a story that pauses at a violation says why', async () => {
   const link = linkTo({ ...buggy, id: undefined, moments: [{ at: '1ms', text: 'The log is not saved.' }] });
   const { page, errors } = await site.open(`?speed=10${link}`, LAPTOP);
   const note = page.locator('.pause-note');
-  await note.getByText(/Paused\.$/).waitFor();
+  await note.getByText(/Playback is paused\.$/).waitFor();
   await shot(page, 'story-paused');
   const pausedTime = await page.locator('[data-time]').getAttribute('data-time');
   await note.getByRole('button', { name: 'Continue' }).click();

@@ -50,7 +50,7 @@ test('a frame is shown before the program has come, and the reason if it never c
   await shot(page, 'loading');
   release();
   await page.getByRole('alert').waitFor();
-  assert.match(await page.getByRole('alert').innerText(), /could not be started/);
+  assert.match(await page.getByRole('alert').innerText(), /could not start/);
 });
 
 test('it runs in a sandboxed frame', async () => {

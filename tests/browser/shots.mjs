@@ -23,13 +23,13 @@ const LESSON = `<!doctype html><meta charset="utf-8"><title>A lesson</title>
 /** To an instant, and then on for a little, so that something is under way. */
 const at = (seconds, inside = (page) => page) => async (whole) => {
   const page = inside(whole);
-  const line = page.getByRole('slider', { name: 'Time line' });
+  const line = page.getByRole('slider', { name: 'Timeline' });
   const play = page.locator('.play');
   if (await play.getAttribute('aria-label') === 'Pause') await play.click();
   const now = async () => Number(await line.getAttribute('aria-valuenow'));
   await line.focus();
   await whole.keyboard.press('Home');
-  await page.waitForFunction(() => document.querySelector('[aria-label="Time line"]').getAttribute('aria-valuenow') === '0.000');
+  await page.waitForFunction(() => document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow') === '0.000');
   while (await now() < seconds - 0.001) {
     await whole.keyboard.press('ArrowRight');
     await page.waitForTimeout(30);
@@ -82,7 +82,7 @@ const SHOTS = [
   ['why', '?scenario=acknowledged-then-gone&story=0', then(at(12), click('button', 'Show why'), wait)],
   ['why-light', '?scenario=acknowledged-then-gone&story=0', then(at(12), click('button', 'Show why'), wait), { colorScheme: 'light' }],
   ['why-phone', '?scenario=acknowledged-then-gone&story=0', then(at(12), click('button', 'Show why'), wait), PHONE],
-  ['given-up', '?scenario=drift-apart&story=0', then(at(16), click('button', 'What it cost'), wait, wait, wait)],
+  ['given-up', '?scenario=drift-apart&story=0', then(at(16), click('button', 'Show trade-offs'), wait, wait, wait)],
   ['try-a-copy', '?scenario=try-a-copy', at(2.3)],
   ['gallery', '#gallery', wait],
   ['gallery-light', '#gallery', wait, { colorScheme: 'light' }],

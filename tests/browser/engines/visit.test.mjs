@@ -121,7 +121,7 @@ test(`${engine}: a run is played and shared, and the command line has the same h
     /** @type {HTMLElement | null} */ (document.querySelector('#app .play[aria-label=Play]'))?.click();
     return document.querySelector('[data-playing=true]') !== null;
   });
-  await until(() => Number(document.querySelector('[aria-label="Time line"]')?.getAttribute('aria-valuenow')) > 0.5);
+  await until(() => Number(document.querySelector('[aria-label="Timeline"]')?.getAttribute('aria-valuenow')) > 0.5);
   const { link, events, hash } = await share();
   assert.equal(await native(link, events), hash);
 });
@@ -138,7 +138,7 @@ test(`${engine}: where no script may run, the page says so`, async () => {
     const late = document.querySelector('#late');
     return late?.getBoundingClientRect().width ? late.textContent : undefined;
   });
-  assert.match(said, /scripts are blocked/);
+  assert.match(said, /scripts may be blocked/);
 });
 
 test(`${engine}: the run as one file opens from disk, at the same moment`, async () => {
