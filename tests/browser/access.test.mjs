@@ -294,7 +294,7 @@ test('the focus is never lost', async () => {
   await page.waitForFunction(() => document.activeElement.ariaLabel === 'Pause', undefined, { timeout: 2000 });
   assert.equal(await page.evaluate(() => window.nowhere), 0, 'not for a moment');
   await pause(page);
-  const fault = page.getByRole('button', { name: /^Fault: Slow b4/ });
+  const fault = page.getByRole('button', { name: /^Fault: Slow node b4/ });
   await fault.focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('Delete');

@@ -144,7 +144,7 @@ test(`${engine}: where no script may run, the page says so`, async () => {
 test(`${engine}: the run as one file opens from disk, at the same moment`, async () => {
   await browser.open(`${site.url}?scenario=minority-leader&autoplay=0`);
   const { link, hash } = await share();
-  const page = await browser.run(`netsplitPage(${JSON.stringify(new URL(link).hash)}).then((file) => file.text())`);
+  const page = await browser.run(`netsplitPage(${JSON.stringify(new URL(link).hash)}, 'raft', 'minority-leader').then((file) => file.text())`);
   const folder = await mkdtemp(join(tmpdir(), 'netsplit-file-'));
   try {
     await writeFile(join(folder, 'netsplit.html'), page);
