@@ -113,7 +113,7 @@ kind-osd-ping-reply = osd_ping-Antwort
 kind-pg-scan-digest = Digest zu pg_scan
 
 phrase-objects = { $number } Objekte
-phrase-groups-and-led = { $groups }, führt { $led }
+phrase-groups-and-led = { $groups }, Primary für { $led }
 phrase-pg-peering = Peering, { $osds }, { $objects } Objekte, { $version }
 phrase-pg-primary = { $state }, { $osds }, { $objects } Objekte, { $version }
 phrase-pg-replica = Replikat, { $osds }, { $objects } Objekte, { $version }

@@ -110,7 +110,7 @@ breach-ceph-copies = { $osd } is missing an acknowledged write to PG { $group }
 breach-ceph-log = { $osd } serves PG { $group }, but its log is missing an acknowledged write
 
 phrase-objects = { $number } objects
-phrase-groups-and-led = { $groups }, leads { $led }
+phrase-groups-and-led = { $groups }, primary for { $led }
 phrase-pg-peering = peering, { $osds }, { $objects } objects, { $version }
 phrase-pg-primary = { $state }, { $osds }, { $objects } objects, { $version }
 phrase-pg-replica = replica, { $osds }, { $objects } objects, { $version }

@@ -113,7 +113,7 @@ kind-osd-ping-reply = Respuesta a osd_ping
 kind-pg-scan-digest = Digest de pg_scan
 
 phrase-objects = { $number } objetos
-phrase-groups-and-led = { $groups }, lidera { $led }
+phrase-groups-and-led = { $groups }, primario de { $led }
 phrase-pg-peering = peering, { $osds }, { $objects } objetos, { $version }
 phrase-pg-primary = { $state }, { $osds }, { $objects } objetos, { $version }
 phrase-pg-replica = réplica, { $osds }, { $objects } objetos, { $version }

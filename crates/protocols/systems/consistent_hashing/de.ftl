@@ -31,11 +31,8 @@ consistent-hashing-promise-live = Jeder Schlüssel hat nur eine Kopie. Anfragen 
 
 role-shard = Shard
 ring-joins = tritt dem Ring bei und beginnt, seine Schlüssel zu kopieren
-ring-hands-over = übergibt Bereiche an { $joiner }, mit { $count ->
-        [one] { $count } Schlüssel, der sich beim Kopieren geändert hat
-       *[other] { $count } Schlüsseln, die sich beim Kopieren geändert haben
-    }
-ring-takes-over = übernimmt Bereiche von { $owner }
+ring-hands-over = übergibt Schlüsselbereiche an { $joiner } (beim Kopieren geänderte Schlüssel: { $count })
+ring-takes-over = übernimmt Schlüsselbereiche von { $owner }
 ring-breach-owners = { $old } und { $new } bedienen beide die Schlüssel, die zwischen ihnen umziehen
 ring-leaves = beginnt den Austritt und bedient seine Schlüssel, bis sie kopiert sind
 ring-left = hat alle Schlüssel übergeben und den Ring verlassen

@@ -31,11 +31,8 @@ consistent-hashing-promise-live = Each key has a single copy, so its requests fa
 
 role-shard = Shard
 ring-joins = joins the ring and starts to copy its keys
-ring-hands-over = hands over ranges to { $joiner }, with { $count ->
-        [one] { $count } key
-       *[other] { $count } keys
-    } changed during the copy
-ring-takes-over = takes over ranges from { $owner }
+ring-hands-over = hands over key ranges to { $joiner } (keys updated during the copy: { $count })
+ring-takes-over = takes over key ranges from { $owner }
 ring-breach-owners = { $old } and { $new } both serve the keys that are moving between them
 ring-leaves = starts to leave the ring, and serves its keys until they are copied
 ring-left = has handed over all of its keys and left the ring

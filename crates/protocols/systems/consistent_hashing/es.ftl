@@ -31,11 +31,8 @@ consistent-hashing-promise-live = Cada clave tiene una sola copia, así que sus 
 
 role-shard = Shard
 ring-joins = entra en el anillo y empieza a copiar sus claves
-ring-hands-over = traspasa rangos a { $joiner }, con { $count ->
-        [one] { $count } clave modificada
-       *[other] { $count } claves modificadas
-    } durante la copia
-ring-takes-over = asume rangos de { $owner }
+ring-hands-over = traspasa rangos de claves a { $joiner } (claves modificadas durante la copia: { $count })
+ring-takes-over = asume rangos de claves de { $owner }
 ring-breach-owners = { $old } y { $new } sirven a la vez las claves que pasan de uno a otro
 ring-leaves = empieza a salir del anillo, y sirve sus claves hasta que estén copiadas
 ring-left = ha traspasado todas sus claves y ha salido del anillo

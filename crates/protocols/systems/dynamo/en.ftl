@@ -126,7 +126,7 @@ dynamo-breach-gone = { dynamo-breach-gone.headline }: { dynamo-breach-gone.detai
 
 phrase-versions = { $number } versions
 phrase-carts = { $number } carts
-phrase-does-not-answer = does not answer
+phrase-does-not-answer = not responding
 phrase-empty-cart-version = nothing [{ $clock }] at { $time } s
 
 # The scene.

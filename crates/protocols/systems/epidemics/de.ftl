@@ -82,7 +82,7 @@ epidemics-spreads = aktive Gerüchte
 epidemics-sent = gesendete Kopien
 invariant-certificate-wakes = Reaktivierung von Zertifikaten
 breach-epidemics-asleep = { $node } lässt sein Death Certificate für { $key } ruhen, obwohl eine ältere Version aufgetaucht ist
-invariant-deleted-stays = Gelöschtes bleibt gelöscht
+invariant-deleted-stays = Dauerhaftigkeit von Löschungen
 breach-epidemics-deleted = { $node } speichert { $key } wieder, obwohl die Löschung dort bekannt war
 members-epidemics = Jeder Standort hat eine feste Liste von Peers, daher kann später keiner beitreten.
 

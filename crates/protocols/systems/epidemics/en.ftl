@@ -82,7 +82,7 @@ epidemics-spreads = hot rumors
 epidemics-sent = copies sent
 invariant-certificate-wakes = reactivation of certificates
 breach-epidemics-asleep = { $node } leaves its death certificate for { $key } dormant although an older version has reappeared
-invariant-deleted-stays = deleted stays deleted
+invariant-deleted-stays = durability of deletions
 breach-epidemics-deleted = { $node } stores { $key } again after it had seen the deletion
 members-epidemics = Each site has a fixed list of peers, so none can join later.
 

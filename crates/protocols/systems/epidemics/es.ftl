@@ -82,7 +82,7 @@ epidemics-spreads = rumores activos
 epidemics-sent = copias enviadas
 invariant-certificate-wakes = reactivación de certificados
 breach-epidemics-asleep = { $node } deja latente su certificado de { $key } aunque ha reaparecido una versión anterior
-invariant-deleted-stays = lo borrado sigue borrado
+invariant-deleted-stays = durabilidad de los borrados
 breach-epidemics-deleted = { $node } vuelve a guardar { $key } después de haber visto el borrado
 members-epidemics = Cada sitio tiene una lista fija de pares, así que ninguno puede unirse después.
 

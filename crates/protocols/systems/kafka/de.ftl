@@ -164,7 +164,7 @@ kafka-vanished = stellt fest, dass in { $partition } { $count ->
    *[other] { $count } bereits gelesene Records fehlen
  }, und liest ab Offset { $end } weiter
 invariant-in-sync = Die ISR hat alle committeten Records
-invariant-reads-stay = Was gelesen wurde, bleibt
+invariant-reads-stay = Dauerhaftigkeit gelesener Daten
 invariant-offsets-rise = Committete Offsets sinken nie
 invariant-one-reader = Ein Consumer pro Partition
 invariant-once = Keine doppelten oder vertauschten Records
@@ -216,11 +216,11 @@ phrase-leader-and-isr = Leader { $leader }, ISR { $isr }
 phrase-fenced = ausgesperrt
 phrase-works = zugelassen
 phrase-processed = { $number } verarbeitet
-phrase-joins = kommt dazu
+phrase-joins = tritt bei
 phrase-not-known-yet = noch nicht bekannt
 phrase-consumer-position = bei { $next }, geholt bis { $fetched }
 phrase-kafka-results = { $number } Ergebnisse
-phrase-nobody-reads = niemand liest
+phrase-nobody-reads = keine Consumer
 phrase-consumer-reads = { $consumer } liest { $partitions }
 phrase-partition-epoch = { $partition }: { $leader }, Epoche { $epoch }
 phrase-leaderless-isr = kein Leader, ISR { $isr }
@@ -255,7 +255,10 @@ scene-kafka-still-in-isr = noch im ISR
 scene-kafka-restarted = neu gestartet
 scene-kafka-no-replica = kein Replikat
 scene-kafka-fenced = ausgesperrt
-scene-kafka-leads = Leader von { $count }
+scene-kafka-leads = führt { $count ->
+        [one] { $count } Partition
+       *[other] { $count } Partitionen
+    }
 scene-kafka-acked = { $count } bestätigt
 scene-kafka-awaits-acks = wartet auf Acks
 scene-kafka-group = Consumer Group

@@ -164,7 +164,7 @@ kafka-vanished = finds that { $partition } has lost { $count ->
    *[other] { $count } records
  } that it had already read, and resumes at offset { $end }
 invariant-in-sync = the ISR has all committed records
-invariant-reads-stay = permanence of what reads have shown
+invariant-reads-stay = durability of data that was read
 invariant-offsets-rise = committed offsets never decrease
 invariant-one-reader = one consumer per partition
 invariant-once = no duplicate or reordered records
@@ -190,11 +190,11 @@ phrase-leaderless-isr = no leader, ISR { $isr }
 phrase-fenced = fenced
 phrase-works = unfenced
 phrase-processed = { $number } processed
-phrase-joins = joins
+phrase-joins = joining
 phrase-not-known-yet = not known yet
 phrase-consumer-position = at { $next }, fetched to { $fetched }
 phrase-kafka-results = { $number } results
-phrase-nobody-reads = nobody reads
+phrase-nobody-reads = no consumers
 phrase-consumer-reads = { $consumer } reads { $partitions }
 phrase-partition-epoch = { $partition }: { $leader }, epoch { $epoch }
 phrase-leaderless-partition-epoch = { $partition }: no leader, epoch { $epoch }
@@ -228,7 +228,10 @@ scene-kafka-still-in-isr = still in the ISR
 scene-kafka-restarted = restarted
 scene-kafka-no-replica = no replica
 scene-kafka-fenced = fenced
-scene-kafka-leads = leader of { $count }
+scene-kafka-leads = leads { $count ->
+        [one] { $count } partition
+       *[other] { $count } partitions
+    }
 scene-kafka-acked = { $count } acknowledged
 scene-kafka-awaits-acks = waiting for acks
 scene-kafka-group = Consumer group

@@ -164,7 +164,7 @@ kafka-vanished = descubre que { $partition } ha perdido { $count ->
    *[other] { $count } registros
  } que ya había leído y continúa en el offset { $end }
 invariant-in-sync = el ISR tiene todos los registros con commit
-invariant-reads-stay = lo que mostró una lectura permanece
+invariant-reads-stay = durabilidad de los datos leídos
 invariant-offsets-rise = los offsets confirmados no retroceden
 invariant-one-reader = un consumidor por partición
 invariant-once = sin registros duplicados ni desordenados
@@ -216,11 +216,11 @@ phrase-leader-and-isr = líder { $leader }, ISR { $isr }
 phrase-fenced = excluido
 phrase-works = admitido
 phrase-processed = { $number } procesados
-phrase-joins = se une
+phrase-joins = uniéndose
 phrase-not-known-yet = aún no se sabe
 phrase-consumer-position = en { $next }, recibido hasta { $fetched }
 phrase-kafka-results = { $number } resultados
-phrase-nobody-reads = nadie lee
+phrase-nobody-reads = sin consumidores
 phrase-consumer-reads = { $consumer } lee { $partitions }
 phrase-partition-epoch = { $partition }: { $leader }, época { $epoch }
 phrase-leaderless-isr = sin líder, ISR { $isr }
@@ -255,7 +255,10 @@ scene-kafka-still-in-isr = aún en el ISR
 scene-kafka-restarted = reiniciado
 scene-kafka-no-replica = sin réplica
 scene-kafka-fenced = excluido
-scene-kafka-leads = líder de { $count }
+scene-kafka-leads = lidera { $count ->
+        [one] { $count } partición
+       *[other] { $count } particiones
+    }
 scene-kafka-acked = { $count } confirmados
 scene-kafka-awaits-acks = espera los acks
 scene-kafka-group = Grupo de consumidores

@@ -225,21 +225,36 @@ role-front-router = Frontend-Router
 role-database = Gemeinsame Datenbank
 lb-choice-turn = wählt { $c }, das als Nächstes an der Reihe ist
 lb-choice-weight = wählt { $c } (Gewicht { $w }) per gewichtetem Round Robin
-lb-choice-random = wählt { $c } zufällig aus { $n }
+lb-choice-random = wählt { $c } zufällig (verfügbare Backends: { $n })
 lb-choice-weighted-random = wählt { $c } zufällig, mit Wahrscheinlichkeit { $share } %
-lb-choice-least = wählt { $c }, mit { $q } aktiven am wenigsten belastet von { $n }
-lb-choice-share = wählt { $c } aus { $n } nach Last und Gewicht, mit { $q } aktiven
-lb-choice-time = wählt { $c }, mit erwarteten { $t } das schnellste von { $n }
-lb-choice-two = zieht { $a } und { $b }: { $qa } { $cmp } { $qb }, nimmt { $c }
-lb-choice-few = { $n } gezogen: wählt { $c } mit { $q } aktiven
-lb-choice-ewma = zieht { $a } und { $b }: { $ta } { $cmp } { $tb }, nimmt { $c }
+lb-choice-least = wählt { $c }, das Backend mit der geringsten Last, mit { $q ->
+        [one] { $q } aktiven Anfrage
+       *[other] { $q } aktiven Anfragen
+    } (verfügbare Backends: { $n })
+lb-choice-share = vergleicht Last und Gewicht und wählt { $c } mit { $q ->
+        [one] { $q } aktiven Anfrage
+       *[other] { $q } aktiven Anfragen
+    } (verfügbare Backends: { $n })
+lb-choice-time = wählt { $c } wegen der kürzesten erwarteten Antwortzeit, { $t } (verfügbare Backends: { $n })
+lb-choice-two = vergleicht die aktiven Anfragen von { $a } und { $b } ({ $qa } { $cmp } { $qb }) und wählt { $c }
+lb-choice-few = prüft { $n ->
+        [one] { $n } Backend
+       *[other] { $n } Backends
+    } und wählt { $c } mit { $q ->
+        [one] { $q } aktiven Anfrage
+       *[other] { $q } aktiven Anfragen
+    }
+lb-choice-ewma = vergleicht die erwartete Latenz von { $a } und { $b } ({ $ta } { $cmp } { $tb }) und wählt { $c }
 lb-choice-idle = wählt { $c } aus der Idle-Queue
 lb-choice-none-idle = wählt { $c } zufällig, weil die Idle-Queue leer ist
-lb-choice-source = wählt { $c } aus { $n } nach dem Hash des Clients
-lb-choice-ring = wählt { $c }, das nächste im Ring
-lb-choice-ring-full = überspringt { $n } im Ring und wählt { $c } (Lastgrenze { $bound })
-lb-choice-maglev = wählt { $c } nach Tabelleneintrag { $e }
-lb-choice-sticky = { $client } bleibt bei { $c }
+lb-choice-source = wählt { $c } nach dem Hash der Client-Adresse (verfügbare Backends: { $n })
+lb-choice-ring = wählt { $c }, das nächste Backend auf dem Hash-Ring
+lb-choice-ring-full = überspringt { $n ->
+        [one] { $n } volles Backend
+       *[other] { $n } volle Backends
+    } auf dem Hash-Ring und wählt { $c } (Anfragelimit pro Backend: { $bound })
+lb-choice-maglev = wählt { $c } nach Eintrag { $e } der Lookup-Tabelle
+lb-choice-sticky = schickt { $client } wegen der Sticky Session wieder zu { $c }
 lb-left-out = { $node } ist nach { $fails ->
         [one] { $fails } Fehlschlag
        *[other] { $fails } Fehlschlägen
@@ -285,7 +300,7 @@ lb-draining = läuft aus
 lb-fails-fast = { $node } liefert ab jetzt Fehler
 lb-answers-errors = liefert Fehler
 lb-queue-full = { $node } lehnt eine Anfrage ab, weil seine Warteschlange ({ $limit }) voll ist
-lb-front-changed = { $node } sieht { $live } Balancer: { $moved } von { $all } Clients ziehen um
+lb-front-changed = { $node } verteilt jetzt auf { $live } Balancer, wodurch { $moved } von { $all } Clients umziehen
 lb-warning-fan-out = Jede Anfrage hat { $parts } Teilanfragen, aber der Circuit Breaker steht auf { $limit }. Daher schlägt jede Anfrage fehl.
 lb-open = aktive Anfragen
 lb-waiting = warten auf ein Backend
@@ -352,7 +367,7 @@ scene-lb-no-backend = kein Backend übrig
 scene-lb-parts = hat { $count } von { $total } Teilen
 scene-lb-open = { $count } offen
 scene-lb-moved-to = jetzt bei { $node }
-scene-lb-busy-client = sendet { $percent } %
+scene-lb-busy-client = { $percent } % der Last
 scene-lb-share-of-requests = { $percent } % der Anfragen
 scene-lb-percent = { $percent } %
 scene-lb-hedged-copy = zweite Kopie

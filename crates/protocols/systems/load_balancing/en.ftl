@@ -223,23 +223,38 @@ role-balancer = Balancer
 role-backend = Backend
 role-front-router = Front router
 role-database = Shared database
-lb-choice-turn = picks { $c }, the next in turn
+lb-choice-turn = picks { $c } because it is next in the rotation
 lb-choice-weight = picks { $c } (weight { $w }) by weighted round robin
-lb-choice-random = picks { $c } at random out of { $n }
+lb-choice-random = picks { $c } at random (backends available: { $n })
 lb-choice-weighted-random = picks { $c } at random, with probability { $share }%
-lb-choice-least = picks { $c }, the least loaded of { $n }, with { $q } active
-lb-choice-share = picks { $c } out of { $n } by load and weight, with { $q } active
-lb-choice-time = picks { $c }, the fastest of { $n }, with an expected { $t }
-lb-choice-two = sampled { $a } and { $b }: { $qa } { $cmp } { $qb }, picks { $c }
-lb-choice-few = sampled { $n }: picks { $c } with { $q } active
-lb-choice-ewma = sampled { $a } and { $b }: { $ta } { $cmp } { $tb }, picks { $c }
+lb-choice-least = picks { $c }, the least loaded backend, with { $q ->
+        [one] { $q } active request
+       *[other] { $q } active requests
+    } (backends available: { $n })
+lb-choice-share = compares load and weight, and picks { $c }, which has { $q ->
+        [one] { $q } active request
+       *[other] { $q } active requests
+    } (backends available: { $n })
+lb-choice-time = picks { $c } because it has the lowest expected response time, { $t } (backends available: { $n })
+lb-choice-two = compares the active requests of { $a } and { $b } ({ $qa } { $cmp } { $qb }), and picks { $c }
+lb-choice-few = samples { $n ->
+        [one] { $n } backend
+       *[other] { $n } backends
+    } and picks { $c }, which has { $q ->
+        [one] { $q } active request
+       *[other] { $q } active requests
+    }
+lb-choice-ewma = compares the expected latency of { $a } and { $b } ({ $ta } { $cmp } { $tb }), and picks { $c }
 lb-choice-idle = picks { $c } from the idle queue
 lb-choice-none-idle = picks { $c } at random because the idle queue is empty
-lb-choice-source = picks { $c } out of { $n } by the client's hash
-lb-choice-ring = picks { $c }, the next on the ring
-lb-choice-ring-full = skips { $n } on the ring and picks { $c } (load limit { $bound })
-lb-choice-maglev = picks { $c } from table entry { $e }
-lb-choice-sticky = { $client } stays with { $c }
+lb-choice-source = picks { $c } by hashing the client's address (backends available: { $n })
+lb-choice-ring = picks { $c }, the next backend on the hash ring
+lb-choice-ring-full = skips { $n ->
+        [one] { $n } full backend
+       *[other] { $n } full backends
+    } on the hash ring and picks { $c } (request limit per backend: { $bound })
+lb-choice-maglev = picks { $c } from entry { $e } of the lookup table
+lb-choice-sticky = sends { $client } to { $c } again because its session is sticky
 lb-left-out = { $node } is unavailable for { $span } after { $fails ->
         [one] { $fails } failure
        *[other] { $fails } failures
@@ -285,10 +300,10 @@ lb-draining = draining
 lb-fails-fast = { $node } starts returning errors
 lb-answers-errors = returning errors
 lb-queue-full = { $node } rejects a request because its queue of { $limit } is full
-lb-front-changed = { $node } sees { $live ->
-    [one] { $live } balancer
-   *[other] { $live } balancers
- }: { $moved } of { $all } clients move
+lb-front-changed = { $node } now routes to { $live ->
+        [one] { $live } balancer
+       *[other] { $live } balancers
+    }, which moves { $moved } of the { $all } clients
 lb-warning-fan-out = Each request has { $parts } subrequests, but the circuit breaker is set to { $limit }, so every request fails.
 lb-open = active requests
 lb-waiting = waiting for a backend
@@ -349,7 +364,7 @@ scene-lb-no-backend = no backend left
 scene-lb-parts = has { $count } of { $total } parts
 scene-lb-open = { $count } in flight
 scene-lb-moved-to = moved to { $node }
-scene-lb-busy-client = sends { $percent }%
+scene-lb-busy-client = { $percent }% of traffic
 scene-lb-share-of-requests = { $percent }% of requests
 scene-lb-percent = { $percent }%
 scene-lb-hedged-copy = hedged copy

@@ -225,21 +225,36 @@ role-front-router = Router de entrada
 role-database = Base de datos compartida
 lb-choice-turn = elige { $c }, el siguiente por turno
 lb-choice-weight = elige { $c } (peso { $w }) por round robin ponderado
-lb-choice-random = elige { $c } al azar entre { $n }
+lb-choice-random = elige { $c } al azar (backends disponibles: { $n })
 lb-choice-weighted-random = elige { $c } al azar, con probabilidad del { $share } %
-lb-choice-least = elige { $c }, el menos cargado de { $n }, con { $q } activas
-lb-choice-share = elige { $c } entre { $n } por carga y peso, con { $q } activas
-lb-choice-time = elige { $c }, el más rápido de { $n }, con { $t } previstos
-lb-choice-two = sorteó { $a } y { $b }: { $qa } { $cmp } { $qb }, elige { $c }
-lb-choice-few = muestra de { $n }: elige { $c } con { $q } activas
-lb-choice-ewma = sorteó { $a } y { $b }: { $ta } { $cmp } { $tb }, elige { $c }
+lb-choice-least = elige { $c }, el backend menos cargado, con { $q ->
+        [one] { $q } petición activa
+       *[other] { $q } peticiones activas
+    } (backends disponibles: { $n })
+lb-choice-share = compara carga y peso y elige { $c }, que tiene { $q ->
+        [one] { $q } petición activa
+       *[other] { $q } peticiones activas
+    } (backends disponibles: { $n })
+lb-choice-time = elige { $c } porque tiene el menor tiempo de respuesta previsto, { $t } (backends disponibles: { $n })
+lb-choice-two = compara las peticiones activas de { $a } y { $b } ({ $qa } { $cmp } { $qb }) y elige { $c }
+lb-choice-few = consulta { $n ->
+        [one] { $n } backend
+       *[other] { $n } backends
+    } y elige { $c }, que tiene { $q ->
+        [one] { $q } petición activa
+       *[other] { $q } peticiones activas
+    }
+lb-choice-ewma = compara la latencia prevista de { $a } y { $b } ({ $ta } { $cmp } { $tb }) y elige { $c }
 lb-choice-idle = elige { $c } de la cola de ociosos
 lb-choice-none-idle = elige { $c } al azar porque la cola de ociosos está vacía
-lb-choice-source = elige { $c } entre { $n } por el hash del cliente
-lb-choice-ring = elige { $c }, el siguiente del anillo
-lb-choice-ring-full = salta { $n } en el anillo y elige { $c } (límite de carga { $bound })
-lb-choice-maglev = elige { $c } según la entrada { $e } de la tabla
-lb-choice-sticky = { $client } se queda con { $c }
+lb-choice-source = elige { $c } por el hash de la dirección del cliente (backends disponibles: { $n })
+lb-choice-ring = elige { $c }, el siguiente backend del anillo de hash
+lb-choice-ring-full = salta { $n ->
+        [one] { $n } backend lleno
+       *[other] { $n } backends llenos
+    } en el anillo y elige { $c } (límite de peticiones por backend: { $bound })
+lb-choice-maglev = elige { $c } según la entrada { $e } de la tabla de búsqueda
+lb-choice-sticky = envía a { $client } de nuevo a { $c } por su sesión persistente
 lb-left-out = { $node } queda no disponible durante { $span } tras { $fails ->
         [one] { $fails } fallo
        *[other] { $fails } fallos
@@ -285,10 +300,10 @@ lb-draining = vaciándose
 lb-fails-fast = { $node } empieza a devolver errores
 lb-answers-errors = devuelve errores
 lb-queue-full = { $node } rechaza una petición porque su cola de { $limit } está llena
-lb-front-changed = { $node } ve { $live ->
-    [one] { $live } balanceador
-   *[other] { $live } balanceadores
- }: { $moved } de { $all } clientes cambian de sitio
+lb-front-changed = { $node } reparte ahora entre { $live ->
+        [one] { $live } balanceador
+       *[other] { $live } balanceadores
+    }, lo que mueve { $moved } de los { $all } clientes
 lb-warning-fan-out = Cada petición tiene { $parts } subpeticiones, pero el circuit breaker está en { $limit }, así que todas fallan.
 lb-open = peticiones activas
 lb-waiting = esperando un backend
@@ -355,7 +370,7 @@ scene-lb-no-backend = sin backends
 scene-lb-parts = { $count } de { $total } partes
 scene-lb-open = { $count } en curso
 scene-lb-moved-to = pasó a { $node }
-scene-lb-busy-client = envía el { $percent } %
+scene-lb-busy-client = { $percent } % del tráfico
 scene-lb-share-of-requests = { $percent } % del tráfico
 scene-lb-percent = { $percent } %
 scene-lb-hedged-copy = segunda copia

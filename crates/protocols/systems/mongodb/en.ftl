@@ -105,7 +105,7 @@ mongodb-catches-up = catches up by fetching { $count ->
     [one] { $count } entry
    *[other] { $count } entries
  } from another member
-mongodb-leads = takes writes as the primary of term { $term }
+mongodb-leads = starts accepting writes as the primary of term { $term }
 mongodb-new-term = steps down because term { $term } has begun
 mongodb-leaving = blocks writes and waits for the secondaries to catch up before it hands over
 mongodb-stays = remains primary because the secondaries did not catch up in time
@@ -147,7 +147,7 @@ mongodb-rollbacks = rollbacks
 mongodb-majority = majority-committed values
 invariant-one-primary = one primary per term
 invariant-committed-stays = durability of committed entries
-invariant-reads-stay = permanence of what reads have shown
+invariant-reads-stay = durability of data that was read
 mongodb-breach-primaries = { mongodb-breach-primaries.headline }: { mongodb-breach-primaries.detail }
     .headline = Term { $term } has two primaries
     .detail = { $node } and { $other }

@@ -36,12 +36,12 @@ multi-leader-promise-concurrent-dropped = Nehmen zwei Standorte nebenläufige Sc
 multi-leader-promise-available = Ein Standort antwortet seinen Clients auch dann, wenn er von den anderen getrennt ist.
 
 role-site = Standort
-ml-drops = verwirft den bestätigten Schreibzugriff von { $client } auf Schlüssel { $key }, weil einer von { $site } gewinnt, der ihn nicht kannte
+ml-drops = verwirft den bestätigten Schreibzugriff von { $client } auf Schlüssel { $key }, weil ein nebenläufiger von { $site } gewinnt
 ml-conflict = erkennt nebenläufige Versionen von Schlüssel { $key } und liefert die von { $site }
 ml-open = Schlüssel mit Konflikten
 ml-dropped = lokal verworfen
 ml-links = Position pro Quelle
-invariant-no-write-dropped = nebenläufige Schreibzugriffe
+invariant-no-write-dropped = keine verlorenen nebenläufigen Schreibzugriffe
 invariant-replaced-stays-away = kausale Ordnung der Versionen
 invariant-taken-once = Änderungen nur einmal angewendet
 breach-no-write-dropped = { $node } verwirft einen bestätigten Schreibzugriff zugunsten eines anderen, der ihn nicht kannte

@@ -36,12 +36,12 @@ multi-leader-promise-concurrent-dropped = Si dos sitios aceptan escrituras concu
 multi-leader-promise-available = Un sitio responde a sus clientes aunque esté aislado de los demás.
 
 role-site = Sitio
-ml-drops = descarta la escritura confirmada de { $client } en la clave { $key } porque gana una de { $site } que no la había visto
+ml-drops = descarta la escritura confirmada de { $client } en la clave { $key } porque gana una escritura concurrente de { $site }
 ml-conflict = detecta versiones concurrentes de la clave { $key } y sirve la de { $site }
 ml-open = claves con conflictos
 ml-dropped = escrituras descartadas
 ml-links = posición por origen
-invariant-no-write-dropped = escrituras concurrentes
+invariant-no-write-dropped = ninguna escritura concurrente perdida
 invariant-replaced-stays-away = orden causal de las versiones
 invariant-taken-once = cambios aplicados una vez
 breach-no-write-dropped = { $node } descarta una escritura confirmada en favor de otra que no la había visto

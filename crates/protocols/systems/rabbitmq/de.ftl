@@ -139,7 +139,7 @@ rabbitmq-warning-classic-letters = Nur Quorum Queues unterstützen Dead-Letterin
 rabbitmq-warning-small-disk = Die Platte eines Brokers ist kleiner als disk_free_limit. Sein Alarm blockiert daher alle Publisher, auch wenn die Queue leer ist.
 invariant-same-queue = Replikate stimmen überein
 invariant-handled = Jede Nachricht wird verarbeitet oder zum Dead Letter
-invariant-delivered-once = Einmal zugestellt
+invariant-delivered-once = keine doppelten Zustellungen
 invariant-in-order = Reihenfolge pro Schlüssel
 invariant-letters-kept = Kein Dead Letter geht verloren
 invariant-prefetch = Prefetch-Limit
@@ -161,7 +161,7 @@ kind-queue-commands-done = Befehle der Queue erledigt
 kind-resource-alarm = Ressourcenalarm
 
 phrase-ready = { $number } bereit
-phrase-consumer-prefetch = { $unacked } von { $limit } bei { $broker }
+phrase-consumer-prefetch = { $unacked } von { $limit } unbestätigt, über { $broker }
 phrase-not-connected = nicht verbunden
 phrase-silent = stumm
 phrase-unreachable-consumer = { $unacked } von { $limit } bei { $broker }, unerreichbar

@@ -139,7 +139,7 @@ rabbitmq-warning-classic-letters = Solo las quorum queues admiten dead-lettering
 rabbitmq-warning-small-disk = El disco de un broker es menor que disk_free_limit, así que su alarma bloquea a todos los publicadores aunque la cola esté vacía.
 invariant-same-queue = las réplicas coinciden
 invariant-handled = todo mensaje se procesa o pasa a dead letter
-invariant-delivered-once = entregado una sola vez
+invariant-delivered-once = sin entregas duplicadas
 invariant-in-order = entrega en orden por clave
 invariant-letters-kept = no se pierde ningún dead letter
 invariant-prefetch = límite de prefetch
@@ -161,7 +161,7 @@ kind-queue-commands-done = Comandos de la cola hechos
 kind-resource-alarm = Alarma de recursos
 
 phrase-ready = { $number } listos
-phrase-consumer-prefetch = { $unacked } de { $limit } en { $broker }
+phrase-consumer-prefetch = { $unacked } de { $limit } sin confirmar, vía { $broker }
 phrase-not-connected = sin conexión
 phrase-silent = callado
 phrase-unreachable-consumer = { $unacked } de { $limit } en { $broker }, inalcanzable

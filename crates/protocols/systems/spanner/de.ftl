@@ -44,8 +44,8 @@ spanner-promise-live = Anfragen werden beantwortet. Eine Gruppe, die ihren Leade
 spanner-promise-available = Jeder laufende Server antwortet, auch wenn er von den anderen abgeschnitten ist.
 members-spanner = Jeder Server hat von Anfang an ein Replikat jeder Gruppe, daher können später keine Server beitreten.
 
-spanner-now = die Zeit liegt zwischen
-spanner-lease = führt zwischen
+spanner-now = TrueTime-Intervall
+spanner-lease = Lease-Zeitraum
 spanner-lease-left = Lease
 spanner-leads-group = führt Gruppe { $group }
 spanner-locked = { $key } gesperrt von { $txn }

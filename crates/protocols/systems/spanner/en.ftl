@@ -44,8 +44,8 @@ spanner-promise-live = Requests are answered, although a group that loses its le
 spanner-promise-available = Every running server answers, even if it is cut off from the others.
 members-spanner = Every server has a replica of each group from the start, so servers cannot join later.
 
-spanner-now = the time is between
-spanner-lease = leads between
+spanner-now = TrueTime interval
+spanner-lease = lease period
 spanner-lease-left = lease
 spanner-leads-group = leads group { $group }
 spanner-locked = { $key } locked by { $txn }

@@ -44,8 +44,8 @@ spanner-promise-live = Las peticiones reciben respuesta, aunque un grupo que pie
 spanner-promise-available = Todo servidor activo responde, aunque esté aislado de los demás.
 members-spanner = Cada servidor tiene una réplica de cada grupo desde el principio, así que no pueden unirse servidores después.
 
-spanner-now = la hora está entre
-spanner-lease = lidera entre
+spanner-now = intervalo de TrueTime
+spanner-lease = periodo del lease
 spanner-lease-left = lease
 spanner-leads-group = lidera el grupo { $group }
 spanner-locked = { $key } bloqueada por { $txn }

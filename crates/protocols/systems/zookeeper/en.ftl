@@ -156,7 +156,7 @@ scene-zk-expired = session expired
 scene-zk-connecting = connecting
 scene-zk-releasing = releasing the lock
 scene-zk-woken = woken up
-scene-zk-woken-in-vain = woken in vain
+scene-zk-woken-in-vain = woken needlessly
 scene-zk-watching = watching { $node }
 scene-zk-queuing = joining the queue
 scene-zk-stale-read = stale read: { $key } = { $value }

@@ -79,7 +79,7 @@ fn landmarks_include_story_moments_faults_and_violations() {
     let mut fenced = open_from_gallery("late-client-fencing");
     let landmarks = visit_landmarks(&mut fenced);
     assert!(
-        landmarks.contains(&time_of_log_entry(fenced.experiment(), "refused n1: 33 < 34")),
+        landmarks.contains(&time_of_log_entry(fenced.experiment(), "token 33 is older than token 34")),
         "{landmarks:?}"
     );
 }
