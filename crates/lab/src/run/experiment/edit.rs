@@ -116,7 +116,10 @@ impl Experiment {
         if has_duration && fault.lasts.is_none_or(|duration| duration.0 > new_duration) {
             let mut changed = self.scenario.clone();
             changed.faults[index].lasts = Some(Duration(new_duration));
-            self.rewrite_from(changed, start);
+            // The fault is scheduled again from its start, but the past stays the same, and so does the
+            // progress toward the goal.
+            self.stop_conditions.rewind_goal(self.now());
+            self.replay_from(changed, start);
         }
     }
 
@@ -146,8 +149,13 @@ impl Experiment {
     /// Installs a scenario that differs from time `from` on, which may be in the past, and returns to the
     /// cursor's time.
     fn rewrite_from(&mut self, changed: Scenario, from: u64) {
-        let cursor = self.cursor();
         self.stop_conditions.rewind_goal(from.saturating_sub(1));
+        self.replay_from(changed, from);
+    }
+
+    /// Like [`Self::rewrite_from`], but keeps the progress toward the goal.
+    fn replay_from(&mut self, changed: Scenario, from: u64) {
+        let cursor = self.cursor();
         if from > cursor.now {
             self.discard_future();
         } else {
