@@ -202,6 +202,10 @@ pub(super) fn draw_labels(
 
 /// Returns "Majority, 3 of 5" and so on, if the partition divides a single group of peers.
 fn side_labels(painter: &Painter<'_>, partition: &Partition) -> Vec<(usize, String)> {
+    if painter.snapshot.partitions.len() > 1 {
+        // Another partition may split this one's larger side, which is then no majority.
+        return Vec::new();
+    }
     let columns = &painter.snapshot.scene.columns;
     let mut circles =
         columns.iter().filter(|group| group.arrangement == netsplit_sim::scene::Arrangement::Circle);

@@ -81,7 +81,13 @@ pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<(String, Str
             }
             _ => continue,
         };
-        for node in core.selected(&fault.from) {
+        // A restart ends the effect of a crash or a pause, although the fault stays active.
+        let is_affected = |node: &NodeId| match &fault.kind {
+            FaultKind::Crash { .. } => !core.nodes[node.index()].up,
+            FaultKind::Pause => core.nodes[node.index()].paused(),
+            _ => true,
+        };
+        for node in core.selected(&fault.from).into_iter().filter(is_affected) {
             badges.get_or_insert_with(node.0, Vec::new).push((kind.to_owned(), amount.clone()));
         }
     }
