@@ -178,6 +178,10 @@ pub enum ShellMsg {
     DismissToast,
     /// Runs the welcome screen's suggested action.
     RunWelcomeAction,
+    /// Applies the fix that the welcome screen offers after its action.
+    ApplyWelcomeFix,
+    /// Opens the welcome screen's original scenario again.
+    RestartWelcome,
     /// Switches from the welcome screen or story mode to the workbench.
     OpenWorkbench,
     /// Switches from the workbench to story mode.

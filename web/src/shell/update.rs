@@ -71,6 +71,8 @@ impl App {
             ShellMsg::DismissNotes => self.ui.show_notes = false,
             ShellMsg::DismissToast => self.ui.toast = None,
             ShellMsg::RunWelcomeAction => self.run_welcome_action(),
+            ShellMsg::ApplyWelcomeFix => self.apply_welcome_fix(),
+            ShellMsg::RestartWelcome => self.open_welcome_scenario(&self.run.scenario.system.pattern.clone()),
             // On the welcome screen, `leave_welcome_if_needed` does the switch.
             ShellMsg::OpenWorkbench => self.choose_mode(Mode::Workbench),
             ShellMsg::EnterStoryMode => self.choose_mode(Mode::Story),

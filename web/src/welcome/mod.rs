@@ -3,6 +3,7 @@
 //! Almost any other interaction opens the full workbench around the same run. `prerender` generates the
 //! static copy of this screen that is visible while the app loads.
 
+mod action;
 #[cfg(test)]
 mod prerender;
 pub mod scenarios;

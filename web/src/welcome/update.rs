@@ -4,7 +4,8 @@
 //! election. In selectors, `.todo` is the box with the suggested action, `.time` the playback bar and `.play`
 //! the play button.
 
-use netsplit_lab::teach::first_screen::FirstScreen;
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::teach::first_screen::{FirstScreen, Outcome};
 use web_sys::Element;
 
 use super::scenarios;
@@ -95,6 +96,20 @@ impl App {
             session.playback.auto_speed = true;
             session.playback.set_playing(true);
         }
+    }
+
+    /// Replays the run with the fixed system, and continues from the same time.
+    pub fn apply_welcome_fix(&mut self) {
+        let fix = Outcome::from_scenario(&self.run.scenario).and_then(|outcome| outcome.fix);
+        let Some((fix, session)) = fix.zip(self.run.session.as_ref()) else { return };
+        let mut scenario =
+            Scenario { system: fix.system, notes: fix.notes, ..session.experiment().scenario() };
+        // The fixed system has different events, so only the time carries over.
+        if let Some(cursor) = &mut scenario.view.cursor {
+            cursor.events = 0;
+        }
+        scenario.view.speed = self.run.scenario.view.speed;
+        self.open_playing(scenario);
     }
 
     /// Points the line from the suggested action's button at the node that it affects.

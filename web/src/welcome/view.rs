@@ -1,13 +1,13 @@
-//! The overlays of the welcome screen: its title, metric, suggested action, common questions and legend.
+//! The overlays of the welcome screen: its title, metric, common questions and legend.
 //!
 //! `lab` calls this screen the [`FirstScreen`], and its message ids start with `first-`.
 
+use netsplit_lab::LegendEntry;
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::present::event_log::LogKind;
 use netsplit_lab::teach::first_screen::FirstScreen;
-use netsplit_lab::{LegendEntry, LogEntry};
 use yew::prelude::*;
 
+use super::action::{first_edit_time, suggested_action};
 use crate::app::msg::Msg;
 use crate::run::model::Run;
 use crate::run::session::Session;
@@ -17,8 +17,6 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::{icon, message_glyph};
 use crate::widgets::svg::{path, px};
 
-/// The maximum number of lines in the list of recent events.
-const MAX_EVENT_LINES: usize = 4;
 /// Questions that visitors often have, each as a message id and the URL that answers it.
 const COMMON_QUESTIONS: [(&str, &str); 4] = [
     ("first-ask-crash", "?scenario=leader-crash"),
@@ -37,8 +35,15 @@ const SPARKLINE_MIN_RANGE: f64 = 8.0;
 /// Renders everything that surrounds the stage on the welcome screen.
 pub fn welcome_view(run: &Run, dispatch: &Callback<Msg>) -> El {
     let Some(screen) = FirstScreen::from_scenario(&run.scenario) else { return fragment() };
+    let about = el("div")
+        .class("about")
+        .child(translate("first-about", &[]))
+        .child(" ")
+        .child(el("span").child(translate("first-about-more", &[])).child(" "))
+        .child(el("a").attr("href", "#course").child(translate("first-course", &[])));
     let intro = el("div")
         .class("hello")
+        .child(about)
         .child(el("h1").child(&run.scenario.title))
         .child(el("p").child(&run.scenario.notes));
     let questions = first_edit_time(run).is_none().then(common_questions);
@@ -48,65 +53,6 @@ pub fn welcome_view(run: &Run, dispatch: &Callback<Msg>) -> El {
         .child(suggested_action(run, &screen, dispatch))
         .child(questions)
         .child(legend(run, &screen))
-}
-
-/// Renders the button for the suggested action, which becomes an undo button once it has been used.
-fn suggested_action(run: &Run, screen: &FirstScreen, dispatch: &Callback<Msg>) -> El {
-    let edit_time = first_edit_time(run);
-    let is_done = edit_time.is_some();
-    let button = if is_done {
-        el("button").class("btn line").emit_on_click(dispatch, ShellMsg::Undo).child(icon("i-undo", "i20"))
-    } else {
-        el("button")
-            .class("btn solid")
-            .emit_on_click(dispatch, ShellMsg::RunWelcomeAction)
-            .child(icon("i-bolt", "i20"))
-    };
-    let label = if is_done { translate("first-back", &[]) } else { screen.button.clone() };
-    let hint = el("p").child(el("b").child(translate("first-look", &[]))).child(" ").child(&screen.look);
-    // The style sheet draws this element as a line from the button to the node that it affects.
-    let pointer = (!is_done && screen.node().is_some()).then(|| el("i").attr("aria-hidden", true));
-    el("div")
-        .class("todo")
-        .child(pointer)
-        .child(button.child(label))
-        .child(hint)
-        .child(edit_time.map(|since| recent_events(run, since)))
-}
-
-/// Returns the time of the run's first fault or action (ns).
-fn first_edit_time(run: &Run) -> Option<u64> {
-    let document = run.session.as_ref()?.experiment().document();
-    let faults = document.faults.iter().map(|fault| fault.at.0);
-    faults.chain(document.actions.iter().map(|action| action.at.0)).min()
-}
-
-/// Lists the latest notable events after `since` (ns), oldest first. Similar consecutive events share a line.
-fn recent_events(run: &Run, since: u64) -> El {
-    let log = &run.panels.log;
-    // The last `later` rows are beyond the cursor.
-    let past = &log.rows[..log.rows.len() - log.later];
-    let mut lines: Vec<(&LogEntry, u64)> = Vec::new();
-    for entry in past.iter().filter(|entry| entry.kind() == LogKind::Notable && entry.time >= since) {
-        match lines.last_mut() {
-            Some((last, count)) if last.is_similar_to(entry) => *count += 1,
-            _ => lines.push((entry, 1)),
-        }
-    }
-    if lines.is_empty() {
-        return fragment();
-    }
-    let line = |(entry, count): &(&LogEntry, u64)| {
-        let parts = entry.sentence_parts();
-        let repeat_note = (*count > 1)
-            .then(|| el("small").child(translate("first-alike", &[("count", count.to_string())])));
-        el("li").child(el("b").child(parts.subject)).child(parts.predicate).child(" ").child(repeat_note)
-    };
-    let first_visible = lines.len().saturating_sub(MAX_EVENT_LINES);
-    el("div")
-        .class("happened")
-        .child(el("h2").child(translate("first-happened", &[])))
-        .child(el("ol").children(lines[first_visible..].iter().map(line)))
 }
 
 /// Renders links that answer the [`COMMON_QUESTIONS`].

@@ -4,7 +4,8 @@
 //! introduction.
 
 use netsplit_protocols::registry;
-use netsplit_scenario::{Fault, Scenario, Target, from_value};
+use netsplit_scenario::document::System;
+use netsplit_scenario::{Duration, Fault, Scenario, Target, from_value};
 use netsplit_sim::fault::FAULTS;
 use serde_json::Value;
 
@@ -37,7 +38,7 @@ impl FirstScreen {
         let fields = scenario.lesson.as_ref()?.get("first")?;
         let algorithm = registry::find(&scenario.system.pattern, &scenario.system.algorithm)?;
         let to_text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-        let text_field = |name: &str| fields.get(name).map(to_text).unwrap_or_default();
+        let text_field = |name: &str| text_field(fields, name);
         let message_name = |label: &str| {
             let kind = algorithm.messages.iter().find(|kind| kind.label == label);
             kind.map_or_else(|| label.to_owned(), |kind| labels::message(algorithm, kind))
@@ -65,4 +66,62 @@ impl FirstScreen {
             _ => None,
         }
     }
+}
+
+/// What a first screen says and offers once its button has had an effect. A scenario defines it in
+/// `lesson.first.outcome`.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// The simulated time from the button press until [`Outcome::text`] is true (`at` in JSON).
+    pub delay: Duration,
+    /// What happened.
+    pub text: String,
+    /// The id of the lesson that explains it (`scenario` in JSON).
+    pub lesson: String,
+    /// A change to the system that copes with the fault.
+    pub fix: Option<Fix>,
+}
+
+/// A change to a first screen's system, which the visitor can apply to the same run.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Fix {
+    /// The button's text.
+    pub button: String,
+    /// The system, with the fix's `algorithm` and `params` applied.
+    pub system: System,
+    /// Replaces the scenario's notes, which describe the original system.
+    pub notes: String,
+    /// What happens with the fix.
+    pub text: String,
+}
+
+impl Outcome {
+    /// Reads the outcome of a scenario's first screen. Returns `None` if it has no valid one.
+    #[must_use]
+    pub fn from_scenario(scenario: &Scenario) -> Option<Self> {
+        let fields = scenario.lesson.as_ref()?.get("first")?.get("outcome")?;
+        let fix = fields.get("fix").map(|fix| {
+            let mut system = scenario.system.clone();
+            if fix.get("algorithm").is_some() {
+                system.algorithm = text_field(fix, "algorithm");
+            }
+            for (name, value) in fix.get("params").and_then(Value::as_object).into_iter().flatten() {
+                system.params.insert(name.clone(), value.clone());
+            }
+            let text = |name| text_field(fix, name);
+            Fix { button: text("button"), system, notes: text("notes"), text: text("text") }
+        });
+        Some(Self {
+            delay: from_value(fields.get("at")?).ok()?,
+            text: text_field(fields, "text"),
+            lesson: text_field(fields, "scenario"),
+            fix,
+        })
+    }
+}
+
+fn text_field(object: &Value, name: &str) -> String {
+    object.get(name).and_then(Value::as_str).unwrap_or_default().to_owned()
 }
