@@ -34,9 +34,8 @@ lesson-tracker = Ziel
 lesson-picture = So sieht das Ziel aus
 lesson-think = Beantworte die Frage, um fortzufahren
 lesson-done = Erledigt
-# These two follow the text of the goal and a colon.
 lesson-reached = erreicht bei { $time }
-lesson-not-yet = noch nicht
+lesson-not-yet = noch nicht erreicht
 lesson-faults = Störungen: { $count } von { $most }
 lesson-hint = Tipp { $hint } von { $of }
 lesson-show = Lösung zeigen
@@ -46,8 +45,6 @@ lesson-settings = Einstellungen
 
 lesson-heal = Beheben
 lesson-new = Neu in diesem Schritt
-# The number of tools that this lesson keeps locked.
-lesson-more-later = { $count } gesperrt
 lesson-later = Dieses Werkzeug ist in diesem Schritt gesperrt.
 
 ## Questions

@@ -34,9 +34,8 @@ lesson-tracker = Goal
 lesson-picture = What success looks like
 lesson-think = Answer the question to continue
 lesson-done = Done
-# These two follow the text of the goal and a colon.
 lesson-reached = reached at { $time }
-lesson-not-yet = not yet
+lesson-not-yet = not reached yet
 lesson-faults = Faults used: { $count } of { $most }
 lesson-hint = Hint { $hint } of { $of }
 lesson-show = Show solution
@@ -46,11 +45,6 @@ lesson-settings = Settings
 
 lesson-heal = Heal
 lesson-new = New in this step
-# The number of tools that this lesson keeps locked.
-lesson-more-later = { $count ->
-    [one] 1 tool locked
-   *[other] { $count } tools locked
-}
 lesson-later = That tool is locked in this step.
 
 ## Questions

@@ -34,9 +34,8 @@ lesson-tracker = Objetivo
 lesson-picture = Así se ve el objetivo
 lesson-think = Responde a la pregunta para continuar
 lesson-done = Hecho
-# These two follow the text of the goal and a colon.
 lesson-reached = alcanzado a los { $time }
-lesson-not-yet = todavía no
+lesson-not-yet = aún sin alcanzar
 lesson-faults = Fallos usados: { $count } de { $most }
 lesson-hint = Pista { $hint } de { $of }
 lesson-show = Ver solución
@@ -46,11 +45,6 @@ lesson-settings = Ajustes
 
 lesson-heal = Reparar
 lesson-new = Nuevo en este paso
-# The number of tools that this lesson keeps locked.
-lesson-more-later = { $count ->
-    [one] 1 bloqueada
-   *[other] { $count } bloqueadas
-}
 lesson-later = Esa herramienta está bloqueada en este paso.
 
 ## Questions

@@ -164,6 +164,8 @@ impl App {
         match self.ui.mode {
             Mode::Welcome | Mode::Embed => true,
             Mode::Story => false,
+            // A lesson needs the room for its text and its picture.
+            Mode::Workbench if self.ui.lesson.is_some() => true,
             // A comparison doubles the number of lanes, so it needs a taller viewport.
             Mode::Workbench if self.run.is_comparing() => browser::media_matches(SHORT_VIEWPORT_QUERY),
             Mode::Workbench => browser::media_matches("(max-height:559px) and (min-width:600px)"),

@@ -29,6 +29,10 @@ const GROUP_STARTS: [usize; 2] = [5, 9];
 /// Renders the palette. During a lesson, it has only the tools that the lesson has introduced so far.
 pub fn fault_palette(run: &Run, ui: &Ui, stage_state: &StageState, dispatch: &Callback<Msg>) -> El {
     let lesson_tools = ui.lesson.as_ref().map(|active_lesson| {
+        if active_lesson.blocks_playback() {
+            // The tools would give the answer away.
+            return LessonTools::default();
+        }
         let (unlocked, new) = lesson::tools(&active_lesson.lesson, active_lesson.step_index);
         LessonTools { unlocked, new }
     });
@@ -56,10 +60,11 @@ pub fn fault_palette(run: &Run, ui: &Ui, stage_state: &StageState, dispatch: &Ca
         .child(separator())
         .children(membership_buttons)
         .children(extra_buttons)
-        .child(if ui.lesson.is_some() { palette.locked_tools_note() } else { Some(palette.more_button()) })
+        .child(ui.lesson.is_none().then(|| palette.more_button()))
 }
 
 /// The kinds of tool that the current lesson step allows.
+#[derive(Default)]
 struct LessonTools<'a> {
     unlocked: Vec<&'a str>,
     /// The tools that this step introduces.
@@ -189,15 +194,6 @@ impl Palette<'_> {
             .emit_on_click(self.dispatch, ShellMsg::SetDialog(Some(Dialog::Faults)))
             .child(icon("i-more", "i20"))
             .child(raw_message("stage-more"))
-    }
-
-    /// Tells the learner how many tools are still locked.
-    fn locked_tools_note(&self) -> Option<El> {
-        let locked_count = PALETTE.iter().filter(|tool| !self.is_unlocked(tool.kind)).count();
-        (locked_count > 0).then(|| {
-            let text = translate("lesson-more-later", &[("count", locked_count.to_string())]);
-            el("span").class("tool later").child(icon("i-lock", "i20")).child(text)
-        })
     }
 }
 

@@ -13,10 +13,11 @@ use crate::util::format;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
-/// Renders the goal, a checklist of its conditions, and a button for the next hint or the solution.
+/// Renders the goal's status, a checklist of its conditions, and a button for the next hint or the solution.
 pub fn goal_tracker(run: &Run, active: &ActiveLesson, dispatch: &Callback<Msg>) -> El {
     let section = el("section").class("verdict tracker").attr("aria-label", translate("lesson-tracker", &[]));
-    let Some(goal) = active.goal() else {
+    // Until the learner has made a prediction, the goal would give the answer away.
+    let Some(goal) = active.goal().filter(|_| !active.blocks_playback()) else {
         let (icon_id, icon_class, text_id) = if active.is_step_complete() {
             ("i-ok", "c-ok", "lesson-done")
         } else {
@@ -28,7 +29,8 @@ pub fn goal_tracker(run: &Run, active: &ActiveLesson, dispatch: &Callback<Msg>) 
         Some(time) => translate("lesson-reached", &[("time", format::time(time))]),
         None => translate("lesson-not-yet", &[]),
     };
-    let title = el("b").attr("role", "status").child(&goal.text).child(": ").child(status);
+    let label = translate("lesson-tracker", &[]);
+    let title = el("b").attr("role", "status").child(label).child(": ").child(status);
     let is_reached = active.goal_reached_at.is_some();
     let condition_item = |(index, text): (usize, String)| {
         let is_met = is_reached || active.conditions_met.get(index) == Some(&true);
@@ -37,9 +39,7 @@ pub fn goal_tracker(run: &Run, active: &ActiveLesson, dispatch: &Callback<Msg>) 
             .child(is_met.then(|| icon("i-check", "i16")))
             .child(text)
     };
-    // Hide the conditions until the learner has made a prediction, because they give the answer away.
-    let session = run.session.as_ref().filter(|_| !active.blocks_playback());
-    let conditions: Vec<El> = session.map_or_else(Vec::new, |session| {
+    let conditions: Vec<El> = run.session.as_ref().map_or_else(Vec::new, |session| {
         let experiment = session.experiment();
         breakpoints::from_specs(experiment, &goal.when)
             .iter()
@@ -54,7 +54,7 @@ pub fn goal_tracker(run: &Run, active: &ActiveLesson, dispatch: &Callback<Msg>) 
             .class(if active.fault_count > max_faults as usize { "off" } else { "on" })
             .child(translate("lesson-faults", &args))
     });
-    let help = if is_reached || active.blocks_playback() { None } else { help_button(active, dispatch) };
+    let help = if is_reached { None } else { help_button(active, dispatch) };
     section
         .child(if is_reached { icon("i-ok", "c-ok") } else { icon("i-flag", "") })
         .child(title)

@@ -8,7 +8,9 @@ use super::footer::footer;
 use super::model::{ActiveLesson, LessonMsg};
 use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
+use crate::browser;
 use crate::run::model::Run;
+use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -20,6 +22,8 @@ pub const HINTS_ID: &str = "lesson-hints";
 pub const FEEDBACK_ID: &str = "lesson-told";
 /// The DOM id of the takeaway of a completed step.
 pub const TAKEAWAY_ID: &str = "lesson-takeaway";
+/// Matches a window whose lesson panel has room for a step's text, question and feedback together.
+const TALL_PANEL_QUERY: &str = "(min-width:1180px) and (min-height:760px)";
 
 /// Renders the current step. `settings` holds the controls for any settings that the learner has to change.
 pub fn lesson_panel(
@@ -51,12 +55,6 @@ pub fn lesson_panel(
                 .then(|| el("span").class("parts").attr("aria-hidden", true).children(progress_segments)),
         )
         .child((step_count > 1).then(|| el("b").child(translate("lesson-place", &args))));
-    let goal = active.goal().map(|goal| {
-        let text =
-            el("p").child(el("small").child(translate("lesson-goal", &[]))).child(el("b").child(&goal.text));
-        el("div").class("goal").child(icon("i-flag", "")).child(text)
-    });
-    let title = if step.title.is_empty() { &active.document.title } else { &step.title };
     let hint_item = |hint: &String| el("li").child(hint);
     let hints = el("ul")
         .class("hints")
@@ -72,19 +70,46 @@ pub fn lesson_panel(
             .child(icon("i-ok", "c-ok"))
             .child(el("b").child(&step.takeaway))
     });
+    // The goal and the means to reach it would give the answer away.
+    let task = (!active.blocks_playback() && !active.goal_satisfied()).then(|| {
+        fragment()
+            .child(goal_card(active))
+            .child((active.hints_shown > 0).then_some(hints))
+            .child(stuck_notice(run, active))
+            .child(settings)
+            .child(goal_preview(active, refs, dispatch))
+    });
     let body = el("div")
         .class("scroll")
         .attr("tabindex", "0")
-        .child(goal)
-        .child(goal_preview(active, refs, dispatch))
-        .child(el("h2").attr("tabindex", "-1").child(title))
-        .children(step.text.split("\n\n").map(|text| el("p").child(link_first_term(text))))
-        .child(settings)
+        .child(step_text(ui, active))
         .child(question_form(active, dispatch))
-        .child(stuck_notice(run, active))
-        .child((active.hints_shown > 0).then_some(hints))
+        .child(task)
         .child(takeaway);
     fragment().child(header).child(body).child(footer(run, ui, active, dispatch))
+}
+
+/// Renders the step's title and text. If space is short, the text folds away once the learner has moved on,
+/// so that the goal and the feedback are visible without scrolling.
+fn step_text(ui: &Ui, active: &ActiveLesson) -> El {
+    let step = active.step();
+    let title = if step.title.is_empty() { &active.document.title } else { &step.title };
+    let heading = el("h2").attr("tabindex", "-1").child(title);
+    let paragraphs = step.text.split("\n\n").map(|text| el("p").child(link_first_term(text)));
+    let has_moved_on =
+        active.answer_submitted || active.explained_answer.is_some() || active.goal_reached_at.is_some();
+    if has_moved_on && (ui.mode == Mode::Embed || !browser::media_matches(TALL_PANEL_QUERY)) {
+        let summary = el("summary").child(heading).child(icon("i-down", "i16"));
+        el("details").class("reading").child(summary).children(paragraphs)
+    } else {
+        el("div").class("reading").child(heading).children(paragraphs)
+    }
+}
+
+fn goal_card(active: &ActiveLesson) -> Option<El> {
+    let label = el("small").child(translate("lesson-goal", &[]));
+    let text = el("p").child(label).child(el("b").child(&active.goal()?.text));
+    Some(el("div").class("goal").child(icon("i-flag", "")).child(text))
 }
 
 /// Renders the step's question and, once an answer has been graded, its explanation.
@@ -100,6 +125,7 @@ fn question_form(active: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El> 
             .bool_attr("disabled", active.answer_submitted)
             .on_change(Callback::from(move |_| dispatch.emit(LessonMsg::SelectAnswer(index).into())));
         el("label")
+            .key(index.to_string())
             .class(if is_selected { "on" } else { "" })
             .child(input)
             .child(el("span").child(&answer.text))
@@ -120,9 +146,13 @@ fn question_form(active: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El> 
     });
     let is_retry = active.explained_answer.is_some() && active.awaits_answer();
     let note_id = if is_retry { "lesson-again" } else { "lesson-free" };
+    // A submitted answer stands alone, which leaves room for the goal and the feedback.
+    let is_offered =
+        |(index, _): &(usize, &Answer)| !active.answer_submitted || active.selected_answer == Some(*index);
     let fieldset = el("fieldset")
+        .class(if active.answer_submitted { "submitted" } else { "" })
         .child(el("legend").child(&question.text))
-        .children(question.answers.iter().enumerate().map(answer_option))
+        .children(question.answers.iter().enumerate().filter(is_offered).map(answer_option))
         .child(feedback)
         .child(active.awaits_answer().then(|| el("p").class("muted").child(translate(note_id, &[]))));
     Some(fieldset)
