@@ -174,7 +174,8 @@ impl App {
         host.violations = passed;
         let options = &self.ui.options;
         let has_captions = options.show_captions && !self.run.scenario.moments.is_empty();
-        let height = embed::preferred_height(browser::viewport_size().0, options.show_controls, has_captions);
+        let content = embed::Content::new(self.ui.lesson.is_some(), has_captions);
+        let height = embed::preferred_height(browser::viewport_size().0, options.show_controls, content);
         if (height - host.height).abs() >= 1.0 {
             host.height = height;
             host.channel.send(&protocol::encode_message("size", json!({ "height": height })));

@@ -17,8 +17,8 @@ pub struct ShareInfo {
     /// The URL that opens the run at its start.
     pub start_url: String,
     pub title: String,
-    /// Whether the run is a story, whose embed shows captions.
-    pub is_story: bool,
+    /// What an embed of the run would show.
+    pub embed_content: embed::Content,
     /// A summary of the link's contents, as pairs of a label's message id and a description.
     pub contents: Vec<(&'static str, String)>,
 }
@@ -80,8 +80,8 @@ pub struct EmbedOptions {
     pub start_at_cursor: bool,
     /// Whether to show the playback controls.
     pub show_controls: bool,
-    /// Whether the embed needs room for a story's captions.
-    pub has_captions: bool,
+    /// What the embed needs room for.
+    pub content: embed::Content,
     /// Whether readers can inject faults.
     pub editable: bool,
     /// The panel that readers can open, as a value of the `panels` URL parameter.
@@ -98,7 +98,7 @@ pub const EMBED_WIDTHS: [(&str, u32); 3] =
 
 impl EmbedOptions {
     /// Creates the default options, sized for a typical text column.
-    pub fn new(title: &str, has_captions: bool) -> Self {
+    pub fn new(title: &str, content: embed::Content) -> Self {
         let (_, width) = EMBED_WIDTHS[1];
         let mut options = Self {
             platform: Platform::Html,
@@ -108,7 +108,7 @@ impl EmbedOptions {
             autoplay: false,
             start_at_cursor: true,
             show_controls: true,
-            has_captions,
+            content,
             editable: true,
             panel: "none",
             language: String::new(),
@@ -120,8 +120,7 @@ impl EmbedOptions {
 
     /// Sets the height that suits the current width and controls.
     pub fn fit_height(&mut self) {
-        self.height =
-            embed::preferred_height(f64::from(self.width), self.show_controls, self.has_captions) as u32;
+        self.height = embed::preferred_height(f64::from(self.width), self.show_controls, self.content) as u32;
     }
 
     /// Builds the iframe's URL by adding the options to `run_url`.
@@ -197,7 +196,7 @@ mod tests {
 
     #[test]
     fn url_contains_exactly_the_chosen_options() {
-        let mut embed = EmbedOptions::new("Two leaders", false);
+        let mut embed = EmbedOptions::new("Two leaders", embed::Content::Run);
         assert_eq!(
             embed.url(RUN_URL),
             "https://example.org/netsplit/?embed=1&theme=light#s=1.abc-_.01234567"
@@ -219,7 +218,7 @@ mod tests {
 
     #[test]
     fn title_cannot_inject_markup() {
-        let mut embed = EmbedOptions::new("\"><script>alert(1)</script>\n\n``` & more", false);
+        let mut embed = EmbedOptions::new("\"><script>alert(1)</script>\n\n``` & more", embed::Content::Run);
         for PlatformOption { platform, .. } in Platform::ALL {
             embed.platform = platform;
             let snippet = embed.snippet(RUN_URL);
@@ -235,7 +234,7 @@ mod tests {
 
     #[test]
     fn the_height_follows_the_width() {
-        let mut embed = EmbedOptions::new("", false);
+        let mut embed = EmbedOptions::new("", embed::Content::Run);
         let before = embed.height;
         embed.width = 480;
         embed.fit_height();

@@ -6,6 +6,7 @@ use super::model::ShareInfo;
 use super::standalone;
 use crate::app::App;
 use crate::browser::{self, StandaloneContents};
+use crate::embed::Content;
 use crate::run::session::document::LinkTarget;
 use crate::setup::params;
 use crate::sheets::update::cap_systems;
@@ -88,7 +89,7 @@ impl App {
             cursor_url: browser::base_url() + &cursor_link,
             start_url: browser::base_url() + &start_link,
             title: self.run.scenario.title.clone(),
-            is_story: !self.run.scenario.moments.is_empty(),
+            embed_content: Content::new(self.ui.lesson.is_some(), !self.run.scenario.moments.is_empty()),
             contents,
         };
         browser::replace_run_url(&cursor_link);

@@ -86,10 +86,10 @@ pub enum ShareFormMsg {
 
 impl ShareForm {
     /// Creates the initial state, on the Link tab. `title` is the default title of an embed.
-    pub fn new(title: &str, is_story: bool) -> Self {
+    pub fn new(title: &str, content: crate::embed::Content) -> Self {
         let embed = EmbedOptions {
             language: language::explicit_choice().to_owned(),
-            ..EmbedOptions::new(title, is_story)
+            ..EmbedOptions::new(title, content)
         };
         Self { tab: ShareTab::Link, embed }
     }

@@ -78,8 +78,8 @@ impl Component for Island {
             _ => FaultForm::default(),
         };
         let share_form = match &ctx.props().kind {
-            IslandKind::ShareDialog(info) => ShareForm::new(&info.title, info.is_story),
-            _ => ShareForm::new("", false),
+            IslandKind::ShareDialog(info) => ShareForm::new(&info.title, info.embed_content),
+            _ => ShareForm::new("", crate::embed::Content::Run),
         };
         Self { draft: None, fault_form, share_form, autofocus_wrapper: NodeRef::default() }
     }

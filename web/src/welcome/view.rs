@@ -36,7 +36,7 @@ const SPARKLINE_MIN_RANGE: f64 = 8.0;
 pub fn welcome_view(run: &Run, dispatch: &Callback<Msg>) -> El {
     let Some(screen) = FirstScreen::from_scenario(&run.scenario) else { return fragment() };
     let about = el("div")
-        .class("about")
+        .class("tagline")
         .child(translate("first-about", &[]))
         .child(" ")
         .child(el("span").child(translate("first-about-more", &[])).child(" "))

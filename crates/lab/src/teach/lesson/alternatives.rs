@@ -77,8 +77,8 @@ fn moves(tool: &str, scenario: &Scenario, nodes: &Nodes) -> Vec<Move> {
     let algorithm = catalog().algorithm(&scenario.system.pattern, &scenario.system.algorithm);
     let Some(action) = algorithm.and_then(|algorithm| algorithm.action(tool)) else { return Vec::new() };
     let action_nodes = match action.node {
-        NodeUse::No => vec![None],
-        NodeUse::New => vec![Some(format!("n{}", nodes.servers.len() + 1))],
+        // Without a name, a new node is the next spare one.
+        NodeUse::No | NodeUse::New => vec![None],
         NodeUse::Optional | NodeUse::Required => nodes.servers.iter().cloned().map(Some).collect(),
     };
     let to_move = |node: Option<String>| {
