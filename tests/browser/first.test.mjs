@@ -61,24 +61,51 @@ test('every pattern opens with one number and one thing to do, and the number an
     await goes(page, 'steady');
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await page.getByRole('button', { name: button }).click();
-    await page.getByRole('button', { name: 'Undo it' }).waitFor();
+    await page.locator('.todo.used').waitFor();
     await comes(page, where, tab);
-    await page.getByRole('button', { name: 'Undo it' }).click();
+    await page.keyboard.press('Control+z');
     await page.getByRole('button', { name: button }).waitFor();
   }
   errors.none();
 });
 
+for (const [device, options] of [['a desktop', {}], ['a phone', PHONE]]) {
+  test(`on ${device}, the first screen explains the slow server, and its fix lowers the latency`, async () => {
+    const { page, errors } = await site.open('', { first: true, ...options });
+    const latency = async () => Number.parseFloat((await page.locator('.watch b').textContent()).replace(',', ''));
+    await page.getByText('A playground for distributed systems.').waitFor();
+    assert.equal(await page.getByRole('link', { name: 'Take the course' }).getAttribute('href'), '#course');
+    await usual(page);
+    await page.getByRole('button', { name: 'Slow b4 down' }).click();
+    await page.locator('.todo.used').waitFor();
+    await skip(page, 15);
+    await page.getByText('round robin still sends it every sixth request').waitFor();
+    await page.waitForFunction(() => /^(1,?\d{3}|[89]\d\d) ms/.test(document.querySelector('.watch b').textContent));
+    const link = page.getByRole('link', { name: 'Learn why in the course' });
+    assert.equal(await link.getAttribute('href'), '?scenario=lesson-load-balancing');
+    const [linkBox, main] = [await link.boundingBox(), await page.locator('.main').boundingBox()];
+    assert.ok(linkBox.y + linkBox.height <= main.y + main.height, 'the link is visible without scrolling');
+    await page.getByRole('button', { name: 'Avoid slow servers' }).click();
+    await page.getByText('With the fix:').waitFor();
+    await page.locator('.hello p', { hasText: 'peak EWMA' }).waitFor({ state: 'attached' });
+    await drawn(page);
+    assert.ok(await latency() < 600, `${await latency()} ms`);
+    await page.getByRole('button', { name: 'Start over' }).click();
+    await page.getByRole('button', { name: 'Slow b4 down' }).waitFor();
+    errors.none();
+  });
+}
+
 test('the workbench opens around the same run, and stays', async () => {
   const { page, errors } = await site.open('', { first: true });
   await page.getByRole('button', { name: 'Slow b4 down' }).click();
-  await page.getByRole('button', { name: 'Undo it' }).waitFor();
+  await page.locator('.todo.used').waitFor();
   // Time is the first screen's own.
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   const before = await time(page);
   await page.getByRole('button', { name: 'Open the workbench' }).click();
   await analysis(page).waitFor();
-  await page.getByRole('button', { name: /^Fault: Slow b4/ }).waitFor();
+  await page.getByRole('button', { name: /^Fault: Slow node b4/ }).waitFor();
   assert.equal(await time(page), before);
   // Who works there goes on there, whatever pattern comes next.
   await page.getByRole('tab', { name: 'Leader election' }).click();
@@ -136,7 +163,7 @@ test('on a phone all of it is in sight and large enough', async () => {
     await usual(page);
     await page.getByRole('button', { name: 'Pause', exact: true }).tap();
     await page.getByRole('button', { name: button }).tap();
-    await page.getByRole('button', { name: 'Undo it' }).waitFor();
+    await page.locator('.todo.used').waitFor();
     await comes(page, where, tab);
   }
   assert.deepEqual((await axe(page)).map((one) => one.id), []);

@@ -270,6 +270,7 @@ impl App {
             (unlocked_tools.contains(&"panels"), "panelled"),
             (ui.lesson.as_ref().is_some_and(|active_lesson| active_lesson.blocks_playback()), "locked"),
             (ui.lesson.as_ref().is_some_and(|active_lesson| active_lesson.awaits_answer()), "asking"),
+            (ui.lesson.as_ref().is_some_and(|active_lesson| active_lesson.is_step_complete()), "solved"),
             (ui.sheet.is_some(), "sheeted"),
             (matches!(ui.sheet, Some(Sheet::Cap(_) | Sheet::Sweep)), "costs"),
             (ui.shows_diagram(), "times"),

@@ -74,9 +74,9 @@ pub fn lesson_panel(
     let task = (!active.blocks_playback() && !active.goal_satisfied()).then(|| {
         fragment()
             .child(goal_card(active))
+            .child(settings)
             .child((active.hints_shown > 0).then_some(hints))
             .child(stuck_notice(run, active))
-            .child(settings)
             .child(goal_preview(active, refs, dispatch))
     });
     let body = el("div")

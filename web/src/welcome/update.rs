@@ -4,10 +4,12 @@
 //! election. In selectors, `.todo` is the box with the suggested action, `.time` the playback bar and `.play`
 //! the play button.
 
-use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::document::Cursor;
+use netsplit_lab::scenario::{Duration, Scenario};
 use netsplit_lab::teach::first_screen::{FirstScreen, Outcome};
 use web_sys::Element;
 
+use super::action::first_edit_time;
 use super::scenarios;
 use crate::app::App;
 use crate::app::msg::Msg;
@@ -98,16 +100,16 @@ impl App {
         }
     }
 
-    /// Replays the run with the fixed system, and continues from the same time.
+    /// Replays the run with the fixed system, and continues from the same time, or from when the fix has
+    /// taken effect if that is later.
     pub fn apply_welcome_fix(&mut self) {
         let fix = Outcome::from_scenario(&self.run.scenario).and_then(|outcome| outcome.fix);
         let Some((fix, session)) = fix.zip(self.run.session.as_ref()) else { return };
         let mut scenario =
             Scenario { system: fix.system, notes: fix.notes, ..session.experiment().scenario() };
-        // The fixed system has different events, so only the time carries over.
-        if let Some(cursor) = &mut scenario.view.cursor {
-            cursor.events = 0;
-        }
+        let visible_from = first_edit_time(&self.run).unwrap_or(0) + fix.delay.0;
+        let time = Duration(session.now().max(visible_from).min(session.duration()));
+        scenario.view.cursor = Some(Cursor { time, events: 0 });
         scenario.view.speed = self.run.scenario.view.speed;
         self.open_playing(scenario);
     }

@@ -93,6 +93,8 @@ pub struct Fix {
     pub system: System,
     /// Replaces the scenario's notes, which describe the original system.
     pub notes: String,
+    /// The simulated time from the first button press until [`Fix::text`] is true (`at` in JSON).
+    pub delay: Duration,
     /// What happens with the fix.
     pub text: String,
 }
@@ -110,8 +112,9 @@ impl Outcome {
             for (name, value) in fix.get("params").and_then(Value::as_object).into_iter().flatten() {
                 system.params.insert(name.clone(), value.clone());
             }
+            let delay = fix.get("at").and_then(|at| from_value(at).ok()).unwrap_or(Duration::ZERO);
             let text = |name| text_field(fix, name);
-            Fix { button: text("button"), system, notes: text("notes"), text: text("text") }
+            Fix { button: text("button"), system, notes: text("notes"), delay, text: text("text") }
         });
         Some(Self {
             delay: from_value(fields.get("at")?).ok()?,
