@@ -1,0 +1,60 @@
+//! Tests of the built-in lessons and challenges, and the helpers that they share.
+
+mod claims;
+mod solutions;
+mod tools;
+mod wrong_attempts;
+
+use netsplit_lab::catalog::declarations::owned_catalog;
+use netsplit_lab::scenario::{Scenario, from_value, read};
+use netsplit_lab::teach::lesson::{self, Goal, Lesson, Solution, scenario_at_step, solve};
+use netsplit_lab::{Experiment, gallery};
+use serde_json::{Value, json};
+
+fn lessons() -> Vec<(&'static str, Scenario, Lesson)> {
+    let catalog = owned_catalog();
+    let load = |entry: &netsplit_lab::GalleryEntry| {
+        let scenario = read(entry.json, &catalog).unwrap_or_else(|reason| panic!("{}: {reason}", entry.id));
+        let lesson = lesson::from_scenario(&scenario).unwrap_or_else(|| panic!("{}: no lesson", entry.id));
+        (entry.id, scenario, lesson)
+    };
+    gallery::lessons().iter().map(load).collect()
+}
+
+/// Loads the lesson or challenge with this id.
+fn load(id: &str) -> (Scenario, Lesson) {
+    let (_, document, lesson) = lessons().into_iter().find(|(other, ..)| *other == id).expect("a lesson");
+    (document, lesson)
+}
+
+/// Opens the run at the start of a step.
+fn open_step(document: &Scenario, lesson: &Lesson, step_index: usize) -> Experiment {
+    let scenario = scenario_at_step(document, lesson, step_index).expect("the step is reachable");
+    let mut experiment = Experiment::open(&scenario).expect("it runs");
+    experiment.seek_to_opening();
+    experiment
+}
+
+/// Applies `attempt` in a step. Returns whether it reaches the goal, and the rule that it violates, if any.
+fn try_step(document: &Scenario, lesson: &Lesson, step: usize, attempt: &Value) -> (bool, Option<String>) {
+    let goal: &Goal = lesson.steps[step].goal.as_ref().expect("there is something to do");
+    let experiment = open_step(document, lesson, step);
+    let initial = experiment.document().clone();
+    let attempt: Solution = from_value(attempt).expect("a valid attempt");
+    let (experiment, reached) = solve(experiment, goal, &attempt).expect("the edits are valid");
+    let edits = lesson::learner_edits(&initial, experiment.document());
+    assert!(edits != lesson::LearnerEdits::default(), "nothing was done");
+    (reached.is_some(), edits.rule_violation(&lesson::tools(lesson, step).0, goal))
+}
+
+fn fault(at: &str, kind: &str, node: &str) -> Value {
+    json!({"at": at, "kind": kind, "node": node})
+}
+
+fn cut(at: &str, link: &str) -> Value {
+    json!({"at": at, "kind": "cut", "link": link})
+}
+
+fn partition(at: &str, nodes: &[&str]) -> Value {
+    json!({"at": at, "kind": "partition", "groups": [nodes]})
+}

@@ -1,0 +1,269 @@
+//! Plausible wrong attempts and shortcuts do not complete a step.
+
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::teach::lesson::{Lesson, Solution};
+use serde_json::{Value, json};
+
+use super::{cut, fault, lessons, partition, try_step};
+
+/// Asserts that no attempt completes its step.
+///
+/// An attempt is `(lesson id, step number, edits, reason)`. If the reason is empty, the attempt must be
+/// allowed but miss the goal. Otherwise it must violate a rule, with a message that contains the reason.
+fn assert_steps_unsolved(
+    all_lessons: &[(&'static str, Scenario, Lesson)],
+    attempts: &[(&str, usize, Value, &str)],
+) {
+    let mut problems = Vec::new();
+    for (id, step, attempt, reason) in attempts {
+        let (_, document, lesson) = all_lessons.iter().find(|(other, ..)| other == id).expect("a lesson");
+        let (reached, violation) = try_step(document, lesson, step - 1, attempt);
+        let unsolved = match *reason {
+            "" => !reached && violation.is_none(),
+            reason => violation.as_ref().is_some_and(|message| message.contains(reason)),
+        };
+        problems.extend(
+            (!unsolved).then(|| format!("{id} {step}, {attempt}: reached: {reached}, {violation:?}")),
+        );
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+/// A single fault that crashes all of these nodes at the start of the step.
+fn crash_all(nodes: &[&str]) -> Value {
+    json!({"at": "0s", "kind": "crash", "nodes": nodes})
+}
+
+/// Every challenge has a plausible attempt that does not solve it.
+#[test]
+fn a_near_miss_does_not_count() {
+    let balancer = |algorithm: &str| {
+        let params = json!({"service": {"kind": "uniform", "min": "12ms", "max": "18ms"}});
+        json!({"system": {"pattern": "load_balancing", "algorithm": algorithm, "nodes": 6, "params": params}})
+    };
+    let misses = [
+        // The leader is on the larger side.
+        ("challenge-two-leaders", json!({"faults": [partition("0s", &["n4", "n5"])]}), ""),
+        (
+            "challenge-two-leaders",
+            json!({"faults": [fault("0s", "crash", "n5"), partition("0s", &["n1", "n2"])]}),
+            "2 faults",
+        ),
+        ("challenge-one-slow-server", balancer("least_connections"), ""),
+        // Hashing still sends some of the keys to the slow server.
+        ("challenge-one-slow-server", balancer("maglev"), ""),
+        (
+            "challenge-one-slow-server",
+            json!({"actions": [{"at": "0s", "kind": "decommission", "node": "b4"}]}),
+            "decommission",
+        ),
+        // Restarting one of four backends is not enough, because the other three stay overloaded.
+        ("challenge-off-and-on-again", json!({"faults": [fault("0s", "restart", "b1")]}), ""),
+        (
+            "challenge-off-and-on-again",
+            json!({"faults": [{"at": "0s", "kind": "slow", "nodes": ["b1", "b2", "b3", "b4"], "factor": 0.1}]}),
+            "Slow node",
+        ),
+        // The acknowledged writes are already on their way to the followers.
+        ("challenge-lose-a-write", json!({"faults": [fault("0s", "crash", "n1")]}), ""),
+        (
+            "challenge-lose-a-write",
+            json!({"faults": [cut("0s", "n1<>n2"), cut("0s", "n1<>n3"), fault("1s", "crash", "n1")]}),
+            "3 faults",
+        ),
+        // A crash does not move any keys.
+        ("challenge-nobody-notices", json!({"faults": [fault("0s", "crash", "n2")]}), ""),
+        ("challenge-nobody-notices", json!({"faults": [fault("24s", "crash", "n2")]}), ""),
+        // Both followers can still reach the leader.
+        ("challenge-one-wire", json!({"faults": [cut("0s", "n2<>n3")]}), ""),
+        // An isolated server raises only its own term.
+        ("challenge-one-wire", json!({"faults": [fault("0s", "cut", "n3")]}), ""),
+        ("challenge-three-copies", json!({"faults": [fault("0s", "disk_lost", "n1")]}), "Disk loss"),
+        // n3 already has the write when it crashes.
+        (
+            "challenge-three-copies",
+            json!({"faults": [fault("3s", "crash", "n3"), fault("4s", "crash", "n1"), fault("7s", "restart", "n3")]}),
+            "",
+        ),
+        // In the first attempt, the two remaining nodes are not a majority. In the second, they can still
+        // reach the leader.
+        ("challenge-heal-this-cluster", json!({"faults": [fault("0s", "crash", "n1")]}), ""),
+        (
+            "challenge-heal-this-cluster",
+            json!({"faults": [fault("0s", "restart", "n4"), fault("0s", "restart", "n5")]}),
+            "",
+        ),
+        // The first sale replicates before the cut.
+        ("challenge-last-ticket", json!({"faults": [cut("1500ms", "n1<>n2")], "heal": "5s"}), ""),
+        // n5 has already received the deletion.
+        ("challenge-deleted-returns", json!({"faults": [partition("5s", &["n5"])], "heal": "8s"}), ""),
+        // n1 pauses before checking its lease, so it notices the expiry when it resumes.
+        ("challenge-lost-lock", json!({"faults": [fault("0s", "pause", "n1")], "heal": "15s"}), ""),
+        // The added latency is symmetric.
+        (
+            "challenge-fool-a-clock",
+            json!({"faults": [{"at": "0s", "kind": "latency", "link": "n1<>n2"}]}),
+            "",
+        ),
+    ];
+    let misses: Vec<_> = misses.into_iter().map(|(id, attempt, reason)| (id, 1, attempt, reason)).collect();
+    let all_lessons = lessons();
+    for (id, ..) in all_lessons.iter().filter(|(id, ..)| id.starts_with("challenge-")) {
+        assert!(misses.iter().any(|(other, ..)| other == id), "{id} has no near miss");
+    }
+    assert_steps_unsolved(&all_lessons, &misses);
+}
+
+/// Every interactive step of a lesson has a plausible first attempt that does not complete it.
+#[test]
+fn a_wrong_attempt_does_not_complete_a_step() {
+    let faults = |list: &[Value]| json!({ "faults": list });
+    let one_fault = |fault: Value| json!({"faults": [fault]});
+    let action = |kind: &str, node: &str| json!({"actions": [{"at": "0s", "kind": kind, "node": node}]});
+    let system = |pattern: &str, algorithm: &str, nodes: u32, params: Value| json!({"system": {"pattern": pattern, "algorithm": algorithm, "nodes": nodes, "params": params}});
+    let service = json!({"service": {"kind": "uniform", "min": "40ms", "max": "60ms"}});
+    let attempts = [
+        // c1 sends its requests to n1.
+        ("lesson-three-words", 2, one_fault(fault("0s", "crash", "n2")), ""),
+        ("lesson-three-words", 3, one_fault(fault("0s", "crash", "n1")), "Crash"),
+        ("lesson-three-words", 3, one_fault(cut("0s", "n2<>c1")), ""),
+        ("lesson-three-words", 4, one_fault(cut("0s", "n1<>c1")), "Cut link"),
+        ("lesson-three-words", 4, one_fault(json!({"at": "0s", "kind": "one_way", "link": "c1>n1"})), ""),
+        ("lesson-three-words", 5, one_fault(fault("0s", "crash", "n2")), ""),
+        ("lesson-three-words", 5, one_fault(crash_all(&["n1", "n2", "n3"])), ""),
+        ("lesson-latency", 4, one_fault(json!({"at": "0s", "kind": "traffic_spike", "factor": 1.5})), ""),
+        ("lesson-latency", 5, one_fault(json!({"at": "0s", "kind": "traffic_spike"})), "Traffic spike"),
+        ("lesson-latency", 6, one_fault(json!({"at": "0s", "kind": "traffic_spike"})), "Traffic spike"),
+        (
+            "lesson-load-balancing",
+            1,
+            one_fault(json!({"at": "0s", "kind": "slow", "node": "b2", "factor": 1.2})),
+            "",
+        ),
+        (
+            "lesson-load-balancing",
+            1,
+            one_fault(json!({"at": "0s", "kind": "slow", "nodes": ["lb1", "b1", "b2", "b3", "b4"]})),
+            "",
+        ),
+        ("lesson-load-balancing", 3, system("load_balancing", "random", 4, service), ""),
+        ("lesson-load-balancing", 5, action("decommission", "b1"), ""),
+        (
+            "lesson-load-balancing",
+            5,
+            json!({"actions": [{"at": "12s", "kind": "decommission", "node": "b3"}]}),
+            "",
+        ),
+        ("lesson-sharding", 2, one_fault(fault("0s", "crash", "n1")), "Crash"),
+        ("lesson-sharding", 3, action("decommission", "n1"), "decommission"),
+        ("lesson-sharding", 4, one_fault(fault("0s", "crash", "n3")), ""),
+        ("lesson-sharding", 4, one_fault(crash_all(&["n1", "n2", "n3", "n4"])), ""),
+        ("lesson-sharding", 5, one_fault(fault("0s", "crash", "n4")), "Crash"),
+        ("lesson-write-vanishes", 2, one_fault(cut("0s", "n2<>n3")), ""),
+        ("lesson-write-vanishes", 2, one_fault(cut("0s", "n1<>n2")), ""),
+        ("lesson-write-vanishes", 2, faults(&[cut("0s", "n1<>n2"), cut("0s", "n2<>n3")]), ""),
+        ("lesson-write-vanishes", 2, one_fault(fault("0s", "cut", "n1")), ""),
+        ("lesson-write-vanishes", 4, one_fault(cut("0s", "n2<>n3")), "Cut link"),
+        (
+            "lesson-write-vanishes",
+            5,
+            system("replication", "single_leader", 3, json!({"heartbeat": "100ms"})),
+            "",
+        ),
+        (
+            "lesson-write-vanishes",
+            5,
+            system(
+                "replication",
+                "single_leader",
+                3,
+                json!({"replication": "semi_synchronous", "fallback": "1s"}),
+            ),
+            "",
+        ),
+        ("lesson-leader-crashes", 1, one_fault(fault("0s", "crash", "n2")), ""),
+        (
+            "lesson-leader-crashes",
+            1,
+            faults(&[fault("0s", "crash", "n2"), fault("0s", "crash", "n1")]),
+            "2 faults",
+        ),
+        ("lesson-leader-crashes", 1, one_fault(crash_all(&["n1", "n2", "n3", "n4", "n5"])), ""),
+        ("lesson-leader-crashes", 3, one_fault(fault("0s", "crash", "n5")), "Crash"),
+        ("lesson-leader-crashes", 3, one_fault(fault("0s", "restart", "n4")), ""),
+        ("lesson-leader-crashes", 4, faults(&[fault("0s", "crash", "n1"), fault("0s", "crash", "n2")]), ""),
+        (
+            "lesson-leader-crashes",
+            4,
+            faults(&[fault("0s", "crash", "c1"), fault("0s", "crash", "c2"), fault("0s", "crash", "c3")]),
+            "",
+        ),
+        ("lesson-leader-crashes", 4, one_fault(crash_all(&["n1", "n2", "n3", "n4", "n5"])), ""),
+        ("lesson-leader-crashes", 5, one_fault(fault("0s", "crash", "n2")), ""),
+        ("lesson-two-leaders", 1, faults(&[fault("0s", "crash", "n3"), fault("0s", "crash", "n4")]), "Crash"),
+        ("lesson-two-leaders", 1, one_fault(fault("0s", "restart", "n1")), ""),
+        ("lesson-two-leaders", 2, one_fault(partition("0s", &["n4", "n5"])), ""),
+        ("lesson-two-leaders", 4, one_fault(fault("0s", "crash", "n1")), "Crash"),
+        ("lesson-two-leaders", 5, one_fault(partition("0s", &["n1", "n2"])), ""),
+        // The clients wait, but only because they are the ones cut off.
+        ("lesson-two-leaders", 5, one_fault(partition("0s", &["c1", "c2", "c3", "c4"])), ""),
+        ("lesson-cap", 2, one_fault(partition("0s", &["n4", "n5"])), ""),
+        // c1 stays with the majority.
+        ("lesson-cap", 2, one_fault(partition("0s", &["n1"])), ""),
+        ("lesson-cap", 2, one_fault(partition("0s", &["n1", "n2"])), ""),
+        // By then, the write has reached every replica.
+        ("lesson-cap", 3, one_fault(partition("6s", &["n1", "n2", "c1"])), ""),
+        ("lesson-cap", 4, one_fault(partition("0s", &["n4"])), ""),
+        ("lesson-cap", 4, one_fault(partition("0s", &["n4", "n5", "c1"])), ""),
+        ("lesson-cap", 4, one_fault(partition("0s", &["n3", "n4", "n5"])), ""),
+        ("lesson-last-writer", 2, one_fault(partition("4500ms", &["n1", "c1"])), ""),
+        // c1 cannot reach n1, so its write is never acknowledged and nothing is lost.
+        ("lesson-last-writer", 2, one_fault(partition("0s", &["n1"])), ""),
+        ("lesson-last-writer", 3, one_fault(partition("0s", &["n2"])), "Partition"),
+        ("lesson-last-writer", 4, one_fault(fault("0s", "clock_offset", "n2")), ""),
+        (
+            "lesson-last-writer",
+            5,
+            system("replication", "multi_leader", 2, json!({"conflicts": "precedence"})),
+            "",
+        ),
+        (
+            "lesson-clocks",
+            2,
+            one_fault(json!({"at": "0s", "kind": "clock_offset", "node": "n2", "offset": "1ms"})),
+            "",
+        ),
+        ("lesson-clocks", 5, one_fault(fault("0s", "pause", "n1")), "Pause"),
+        ("lesson-clocks", 5, one_fault(fault("0s", "clock_offset", "n1")), "Clock offset"),
+        (
+            "lesson-clocks",
+            5,
+            one_fault(json!({"at": "0s", "kind": "clock_jump", "node": "n1", "back": true})),
+            "",
+        ),
+        // By then n2 has taken over.
+        ("lesson-what-happened", 5, json!({"heal": "5s"}), ""),
+        ("lesson-on-call", 1, one_fault(fault("0s", "restart", "n4")), ""),
+        ("lesson-on-call", 2, one_fault(fault("0s", "crash", "n2")), ""),
+        ("lesson-on-call", 2, one_fault(json!({"at": "0s", "kind": "crash", "node": "n1", "for": "1s"})), ""),
+        ("lesson-on-call", 3, action("decommission", "b1"), ""),
+        ("lesson-on-call", 3, one_fault(fault("0s", "crash", "b3")), "Crash"),
+        ("lesson-on-call", 4, one_fault(fault("0s", "clock_offset", "n1")), "Clock offset"),
+        ("lesson-on-call", 5, one_fault(fault("0s", "restart", "n1")), ""),
+        // Step 4 unlocked Heal, but this step locks it again.
+        ("lesson-on-call", 5, json!({"heal": "0s"}), "without healing"),
+    ];
+    let all_lessons = lessons();
+    for (id, _, lesson) in all_lessons.iter().filter(|(id, ..)| id.starts_with("lesson-")) {
+        for (index, step) in lesson.steps.iter().enumerate() {
+            let is_interactive = step.goal.as_ref().is_some_and(|goal| goal.solution != Solution::default());
+            let has_attempt = attempts.iter().any(|(other, step, ..)| other == id && *step == index + 1);
+            assert!(
+                has_attempt == is_interactive,
+                "{id} {}: interactive steps, and only those, need a wrong attempt",
+                index + 1
+            );
+        }
+    }
+    assert_steps_unsolved(&all_lessons, &attempts);
+}
