@@ -377,7 +377,7 @@ fn compare_reports_the_first_divergence() {
     assert!(comparison["diverges"]["event"].as_u64().expect("a number") > 0);
     let text_output = stdout(&netsplit(&["compare", "gallery:mm1-md1"]));
     assert!(
-        text_output.contains("is the first that differs") && text_output.contains("Mean latency"),
+        text_output.contains("The runs first differ at event") && text_output.contains("Mean latency"),
         "{text_output}"
     );
     // `--with` replaces the scenario's comparison. Without either, the command fails.

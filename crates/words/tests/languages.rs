@@ -121,13 +121,15 @@ fn the_glossary_has_each_term_in_each_language() {
 }
 
 /// Messages whose count is always greater than one, so that they need no singular form.
-const ALWAYS_PLURAL: [&str; 12] = [
+const ALWAYS_PLURAL: [&str; 14] = [
     "breach-lease-holders",
     "dynamo-merges",
+    "finding-proof",
     "first-alike",
+    "gallery-more-of",
     "lanes-held",
+    "lanes-held-short",
     "lesson-check-long",
-    "lesson-too-many",
     "share-length",
     "share-long",
     "share-short",

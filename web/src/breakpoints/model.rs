@@ -501,17 +501,20 @@ mod tests {
             Experiment::open(&netsplit_lab::default_scenario("leader_election", "raft")).expect("valid");
         let legend = experiment.instance().legend();
         let describe = |condition: StopCondition| describe_breakpoint(&condition, &experiment, &legend);
-        assert_eq!(describe(StopCondition::Event("lost".to_owned(), Some(1))), "A message is lost at n2");
+        assert_eq!(describe(StopCondition::Event("lost".to_owned(), Some(1))), "A message is lost (n2)");
         assert_eq!(
             describe(StopCondition::Metric("failed".to_owned(), true, 2.0)),
-            "Operations failed rises above 2"
+            "Failed operations rises above 2"
         );
         let describe_promise =
             |grade: &str| describe(StopCondition::Promise("live".to_owned(), grade.to_owned()));
-        assert_eq!(describe_promise("kept"), "Clients are answered");
-        assert_eq!(describe_promise("violated"), "Clients wait, and nobody is answered");
-        assert_eq!(describe_promise("broken"), "Clients wait, and nobody is answered (though promised)");
-        assert_eq!(describe(StopCondition::Answered(0.5, 200_000_000)), "50 % answered within 200 ms");
+        assert_eq!(describe_promise("kept"), "The system keeps making progress");
+        assert_eq!(describe_promise("violated"), "The system stops making progress");
+        assert_eq!(describe_promise("broken"), "The system stops making progress (guarantee violated)");
+        assert_eq!(
+            describe(StopCondition::Answered(0.5, 200_000_000)),
+            "50% of requests answered within 200 ms"
+        );
         let describe_goal =
             |condition: StopCondition| describe_goal_condition(&condition, &experiment, &legend);
         assert_eq!(

@@ -167,7 +167,9 @@ mod tests {
         let main =
             run.session.as_ref().and_then(|session| session.branch_info(id)?.parent).expect("a parent");
         let duplicate_name = run.update_branches(&BranchMsg::Rename { id: main, name: "what if".to_owned() });
-        assert!(duplicate_name.toast.is_some_and(|toast| toast.text.starts_with("Another branch")));
+        assert!(
+            duplicate_name.toast.is_some_and(|toast| toast.text.starts_with("That name is already taken"))
+        );
         assert!(run.update_branches(&BranchMsg::Switch(main)).branch_switched);
         assert!(run.update_branches(&BranchMsg::Delete(id)).branch_switched);
         assert!(run.session.as_ref().is_some_and(|session| session.branch_info(id).is_none()));

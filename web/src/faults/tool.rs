@@ -358,7 +358,7 @@ mod tests {
         assert_eq!(note("pause", &frame), "Already down or paused: n2 n3.");
         assert_eq!((note("restart", &frame), note("loss", &frame)), (String::new(), String::new()));
         frame.nodes.truncate(1);
-        assert_eq!(note("restart", &frame), "All nodes are running: there is nothing to restart.");
+        assert_eq!(note("restart", &frame), "All nodes are running, so there is nothing to restart.");
     }
 
     #[test]

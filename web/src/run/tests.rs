@@ -63,7 +63,7 @@ fn playback_messages_move_the_cursor_and_set_the_speed() {
 #[test]
 fn faults_can_be_injected_moved_and_removed() {
     let mut run = raft();
-    assert_eq!(run.update(RunMsg::HealAll).toast.expect("a toast").text, "Nothing to heal.");
+    assert_eq!(run.update(RunMsg::HealAll).toast.expect("a toast").text, "There are no faults to heal.");
     let effects = run.update(crash("n3"));
     assert_eq!((effects.new_fault, effects.run_changed), (Some(0), true));
     let refused = run.update(crash("n99"));

@@ -304,6 +304,6 @@ mod tests {
         assert_eq!(default_metric(&metrics, ""), "latency_ms.p99");
         let labels =
             ["operations.timed_out", "latency_ms.p99", "without_leader"].map(|id| metric_label(id, &[]));
-        assert_eq!(labels, ["Operations timed out", "Latency, p99 (ms)", "Without leader"]);
+        assert_eq!(labels, ["Timed-out requests", "Latency, p99 (ms)", "Without leader"]);
     }
 }

@@ -346,7 +346,7 @@ mod tests {
     #[test]
     fn an_empty_run_has_a_neutral_verdict() {
         let cells = verdict_cells(None, &OperationCounts::default(), None, &Frame::default(), &[]);
-        assert_eq!(cells[0].title, "0 operations answered");
+        assert_eq!(cells[0].title, "No requests answered");
         assert_eq!(cells[1].tone, Tone::Plain);
         assert_eq!((cells[2].tone, cells[2].title.as_str()), (Tone::Plain, "No active faults"));
     }
@@ -379,8 +379,8 @@ mod tests {
         };
         let cells = verdict_cells(None, &spike, Some(Grade::Broken), &Frame::default(), &[]);
         assert_eq!((cells[1].tone, cells[1].title.as_str()), (Tone::Warn, "75% answered in the last second"));
-        assert_eq!(cells[1].detail, "735 of 980 requests, 245 waiting.");
-        assert_eq!(cells[0].detail, "None failed, 245 waiting.");
+        assert_eq!(cells[1].detail, "735 of 980 requests, 245 still waiting.");
+        assert_eq!(cells[0].detail, "None failed, 245 still waiting.");
         // 99.9% must not be rounded up to 100%.
         let finished = OperationCounts {
             ok: 999,
@@ -392,7 +392,7 @@ mod tests {
         };
         let finished = OperationCounts { open: 0, overdue: 0, ..finished };
         let cells = verdict_cells(None, &finished, None, &Frame::default(), &[]);
-        assert_eq!((cells[1].tone, cells[1].title.as_str()), (Tone::Warn, "99% answered in the whole run"));
+        assert_eq!((cells[1].tone, cells[1].title.as_str()), (Tone::Warn, "99% answered over the whole run"));
     }
 
     #[test]

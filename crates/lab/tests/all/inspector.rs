@@ -110,7 +110,7 @@ fn a_crashed_node_shows_its_disk_contents() {
             );
             continue;
         }
-        assert!(rows > 0 && after.name_in_words.contains("on its disk"), "{algorithm}: {after:?}");
+        assert!(rows > 0 && after.name_in_words.contains("on disk"), "{algorithm}: {after:?}");
         assert!(after.facts.len() < before.facts.len(), "{algorithm}: {:?}", after.facts);
         assert_eq!(after.caption, before.caption, "{algorithm}");
         assert_eq!(after.cells.is_empty(), before.cells.is_empty(), "{algorithm}");
@@ -143,7 +143,7 @@ fn no_disk_looks_empty_after_a_crash() {
             for node in with_data {
                 let after = experiment.inspect(node.id);
                 let rows = after.facts.len() + after.tables.len() + after.cells.len();
-                if rows == 0 || !after.name_in_words.contains("on its disk") {
+                if rows == 0 || !after.name_in_words.contains("on disk") {
                     empty.push(format!("{}: {} ({})", algorithm.id, after.name, after.name_in_words));
                 }
             }

@@ -97,7 +97,7 @@ fn no_op_predictions_depend_on_the_settings() {
         no_op_reason(&scenario, "traffic_spike").is_some()
     };
     assert_eq!([Mode::Open, Mode::Closed, Mode::Paced].map(spike), [false, true, true]);
-    assert!(no_op_reason(&scenario, "reorder").is_some_and(|reason| reason.contains("Streams")));
+    assert!(no_op_reason(&scenario, "reorder").is_some_and(|reason| reason.contains("Stream links")));
     scenario.network.transport = Transport::Datagram;
     assert_eq!(no_op_reason(&scenario, "reorder"), None);
     // The timeline's fault list uses the same prediction.

@@ -111,7 +111,7 @@ fn run_scripted(algorithm: &'static Algorithm, operations: Vec<Operation>) -> (E
     let experiment = run(algorithm, scenario);
     let answers = experiment.event_log().page(Some("answer"), 100, 0).rows.into_iter();
     let answers =
-        answers.map(|result| result.sentence.split(": asked").next().unwrap_or_default().to_owned());
+        answers.map(|result| result.sentence.split(" (request at").next().unwrap_or_default().to_owned());
     (experiment, answers.collect())
 }
 
@@ -126,10 +126,10 @@ fn scripted_operations_work_on_every_kind_of_object() {
     ];
     let (_, answers) = run_scripted(&toy_system::QUEUE, queue);
     let expected = [
-        "c1 put milk into q",
-        "c1 put 7 into q",
-        "c1 took milk out of q",
-        "c1 took 7 out of q",
+        "c1 enqueued milk in q",
+        "c1 enqueued 7 in q",
+        "c1 dequeued milk from q",
+        "c1 dequeued 7 from q",
         "c1 found q empty",
     ];
     assert_eq!(answers, expected);
@@ -141,9 +141,9 @@ fn scripted_operations_work_on_every_kind_of_object() {
     ];
     let (experiment, answers) = run_scripted(&toy_system::ACCOUNTS, bank);
     let expected = [
-        "c1 moved 30 from k0 to k1",
-        "c1 could not move 80 from k0: there was not so much",
-        "c1 read k0 = 70, k1 = 130, k2 = 100, k3 = 100",
+        "c1 transferred 30 from k0 to k1",
+        "c1 could not transfer 80 from k0 (insufficient funds)",
+        "c1 read the balances k0 = 70, k1 = 130, k2 = 100, k3 = 100",
     ];
     assert_eq!(answers, expected);
     let lines: Vec<Value> = experiment.instance().history().records()[..6]
@@ -155,7 +155,7 @@ fn scripted_operations_work_on_every_kind_of_object() {
 
     let steps = json!([["append", "x", 1], ["r", "x"], ["append", "y", 2]]);
     let (experiment, answers) = run_scripted(&toy_system::LISTS, vec![scripted(1, "txn", "", steps)]);
-    assert_eq!(answers, ["c1 did x + 1, x [1], y + 2"]);
+    assert_eq!(answers, ["c1 ran the transaction x + 1, x [1], y + 2"]);
     let line: Value =
         serde_json::from_str(&history_line(&experiment, &experiment.instance().history().records()[1]))
             .expect("JSON");

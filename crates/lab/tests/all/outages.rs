@@ -42,7 +42,7 @@ fn an_outage_that_lasts_to_the_end_is_not_reported_as_recovered() {
             (recovered, !recovered)
         );
         let plan = lookahead.plan();
-        assert!(recovered || plan.segments().iter().all(|segment| !segment.why.contains("served again")));
+        assert!(recovered || plan.segments().iter().all(|segment| !segment.why.contains("succeed again")));
     }
 }
 

@@ -85,7 +85,7 @@ fn the_client_impact_matches_the_run() {
     let (from, to) = impact.outage.expect("the leader was away");
     assert!(from > 3_900_000_000 && to < 6_000_000_000 && to - from > 100_000_000, "{impact:?}");
     assert!(
-        impact.sentence.starts_with("Nobody was served for ") && impact.lost == Some(0),
+        impact.sentence.starts_with("No request succeeded for ") && impact.lost == Some(0),
         "{}",
         impact.sentence
     );
@@ -99,9 +99,12 @@ fn the_client_impact_matches_the_run() {
 #[test]
 fn gaps_between_successful_requests_are_not_an_outage() {
     for (id, expected) in [
-        ("one-more-shard", "2 requests got no answer."),
-        ("acknowledged-then-gone", "6 requests got no answer. 19 acknowledged writes were lost."),
-        ("drift-apart", "No request went unanswered. Some answers contradicted others."),
+        ("one-more-shard", "There was no outage, but 2 requests went unanswered."),
+        (
+            "acknowledged-then-gone",
+            "There was no outage, but 6 requests went unanswered. 19 acknowledged writes were lost.",
+        ),
+        ("drift-apart", "Every request was answered. Clients saw inconsistent results."),
     ] {
         let lookahead = lookahead_to_end(&story(id));
         let impact = lookahead.client_impact().expect("the lookahead has finished");

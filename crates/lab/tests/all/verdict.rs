@@ -121,8 +121,12 @@ fn the_witness_context_contains_the_witness_and_linearizes_the_rest() {
         experiment.checks().witness_context(0).expect("it exists"),
     );
     assert_eq!(finding.clash, Some(1));
-    assert_eq!(finding.order.1, "3 saw what was there before 2");
-    assert!(finding.because.starts_with("No order explains both 2 and 3."), "{}", finding.because);
+    assert_eq!(finding.order.1, "3 read a value from before 2");
+    assert!(
+        finding.because.starts_with("Operation 3 started after operation 2 had finished"),
+        "{}",
+        finding.because
+    );
     assert!(finding.proof.contains("of them on x"), "{}", finding.proof);
     // The numbered bars are the operations that the explanation mentions.
     let mut numbered: Vec<_> = context.bars.iter().filter(|bar| bar.number > 0).collect();

@@ -49,7 +49,7 @@ fn a_condition_on_something_that_the_system_lacks_gets_a_warning() {
         ("raft", fact("state", "Primary"), "no such value"),
         ("cassandra", fact("state", "Leader"), "no such value"),
         ("raft", fact("Voted for", "n2"), r#"Did you mean "voted for"?"#),
-        ("raft", fact("Color", "3"), r#"has a fact "Color""#),
+        ("raft", fact("Color", "3"), r#"has a fact named "Color""#),
         ("raft", fact("caption", "epoch 3"), "no such value"),
     ] {
         let warnings = stories::open(&documents::validate(&json!({

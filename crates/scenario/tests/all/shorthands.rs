@@ -74,7 +74,7 @@ fn comments_and_trailing_commas_are_ignored() {
 #[test]
 fn a_syntax_error_keeps_its_position_after_comments() {
     let text = "{\n  /* one\n  two */ \"topics\": [\"a\",], // three\n  /* four */ \"seed\" 5\n}";
-    assert!(error_text(text).contains("expected `:` at line 4 column 21"), "{}", error_text(text));
+    assert!(error_text(text).contains("at line 4, column 21: expected `:`"), "{}", error_text(text));
 }
 
 #[test]
@@ -84,8 +84,8 @@ fn errors_recognize_other_file_formats() {
         ("---\nsystem:\n  algorithm: raft", "looks like YAML"),
         ("```json\n{\"system\": \"raft\"}\n```", "line 1 is a Markdown code fence"),
         ("Here it is:\n\n~~~\n{\"system\": \"raft\"}\n~~~", "line 3 is a Markdown code fence"),
-        ("{\"system\": \"raft\" /* oops }", "line 1 column 19 is never closed"),
-        ("{\n # Raft\n \"system\": \"raft\"}", "line 2 column 2 starts with #"),
+        ("{\"system\": \"raft\" /* oops }", "line 1, column 19 is never closed"),
+        ("{\n # Raft\n \"system\": \"raft\"}", "line 2, column 2 starts with #"),
         (" \n", "the document is empty"),
         ("{'system': 'raft'}", "straight double quotes"),
         ("{\"system\": “raft”}", "straight double quotes"),
@@ -178,11 +178,11 @@ fn an_invalid_setting_is_reported_under_its_written_name() {
         (r#"{"batch": 2, "batch.size": 2}"#, r#"["batch.size"]: "batch" is already set by "batch""#),
         (r#"{"mode": "safe", "pre.vote": true}"#, r#""prevote" is already set by "mode""#),
         (r#"{"heartbeat.ms": 20000}"#, r#"system.params["heartbeat.ms"]: 20s is out of range"#),
-        (r#"{"heartbeat": 20}"#, "system.params.heartbeat: this is the number 20"),
+        (r#"{"heartbeat": 20}"#, "system.params.heartbeat: the number 20 is not valid here"),
         (r#"{"batch.sise": 2}"#, r#"did you mean "batch.size"?"#),
-        (r#"{"mode": "log"}"#, r#"system.params.mode: unknown choice "log" (accepted: fast, safe)"#),
-        (r#"{"--heartbeat.ms": 0}"#, "zero means something else"),
-        (r#"{"reads": 2}"#, r#"unknown choice "2""#),
+        (r#"{"mode": "log"}"#, r#"system.params.mode: unknown option "log" (expected: fast, safe)"#),
+        (r#"{"--heartbeat.ms": 0}"#, "0 has a different meaning"),
+        (r#"{"reads": 2}"#, r#"unknown option "2""#),
     ] {
         let error = error_text(&format!(r#"{{"system": {{"algorithm": "raft", "params": {written}}}}}"#));
         assert!(error.contains(problem) && error.lines().count() == 1, "{error}");

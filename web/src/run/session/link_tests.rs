@@ -139,8 +139,8 @@ fn hanging_requests_lower_availability() {
         // The one-second window still includes answers from before the pause.
         let (tone, title) = availability_at(89);
         assert!(tone == Tone::Warn && !title.starts_with("100%"), "{algorithm}: {title}");
-        assert_eq!(availability_at(95), (Tone::Warn, "No answer in the last second".to_owned()));
+        assert_eq!(availability_at(95), (Tone::Warn, "No responses in the last second".to_owned()));
         let (tone, title) = availability_at(600);
-        assert!(tone != Tone::Ok && title.ends_with("in the whole run"), "{algorithm}: {title}");
+        assert!(tone != Tone::Ok && title.ends_with("the whole run"), "{algorithm}: {title}");
     }
 }

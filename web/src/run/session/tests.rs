@@ -66,7 +66,7 @@ fn landmarks_include_story_moments_faults_and_violations() {
     assert!(!violations.is_empty() && violations.iter().all(|(_, time)| landmarks.contains(time)));
     for text in [
         "discards an acknowledged write",
-        "acknowledged writes are gone",
+        "acknowledged writes were lost",
         "takes over as the leader of epoch 2",
     ] {
         assert!(landmarks.contains(&time_of_log_entry(experiment, text)), "{text}");

@@ -378,17 +378,17 @@ mod tests {
         assert_eq!(describe_edit(&main, &fork), "fork");
         assert_eq!(describe_edit(&main, &paused), "pause n2 (4.000 s)");
         assert_eq!(describe_edit(&fork, &paused), "pause n2 (4.000 s)");
-        assert_eq!(describe_edit(&paused, &main), "fork taken out");
+        assert_eq!(describe_edit(&paused, &main), "removal of fork");
         // Amending a branch can also change its generated name.
         let amended = branched(&[("shaped", None, &[a.clone(), fault(4, "pause", "n2", Some(1))])]);
         assert_eq!(describe_edit(&paused, &amended), "pause n2 (4.000 s) changed");
-        assert_eq!(describe_edit(&paused, &branched(&[("mine", None, &both)])), "another name of a branch");
+        assert_eq!(describe_edit(&paused, &branched(&[("mine", None, &both)])), "branch name change");
         // A nested branch is compared with its own parent.
         let two = branched(&[("fork", None, &both), ("second", Some("fork"), std::slice::from_ref(&b))]);
-        assert_eq!(describe_edit(&paused, &two), "crash n1 (2.000 s) taken out");
+        assert_eq!(describe_edit(&paused, &two), "removal of crash n1 (2.000 s)");
         // Deleting a branch reparents its children without changing their scenarios.
         let reparented = branched(&[("second", None, std::slice::from_ref(&b))]);
-        assert_eq!(describe_edit(&two, &reparented), "fork taken out");
+        assert_eq!(describe_edit(&two, &reparented), "removal of fork");
     }
 
     #[test]
@@ -397,7 +397,7 @@ mod tests {
         let (none, one, two) =
             (with_faults(&[]), with_faults(std::slice::from_ref(&a)), with_faults(&[a, b]));
         assert_eq!(describe_edit(&none, &one), "crash n1 (2.000 s)");
-        assert_eq!(describe_edit(&one, &none), "crash n1 (2.000 s) taken out");
+        assert_eq!(describe_edit(&one, &none), "removal of crash n1 (2.000 s)");
         assert_eq!(
             describe_edit(&one, &with_faults(&[fault(2, "crash", "n1", None)])),
             "crash n1 (2.000 s) changed"
@@ -405,13 +405,13 @@ mod tests {
         assert_eq!(describe_edit(&none, &two), "crash n1 (2.000 s), and 1 more");
         assert_eq!(describe_edit(&one, &one), "");
         let seed = Scenario { seed: netsplit_scenario::Seed::Number(9), ..one.clone() };
-        assert_eq!(describe_edit(&one, &seed), "another seed");
+        assert_eq!(describe_edit(&one, &seed), "seed change");
         let mut setup = seed.clone();
         setup.system.nodes = Some(7);
-        assert_eq!(describe_edit(&one, &setup), "a change of the set-up");
+        assert_eq!(describe_edit(&one, &setup), "settings change");
         setup.system.algorithm = "paxos".to_owned();
-        assert_eq!(describe_edit(&one, &setup), "another algorithm");
+        assert_eq!(describe_edit(&one, &setup), "algorithm change");
         let compared = Scenario { compare: Some(netsplit_scenario::Compare::default()), ..one.clone() };
-        assert_eq!(describe_edit(&one, &compared), "what is compared");
+        assert_eq!(describe_edit(&one, &compared), "comparison change");
     }
 }

@@ -87,7 +87,7 @@ fn every_number_comes_from_the_run() {
         ("lesson-clocks", 50.0, 5.0 + 45.0),
         ("lesson-clocks", 25.0, (5.0 + 45.0) / 2.0),
         ("lesson-clocks", 20.0, (5.0 + 45.0) / 2.0 - 5.0),
-        // Durations of 10 ms and 200 ms, combined with a clock jump of one second.
+        // A ping of 10 ms and work of 200 ms, each measured with a clock error of one second.
         ("lesson-clocks", 990.0, 1000.0 - 10.0),
         ("lesson-clocks", 1010.0, 1000.0 + 10.0),
         ("lesson-clocks", 1200.0, 1000.0 + 200.0),
@@ -99,7 +99,7 @@ fn every_number_comes_from_the_run() {
         ("lesson-on-call", 70.0, 80.0 - 10.0),
         // The end of the partition.
         ("lesson-what-happened", 9.0, 3.0 + 6.0),
-        // The latest start of the pause plus the window for it.
+        // Two seconds after c2's write at 11 s.
         ("challenge-lost-lock", 13.0, 11.0 + 2.0),
     ];
     let mut problems = Vec::new();

@@ -9,7 +9,7 @@ fn ends(scenario: &Scenario) -> (String, f64) {
     let last =
         x.event_log().page(Some("answer"), 100, 0).rows.pop().map(|row| row.sentence).unwrap_or_default();
     let differ = x.report().metrics.own["differ"];
-    (last.split(": asked").next().unwrap_or_default().to_owned(), differ)
+    (last.split(" (request at").next().unwrap_or_default().to_owned(), differ)
 }
 
 #[test]
@@ -21,8 +21,8 @@ fn carts_lose_or_regain_items_and_the_cure_prevents_it() {
     ] {
         let (bad, good) = (ends(&story(id)), ends(&alternative(id)));
         println!("{id}: {bad:?}, cured: {good:?}");
-        assert_eq!(bad, (format!("c3 read {broken} in cart"), 0.0), "{id}");
-        assert_eq!(good, (format!("c3 read {cured} in cart"), 0.0), "{id}");
+        assert_eq!(bad, (format!("c3 read cart = {broken}"), 0.0), "{id}");
+        assert_eq!(good, (format!("c3 read cart = {cured}"), 0.0), "{id}");
     }
 }
 

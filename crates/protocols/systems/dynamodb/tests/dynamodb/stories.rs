@@ -9,7 +9,10 @@ use netsplit_testkit::stories::{alternative, run_until, story};
 #[test]
 fn a_read_fails_or_is_old_by_how_it_was_asked() {
     for (id, expected) in [
-        ("dynamodb-leader-cut-off", "c2 read x = A; c1 could not read x: no answer in time; c1 read x = A"),
+        (
+            "dynamodb-leader-cut-off",
+            "c2 read x = A; c1 could not read x: the request timed out; c1 read x = A",
+        ),
         ("dynamodb-index-late", "c1 read x = new; c2 read x = old; c2 read x = new"),
         ("dynamodb-two-regions", "c1 read x = A; c1 read x = B; c2 read x = B"),
     ] {

@@ -83,7 +83,10 @@ fn a_lock_goes_with_its_lease() {
             .collect::<Vec<_>>();
         assert_eq!(found.len(), believers as usize - 1, "{id}: {found:?}");
         assert!(x.checks().violation_grades().iter().all(|grade| *grade == Grade::NeverPromised));
-        assert!(found.iter().all(|found| found.sentence == "p2 got the lock while p1 had it."), "{found:?}");
+        assert!(
+            found.iter().all(|found| found.sentence == "p2 acquired the lock while p1 still held it."),
+            "{found:?}"
+        );
     }
 }
 
@@ -110,7 +113,11 @@ fn a_serializable_read_is_old_and_a_linearizable_one_waits() {
     println!("{:#?}", answers(&old, "c"));
     let found = old.checks().consistency().expect("etcd speaks of it");
     assert_eq!(found.grade, Grade::NeverPromised, "{}", found.sentence);
-    assert!(found.sentence.contains("c1 read x = 1 after x = 2"), "{}", found.sentence);
+    assert!(
+        found.sentence.contains("c1 read x = 1, although x = 2 had already taken effect"),
+        "{}",
+        found.sentence
+    );
     let waits = run_and_check(&alternative("etcd-stale-read"), 100);
     assert_eq!(waits.checks().consistency().map(|found| found.grade), Some(Grade::Kept));
     assert_eq!((ok(&old), ok(&waits)), (8, 8));

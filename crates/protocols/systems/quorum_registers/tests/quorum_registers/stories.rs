@@ -102,7 +102,7 @@ fn the_stories_come_out_as_they_say() {
             "quorum-sloppy",
             "fresh_reads",
             "c2 wrote x = 2, acknowledged; c1 read x = 1; c2 read x = 2; c1 read x = 2",
-            "c2 does not know whether it could write x: no answer in time; c1 read x = 1",
+            "c2 tried to write x, but the outcome is unknown: the request timed out; c1 read x = 1",
         ),
     ] {
         let (said, verdict) = answers_and_grade(&story(id), promise);

@@ -49,7 +49,11 @@ fn a_session_expires_while_its_client_cannot_know() {
 #[test]
 fn a_lagging_server_answers_an_old_value_and_after_a_sync_it_does_not() {
     let x = run_to_end(&story("zookeeper-stale-read"));
-    assert!(verdict(&x).contains("c1 read x = 1 after x = 2"), "{}", verdict(&x));
+    assert!(
+        verdict(&x).contains("c1 read x = 1, although x = 2 had already taken effect"),
+        "{}",
+        verdict(&x)
+    );
     assert!(x.checks().invariant_violations().is_empty(), "nothing that was promised");
     assert!(verdict(&run_to_end(&alternative("zookeeper-stale-read"))).contains("No violation"));
 }
@@ -57,7 +61,11 @@ fn a_lagging_server_answers_an_old_value_and_after_a_sync_it_does_not() {
 #[test]
 fn a_deposed_leader_answers_a_sync_but_commits_no_write() {
     let x = run_to_end(&story("zookeeper-sync-asleep"));
-    assert!(verdict(&x).contains("c1 read x = 1 after x = 2"), "{}", verdict(&x));
+    assert!(
+        verdict(&x).contains("c1 read x = 1, although x = 2 had already taken effect"),
+        "{}",
+        verdict(&x)
+    );
     let other = run_to_end(&alternative("zookeeper-sync-asleep"));
     assert!(verdict(&other).contains("No violation") && other.report().metrics.operations.ok == 3);
 }
