@@ -12,7 +12,7 @@ pub struct Term {
     pub id: String,
     /// The display name.
     pub term: String,
-    /// A definition of one or two sentences that does not rely on other terms.
+    /// A definition of one to three sentences.
     pub text: String,
     /// Synonyms, which are displayed with the definition.
     #[serde(default)]
@@ -85,7 +85,7 @@ mod tests {
         assert!(terms.len() >= 80);
         let mut names: Vec<String> = Vec::new();
         for term in &terms {
-            assert!((20..=240).contains(&term.text.chars().count()), "{}: {}", term.id, term.text);
+            assert!((20..=320).contains(&term.text.chars().count()), "{}: {}", term.id, term.text);
             assert!(term.text.ends_with('.'), "{}", term.id);
             let is_id_char = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
             assert!(term.id.chars().all(is_id_char), "{}", term.id);
