@@ -88,6 +88,7 @@ for (const [device, options] of [['a desktop', {}], ['a phone', PHONE]]) {
     await page.getByRole('button', { name: 'Avoid slow servers' }).click();
     await page.getByText('With the fix:').waitFor();
     await page.locator('.hello p', { hasText: 'peak EWMA' }).waitFor({ state: 'attached' });
+    assert.equal(await page.locator('.toast').count(), 0);
     await drawn(page);
     assert.ok(await latency() < 600, `${await latency()} ms`);
     await page.getByRole('button', { name: 'Start over' }).click();

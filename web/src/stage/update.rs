@@ -27,8 +27,6 @@ const MENU_UNLOCK_DELAY_MS: f64 = 350.0;
 const NOTICE_DURATION_MS: f64 = 4000.0;
 /// The height of the stage from which the welcome screen shows the board, in CSS pixels. `boot.css` has it too.
 const MIN_WELCOME_HEIGHT_FOR_BOARD: f64 = 480.0;
-/// The same for a lesson, in which the map must stay large enough to select nodes.
-const MIN_LESSON_HEIGHT_FOR_BOARD: f64 = 250.0;
 
 impl App {
     /// Handles a pointer event. Returns whether the DOM has to be rendered, in addition to the canvases.
@@ -191,9 +189,6 @@ impl App {
     fn hides_board(&self) -> bool {
         let has_room = match self.ui.mode {
             Mode::Welcome => self.surfaces.stage_size.1 >= MIN_WELCOME_HEIGHT_FOR_BOARD,
-            _ if self.ui.lesson.is_some() && self.surfaces.stage_size.1 < MIN_LESSON_HEIGHT_FOR_BOARD => {
-                false
-            }
             Mode::Workbench => !self.stage.board.is_folded || self.ui.narrates(&self.run),
             Mode::Story | Mode::Embed => true,
         };

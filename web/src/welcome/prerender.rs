@@ -28,7 +28,7 @@ const UPDATE_COMMAND: &str = "NETSPLIT_DOCS=write cargo test -p netsplit-web --l
 /// The stage's size in windows of 1366 × 768, 1366 × 650 and 390 × 844, as `(class, width, height, has board)`.
 /// `boot.css` shows one of the pictures and scales it to the window.
 const STILL_SIZES: [(&str, f64, f64, bool); 3] =
-    [("wide", 806.0, 496.0, true), ("low", 806.0, 392.0, false), ("narrow", 390.0, 351.0, false)];
+    [("wide", 806.0, 496.0, true), ("low", 806.0, 378.0, false), ("narrow", 390.0, 327.0, false)];
 
 /// Draws the stage's first picture as SVG.
 fn static_stage(snapshot: &Snapshot) -> El {

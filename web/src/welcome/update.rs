@@ -4,7 +4,7 @@
 //! election. In selectors, `.todo` is the box with the suggested action, `.time` the playback bar and `.play`
 //! the play button.
 
-use netsplit_lab::scenario::document::Cursor;
+use netsplit_lab::scenario::document::{Cursor, View};
 use netsplit_lab::scenario::{Duration, Scenario};
 use netsplit_lab::teach::first_screen::{FirstScreen, Outcome};
 use web_sys::Element;
@@ -109,8 +109,8 @@ impl App {
             Scenario { system: fix.system, notes: fix.notes, ..session.experiment().scenario() };
         let visible_from = first_edit_time(&self.run).unwrap_or(0) + fix.delay.0;
         let time = Duration(session.now().max(visible_from).min(session.duration()));
-        scenario.view.cursor = Some(Cursor { time, events: 0 });
-        scenario.view.speed = self.run.scenario.view.speed;
+        let cursor = Some(Cursor { time, events: 0 });
+        scenario.view = View { cursor, speed: self.run.scenario.view.speed, ..View::default() };
         self.open_playing(scenario);
     }
 
