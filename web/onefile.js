@@ -74,7 +74,7 @@ const withOneScenario = (bundle, galleryId) => {
  */
 export async function make(run, systems, galleryId) {
   // Only these characters of a scenario can end up in the markup.
-  if (!/^#s=[\w.-]+(&story=1)?$/.test(run)) throw new Error('the link to the run is not valid');
+  if (!/^#s=[\w.-]+(&story=1|&result=[\w.-]+)?$/.test(run)) throw new Error('the link to the run is not valid');
   const { lang } = document.documentElement;
   const languages = globalThis.netsplitLanguages;
   const parts = ['bg', 'shared', ...systems.split(' ')];

@@ -145,7 +145,8 @@ const play = async (lesson, keys) => {
     }
     await panel.getByText(takeaway).waitFor();
   }
-  await panel.getByRole('link', { name: 'To the course' }).waitFor();
+  await press(panel.getByRole('button', { name: 'Show result' }));
+  await panel.locator('.lesson-result').waitFor();
   errors.none();
 };
 
@@ -173,7 +174,7 @@ test('what the page shows reaches the goal', async () => {
 const after = async (id, done, options) => {
   const lesson = LESSONS.find((lesson) => lesson.id === id);
   const { page, errors } = await site.page(options);
-  const line = `${lesson.title.replace(/[^A-Za-z0-9]/g, '').toLowerCase()} ${done}\n`;
+  const line = `${id} ${done}\n`;
   await page.addInitScript((line) => localStorage.setItem('netsplit-lessons', line), line);
   await page.goto(`${site.server.url}?scenario=${id}`);
   await ready(page);

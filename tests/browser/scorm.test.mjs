@@ -1,4 +1,4 @@
-// A lesson as a package for learning platforms: it reports completion and score to a stand-in for the platform's API.
+// A lesson as a SCORM package, in a learning platform (LMS) whose runtime is the scorm-again library.
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -6,72 +6,147 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { CLI, framed, suite } from './support.mjs';
+import { QUIZ_FILE, answer, completeSteps, stepIsOpen, totals } from './quiz.mjs';
+import { CLI, framed, ready, shot, suite } from './support.mjs';
 
-const site = suite({ '/platform': '', '/package': '' });
-const LESSON = new URL('../../crates/lab/lessons/lesson-leader-crashes.json', import.meta.url);
+const site = suite();
+const RUNTIME = readFileSync(new URL('node_modules/scorm-again/dist/scorm12.min.js', import.meta.url), 'utf8');
 
-/** A file of an archive in which all are stored as they are. */
-const stored = (archive, wanted) => {
-  for (let at = 0; archive.readUInt32LE(at) === 0x04034b50;) {
-    const [size, name] = [archive.readUInt32LE(at + 18), archive.readUInt16LE(at + 26)];
-    const from = at + 30 + name + archive.readUInt16LE(at + 28);
-    if (archive.toString('utf8', at + 30, at + 30 + name) === wanted) return archive.toString('utf8', from, from + size);
-    at = from + size;
+/** Reads a file from a zip archive without compression. */
+function unzip(archive, wanted) {
+  for (let offset = 0; archive.readUInt32LE(offset) === 0x04034b50;) {
+    const [size, nameLength] = [archive.readUInt32LE(offset + 18), archive.readUInt16LE(offset + 26)];
+    const start = offset + 30 + nameLength + archive.readUInt16LE(offset + 28);
+    const name = archive.toString('utf8', offset + 30, offset + 30 + nameLength);
+    if (name === wanted) return archive.toString('utf8', start, start + size);
+    offset = start + size;
   }
-  return assert.fail(`no ${wanted}`);
-};
+  return assert.fail(`the package has no ${wanted}`);
+}
 
-test('a platform hears that a lesson is done, and how well', async () => {
+/** Packages the quiz, and returns the package's page. */
+function packagePage() {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-scorm-'));
   const file = join(folder, 'lesson.zip');
-  execFileSync(CLI, ['lesson', LESSON.pathname, '--scorm', file, '--page', site.server.url]);
+  execFileSync(CLI, ['lesson', QUIZ_FILE, '--scorm', file, '--page', site.server.url]);
   const archive = readFileSync(file);
   rmSync(folder, { recursive: true });
-  assert.match(stored(archive, 'imsmanifest.xml'), /<schemaversion>1\.2<\/schemaversion>/);
-  site.server.extra['/package'] = stored(archive, 'index.html');
-  site.server.extra['/platform'] = `<!doctype html><title>A platform</title><script>
-    const told = [];
-    const known = {};
-    window.API = {
-      LMSInitialize: () => (told.push('initialize'), 'true'),
-      LMSGetValue: (name) => known[name] ?? '',
-      LMSSetValue: (name, value) => ((known[name] = value), 'true'),
-      LMSCommit: () => (told.push('commit'), 'true'),
-      LMSFinish: () => (told.push('finish'), 'true'),
-    };
-  </script><iframe src="/package" width="1000" height="600"></iframe>`;
+  assert.match(unzip(archive, 'imsmanifest.xml'), /<schemaversion>1\.2<\/schemaversion>/);
+  return unzip(archive, 'index.html');
+}
+
+/** The LMS's page. Like a server, it keeps only what has been committed, and it notes every rejected value. */
+const platformPage = (record) => `<!doctype html><title>LMS</title><script src="/scorm-again.js"></script><script>
+  window.API = new Scorm12API({ logLevel: 5 });
+  window.committed = ${JSON.stringify(record)};
+  API.loadFromJSON({ cmi: committed });
+  window.rejected = [];
+  const setValue = API.LMSSetValue;
+  API.LMSSetValue = (name, value) => {
+    const result = setValue.call(API, name, value);
+    if (result !== 'true') rejected.push(name);
+    return result;
+  };
+  API.on('LMSCommit', () => {
+    const { suspend_data, core: { lesson_status, exit, score } } = API.renderCMIToJSONObject().cmi;
+    window.committed = { suspend_data, core: { lesson_status, exit, score: { raw: score.raw } } };
+  });
+</script><iframe src="/package" width="1000" height="640"></iframe>`;
+
+/** Opens a browser. `launch` starts a sitting from a student's record, and `leave` returns the updated record. */
+async function openBrowser(html = packagePage()) {
   const { page, errors } = await site.page();
-  await page.goto(`${site.server.origin}/platform`);
-  const frame = await framed(page);
-  assert.equal(await page.evaluate(() => known['cmi.core.lesson_status']), 'incomplete');
-  const panel = frame.getByRole('complementary', { name: 'Lesson' });
-  const { steps } = JSON.parse(readFileSync(LESSON, 'utf8')).lesson;
-  for (const [at, { question, goal, takeaway }] of steps.entries()) {
-    if (at > 0) await panel.getByRole('button', { name: 'Next step' }).click();
-    await panel.getByText(`step ${at + 1} of`).waitFor();
-    // A speed by hand ends with its step.
-    await frame.locator('.chooser select').selectOption('5');
-    const right = question.answers.findIndex((answer) => answer.right);
-    // One first answer is wrong.
-    for (const choice of at === 0 ? [right === 0 ? 1 : 0, right] : [right]) {
-      await panel.getByRole('radio').nth(choice).click();
-      await panel.getByRole('button', { name: /^Keep this answer/ }).click();
-      for (const { kind, node } of (choice === right && at === 0 ? [] : goal?.solution?.faults) ?? []) {
-        await frame.locator(`.palette [data-tool=${kind}]`).click();
-        await frame.locator(`.nodes button[data-name=${node}]`).focus();
-        await page.keyboard.press('Space');
-        await page.keyboard.press('v');
-      }
-      const run = panel.getByRole('button', { name: 'Run', exact: true });
-      if (await run.count()) await run.click();
-      if (goal) await frame.locator('.tracker').getByText(/reached at/).waitFor({ timeout: 60_000 });
-    }
-    await panel.getByText(takeaway).waitFor();
+  Object.assign(site.server.extra, { '/package': html, '/scorm-again.js': RUNTIME });
+  const launch = async (record = {}) => {
+    site.server.extra['/platform'] = platformPage(record);
+    await page.goto(`${site.server.origin}/platform`);
+    return framed(page);
+  };
+  const leave = async () => {
+    // Messages from the lesson arrive asynchronously.
+    await page.waitForTimeout(200);
+    assert.deepEqual(await page.evaluate(() => window.rejected), []);
+    errors.none();
+    return page.evaluate(() => window.committed);
+  };
+  return { page, launch, leave };
+}
+
+const outcome = ({ core }) => [core.lesson_status, core.score.raw];
+
+test('five right answers over two sittings score 100, without browser storage', async () => {
+  const { page, launch, leave } = await openBrowser();
+  let lesson = await launch();
+  await completeSteps(lesson, 1, 2, 3);
+  const paused = await leave();
+  assert.deepEqual([...outcome(paused), paused.core.exit], ['incomplete', '', 'suspend']);
+  const keys = await page.evaluate(() => Object.keys(localStorage));
+  assert.deepEqual(keys.filter((key) => /lessons|attempt/.test(key)), []);
+
+  lesson = await launch(paused);
+  await completeSteps(lesson, 4, 5);
+  assert.deepEqual(await totals(lesson), ['5 of 5', '2 of 2']);
+  assert.equal(await lesson.locator('.away, .rail a, .result-next').count(), 0, 'nothing leaves the lesson');
+  await shot(page, 'result-scorm');
+  const finished = await leave();
+  assert.deepEqual(outcome(finished), ['completed', '100']);
+
+  // Practice does not change the grade.
+  lesson = await launch(finished);
+  assert.deepEqual(await totals(lesson), ['5 of 5', '2 of 2']);
+  await lesson.locator('.rail > footer button').click();
+  await answer(lesson, 'No');
+  assert.deepEqual(outcome(await leave()), ['completed', '100']);
+});
+
+test('two students share a browser, and a first answer survives a reload and a break', async () => {
+  const { page, launch, leave } = await openBrowser();
+  // The same lesson outside the LMS leaves progress in the browser.
+  await page.goto(site.server.url + execFileSync(CLI, ['link', 'encode', QUIZ_FILE], { encoding: 'utf8' }).trim());
+  await ready(page);
+  await completeSteps(page, 1);
+
+  let lesson = await launch();
+  await completeSteps(lesson, 1);
+  await answer(lesson, 'No');
+  await leave();
+  const detached = page.waitForEvent('framedetached');
+  await lesson.evaluate(() => { setTimeout(() => location.reload()); });
+  await detached;
+  await stepIsOpen(await framed(page), 2);
+  const ann = await leave();
+
+  await completeSteps(await launch(), 1, 2, 3, 4, 5);
+  assert.deepEqual(outcome(await leave()), ['completed', '100']);
+
+  lesson = await launch(ann);
+  await completeSteps(lesson, 2, 3, 4, 5);
+  assert.deepEqual(outcome(await leave()), ['completed', '80']);
+});
+
+test('unreadable suspend_data starts the lesson over, and a worse retake keeps the recorded score', async () => {
+  const { launch, leave } = await openBrowser();
+  let lesson;
+  for (const data of ['{"page": 7}&s=1', '1.abcd.00000000']) {
+    lesson = await launch({ suspend_data: data, core: { lesson_status: 'passed', score: { raw: '90' } } });
+    await stepIsOpen(lesson, 1);
+    const record = await leave();
+    assert.deepEqual([...outcome(record), record.suspend_data], ['passed', '90', data]);
   }
-  await page.waitForFunction(() => known['cmi.core.lesson_status'] === 'completed');
-  const score = Math.round(100 * (steps.length - 1) / steps.length);
-  assert.equal(await page.evaluate(() => known['cmi.core.score.raw']), String(score));
-  assert.deepEqual(await page.evaluate(() => told), ['initialize', 'commit', 'commit']);
-  errors.none();
+  await completeSteps(lesson, 1);
+  await answer(lesson, 'No');
+  await completeSteps(lesson, 2, 3, 4, 5);
+  assert.deepEqual(await totals(lesson), ['4 of 5', '2 of 2']);
+  assert.deepEqual(outcome(await leave()), ['passed', '90']);
+});
+
+test('a package that relies on `answer` and `goal` messages, as the first ones did, still gets its score', async () => {
+  const { launch, leave } = await openBrowser(packagePage().replace('&progress=', '&unused='));
+  const lesson = await launch();
+  await completeSteps(lesson, 1);
+  await answer(lesson, 'No');
+  await completeSteps(lesson, 2, 3, 4, 5);
+  assert.deepEqual(outcome(await leave()), ['completed', '80']);
+  // Such a package knows only the current sitting, so the next student has to start at the first step.
+  await stepIsOpen(await launch(), 1);
 });

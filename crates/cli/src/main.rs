@@ -48,7 +48,7 @@ enum Command {
     /// picture, or if elements overlap.
     Pictures(pictures::PicturesArgs),
     /// Test a lesson by playing each step's solution. Exits with 1 if a step cannot be completed, or if it completes
-    /// without any action from the learner.
+    /// without any action from the learner. With --grade, grade the result links that students have handed in.
     Lesson(lesson::LessonArgs),
     /// Check a scenario and list all of its errors. Warnings do not affect the exit code.
     Validate(args::InspectArgs),

@@ -67,7 +67,6 @@ lesson-next = Nächster Schritt
 # Goes back to the previous step.
 lesson-back = Schritt { $step }
 lesson-course = Zurück zum Kurs
-lesson-hand = Link zu diesem Lauf kopieren
 
 ## The course page
 

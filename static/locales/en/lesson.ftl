@@ -67,7 +67,6 @@ lesson-next = Next step
 # Goes back to the previous step.
 lesson-back = Step { $step }
 lesson-course = Back to course
-lesson-hand = Copy a link to this run
 
 ## The course page
 

@@ -67,7 +67,6 @@ lesson-next = Paso siguiente
 # Goes back to the previous step.
 lesson-back = Paso { $step }
 lesson-course = Volver al curso
-lesson-hand = Copiar un enlace a esta ejecución
 
 ## The course page
 

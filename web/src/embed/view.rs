@@ -4,6 +4,7 @@ use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
 use crate::app::msg::Msg;
+use crate::lesson::store;
 use crate::run::model::Run;
 use crate::shell::model::{Drawer, ShellMsg, Ui};
 use crate::shell::top_bar;
@@ -49,5 +50,6 @@ pub fn embed_header(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         .child(el("h1").attr("title", &title).child(title))
         .child(panel)
         .child(faults)
-        .child(external_link)
+        // Work in the full app would not count toward the progress that the host page keeps.
+        .child((!store::is_hosted()).then_some(external_link))
 }

@@ -5,17 +5,20 @@ use netsplit_lab::teach::lesson::Solution;
 use yew::prelude::*;
 
 use super::model::{ActiveLesson, LessonMsg};
+use super::result::view::result_footer;
 use super::view::stuck_notice;
 use crate::app::msg::Msg;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
-use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
 /// Renders the navigation buttons. The primary one is whatever the learner should do next.
 pub fn footer(run: &Run, ui: &Ui, active: &ActiveLesson, dispatch: &Callback<Msg>) -> El {
+    if let Some(card) = &active.result {
+        return result_footer(card, ui.mode, dispatch);
+    }
     let button = |class: &'static str, label_id: &str, msg: Msg| {
         el("button").class(class).emit_on_click(dispatch, msg).child(translate(label_id, &[]))
     };
@@ -37,12 +40,8 @@ pub fn footer(run: &Run, ui: &Ui, active: &ActiveLesson, dispatch: &Callback<Msg
         (Some(restart("btn line")), button(class, label_id, PlaybackMsg::TogglePlay.into()))
     } else if !active.is_last_step() {
         (None, button("btn solid", "lesson-next", LessonMsg::GoToStep(active.step_index + 1).into()))
-    } else if ui.mode == Mode::Embed {
-        (None, restart("btn line"))
     } else {
-        let course_link =
-            el("a").class("btn solid").attr("href", "#course").child(translate("lesson-course", &[]));
-        (Some(button("btn line", "lesson-hand", LessonMsg::CopyLink.into())), course_link)
+        (None, button("btn solid", "result-show", LessonMsg::ShowResult.into()))
     };
     let back = (active.step_index > 0).then(|| {
         // Steps are numbered from 1, so the current index is the previous step's number.

@@ -1,11 +1,14 @@
 //! Interactive lessons: steps with questions, goals and hints.
 //!
-//! A lesson restricts the available tools and watches the run for the current step's goal. `progress`
-//! remembers completed steps between visits.
+//! A lesson restricts the available tools and watches the run for the current step's goal. `store`
+//! saves the learner's work between visits, and `result` sums it up at the end.
 
 mod footer;
+mod former_keys;
 pub mod model;
 pub mod progress;
+pub mod result;
+pub mod store;
 pub mod tracker;
 pub mod update;
 pub mod view;

@@ -4,10 +4,18 @@
 //! reached. If it has both, the question is a prediction: playback is blocked until the learner answers, and
 //! the answer is graded only after the goal is reached, so that the learner sees the outcome first.
 
+use std::mem::take;
+
+use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::{BreakpointSpec, Scenario};
 use netsplit_lab::stage::Snapshot;
-use netsplit_lab::teach::lesson::{self, Answer, Goal, Lesson, Step, learner_edits};
+use netsplit_lab::teach::lesson::{
+    self, Answer, Attempt, Goal, Lesson, Step, earliest_goal_time, learner_edits,
+};
 use netsplit_lab::{Experiment, Frame};
+
+use super::result::link::take_result;
+use super::result::model::ResultCard;
 
 /// A user action in a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,8 +32,12 @@ pub enum LessonMsg {
     TogglePreview,
     /// Goes to the step with this index. Going to the current step restarts it.
     GoToStep(usize),
-    /// Copies a link to the run that reached the goal.
-    CopyLink,
+    /// Replaces the last step with the result card.
+    ShowResult,
+    /// Sets the name for the result link.
+    SetName(String),
+    /// Copies a link that contains the learner's result.
+    CopyResultLink,
 }
 
 /// A setting that the learner has to change to reach a goal.
@@ -45,6 +57,8 @@ pub struct ActiveLesson {
     /// The scenario that contains the lesson.
     pub document: Scenario,
     pub lesson: Lesson,
+    /// The learner's work on all steps, including earlier visits.
+    pub attempt: Attempt,
     /// The zero-based index of the current step.
     pub step_index: usize,
     /// The index of the answer whose radio button is checked.
@@ -66,32 +80,63 @@ pub struct ActiveLesson {
     pub fault_count: usize,
     /// The run at the start of the step, or `None` until a run is open.
     pub step_start: Option<Scenario>,
+    /// The run as it was when the goal was reached.
+    pub goal_run: Option<Scenario>,
+    /// Whether the learner has asked for the solution.
+    pub solution_shown: bool,
+    /// The result card, while it is displayed in place of the last step.
+    pub result: Option<ResultCard>,
 }
 
 impl ActiveLesson {
-    /// Starts the lesson in `document`, or returns `None` if it has none.
-    ///
-    /// A step number in the document (from a link) takes precedence over `resume_at`. If `resume_at` is past
-    /// the last step, the lesson starts over.
-    pub fn new(document: &Scenario, resume_at: usize) -> Option<Self> {
+    /// Starts the lesson in `document`, or returns `None` if it has none. A result link opens its result.
+    pub fn new(document: &Scenario) -> Option<Self> {
         let lesson = netsplit_lab::scenario::lesson::from_scenario(document)
             .filter(|lesson| !lesson.steps.is_empty())?;
-        let last_index = lesson.steps.len() - 1;
-        let step_index = match document.view.step {
-            Some(number) => (number as usize).saturating_sub(1).min(last_index),
-            None if resume_at <= last_index => resume_at,
-            None => 0,
-        };
         let mut document = document.clone();
         document.view.step = None;
-        Some(Self::at_step(document, lesson, step_index))
+        let shared = take_result(&mut document);
+        let attempt = Attempt::new(&document, &lesson);
+        let mut active = Self::at_step(document, lesson, attempt, 0);
+        if shared.as_ref().is_some_and(|shared| shared.attempt.has_same_rules(&active.attempt)) {
+            active.show_result(ResultCard { shared, ..ResultCard::default() });
+        }
+        Some(active)
+    }
+
+    /// Goes to where the learner left off, unless the result from a link is open.
+    ///
+    /// A step number from a link takes precedence. A finished lesson opens its result if `reopens_result` is
+    /// set, and starts over otherwise.
+    pub fn resume(&mut self, linked_step: Option<u32>, steps_completed: usize, reopens_result: bool) {
+        if self.result.is_some() {
+            return;
+        }
+        let step_count = self.lesson.steps.len();
+        let linked_index = linked_step.map(|number| (number as usize).saturating_sub(1));
+        let is_finished = self.attempt.next_step() == step_count;
+        if reopens_result && is_finished && linked_index.is_none_or(|index| index + 1 >= step_count) {
+            self.show_result(ResultCard::default());
+        } else {
+            self.go_to_step(linked_index.unwrap_or(if steps_completed < step_count {
+                steps_completed
+            } else {
+                0
+            }));
+        }
+    }
+
+    fn show_result(&mut self, card: ResultCard) {
+        self.step_index = self.lesson.steps.len() - 1;
+        self.result = Some(card);
     }
 
     /// Creates the state for a step that has not been attempted yet.
-    fn at_step(document: Scenario, lesson: Lesson, step_index: usize) -> Self {
+    fn at_step(document: Scenario, lesson: Lesson, attempt: Attempt, step_index: usize) -> Self {
         Self {
             document,
             lesson,
+            attempt,
             step_index,
             selected_answer: None,
             answer_submitted: false,
@@ -103,7 +148,15 @@ impl ActiveLesson {
             conditions_met: Vec::new(),
             fault_count: 0,
             step_start: None,
+            goal_run: None,
+            solution_shown: false,
+            result: None,
         }
+    }
+
+    /// Returns whether this is a challenge. Only a challenge names a lesson that it comes `after`.
+    pub fn is_challenge(&self) -> bool {
+        self.lesson.after.is_some()
     }
 
     /// Returns the current step.
@@ -142,24 +195,56 @@ impl ActiveLesson {
             .unwrap_or_else(|| self.document.clone())
     }
 
+    /// Returns a scenario with the system that opening the lesson runs. This simulates nothing, so it works
+    /// before that system has loaded.
+    pub fn first_scenario(&self) -> Scenario {
+        let base = self.base_scenario();
+        self.result_scenario(&base).unwrap_or(base)
+    }
+
     /// Returns the scenario for jumping straight to this step, with the earlier steps' solutions applied.
     pub fn entry_scenario(&self) -> Scenario {
-        lesson::scenario_at_step(&self.document, &self.lesson, self.step_index)
-            .unwrap_or_else(|| self.base_scenario())
+        let base = self.base_scenario();
+        self.result_scenario(&base)
+            .or_else(|| lesson::scenario_at_step(&self.document, &self.lesson, self.step_index))
+            .unwrap_or(base)
+    }
+
+    /// Returns the run that the next step continues, or `None` if this step has not produced one.
+    ///
+    /// That is the run as it was at the goal, because whatever the learner did afterward could make the next
+    /// goal unreachable. Without a goal, it is the `current` run, unless that has ended or breaks the rules.
+    pub fn run_to_continue(&self, current: &Experiment) -> Option<Scenario> {
+        if self.goal().is_some() {
+            return self.goal_run.clone();
+        }
+        let start = self.step_start.as_ref()?;
+        let (allowed_tools, _) = lesson::tools(&self.lesson, self.step_index);
+        let violation =
+            learner_edits(start, current.document()).rule_violation(&allowed_tools, &Goal::default());
+        let is_usable = violation.is_none() && current.now() < current.duration();
+        Some(if is_usable { current.scenario() } else { start.clone() })
     }
 
     /// Goes to a step and clears the attempt. Restarting the current step keeps its starting point.
     pub fn go_to_step(&mut self, step_index: usize) {
         let step_index = step_index.min(self.lesson.steps.len() - 1);
-        let step_start = self.step_start.take().filter(|_| step_index == self.step_index);
-        *self =
-            Self::at_step(std::mem::take(&mut self.document), std::mem::take(&mut self.lesson), step_index);
+        let is_restart = step_index == self.step_index && self.result.is_none();
+        let step_start = self.step_start.take().filter(|_| is_restart);
+        let solution_shown = self.solution_shown && is_restart;
+        *self = Self::at_step(
+            take(&mut self.document),
+            take(&mut self.lesson),
+            take(&mut self.attempt),
+            step_index,
+        );
         self.step_start = step_start;
+        self.solution_shown = solution_shown;
     }
 
     /// Returns the goal's conditions, or nothing once the goal has been reached.
     pub fn pending_conditions(&self) -> &[BreakpointSpec] {
-        self.goal().filter(|_| self.goal_reached_at.is_none()).map_or(&[], |goal| &goal.when)
+        self.goal().filter(|_| !self.goal_satisfied()).map_or(&[], |goal| &goal.when)
     }
 
     fn submitted_answer(&self) -> Option<&Answer> {
@@ -167,9 +252,9 @@ impl ActiveLesson {
         self.selected_answer.filter(|_| self.answer_submitted).and_then(|index| answers.get(index))
     }
 
-    /// Returns whether the goal has been reached or the step has no goal.
+    /// Returns whether the goal has been reached, the step has no goal, or the result has replaced the step.
     pub fn goal_satisfied(&self) -> bool {
-        self.goal().is_none() || self.goal_reached_at.is_some()
+        self.goal().is_none() || self.goal_reached_at.is_some() || self.result.is_some()
     }
 
     /// Returns whether the step has a question that still needs an answer.
@@ -203,6 +288,7 @@ impl ActiveLesson {
     pub fn submit_answer(&mut self) -> Option<(usize, bool)> {
         let index = self.selected_answer.filter(|_| self.awaits_answer())?;
         self.answer_submitted = true;
+        self.record_answer(index);
         let is_correct = self.submitted_answer().is_some_and(|answer| answer.right);
         self.grade_answer();
         Some((index, is_correct))
@@ -224,18 +310,22 @@ impl ActiveLesson {
     pub fn check_goal(&mut self, experiment: &Experiment) -> bool {
         let Some(start) = &self.step_start else { return false };
         self.conditions_met = experiment.stop_conditions().goal_progress();
-        if self.goal_reached_at.is_some() {
+        if self.goal_satisfied() {
             return false;
         }
-        let Some(goal) = self.step().goal.as_ref() else { return false };
+        let Some(goal) = self.lesson.steps[self.step_index].goal.as_ref() else { return false };
         let edits = learner_edits(start, experiment.document());
         let (allowed_tools, _) = lesson::tools(&self.lesson, self.step_index);
         let rule_violation = edits.rule_violation(&allowed_tools, goal);
         let met_at = experiment.stop_conditions().goal_met_at();
         self.fault_count = edits.fault_count();
-        self.rejection_reason = rule_violation.filter(|_| met_at.is_some());
+        self.rejection_reason = met_at.and_then(|time| {
+            let is_too_early = time < earliest_goal_time(start, experiment.document(), goal);
+            rule_violation.or_else(|| is_too_early.then(|| translate("result-goal-too-early", &[])))
+        });
         if self.rejection_reason.is_none() && met_at.is_some() {
             self.goal_reached_at = met_at;
+            self.goal_run = Some(experiment.scenario());
             self.grade_answer();
             return true;
         }
@@ -247,6 +337,15 @@ impl ActiveLesson {
         let mut document = self.document.clone();
         document.view.step = Some(self.step_index as u32 + 1);
         document
+    }
+
+    /// Returns the URL fragment that opens this lesson at the current step, or at the result from a link.
+    pub fn link(&self) -> String {
+        let link = netsplit_lab::link(self.link_document());
+        match self.result.as_ref().and_then(|card| card.shared.as_ref()) {
+            Some(shared) => format!("{link}&{}", shared.to_parameter()),
+            None => link,
+        }
     }
 
     /// Returns the run with the goal's solution applied, positioned at the start of the step.
@@ -284,7 +383,7 @@ mod tests {
 
     fn open_lesson(id: &str) -> ActiveLesson {
         let OpenRequest::Scenario(document) = from_gallery(id) else { panic!("{id} is not in the gallery") };
-        ActiveLesson::new(&document, 0).expect("the scenario has a lesson")
+        ActiveLesson::new(&document).expect("the scenario has a lesson")
     }
 
     /// Opens the current step's run, as the page does.
@@ -353,6 +452,27 @@ mod tests {
         assert_eq!(required("lesson-load-balancing", 3), [Setting::Algorithm]);
         assert_eq!(required("challenge-one-slow-server", 1), [Setting::Algorithm]);
         assert_eq!(required("lesson-write-vanishes", 4), []);
+    }
+
+    #[test]
+    fn first_answer_and_unaided_solution_survive_a_repeat() {
+        let mut active = open_lesson("challenge-two-leaders");
+        let experiment = start_step(&mut active);
+        let goal = active.goal().expect("a goal").clone();
+        let (experiment, _) = lesson::solve(experiment, &goal, &goal.solution).expect("the solution works");
+        active.record_answer(1);
+        assert!(active.check_goal(&experiment) && active.run_to_continue(&experiment).is_some());
+        active.record_completed_step();
+        let first_attempt = active.attempt.clone();
+        active.go_to_step(0);
+        active.record_answer(0);
+        active.record_solution_shown();
+        assert_eq!(active.attempt, first_attempt);
+
+        let mut other_tab = open_lesson("challenge-two-leaders");
+        other_tab.record_answer(0);
+        other_tab.merge_saved_attempt(first_attempt.clone());
+        assert_eq!(other_tab.attempt, first_attempt);
     }
 
     #[test]

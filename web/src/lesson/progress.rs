@@ -7,8 +7,11 @@
 
 use std::fmt::Write as _;
 
-/// The `localStorage` key for the serialized [`Progress`].
-pub const PROGRESS_STORAGE_KEY: &str = "netsplit-lessons";
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::limits::LESSON_STEPS;
+use netsplit_lab::teach::lesson::{Lesson, built_in_id, content_hash};
+
+use super::former_keys::{key_for_title, lesson_for_key};
 
 /// A solution to a challenge. Lower is better: first fewer faults, then less time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -21,7 +24,7 @@ pub struct Score {
 /// The progress in one lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonRecord {
-    /// Identifies the lesson. See [`key_for_title`].
+    /// Identifies the lesson. See [`lesson_key`].
     pub key: String,
     pub steps_completed: usize,
     /// The best solution so far, if the lesson is a challenge.
@@ -32,9 +35,10 @@ pub struct LessonRecord {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress(Vec<LessonRecord>);
 
-/// Derives a storage key from a title, because user-written lessons have no id.
-pub fn key_for_title(title: &str) -> String {
-    title.chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect()
+/// Returns the id of a built-in lesson, or a key that is derived from the content of a custom one.
+pub fn lesson_key(document: &Scenario, lesson: &Lesson) -> String {
+    built_in_id(document, lesson)
+        .map_or_else(|| format!("custom-{:08x}", content_hash(document, lesson)), str::to_owned)
 }
 
 impl Progress {
@@ -49,7 +53,9 @@ impl Progress {
             });
             Some(LessonRecord { key, steps_completed, best_score })
         };
-        Self(text.lines().filter_map(parse_line).collect())
+        let mut progress = Self(text.lines().filter_map(parse_line).collect());
+        progress.migrate_built_in_lessons();
+        progress
     }
 
     /// Returns the text to store.
@@ -65,23 +71,45 @@ impl Progress {
         out
     }
 
-    /// Returns the record for the lesson with this title, which is empty if the lesson is new.
-    pub fn record_for(&self, title: &str) -> LessonRecord {
-        let key = key_for_title(title);
-        self.0
-            .iter()
-            .find(|record| record.key == key)
-            .cloned()
-            .unwrap_or(LessonRecord { key, ..LessonRecord::default() })
+    /// Returns the record with this key, if there is one.
+    pub fn get(&self, key: &str) -> Option<&LessonRecord> {
+        self.0.iter().find(|record| record.key == key)
     }
 
     /// Records an attempt, keeping the highest step count and the best score.
-    pub fn record(&mut self, title: &str, steps_completed: usize, score: Option<Score>) {
-        let mut record = self.record_for(title);
-        self.0.retain(|other| other.key != record.key);
-        record.steps_completed = record.steps_completed.max(steps_completed);
-        record.best_score = record.best_score.into_iter().chain(score).min();
-        self.0.push(record);
+    pub fn record(&mut self, key: &str, steps_completed: usize, score: Option<Score>) {
+        match self.0.iter_mut().find(|record| record.key == key) {
+            Some(record) => {
+                record.steps_completed = record.steps_completed.max(steps_completed);
+                record.best_score = record.best_score.into_iter().chain(score).min();
+            }
+            None => self.0.push(LessonRecord { key: key.to_owned(), steps_completed, best_score: score }),
+        }
+    }
+
+    /// Moves the record that an earlier version saved under a custom lesson's `title` to its `key`. Once that
+    /// is saved, other lessons with the same title no longer find the record.
+    pub fn claim_title_record(&mut self, title: &str, key: &str) {
+        if self.get(key).is_some() {
+            return;
+        }
+        let title_key = key_for_title(title);
+        if let Some(record) = self.0.iter_mut().find(|record| record.key == title_key) {
+            key.clone_into(&mut record.key);
+        }
+    }
+
+    /// Copies the records that are keyed by a built-in lesson's former title to its id. The originals stay,
+    /// because an old link or package may contain a copy of the lesson with that title.
+    fn migrate_built_in_lessons(&mut self) {
+        for record in self.0.clone() {
+            if let Some(lesson) = lesson_for_key(&record.key) {
+                // A finished lesson stays finished, even if it has gained steps since.
+                let is_finished = record.steps_completed >= lesson.step_count;
+                let steps_completed = if is_finished { LESSON_STEPS } else { record.steps_completed };
+                self.record(lesson.id, steps_completed, record.best_score);
+            }
+        }
     }
 }
 
@@ -89,18 +117,51 @@ impl Progress {
 mod tests {
     use super::*;
 
+    fn steps_completed(progress: &Progress, key: &str) -> Option<usize> {
+        progress.get(key).map(|record| record.steps_completed)
+    }
+
     #[test]
     fn best_score_is_kept_and_survives_serialization() {
         let mut progress = Progress::default();
-        progress.record("A leader crashes", 2, None);
-        progress.record("A leader crashes", 1, None);
-        progress.record("Two leaders!", 1, Some(Score { faults: 2, time: 5_000 }));
-        progress.record("Two leaders!", 1, Some(Score { faults: 1, time: 9_000 }));
-        progress.record("Two leaders!", 1, Some(Score { faults: 1, time: 9_500 }));
+        progress.record("lesson-a", 2, None);
+        progress.record("lesson-a", 1, None);
+        progress.record("challenge-b", 1, Some(Score { faults: 2, time: 5_000 }));
+        progress.record("challenge-b", 1, Some(Score { faults: 1, time: 9_000 }));
+        progress.record("challenge-b", 1, Some(Score { faults: 1, time: 9_500 }));
         let restored = Progress::parse(&(progress.serialize() + "what is this\n\n"));
         assert_eq!(restored, progress);
-        assert_eq!(restored.record_for("A leader crashes").steps_completed, 2);
-        assert_eq!(restored.record_for("Two leaders!").best_score, Some(Score { faults: 1, time: 9_000 }));
-        assert_eq!(restored.record_for("another").steps_completed, 0);
+        assert_eq!(steps_completed(&restored, "lesson-a"), Some(2));
+        assert_eq!(restored.get("challenge-b").unwrap().best_score, Some(Score { faults: 1, time: 9_000 }));
+        assert_eq!(restored.get("another"), None);
+    }
+
+    #[test]
+    fn former_titles_in_every_language_migrate_to_ids() {
+        let line = |title: &str, fields: &str| format!("{} {fields}\n", key_for_title(title));
+        let stored = line("A leader crashes", "2")
+            + &line("Ein Leader stürzt ab", "3")
+            + &line("Tres palabras, una imagen", "6")
+            + &line("Make two servers believe that they lead", "1 1 9000");
+        let progress = Progress::parse(&stored);
+        assert_eq!(steps_completed(&progress, "lesson-leader-crashes"), Some(3));
+        assert_eq!(steps_completed(&progress, "lesson-three-words"), Some(LESSON_STEPS));
+        let challenge = progress.get("challenge-two-leaders").unwrap();
+        assert_eq!(challenge.best_score, Some(Score { faults: 1, time: 9_000 }));
+        assert_eq!(Progress::parse(&progress.serialize()), progress);
+    }
+
+    #[test]
+    fn only_one_custom_lesson_inherits_a_title_record() {
+        // A title without ASCII letters had the empty key.
+        let mut progress = Progress::parse("week3 2\n 4\n");
+        for (title, key) in
+            [("Week 3", "custom-a"), ("Week 3", "custom-b"), ("共识", "custom-c"), ("复制", "custom-d")]
+        {
+            progress.claim_title_record(title, key);
+        }
+        let steps =
+            ["custom-a", "custom-b", "custom-c", "custom-d"].map(|key| steps_completed(&progress, key));
+        assert_eq!(steps, [Some(2), None, Some(4), None]);
     }
 }

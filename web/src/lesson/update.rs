@@ -5,34 +5,59 @@
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::teach::lesson::{self, Solution};
+use netsplit_lab::teach::lesson::{self, Solution, Submission};
 use serde_json::{Value, json};
 use web_sys::Element;
 
 use super::model::{ActiveLesson, LessonMsg};
-use super::progress::{PROGRESS_STORAGE_KEY, Progress, Score};
+use super::result::model::ResultCard;
+use super::store;
 use super::view::{FEEDBACK_ID, HINTS_ID, TAKEAWAY_ID};
 use crate::app::App;
 use crate::app::msg::Msg;
-use crate::browser;
+use crate::browser::{self, iframe};
 use crate::embed::protocol;
+use crate::pages::course::suggestions_after;
 use crate::playback::model::PlaybackMsg;
 use crate::run::actions::RunMsg;
-use crate::run::session::document::LinkTarget;
+use crate::run::session::Session;
+use crate::shell::mode::Mode;
 use crate::stage::model::StageMsg;
 use crate::stage::render::{Overlay, Renderer};
 
-/// Starts the lesson in `document`, if it has one, at the first step that the learner has not completed.
+/// The lesson panel's heading, which gets the focus when the panel's content changes.
+const HEADING_SELECTOR: &str = ".taught .rail h2";
+
+/// The maximum length of the state in a `progress` message. It is the limit of `cmi.suspend_data` in SCORM 1.2.
+const MAX_HOSTED_STATE_CHARS: usize = 4096;
+
+/// Starts the lesson in `document`, if it has one, where the learner left off.
 pub fn resume_lesson(document: &Scenario) -> Option<ActiveLesson> {
-    let progress = Progress::parse(&browser::storage_get(PROGRESS_STORAGE_KEY).unwrap_or_default());
-    ActiveLesson::new(document, progress.record_for(&document.title).steps_completed)
+    let mut active = ActiveLesson::new(document)?;
+    let steps_completed = store::load(&mut active);
+    // Any other host page learns of answers and goals only as they happen, so its lesson starts over.
+    let reopens_result = store::is_hosted() || !iframe::is_framed();
+    active.resume(document.view.step, steps_completed, reopens_result);
+    Some(active)
+}
+
+/// Adds the next lessons to the learner's own result card. An embed offers none.
+fn suggest_next_lessons(active: &mut ActiveLesson, mode: Mode) {
+    let card = active.result.as_mut().filter(|card| card.shared.is_none() && mode != Mode::Embed);
+    if let Some(card) = card
+        && let Some(id) = lesson::built_in_id(&active.document, &active.lesson)
+    {
+        card.suggestions = suggestions_after(id);
+    }
 }
 
 impl App {
     /// Starts the lesson in `scenario`, or ends the current lesson if it has none. Returns the scenario to run.
     pub fn enter_lesson(&mut self, scenario: Scenario) -> Scenario {
         self.ui.lesson = resume_lesson(&scenario).map(Box::new);
-        self.ui.lesson.as_ref().map_or(scenario, |active| active.entry_scenario())
+        let Some(active) = self.ui.lesson.as_deref_mut() else { return scenario };
+        suggest_next_lessons(active, self.ui.mode);
+        active.entry_scenario()
     }
 
     /// Attaches the current step to the open run: records its starting point and watches for its goal.
@@ -73,6 +98,8 @@ impl App {
             }
             LessonMsg::ShowSolution => {
                 if let Some(solved) = active.solution_scenario() {
+                    active.record_solution_shown();
+                    self.save_lesson_progress();
                     self.open_playing(solved);
                     self.reset_pace();
                 }
@@ -82,20 +109,30 @@ impl App {
                 self.needs_redraw = true;
             }
             LessonMsg::GoToStep(step) => self.go_to_lesson_step(step),
-            LessonMsg::CopyLink => {
-                self.copy_text(&(browser::base_url() + &self.run_link(LinkTarget::Cursor)))
+            LessonMsg::ShowResult => self.show_lesson_result(),
+            LessonMsg::SetName(ref name) => {
+                if let Some(card) = active.result.as_mut() {
+                    card.name.clone_from(name);
+                    card.copied_link = None;
+                }
             }
+            LessonMsg::CopyResultLink => self.copy_result_link(),
         }
     }
 
     fn go_to_lesson_step(&mut self, step: usize) {
+        let is_next = self.ui.lesson.as_ref().is_some_and(|active| step == active.step_index + 1);
+        if is_next {
+            self.save_reading_step();
+        }
         let Some(active) = self.ui.lesson.as_deref_mut() else { return };
         let is_restart = step == active.step_index;
-        let is_next = step == active.step_index + 1;
+        let current = self.run.session.as_ref().map(Session::experiment).filter(|_| is_next);
+        let continued_run = current.and_then(|current| active.run_to_continue(current));
         active.go_to_step(step);
-        // Only the next step can continue the open run. Any other step needs its run rebuilt.
-        let scenario = if is_next {
-            active.step_scenario()
+        // Only the next step can continue the learner's run. Any other step needs its run rebuilt.
+        let scenario = if let Some((run, current)) = continued_run.zip(current) {
+            active.step_scenario().or_else(|| (run != current.scenario()).then_some(run))
         } else if is_restart {
             Some(active.step_start.clone().unwrap_or_else(|| active.entry_scenario()))
         } else {
@@ -112,8 +149,7 @@ impl App {
             }
         }
         self.reset_pace();
-        // Move the focus to the step's heading in the lesson panel.
-        self.focus.pending_selector = Some(".taught .rail h2");
+        self.focus.pending_selector = Some(HEADING_SELECTOR);
     }
 
     /// Discards the speed that the learner chose in the previous step. A speed in the URL still applies.
@@ -173,25 +209,55 @@ impl App {
         }
     }
 
-    /// Saves the progress if the current step is complete.
+    /// Records the current step if it is complete, saves the attempt, and reports it to the host page.
     fn save_lesson_progress(&mut self) {
-        let Some(active) = self.ui.lesson.as_deref().filter(|active| active.is_step_complete()) else {
-            return;
-        };
-        let start_time =
-            active.step_start.as_ref().and_then(|start| start.view.cursor).map_or(0, |cursor| cursor.time.0);
-        let score = active.goal_reached_at.map(|reached_at| Score {
-            faults: active.fault_count,
-            time: reached_at.saturating_sub(start_time),
-        });
-        // Only a challenge names a lesson that it comes `after`.
-        let is_challenge = active.lesson.after.is_some();
-        let mut progress = Progress::parse(&browser::storage_get(PROGRESS_STORAGE_KEY).unwrap_or_default());
-        progress.record(&active.document.title, active.step_index + 1, score.filter(|_| is_challenge));
-        browser::storage_set(PROGRESS_STORAGE_KEY, &progress.serialize());
-        if active.is_last_step() {
+        let Some(active) = self.ui.lesson.as_deref_mut() else { return };
+        let is_step_complete = active.is_step_complete();
+        if is_step_complete {
+            active.record_completed_step();
+        }
+        store::save(active);
+        let finishes_lesson = is_step_complete && active.is_last_step();
+        if store::is_hosted() {
+            let (right, questions) = active.attempt.first_try_score(&active.lesson);
+            let fields = json!({
+                "state": active.attempt.encode_within(MAX_HOSTED_STATE_CHARS),
+                "completed": active.attempt.steps.iter().all(|step| step.done),
+                "right": right,
+                "questions": questions,
+            });
+            self.send_lesson_event("progress", fields);
+        }
+        if finishes_lesson {
             self.send_lesson_event("goal", json!({ "id": "lesson", "reached": true }));
         }
+    }
+
+    /// Saves a step that has only text. Nothing else completes such a step, so call this when leaving it.
+    fn save_reading_step(&mut self) {
+        let step = self.ui.lesson.as_deref().map(ActiveLesson::step);
+        if step.is_some_and(|step| step.question.is_none() && step.goal.is_none()) {
+            self.save_lesson_progress();
+        }
+    }
+
+    fn show_lesson_result(&mut self) {
+        self.save_reading_step();
+        let Some(active) = self.ui.lesson.as_deref_mut() else { return };
+        active.result = Some(ResultCard::default());
+        suggest_next_lessons(active, self.ui.mode);
+        self.stage.tool = None;
+        self.focus.pending_selector = Some(HEADING_SELECTOR);
+    }
+
+    fn copy_result_link(&mut self) {
+        let Some(active) = self.ui.lesson.as_deref_mut() else { return };
+        let Some(card) = active.result.as_mut() else { return };
+        let submission =
+            Submission::new(&card.name, &active.document, &active.lesson, active.attempt.clone());
+        let link = browser::base_url() + &submission.link(&active.document);
+        card.copied_link = Some(link.clone());
+        self.copy_text(&link);
     }
 
     /// Sends an event to the host page, if the lesson is embedded.

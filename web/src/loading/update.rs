@@ -130,7 +130,7 @@ impl App {
 fn systems_for_request(request: &OpenRequest) -> Vec<&'static str> {
     let OpenRequest::Scenario(scenario) = request else { return Vec::new() };
     match resume_lesson(scenario) {
-        Some(active_lesson) => systems::for_scenario(&active_lesson.base_scenario()),
+        Some(active_lesson) => systems::for_scenario(&active_lesson.first_scenario()),
         None => systems::for_scenario(scenario),
     }
 }

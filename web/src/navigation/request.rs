@@ -8,6 +8,8 @@ use netsplit_lab::scenario::{
 };
 use netsplit_lab::{default_scenario, gallery};
 
+use crate::lesson::result::link::attach_result;
+
 /// The most validation problems to list for a broken link.
 const MAX_LISTED_PROBLEMS: usize = 12;
 
@@ -60,7 +62,7 @@ pub fn from_url(suffix: &str) -> OpenRequest {
     match url_params::target(suffix) {
         UrlTarget::Nothing => OpenRequest::Empty,
         UrlTarget::Link => from_link(suffix),
-        UrlTarget::Gallery(id) => from_gallery(&id),
+        UrlTarget::Gallery(id) => attach_result(from_gallery(&id), suffix),
         UrlTarget::Source(url) => OpenRequest::Remote(url),
     }
 }
@@ -68,10 +70,14 @@ pub fn from_url(suffix: &str) -> OpenRequest {
 /// Decodes a fragment or a complete pasted link.
 pub fn from_link(text: &str) -> OpenRequest {
     match decode(text.trim(), catalog()) {
-        Decoded::Nothing => OpenRequest::Empty,
+        // The result link of a built-in lesson names the lesson instead of containing it.
+        Decoded::Nothing => match url_params::target(text) {
+            UrlTarget::Gallery(id) => attach_result(from_gallery(&id), text),
+            _ => OpenRequest::Empty,
+        },
         Decoded::Scenario(mut scenario) => {
             gallery::localize(&mut scenario);
-            OpenRequest::Scenario(scenario)
+            attach_result(OpenRequest::Scenario(scenario), text)
         }
         Decoded::Broken(broken) => OpenRequest::Invalid(explain_broken_link(&broken)),
     }

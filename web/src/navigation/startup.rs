@@ -40,7 +40,7 @@ pub fn initial_request() -> (OpenRequest, Mode) {
 pub fn initial_scenario(request: &OpenRequest, mode: Mode) -> Scenario {
     match request {
         OpenRequest::Scenario(scenario) => resume_lesson(scenario)
-            .map_or_else(|| Scenario::clone(scenario), |active_lesson| active_lesson.base_scenario()),
+            .map_or_else(|| Scenario::clone(scenario), |active_lesson| active_lesson.first_scenario()),
         OpenRequest::Empty if mode == Mode::Welcome => {
             let (_, gallery_id) = scenarios::first_visit();
             match request::from_gallery(gallery_id) {

@@ -12,7 +12,9 @@ use super::card::open_on_click;
 use super::gallery::parse_thumbnails;
 use super::keyboard::on_list_key;
 use crate::browser;
-use crate::lesson::progress::{LessonRecord, PROGRESS_STORAGE_KEY, Progress, Score};
+use crate::lesson::progress::{LessonRecord, Score};
+use crate::lesson::result::model::Suggestion;
+use crate::lesson::store;
 use crate::open_file::view::open_file_button;
 use crate::util::format;
 use crate::widgets::icons::icon;
@@ -39,7 +41,7 @@ struct CourseEntry {
 impl CourseEntry {
     /// Loads all lessons and challenges, sorted by number.
     fn load_all() -> Vec<Self> {
-        let progress = Progress::parse(&browser::storage_get(PROGRESS_STORAGE_KEY).unwrap_or_default());
+        let progress = store::load_progress();
         let parse_entry = |entry: &netsplit_lab::GalleryEntry| {
             let document = json::parse(entry.json).ok()?;
             let lesson = document.get("lesson")?;
@@ -53,7 +55,7 @@ impl CourseEntry {
                 is_challenge: number("after").is_some(),
                 minutes: number("minutes").unwrap_or(0),
                 step_count: lesson.get("steps").and_then(Value::as_array).map_or(0, Vec::len),
-                progress: progress.record_for(entry.title),
+                progress: progress.get(entry.id).cloned().unwrap_or_default(),
             })
         };
         let mut entries: Vec<Self> = lessons().iter().filter_map(parse_entry).collect();
@@ -86,6 +88,23 @@ impl CourseEntry {
             html! {}
         }
     }
+}
+
+/// Returns what to offer after the lesson or challenge `id`: the next lesson, and then the unsolved challenges
+/// that build on the same lesson.
+pub fn suggestions_after(id: &str) -> Vec<Suggestion> {
+    let entries = CourseEntry::load_all();
+    let Some(current) = entries.iter().find(|entry| entry.id == id) else { return Vec::new() };
+    let next_lesson = entries.iter().find(|entry| !entry.is_challenge && entry.number > current.number);
+    let challenges = entries
+        .iter()
+        .filter(|entry| entry.is_challenge && entry.number == current.number && !entry.is_complete());
+    let suggest = |entry: &CourseEntry| Suggestion {
+        id: entry.id,
+        title: entry.title,
+        is_challenge: entry.is_challenge,
+    };
+    next_lesson.into_iter().chain(challenges).map(suggest).collect()
 }
 
 /// The course page.

@@ -7,7 +7,7 @@
 
 mod assets;
 mod card;
-mod course;
+pub mod course;
 mod fidelity;
 mod gallery;
 mod gallery_index;

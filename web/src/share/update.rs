@@ -20,7 +20,7 @@ impl App {
     pub fn share_link(&self, target: LinkTarget) -> String {
         self.ui.lesson.as_ref().map_or_else(
             || self.run_link(target) + if self.ui.mode == Mode::Story { STORY_SUFFIX } else { "" },
-            |active_lesson| netsplit_lab::link(active_lesson.link_document()),
+            |active_lesson| active_lesson.link(),
         )
     }
 

@@ -1,7 +1,11 @@
-//! `netsplit lesson`: tests a lesson by playing the solution of each step, and optionally packages it for learning
-//! platforms. It is a tool for lesson authors.
+//! `netsplit lesson`: tests a lesson by playing the solution of each step, packages it for learning platforms, or
+//! grades the results that students have handed in.
 
+mod grade;
+mod scan;
 mod scorm;
+mod sheet;
+mod submissions;
 mod zip;
 
 use std::fmt::Write as _;
@@ -9,14 +13,16 @@ use std::path::PathBuf;
 
 use clap::Args;
 use netsplit_lab::i18n::numbers::format_time;
-use netsplit_lab::teach::lesson;
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::teach::lesson::{self, Lesson};
 
 use crate::{Failure, input, output};
 
 #[derive(Args)]
 pub(crate) struct LessonArgs {
     /// A file, a link, `gallery:ID`, or `-` for standard input.
-    lesson: String,
+    #[arg(required_unless_present = "grade")]
+    lesson: Option<String>,
     /// Also list every single move that completes each step, to find unintended solutions.
     #[arg(long)]
     alternatives: bool,
@@ -26,13 +32,34 @@ pub(crate) struct LessonArgs {
     /// The URL of the netsplit web app that the package embeds.
     #[arg(long, value_name = "ADDRESS")]
     page: Option<String>,
+    /// Replay the result links in these folders or files, and print one CSV row per submission.
+    ///
+    /// Links are graded against LESSON, which must come before this option. Without LESSON, each link is graded
+    /// against the built-in lesson that it names. A link proves that a solution works, not who made it. Names,
+    /// first answers and whether a solution was shown are self-reported.
+    #[arg(long, value_name = "PATH", num_args = 1.., conflicts_with_all = ["scorm", "page", "alternatives"])]
+    grade: Vec<PathBuf>,
+    /// Write the grades to this file instead of standard output.
+    #[arg(long, value_name = "FILE", requires = "grade")]
+    out: Option<PathBuf>,
 }
 
 pub(crate) fn run(args: &LessonArgs) -> Result<(), Failure> {
-    let scenario = input::load_scenario(&args.lesson)?.scenario;
+    match args.lesson.as_deref().map(load_lesson).transpose()? {
+        Some((scenario, lesson)) if args.grade.is_empty() => test_and_package(args, &scenario, &lesson),
+        assigned => grade::run(assigned, &args.grade, args.out.as_deref()),
+    }
+}
+
+fn load_lesson(source: &str) -> Result<(Scenario, Lesson), Failure> {
+    let scenario = input::load_scenario(source)?.scenario;
     let lesson = lesson::from_scenario(&scenario)
-        .ok_or_else(|| Failure::with_context(&args.lesson, "this scenario has no lesson with steps"))?;
-    let step_results = lesson::validate_lesson(&scenario, &lesson);
+        .ok_or_else(|| Failure::with_context(source, "this scenario has no lesson with steps"))?;
+    Ok((scenario, lesson))
+}
+
+fn test_and_package(args: &LessonArgs, scenario: &Scenario, lesson: &Lesson) -> Result<(), Failure> {
+    let step_results = lesson::validate_lesson(scenario, lesson);
 
     let mut out = format!("{}\n", scenario.title);
     for (index, (step, result)) in lesson.steps.iter().zip(&step_results).enumerate() {
@@ -46,7 +73,7 @@ pub(crate) fn run(args: &LessonArgs) -> Result<(), Failure> {
             let _ = writeln!(out, "                  ! {problem}");
         }
         if args.alternatives {
-            let moves = lesson::alternative_solutions(&scenario, &lesson, index);
+            let moves = lesson::alternative_solutions(scenario, lesson, index);
             if !moves.is_empty() {
                 let _ = writeln!(out, "                  single moves that work: {}", moves.join(", "));
             }
@@ -60,7 +87,7 @@ pub(crate) fn run(args: &LessonArgs) -> Result<(), Failure> {
         return Err(Failure::CheckFailed(Some(format!("this lesson has {problem_count} {noun}"))));
     }
     if let (Some(path), Some(site_url)) = (&args.scorm, &args.page) {
-        output::write_file(path, scorm::package(&scenario, &lesson, site_url))?;
+        output::write_file(path, scorm::package(scenario, lesson, site_url))?;
     }
     Ok(())
 }

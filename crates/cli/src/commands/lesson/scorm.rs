@@ -1,8 +1,8 @@
 //! Packages a lesson for learning platforms such as Moodle, in the SCORM 1.2 format.
 //!
-//! A package is a zip archive with a manifest and one page. The page embeds netsplit in an iframe and reports
-//! completion and score to the platform. The manifest declares a single sharable content object (SCO), as defined
-//! in ADL's "SCORM 1.2 Content Aggregation Model".
+//! A package is a zip archive with a manifest and one page. The page embeds netsplit in an iframe, and keeps the
+//! student's progress and score in the platform. The manifest declares a single sharable content object (SCO), as
+//! defined in ADL's "SCORM 1.2 Content Aggregation Model".
 
 use netsplit_lab::link;
 use netsplit_lab::scenario::Scenario;
@@ -11,6 +11,7 @@ use netsplit_lab::teach::lesson::Lesson;
 use super::zip;
 
 const PAGE_TEMPLATE: &str = include_str!("scorm.html");
+const PAGE_SCRIPT: &str = include_str!("scorm.js");
 const MANIFEST_TEMPLATE: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="netsplit-lesson" version="1.0" xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
   <metadata>
@@ -37,12 +38,16 @@ const MANIFEST_TEMPLATE: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 pub(super) fn package(scenario: &Scenario, lesson: &Lesson, site_url: &str) -> Vec<u8> {
     let title = escape_xml(&scenario.title);
     let base_url = site_url.split(['?', '#']).next().unwrap_or(site_url);
-    let lesson_url = format!("{base_url}?embed=1{}", link(scenario.clone()));
+    let mut document = scenario.clone();
+    // A link to one step would open that step in every sitting.
+    document.view.step = None;
+    let lesson_url = format!("{base_url}?embed=1{}", link(document));
     let question_count = lesson.steps.iter().filter(|step| step.question.is_some()).count();
     let page = PAGE_TEMPLATE
-        .replace("__TITLE__", &title)
+        .replace("__SCRIPT__", PAGE_SCRIPT)
+        .replace("__QUESTIONS__", &question_count.to_string())
         .replace("__ADDRESS__", &escape_xml(&lesson_url))
-        .replace("__QUESTIONS__", &question_count.to_string());
+        .replace("__TITLE__", &title);
     let manifest = MANIFEST_TEMPLATE.replace("__TITLE__", &title);
     zip::archive(&[("imsmanifest.xml", manifest.as_bytes()), ("index.html", page.as_bytes())])
 }

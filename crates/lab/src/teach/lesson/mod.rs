@@ -7,13 +7,19 @@
 //! - [`opening_scenario`] and [`tools`]: the run that a step opens, and what the learner may do in it.
 //! - [`learner_edits`]: what the learner has changed, and whether the rules allow it.
 //! - [`solve()`] and [`scenario_at_step`]: apply the reference solutions as a learner would.
+//! - [`Attempt`], [`Submission`] and [`grade()`]: save a learner's work, hand it in as a link, and replay it.
 //! - [`validate_lesson`] and [`alternative_solutions`]: checks for the author of a lesson.
 //!
 //! A *tool* is a kind of fault or action that the learner may use, or "heal" or "settings".
 
 mod alternatives;
+mod attempt;
 mod edits;
+mod grade;
+mod identity;
+mod saved_run;
 mod solve;
+mod submission;
 mod validate;
 
 use netsplit_scenario::document::{Cursor, View};
@@ -21,9 +27,14 @@ use netsplit_scenario::{Scenario, from_value, lesson, to_value};
 use serde_json::{Map, Value};
 
 pub use alternatives::alternative_solutions;
+pub use attempt::{Attempt, StepRecord};
 pub use edits::{LearnerEdits, learner_edits};
+pub use grade::{StepGrade, grade};
+pub use identity::{built_in, built_in_id, content_hash, rules_hash, text_hash};
 pub use netsplit_scenario::lesson::{Answer, Goal, Lesson, Question, Solution, Step, from_scenario};
+pub use saved_run::{SavedRun, earliest_goal_time};
 pub use solve::{scenario_at_step, solve};
+pub use submission::{RESULT_PARAMETER, Submission};
 pub use validate::{StepReport, validate_lesson};
 
 /// The scenario that a step opens. Returns `None` if the step continues the run of the previous step.

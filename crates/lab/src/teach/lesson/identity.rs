@@ -1,0 +1,81 @@
+//! Tells lessons apart, so that progress and results are matched with the lesson that they belong to.
+
+use netsplit_scenario::lesson::{Lesson, RUN_FIELDS, Step, from_scenario};
+use netsplit_scenario::{Scenario, json, read, to_value};
+use serde_json::Value;
+
+use crate::catalog::declarations::catalog;
+use crate::gallery;
+use crate::teach::lesson::opening_scenario;
+
+/// The 32-bit FNV-1a hash of a text. Saved progress and result links contain these hashes, so the function
+/// must never change.
+#[must_use]
+pub const fn text_hash(text: &str) -> u32 {
+    let mut hash: u32 = 0x811c_9dc5;
+    let mut index = 0;
+    while index < text.len() {
+        hash = (hash ^ text.as_bytes()[index] as u32).wrapping_mul(0x0100_0193);
+        index += 1;
+    }
+    hash
+}
+
+/// A hash of everything that affects grading: the runs, tools, goals and the positions of the right answers.
+/// Translating or rewording a lesson does not change it.
+#[must_use]
+pub fn rules_hash(document: &Scenario, lesson: &Lesson) -> u32 {
+    let mut rules = Vec::new();
+    for (index, step) in lesson.steps.iter().enumerate() {
+        if let Some(mut run) = opening_scenario(document, lesson, index) {
+            // A link omits defaults that the lesson's file may spell out.
+            catalog().leave_out_defaults(&mut run);
+            let run = to_value(&run);
+            rules.extend(RUN_FIELDS.iter().filter_map(|name| run.get(name).cloned()));
+        }
+        rules.push(to_value(&step.at));
+        rules.push(to_value(&step.tools));
+        let answers = step.question.iter().flat_map(|question| &question.answers);
+        rules.extend(answers.map(|answer| Value::Bool(answer.right)));
+        if let Some(goal) = &step.goal {
+            rules.push(to_value(&goal.when));
+            rules.push(to_value(&goal.faults));
+        }
+    }
+    text_hash(&json::compact(&Value::Array(rules)))
+}
+
+/// A hash of a lesson's title, rules and tasks. It survives corrections to explanations and hints.
+#[must_use]
+pub fn content_hash(document: &Scenario, lesson: &Lesson) -> u32 {
+    let mut content = format!("{} {}", rules_hash(document, lesson), document.title);
+    for step in &lesson.steps {
+        content.push('\n');
+        content.push_str(task_text(step));
+    }
+    text_hash(&content)
+}
+
+fn task_text(step: &Step) -> &str {
+    match (&step.question, &step.goal) {
+        (Some(question), _) => &question.text,
+        (None, Some(goal)) => &goal.text,
+        (None, None) => &step.text,
+    }
+}
+
+/// The built-in lesson or challenge with this id, and the document that contains it.
+#[must_use]
+pub fn built_in(id: &str) -> Option<(Scenario, Lesson)> {
+    let document = read(gallery::document(id).filter(|_| gallery::is_lesson(id))?, catalog()).ok()?;
+    let lesson = from_scenario(&document)?;
+    Some((document, lesson))
+}
+
+/// The id of the built-in lesson that `document` was opened from, unless it has been modified since.
+#[must_use]
+pub fn built_in_id<'a>(document: &'a Scenario, lesson: &Lesson) -> Option<&'a str> {
+    let id = document.view.story.as_deref()?;
+    let (original_document, original) = built_in(id)?;
+    (content_hash(&original_document, &original) == content_hash(document, lesson)).then_some(id)
+}

@@ -1,0 +1,31 @@
+# The result of a lesson, and result links.
+
+result-show = Ergebnis anzeigen
+result-lesson-complete = Lektion abgeschlossen
+result-challenge-solved = Herausforderung gelöst
+result-so-far = Dein bisheriges Ergebnis
+result-shared = Geteiltes Ergebnis
+result-of = Ergebnis von { $name }
+result-share = { $count } von { $of }
+result-first-try = Beim ersten Versuch richtig
+result-unaided = Ziele ohne Musterlösung erreicht
+result-faults = Eingesetzte Störungen
+result-time = Simulierte Zeit
+result-step = Schritt { $step }
+result-step-open = Nicht abgeschlossen
+result-step-wrong = Erste Antwort war falsch
+result-step-shown = Lösung wurde angezeigt
+result-name = Dein Name (optional)
+result-copy = Ergebnislink kopieren
+result-link = Ergebnislink
+result-link-help = Schick den Link an deine Lehrkraft. Er enthält deine ersten Antworten und was du in jedem Schritt getan hast. Wenn du die Lektion wiederholst, bleiben deine ersten Antworten unverändert.
+result-unverified = Dieses Ergebnis stammt aus einem Link und wurde nicht geprüft. Mit „netsplit lesson --grade“ kannst du die Lösungen prüfen. Dein eigener Fortschritt bleibt unverändert.
+result-next-lesson = Nächste Lektion
+result-challenge = Passende Herausforderung
+result-try-challenge = Zur Herausforderung
+result-repeat = Noch einmal üben
+result-try-yourself = Selbst ausprobieren
+result-goal-too-early = Das ist vor dem Beginn dieses Schritts passiert und zählt deshalb nicht. Starte den Schritt neu.
+result-link-unreadable = Dieser Ergebnislink lässt sich nicht öffnen
+result-link-damaged = Ein Teil des Links fehlt oder wurde verändert. Lass ihn dir noch einmal schicken.
+result-link-other-version = Das Ergebnis gehört zu einer anderen Version dieser Lektion.

@@ -1,0 +1,31 @@
+# The result of a lesson, and result links.
+
+result-show = Show result
+result-lesson-complete = Lesson complete
+result-challenge-solved = Challenge solved
+result-so-far = Your result so far
+result-shared = Shared result
+result-of = Result for { $name }
+result-share = { $count } of { $of }
+result-first-try = Correct on the first try
+result-unaided = Goals reached without the solution
+result-faults = Faults used
+result-time = Simulated time
+result-step = Step { $step }
+result-step-open = Not completed
+result-step-wrong = First answer was wrong
+result-step-shown = Solution was shown
+result-name = Your name (optional)
+result-copy = Copy result link
+result-link = Result link
+result-link-help = Send the link to your instructor. It contains your first answers and what you did in each step. Repeating the lesson does not change your first answers.
+result-unverified = This result comes from a link and has not been verified. To verify its solutions, run "netsplit lesson --grade". Viewing it does not change your own progress.
+result-next-lesson = Next lesson
+result-challenge = Related challenge
+result-try-challenge = Try a challenge
+result-repeat = Practice again
+result-try-yourself = Try it yourself
+result-goal-too-early = That happened before this step began, so it does not count. Restart the step.
+result-link-unreadable = This result link cannot be opened
+result-link-damaged = Part of the link is missing or has been changed. Ask the sender to copy it again.
+result-link-other-version = The result belongs to a different version of this lesson.

@@ -1,0 +1,31 @@
+# The result of a lesson, and result links.
+
+result-show = Ver resultado
+result-lesson-complete = Lección completada
+result-challenge-solved = Reto resuelto
+result-so-far = Tu resultado hasta ahora
+result-shared = Resultado compartido
+result-of = Resultado de { $name }
+result-share = { $count } de { $of }
+result-first-try = Aciertos al primer intento
+result-unaided = Objetivos logrados sin ver la solución
+result-faults = Fallos usados
+result-time = Tiempo simulado
+result-step = Paso { $step }
+result-step-open = Sin completar
+result-step-wrong = La primera respuesta fue incorrecta
+result-step-shown = Se mostró la solución
+result-name = Tu nombre (opcional)
+result-copy = Copiar enlace del resultado
+result-link = Enlace del resultado
+result-link-help = Envía el enlace a tu docente. Contiene tus primeras respuestas y lo que hiciste en cada paso. Repetir la lección no cambia tus primeras respuestas.
+result-unverified = Este resultado procede de un enlace y no se ha verificado. Para verificar sus soluciones, ejecuta «netsplit lesson --grade». Verlo no cambia tu propio progreso.
+result-next-lesson = Siguiente lección
+result-challenge = Reto relacionado
+result-try-challenge = Probar un reto
+result-repeat = Practicar de nuevo
+result-try-yourself = Pruébalo tú
+result-goal-too-early = Eso ocurrió antes de que empezara este paso, así que no cuenta. Reinicia el paso.
+result-link-unreadable = No se puede abrir este enlace de resultado
+result-link-damaged = Falta una parte del enlace o se ha modificado. Pide que te lo envíen de nuevo.
+result-link-other-version = El resultado corresponde a otra versión de esta lección.

@@ -1,0 +1,42 @@
+//! Opens result links.
+//!
+//! Every way of opening a link produces a scenario, so the result travels to the lesson inside the scenario's
+//! `lesson` field, which is raw JSON.
+
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::scenario::url_params::parameter;
+use netsplit_lab::scenario::{BrokenLinkKind, Scenario};
+use netsplit_lab::teach::lesson::{self, Attempt, RESULT_PARAMETER, Submission};
+use serde_json::Value;
+
+use crate::navigation::request::{BadLink, OpenRequest};
+
+/// Adds the result in `link`, if it has one, to the request for its lesson.
+pub fn attach_result(mut request: OpenRequest, link: &str) -> OpenRequest {
+    let OpenRequest::Scenario(document) = &mut request else { return request };
+    let Some((text, lesson)) = parameter(link, RESULT_PARAMETER).zip(lesson::from_scenario(document)) else {
+        return request;
+    };
+    let reason_id = match Submission::decode(&text) {
+        Ok(submission) if submission.attempt.has_same_rules(&Attempt::new(document, &lesson)) => {
+            if let Some(Value::Object(fields)) = &mut document.lesson {
+                fields.insert(RESULT_PARAMETER.to_owned(), text.into());
+            }
+            return request;
+        }
+        Ok(_) | Err(BrokenLinkKind::NewerVersion(_)) => "result-link-other-version",
+        Err(_) => "result-link-damaged",
+    };
+    OpenRequest::Invalid(BadLink {
+        title: translate("result-link-unreadable", &[]),
+        reason: translate(reason_id, &[]),
+        problems: Vec::new(),
+        requested_by_name: false,
+    })
+}
+
+/// Removes and returns the result that [`attach_result`] has added to `document`.
+pub fn take_result(document: &mut Scenario) -> Option<Submission> {
+    let text = document.lesson.as_mut()?.as_object_mut()?.remove(RESULT_PARAMETER)?;
+    Submission::decode(text.as_str()?).ok()
+}
