@@ -1,7 +1,7 @@
 multi-paxos = Multi-Paxos
-    .summary = A leader runs phase 1 once, and then needs only phase 2 for a majority to decide each slot of the log.
+    .summary = A leader runs phase 1 once. After that, it needs only phase 2 to get each slot of the log accepted by a majority.
 multi-paxos-param-election-min = Minimum election timeout
-    .help = A node starts phase 1 if it hears from no leader for a random time between the minimum and the maximum.
+    .help = A node starts phase 1 if it does not hear from a leader within its timeout, which is a random time between the minimum and the maximum.
 multi-paxos-param-election-max = Maximum election timeout
     .help = A wider range makes dueling proposers less likely.
 multi-paxos-param-heartbeat = Heartbeat interval

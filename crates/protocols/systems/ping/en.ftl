@@ -1,7 +1,7 @@
 # Clocks of different machines.
 
 ping = Distributed ping
-    .summary = Machines ping each other, log times by their own clocks, and estimate clock offsets with Cristian's algorithm and NTP.
+    .summary = Machines ping each other, log timestamps from their own clocks, and estimate clock offsets with Cristian's algorithm and NTP.
 ping-param-interval = Ping interval
     .help = How often a machine pings each of the others, by its own clock.
 ping-param-turnaround = Reply delay
