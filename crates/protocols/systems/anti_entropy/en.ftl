@@ -13,7 +13,7 @@ anti-entropy-lww-series-divergent-keys = Divergent keys
 anti-entropy-lww-series-discarded = Discarded writes
 anti-entropy-lww-lane-agreement = Agreement
 anti-entropy-lww-promise-eventual = All nodes eventually converge.
-anti-entropy-lww-promise-linearizable = Reads may be stale, and an acknowledged write may lose to one with a higher timestamp.
+anti-entropy-lww-promise-linearizable = Reads may be stale, and an acknowledged write may be discarded in favor of one with a higher timestamp.
 anti-entropy-lww-promise-available = A node answers its clients even when it is partitioned from the others.
 
 role-replica = Replica

@@ -1,11 +1,11 @@
 bully = Bully
-    .summary = The running node with the highest ID is the coordinator. A node that suspects a coordinator crash challenges all higher nodes.
+    .summary = The running node with the highest ID is the coordinator. A node that suspects a coordinator crash challenges all nodes with higher IDs.
 bully-param-check = Check interval
     .help = How often the coordinator asks the others whether they follow it.
 bully-param-patience = Coordinator timeout
-    .help = A node that receives no check for this long assumes that the coordinator has crashed, and starts an election.
+    .help = If a node does not hear from the coordinator for this long, it assumes that the coordinator has crashed and starts an election.
 bully-param-timeout = Answer timeout
-    .help = A node becomes the coordinator if no higher node answers within this time. It must cover a round trip.
+    .help = A node becomes the coordinator if no higher node answers within this time. The timeout must be longer than a round trip.
 bully-param-broken =
     .help = Plants a bug: a node that starts an election immediately declares itself the coordinator.
     .no_wait = Does not wait for answers
@@ -14,7 +14,7 @@ bully-promise-one-coordinator = Once crashes and restarts stop, all nodes follow
 
 role-member = Member
 role-electing = In an election
-bully-elects = starts an election by sending Election to every higher node
+bully-elects = starts an election by sending an Election message to every higher node
 bully-coordinates = becomes the coordinator because no higher node answered
 bully-gives-way = steps down for { $coordinator }, which has a higher ID
 bully-not-followed = starts an election because { $node } follows another coordinator

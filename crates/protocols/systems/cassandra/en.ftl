@@ -1,36 +1,36 @@
 cassandra = Cassandra
-    .summary = Any node coordinates a request, and each row has several replicas on a token ring. The consistency level sets how many must respond, and the highest timestamp wins.
+    .summary = Any node coordinates a request, and each row has several replicas on a token ring. The consistency level sets how many replicas must respond, and the highest timestamp wins.
 cassandra-group-levels = Consistency levels
 cassandra-group-ring = Ring
 cassandra-group-hints = Hints and tombstones
 cassandra-group-gossip = Gossip
 cassandra-param-write = Write consistency level
-    .help = How many replicas must acknowledge a write. The write goes to all replicas at every level. With ANY, a hint on the coordinator is enough.
+    .help = How many replicas must acknowledge a write. The write is sent to all replicas, whatever the level. With ANY, a hint on the coordinator is enough.
     .one = ONE
     .quorum = QUORUM
     .local_quorum = LOCAL_QUORUM
     .all = ALL
     .any = ANY
 cassandra-param-read = Read consistency level
-    .help = How many replicas must respond to a read. The nearest sends the data, and the others send digests.
+    .help = How many replicas must respond to a read. The nearest replica sends the data, and the others send digests.
     .one = ONE
     .quorum = QUORUM
     .local_quorum = LOCAL_QUORUM
     .all = ALL
 cassandra-param-timestamps = Write timestamps
-    .help = Whose clock stamps a write. By default, drivers send the client's timestamp (timestamp-generator). Lightweight transactions always use the coordinator's clock.
+    .help = Whose clock supplies the timestamp of a write. By default, drivers send the client's timestamp (timestamp-generator). Lightweight transactions always use the coordinator's clock.
     .client = Client
     .coordinator = Coordinator
 cassandra-param-read-repair = Read repair
-    .help = In blocking mode, a read updates the stale replicas that it contacted before it responds. Otherwise it just returns the newest version (the table option read_repair).
+    .help = In blocking mode, a read responds only after updating the stale replicas that it contacted. Otherwise it just returns the newest version (the table option read_repair).
     .blocking = Blocking
     .none = None
 cassandra-param-speculative-retry = Speculative retry
     .help = If a read takes longer than the 99th percentile, the coordinator asks one more replica (speculative_retry = 99p).
 cassandra-param-lwt = Lightweight transactions
-    .help = Every write is a lightweight transaction (IF …), which runs Paxos in four round trips, and every read uses SERIAL. A manual compare-and-set is always a transaction.
+    .help = Every write is a lightweight transaction (IF …), which runs Paxos in four round trips, and every read uses SERIAL. A compare-and-set that you send yourself is always a lightweight transaction.
 cassandra-param-replication = Replication factor
-    .help = The number of replicas of each row (replication_factor), per datacenter with NetworkTopologyStrategy. Consistency levels count this number even if there are fewer nodes.
+    .help = The number of replicas of each row (replication_factor), per datacenter with NetworkTopologyStrategy. Consistency levels are based on this number even if there are fewer nodes.
 cassandra-param-strategy = Replication strategy
     .help = NetworkTopologyStrategy places replicas in different racks of each datacenter. SimpleStrategy takes the next nodes on the ring.
     .network_topology = NetworkTopologyStrategy
@@ -59,7 +59,7 @@ cassandra-param-hint-throttle = Hinted handoff throttle
 cassandra-param-scale = Speedup of timers
     .help = Divides the gossip interval (1 s), the ring delay (30 s), and the periods of hint replay and commit log sync (10 s) by this factor.
 cassandra-param-phi-convict-threshold = Phi convict threshold
-    .help = The phi accrual failure detector marks a node as down above this value (phi_convict_threshold). At 8, that takes about 18 gossip intervals without a heartbeat.
+    .help = The phi accrual failure detector marks a node as down when its suspicion level (phi) exceeds this value (phi_convict_threshold). At 8, that takes about 18 gossip intervals without a heartbeat.
 cassandra-param-commitlog-sync = Commit log sync
     .help = In periodic mode, a replica acknowledges writes immediately and syncs every 10 s. In batch mode, it syncs before it acknowledges (commitlog_sync).
     .periodic = Periodic
@@ -84,9 +84,9 @@ cassandra-action-decommission = Decommission
     .short = Leave
 cassandra-action-repair = Run a repair
 cassandra-action-restart-node = Restart Cassandra
-cassandra-promise-transactions = Each lightweight transaction sees all that completed before it, regardless of clock skew.
+cassandra-promise-transactions = Each lightweight transaction sees all transactions that completed before it, regardless of clock skew.
 cassandra-promise-linearizable = The highest timestamp wins. If the clock that stamps a write is behind, the write can be acknowledged but never read.
-cassandra-promise-overlap = A read sees every previously acknowledged write, or one with a higher timestamp. For deletes, this holds until the tombstone is purged.
+cassandra-promise-overlap = A read sees every previously acknowledged write, or one with a higher timestamp. For a delete, this holds only until the tombstone is purged.
 cassandra-promise-no-way-back = Reads are monotonic: a read never returns an older version than an earlier read.
 cassandra-promise-eventual = The replicas of a row converge through hinted handoff, read repair and anti-entropy repair.
 cassandra-promise-durable = An acknowledged write is on a majority of its replicas.
@@ -110,7 +110,7 @@ cassandra-hears-shutdown = marks { $node } as down because it announced its shut
 cassandra-join-refused = refuses to join because { $node } is still joining or leaving
 cassandra-remedy-disk = { $node } stopped when its disk filled up. The disk has room again, but the node stays out of service until you restart it.
 cassandra-remedy-join = { $node } could not join while another node was joining or leaving. That has finished, so restart { $node } to let it join.
-cassandra-warning-replication = The replication factor is { $factor }, but the number of nodes that can hold those replicas is only { $nodes }. Consistency levels still count the missing replicas.
+cassandra-warning-replication = The replication factor is { $factor }, but the number of nodes that can hold a replica is only { $nodes }. Consistency levels still count the missing replicas.
 cassandra-warning-simple-strategy = SimpleStrategy ignores datacenters, so LOCAL_QUORUM fails for rows with too few replicas in the coordinator's datacenter.
 cassandra-down = marks { $node } as down after { $silence } without a heartbeat
 cassandra-up = marks { $node } as up
@@ -140,7 +140,7 @@ cassandra-replays = replays { $count ->
        *[other] { $count } hints
     } for { $node }
 cassandra-older = keeps { $key } = { $kept }, which supersedes the incoming { $value }
-cassandra-future = ignores { $key } = { $value } because the timestamp of { $kept } is { $ahead } ahead of its own clock
+cassandra-future = ignores { $key } = { $value } because the stored value, { $kept }, has a timestamp that is { $ahead } ahead of its own clock
 cassandra-speculates = sends a speculative retry for { $key } to { $node }
 cassandra-mismatch = finds a digest mismatch for { $key } and requests the full data
 cassandra-read-repair = sends { $key } = { $value } to { $count ->
@@ -152,7 +152,7 @@ cassandra-token = Murmur3 token
 cassandra-way-any = The client contacts any node, which becomes the coordinator.
 cassandra-way-copies = The node with the next token on the ring owns the row. The replication strategy picks the other replicas from the nodes that follow.
 cassandra-lwt-timeout = times out the lightweight transaction on { $key } because of contention or too few responses
-cassandra-finishes = first completes the unfinished proposal of { $node } for { $key }
+cassandra-finishes = first completes { $node }'s unfinished proposal for { $key }
 cassandra-gives-way = backs off because another transaction on { $key } has a higher ballot
 cassandra-purges = purges the tombstone of { $key } because gc_grace_seconds has passed
 cassandra-old-hint = drops a hint for { $key } that is older than gc_grace_seconds
@@ -165,7 +165,7 @@ cassandra-repair-fails = aborts the repair because a replica has stopped respond
 cassandra-differ = finds that the Merkle trees of { $a } and { $b } differ in { $count ->
         [one] { $count } leaf
        *[other] { $count } leaves
-    }, and has them exchange those rows
+    }, and has the two nodes exchange the affected rows
 cassandra-repaired = completes the repair, which found { $count ->
         [one] { $count } difference
        *[other] { $count } differences

@@ -1,7 +1,7 @@
 chain = Chain replication
-    .summary = Writes pass down a chain of servers from head to tail, and the tail acknowledges them. The tail serves reads, or with CRAQ any server does.
+    .summary = Writes pass down a chain of servers from head to tail, and the tail acknowledges them. Reads go to the tail, or to any server with CRAQ.
 chain-param-reads = Reads
-    .help = Which servers answer reads. With CRAQ any server does, but it first asks the tail if it has an uncommitted write to the key.
+    .help = Which servers answer reads. With CRAQ any server does, but one that has an uncommitted write to the key first checks with the tail.
     .tail = Tail only
     .any = Any server (CRAQ)
 chain-param-heartbeat = Heartbeat interval
@@ -19,8 +19,8 @@ chain-series-pending = Uncommitted writes
 chain-series-asked = Version queries
 chain-lane-heads = Head
 chain-lane-tails = Tail
-chain-promise-durable = An acknowledged write is on the disk of every server in the chain, so it survives as long as one of them does.
-chain-promise-live = Requests are answered as long as the master and one server in the chain are up.
+chain-promise-durable = An acknowledged write is on the disk of every server in the chain, so it survives as long as one of those disks does.
+chain-promise-live = Requests are answered as long as the master and at least one server in the chain are up.
 
 role-head = Head
 role-middle = Middle

@@ -85,7 +85,7 @@ fn osds_that_were_wrongly_marked_down_boot_as_soon_as_their_peers_answer() {
     let mut document = cluster(&json!([{"at": "6s", "for": "25s", "kind": "one_way", "role": "osd"}]));
     (document["system"]["params"], document["duration"]) = (json!({}), json!("41s"));
     let x = documents::run(&document);
-    let marked_down = logged(&x, "report 20 s without a heartbeat");
+    let marked_down = logged(&x, "report no heartbeat from it for 20 s");
     assert!(marked_down > 0);
     assert_eq!(
         x.event_log().entries(0, usize::MAX).iter().filter(|entry| entry.sentence.ends_with(" up")).count(),
