@@ -1,7 +1,7 @@
 # Epidemics.
 
 epidemics = Epidemics
-    .summary = An update spreads by gossip: each site passes it on until its peers already know it. Anti-entropy repairs the sites that were missed.
+    .summary = An update spreads by gossip: each site passes it on until its peers already know it. Anti-entropy updates any sites that the gossip missed.
 epidemics-param-cycle = Cycle
     .help = The length of a gossip round. In each cycle, a site contacts one random peer.
 epidemics-param-rumors = Rumor mongering
@@ -11,7 +11,7 @@ epidemics-param-rumors = Rumor mongering
     .push_pull = Push and pull
     .off = No rumors
 epidemics-param-k = k
-    .help = How many unnecessary contacts it takes for a site to stop spreading a rumor. A larger k misses fewer sites but sends more traffic.
+    .help = How many unnecessary contacts (with peers that already know the rumor) a site makes before it stops spreading the rumor. A larger k misses fewer sites but sends more traffic.
 epidemics-param-interest = Stopping rule
     .help = A site stops spreading a rumor after k consecutive unnecessary contacts, or with probability 1/k after each one.
     .counter = Counter (k contacts)
@@ -43,7 +43,7 @@ epidemics-param-dormant-for = Dormant retention
 epidemics-param-keepers = Retention sites
     .help = How many sites keep a dormant certificate.
 epidemics-param-distance = Distance exponent
-    .help = Sites lie on a square grid, and a peer at distance d is chosen with a probability proportional to d^-a. This sets a. With 0, all peers are equally likely.
+    .help = Sites lie on a square grid, and a peer at distance d is chosen with a probability proportional to d^-a. This setting is the exponent a. If it is 0, all peers are equally likely.
 epidemics-param-together = Synchronized cycles
     .help = All cycles begin at the same instant, as in the paper's simulations.
 epidemics-param-sync =
@@ -63,7 +63,7 @@ epidemics-promise-eventual = All sites eventually converge.
 epidemics-promise-eventual-never = A rumor may die out before it reaches every site. Without anti-entropy, the missed sites stay out of date.
 epidemics-promise-deletes = A deleted item does not reappear, if every site learns of the deletion before the death certificates expire.
 epidemics-promise-deletes-never = Without death certificates, a site that missed a deletion resurrects the item.
-epidemics-promise-linearizable = Reads may be stale, and an acknowledged write may lose to one with a higher timestamp.
+epidemics-promise-linearizable = Reads may be stale, and an acknowledged write may be overwritten by one with a higher timestamp.
 epidemics-promise-available = A site answers its clients even when it is partitioned from the others.
 
 group-rumors = Rumors
@@ -83,8 +83,8 @@ epidemics-sent = copies sent
 invariant-certificate-wakes = reactivation of certificates
 breach-epidemics-asleep = { $node } leaves its death certificate for { $key } dormant although an older version has reappeared
 invariant-deleted-stays = durability of deletions
-breach-epidemics-deleted = { $node } stores { $key } again after it had seen the deletion
-members-epidemics = Each site has a fixed list of peers, so none can join later.
+breach-epidemics-deleted = { $node } stores { $key } again, although it has already seen that key deleted
+members-epidemics = Each site has a fixed list of peers, so no new site can join later.
 
 phrase-version-dormant = { $value } at { $time } ms by { $node }, dormant
 phrase-deleted-version-dormant = deleted at { $time } ms by { $node }, dormant

@@ -1,7 +1,7 @@
 leases = Leases and fencing tokens
     .summary = A lock service grants a lease, and its holder writes to a store. Fencing tokens let the store reject a former holder.
 leases-param-guard = Stale holder protection
-    .help = What stops a former holder from writing: the store checks fencing tokens, the holder checks its clock, or nothing does until it learns that it lost the lease.
+    .help = What stops a former holder from writing. Either the store checks fencing tokens, or the holder checks its own clock. With no protection, the holder keeps writing until it learns that it has lost the lease.
     .fencing = Fencing token
     .check = Check before writing
     .none = None
@@ -12,7 +12,7 @@ leases-param-poll = Poll interval
 leases-param-join = Start delay
     .help = When a worker first requests the lease.
 leases-param-gap = Delay between check and write
-    .help = How long a worker spends on a write after checking its lease, with any kind of protection. A pause can strike in this window.
+    .help = The time between a worker's lease check and its write, whichever protection is used. A process pause can happen in this window.
 leases-param-clock = Lease clock
     .help = The clock that the holder uses to time its lease. Both kinds drift, but only a wall clock can jump.
     .monotonic = Monotonic clock
@@ -37,7 +37,7 @@ leases-lane-holders = Holders
 leases-promise-linearizable-checked = A pause between the check and the write, or a delayed message, lets a former holder overwrite newer data.
 leases-promise-linearizable-unguarded = A former holder overwrites newer data when it resumes after a pause.
 leases-promise-fenced = Once the store has accepted a write, it rejects all writes with a lower token.
-leases-promise-one-holder = No two nodes believe at once that they hold the lease.
+leases-promise-one-holder = No two nodes believe at the same time that they hold the lease.
 leases-promise-live = If the holder fails, another worker takes over once the lease expires.
 
 role-holder = Holder
@@ -62,7 +62,7 @@ invariant-lease-token = monotonic tokens
 invariant-lease-fenced = fencing
 breach-lease-fenced = accepted a write with token { $token } after one with token { $newest }
 breach-lease-token = { $holder } receives token { $token }, which { $other } already had or which is not higher than the previous token
-breach-lease-holders = { $count } workers believe at once that they hold the lease
+breach-lease-holders = { $count } workers believe at the same time that they hold the lease
 members-leases = The lock servers and workers are fixed for the whole run.
 
 phrase-token = token { $token }
