@@ -10,7 +10,7 @@ redis-cluster-param-timeout = Node timeout
 redis-cluster-param-full-coverage = Require full coverage
     .help = The whole cluster refuses commands while any slot has no working master (cluster-require-full-coverage).
 redis-cluster-param-validity = Replica validity factor
-    .help = A replica does not take over if it has been disconnected from its master for more node timeouts than this, or has not synchronized since it started. 0 disables the check. (cluster-replica-validity-factor)
+    .help = A replica does not take over if it has been disconnected from its master for longer than this factor times the node timeout, or if it has not synchronized since it started (cluster-replica-validity-factor). 0 disables the check.
 redis-cluster-param-wait = Wait for replicas
     .help = After each write, the client waits up to 1 s for this number of replicas to acknowledge it (WAIT).
 redis-cluster-param-tags = Hash tags
@@ -57,7 +57,7 @@ redis-tag = hash tag
 redis-way-any = The client can ask any server, because each one knows the slot's owner.
 redis-way-nobody = This slot has no owner, so servers reply with CLUSTERDOWN.
 redis-way-moved = Any other server replies MOVED { $slot } { $owner }, and the client updates its slot map.
-redis-way-ask = The slot is migrating to { $heir }. If the key has already moved, the owner replies ASK, and the client retries there with ASKING.
+redis-way-ask = The slot is migrating to { $heir }. If the key has already moved, the owner replies ASK, and the client retries at the new server with ASKING.
 
 redis-joins = joins the cluster without slots by sending MEET to n1
 redis-suspects = flags { $peer } as PFAIL because it has not answered within the node timeout

@@ -29,7 +29,7 @@ fn a_search_of_a_hundred_shards_is_as_slow_as_its_story_says() {
     // With 600 searches, the result is within 4 percentage points of the expected value.
     assert_story_mentions(id, "63% of the searches take a second");
     assert!((slow - 63.4).abs() < 4.0);
-    assert_story_mentions(id, "only one in ten lacks a hit");
+    assert_story_mentions(id, "only one result in ten is missing a top hit");
     assert!((lacks - 10.0).abs() < 1.0);
     assert!(late(&some, 70) < 0.1 && lacking(&all) == 0.0);
 }
