@@ -40,7 +40,7 @@ const wait = async (page, keys, span) => {
 
 /** Goes to the end of the run, or as far as the goal lets it; nowhere where that is reached. */
 const end = async (page) => {
-  const settled = page.locator('.tracker').getByText(/reached at/).or(page.getByText('it has not happened')).first();
+  const settled = page.locator('.tracker').getByText(/reached at/).or(page.getByText('The run ended before you reached the goal')).first();
   for (let tries = 0; tries < 12 && !await settled.count(); tries++) {
     await page.locator('.time svg[role=slider]').first().press('End');
     await settled.waitFor({ timeout: 5_000 }).catch(() => undefined);
@@ -110,7 +110,7 @@ const answer = async (panel, press, question, right) => {
   const radio = panel.getByRole('radio').nth(at);
   // A new step takes the focus to its title, perhaps while the key is down.
   for (let tries = 0; tries < 3 && !await radio.isChecked(); tries++) await press(radio);
-  await press(panel.getByRole('button', { name: /^Keep this answer/, disabled: false }));
+  await press(panel.getByRole('button', { name: /^Submit/, disabled: false }));
   return question.answers[at];
 };
 
@@ -126,9 +126,9 @@ const play = async (lesson, keys) => {
     const wrong = question && await answer(panel, press, question, false);
     if (goal?.solution) {
       await end(page);
-      await panel.getByText('it has not happened').waitFor({ timeout: 60_000 });
+      await panel.getByText('The run ended before you reached the goal').waitFor({ timeout: 60_000 });
       const over = await time(page);
-      await press(panel.getByRole('button', { name: 'Begin this step again' }));
+      await press(panel.getByRole('button', { name: 'Restart step' }));
       await page.waitForFunction((over) => Number(document.querySelector('[data-time]').dataset.time) < over, over);
       if (question) await answer(panel, press, question, false);
       await solve(page, keys, goal.solution);
@@ -163,8 +163,8 @@ for (const lesson of LESSONS.filter(({ id }) => SOAK || SAMPLE.includes(id))) {
 test('what the page shows reaches the goal', async () => {
   const { page, errors } = await site.open('?scenario=challenge-three-copies&speed=100');
   const tracker = page.locator('.tracker');
-  const [hint, show] = [/^Hint/, 'Show me'].map((name) => tracker.getByRole('button', { name }));
-  while (await hint.or(show).textContent() !== 'Show me') await hint.click();
+  const [hint, show] = [/^Hint/, 'Show solution'].map((name) => tracker.getByRole('button', { name }));
+  while (await hint.or(show).textContent() !== 'Show solution') await hint.click();
   await show.click();
   await tracker.getByText(/reached at/).waitFor({ timeout: 60_000 });
   errors.none();
@@ -187,22 +187,24 @@ test('a lost write is seen, so is what success looks like, and a speed by hand e
   const { page, errors, panel, step } = await after('lesson-write-vanishes', 3);
   const press = hand(page, false);
   const says = (words) => page.locator(`.nodes [data-name=n1][aria-label*="${words}"]`).waitFor({ state: 'attached' });
-  await says('saved writes, only here');
-  await panel.getByRole('button', { name: 'What success looks like' }).click();
-  await panel.getByRole('img', { name: /saved writes lost/ }).waitFor();
-  await shot(page, 'lesson-success');
+  await says('only on this node');
   await answer(panel, press, step.question, true);
-  const pace = (name) => page.getByRole('button', { name, pressed: true });
-  await pace('Auto pace').waitFor();
+  await panel.getByRole('button', { name: 'What success looks like' }).click();
+  await panel.getByRole('img', { name: /acknowledged writes lost/ }).waitFor();
+  await shot(page, 'lesson-success');
+  const pace = (name) => page.waitForFunction((auto) =>
+    (document.querySelector('.speed select').selectedOptions[0].textContent === 'Auto') === auto, name === 'Auto');
+  await pace('Auto');
   await blur(page);
   await page.keyboard.press(']');
-  await pace('My pace').waitFor();
+  await pace('Manual');
   await solve(page, false, step.goal.solution);
   await end(page);
-  await says('saved writes lost');
+  await says('acknowledged writes lost');
   await shot(page, 'lesson-lost');
   await press(panel.getByRole('button', { name: 'Next step' }));
-  await pace('Auto pace').waitFor();
+  await pace('Auto');
+  await answer(panel, press, LESSONS.find(({ id }) => id === 'lesson-write-vanishes').lesson.steps[4].question, true);
   // Of the set-up the step shows what it asks for, and nothing else.
   await panel.getByRole('combobox', { name: 'Replication' }).waitFor();
   assert.equal(await panel.getByRole('combobox').count(), 1);
@@ -210,7 +212,8 @@ test('a lost write is seen, so is what success looks like, and a speed by hand e
 });
 
 test('a phone has the setting of a step in its card', async () => {
-  const { page, errors, panel } = await after('lesson-write-vanishes', 4, PHONE);
+  const { page, errors, panel, step } = await after('lesson-write-vanishes', 4, PHONE);
+  await answer(panel, hand(page, false), step.question, true);
   const list = panel.getByRole('combobox', { name: 'Replication' });
   await list.selectOption('synchronous');
   await page.waitForFunction(() => document.querySelector('.settings select').value === 'synchronous');
@@ -224,7 +227,7 @@ test('a phone has the setting of a step in its card', async () => {
 test('on a phone, a partition is made by tapping its nodes and Apply', async () => {
   const { page, errors } = await site.open('?scenario=challenge-two-leaders', PHONE);
   await does(page, false, LESSONS.find(({ id }) => id === 'challenge-two-leaders').lesson.steps[0].goal.solution.faults[0]);
-  await page.getByRole('button', { name: 'Run', exact: true }).tap();
+  await page.locator('.play').tap();
   await page.locator('.tracker').getByText(/reached at/).waitFor({ timeout: 60_000 });
   errors.none();
 });
@@ -236,14 +239,15 @@ test('time waits for an answer, tools come one after the other, and a reload fin
   assert.deepEqual(await audit(page), []);
   await shot(page, 'lesson');
   await page.locator('.play').click();
-  await page.getByText('Answer first, then run.').waitFor();
+  await page.getByText('Answer the question first.').waitFor();
   assert.equal(await page.locator('[data-playing]').getAttribute('data-playing'), 'false');
-  assert.equal(await page.locator('.palette [data-tool=partition]').count(), 0);
-  await page.keyboard.press('p');
-  await page.getByText('That tool comes in a later step.').waitFor();
   const press = hand(page, false);
   const { question, goal } = LESSONS.find((lesson) => lesson.id === 'lesson-leader-crashes').lesson.steps[0];
   await answer(panel, press, question, true);
+  await page.locator('.palette [data-tool=crash]').waitFor();
+  assert.equal(await page.locator('.palette [data-tool=partition]').count(), 0);
+  await page.keyboard.press('p');
+  await page.getByText('That tool is locked in this step.').waitFor();
   await solve(page, false, goal.solution);
   await end(page);
   await panel.getByRole('button', { name: 'Next step' }).click();
@@ -259,7 +263,7 @@ test('the course says what is done, and leads on', async () => {
   await page.getByRole('heading', { name: 'Distributed Systems 101' }).waitFor();
   assert.deepEqual(await audit(page), []);
   await shot(page, 'course');
-  await page.getByRole('link', { name: 'Begin with lesson 1' }).waitFor();
+  await page.getByRole('link', { name: 'Start lesson 1' }).waitFor();
   await page.locator('[data-scenario=lesson-leader-crashes]').click();
   await page.getByRole('complementary', { name: 'Lesson' }).waitFor();
   errors.none();
@@ -296,7 +300,7 @@ test('the page around an embed hears of answers and goals', async () => {
   await frame.locator(`.palette [data-tool=${goal.solution.faults[0].kind}]`).click();
   await frame.locator('.nodes button[data-name=n1]').click({ force: true });
   // A deed may reach the goal at once.
-  const [go, next] = ['Run', 'Next step'].map((name) => panel.getByRole('button', { name, exact: true }));
+  const [go, next] = ['Play', 'Next step'].map((name) => panel.getByRole('button', { name, exact: true }));
   await go.or(next).waitFor();
   if (await go.count()) await go.click();
   await next.waitFor();

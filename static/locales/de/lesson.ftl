@@ -54,7 +54,7 @@ lesson-again = Lies die Erklärung und versuche es noch einmal.
 # These two come before the explanation of the chosen answer.
 lesson-right = Richtig.
 lesson-overlooks = Nicht ganz.
-lesson-answer-first = Beantworte die Frage, bevor du den Lauf startest.
+lesson-answer-first = Beantworte zuerst die Frage.
 
 ## Buttons below the lesson
 

@@ -54,7 +54,7 @@ lesson-again = Read the explanation, then try again.
 # These two come before the explanation of the chosen answer.
 lesson-right = Correct.
 lesson-overlooks = Not quite.
-lesson-answer-first = Answer the question before you play the run.
+lesson-answer-first = Answer the question first.
 
 ## Buttons below the lesson
 

@@ -54,7 +54,7 @@ lesson-again = Lee la explicación y vuelve a intentarlo.
 # These two come before the explanation of the chosen answer.
 lesson-right = Correcto.
 lesson-overlooks = No exactamente.
-lesson-answer-first = Responde a la pregunta antes de reproducir la ejecución.
+lesson-answer-first = Responde primero a la pregunta.
 
 ## Buttons below the lesson
 

@@ -28,6 +28,9 @@ use crate::stage::render::{Overlay, Renderer};
 /// The lesson panel's heading, which gets the focus when the panel's content changes.
 const HEADING_SELECTOR: &str = ".taught .rail h2";
 
+/// Matches a screen with no room for a step's text, the map and the board together. `lesson.css` has it too.
+const SHORT_PHONE_QUERY: &str = "(max-width:599px) and (max-height:799px)";
+
 /// The maximum length of the state in a `progress` message. It is the limit of `cmi.suspend_data` in SCORM 1.2.
 const MAX_HOSTED_STATE_CHARS: usize = 4096;
 
@@ -57,6 +60,7 @@ impl App {
         self.ui.lesson = resume_lesson(&scenario).map(Box::new);
         let Some(active) = self.ui.lesson.as_deref_mut() else { return scenario };
         suggest_next_lessons(active, self.ui.mode);
+        self.stage.board.is_folded = browser::media_matches(SHORT_PHONE_QUERY);
         active.entry_scenario()
     }
 
@@ -279,7 +283,11 @@ impl App {
                 | PlaybackMsg::SetAutoSpeed(_)
                 | PlaybackMsg::SetScrubbing(_),
             ) => true,
-            Msg::Playback(_) if active.blocks_playback() => {
+            Msg::Playback(_)
+            | Msg::Stage(StageMsg::SelectTool(Some(_)))
+            | Msg::Run(RunMsg::InjectFault(_))
+                if active.blocks_playback() =>
+            {
                 return Some(translate("lesson-answer-first", &[]));
             }
             Msg::Stage(StageMsg::SelectTool(Some(kind))) => has_tool(kind),
