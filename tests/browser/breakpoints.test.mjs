@@ -53,7 +53,7 @@ test('at an instant, on an event, on a number, on a fact: playing stops there, a
   await form.getByRole('textbox', { name: 'Threshold' }).fill('8');
   await form.getByRole('button', { name: 'Add' }).click();
   await play(page);
-  assert.match(await page.getByRole('alert').first().innerText(), /by breakpoint 3: Failed operations rises above 8\.$/);
+  assert.match(await page.getByRole('alert').first().innerText(), /by breakpoint 3: The metric “Failed operations” rises above 8\.$/);
 
   // A fact, from the start anew: the first leader.
   for (const at of [3, 2, 1]) await list(page).getByRole('button', { name: new RegExp(`^Remove breakpoint ${at}`) }).click();

@@ -42,8 +42,8 @@ pub(crate) struct InspectArgs {
 /// The repeatable option `--set NAME=VALUE`.
 #[derive(Args)]
 pub(crate) struct ParamOverrides {
-    /// Override a system parameter, using netsplit's name or the product's: `--set min.insync.replicas=2`. Can be
-    /// repeated.
+    /// Override a system parameter. You can use its name in netsplit or in the real product, as in
+    /// `--set min.insync.replicas=2`. Can be repeated.
     #[arg(long = "set", value_name = "NAME=VALUE", value_parser = parse_assignment)]
     assignments: Vec<(String, Value)>,
 }

@@ -24,7 +24,7 @@ fault-restart = Restart
 fault-pause = Pause
     .help = Select a node to freeze it, as in a long garbage collection pause. It keeps its memory, and incoming messages queue up.
 fault-slow = Slow node
-    .help = Select a node to make all its work take several times longer.
+    .help = Select a node to make it run several times slower.
 fault-slow-factor = Factor
     .help = The node's processing time is multiplied by this factor.
 fault-disk-lost = Disk loss
@@ -60,7 +60,7 @@ fault-cut = Cut link
 fault-flap = Flapping link
     .help = Select two nodes. The link between them repeatedly goes down and comes back up.
 fault-flap-period = Period
-    .help = The link is down for this long, then up for this long.
+    .help = How long the link stays down, and then up, in each cycle.
 fault-loss = Message loss
     .help = Select one or two nodes to drop some of their messages at random.
 fault-loss-p = Loss rate
@@ -102,7 +102,7 @@ fault-delay-message-by = Delay
 fault-duplicate-message = Duplicate message
     .help = Select a message in flight to deliver it twice.
 fault-duplicate-message-after = Delay
-    .help = How long after the original the copy arrives.
+    .help = The time between the arrival of the original and the arrival of the copy.
 
 ## Network settings
 
@@ -150,7 +150,7 @@ workload-retries = Retries
 workload-backoff = Backoff
     .help = How long a client waits before its first retry. The wait doubles with each further retry.
 workload-retry-budget = Retry budget
-    .help = The average number of retries allowed per request. A client can save up to ten unused retries. Use 0 for no limit.
+    .help = The average number of retries allowed per request. A client can accumulate at most ten unused retries. Use 0 for no limit.
 workload-client-skew = Client skew
     .help = How unevenly an open-loop workload is spread over the clients (the Zipf exponent). At 0, all clients send at the same rate.
 workload-sessions = Sessions
@@ -160,7 +160,7 @@ workload-start = Start
 workload-stop = Stop
     .help = When clients stop sending new requests. By default, they continue until the run ends.
 workload-warm-up = Warm-up
-    .help = Requests that start before this time are left out of counts and latencies, but still count toward the verdict.
+    .help = Requests that start before this time are left out of the metrics, but they are still checked for violations.
 
 ## Gallery topics. A topic that is the same in every language is not listed.
 

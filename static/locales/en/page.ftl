@@ -170,7 +170,7 @@ refused-action = That change would make an action invalid: { $why }.
 anew-same-seed = Restarted the run with the same seed.
 anew-other-seed = Restarted the run with a new seed.
 anew-algorithm = Switched algorithms and started a new run.
-anew-of-many = Opened the sweep's run with seed { $seed }.
+anew-of-many = Opened the run with seed { $seed } from the sweep.
 
 ## A node's console
 
@@ -202,8 +202,8 @@ break-on-broken = A connection is reset
 break-on-any = Any event
 break-at = At { $time }
 break-at-node = { $what } ({ $node })
-break-rises = { $what } rises above { $limit }
-break-falls = { $what } falls below { $limit }
+break-rises = The metric “{ $what }” rises above { $limit }
+break-falls = The metric “{ $what }” falls below { $limit }
 break-becomes = { $node }: { $what } becomes { $value }
 break-answered = { $share }% of requests answered within { $time }
 break-wants-time = Enter a time, such as 2.5 s.

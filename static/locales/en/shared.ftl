@@ -186,8 +186,8 @@ advice-load = The load is { $load } times the servers' capacity, so they cannot 
 idle-here = This fault has no effect here.
 idle-clients = No clients send requests in this scenario.
 idle-closed = These clients wait for each response before they send the next request, so a spike adds no traffic. Use open-loop clients instead.
-idle-keys = All keys behave the same in this system.
-idle-work = Nodes in this system take no processing time, so there is nothing to slow down.
+idle-keys = This system treats all keys alike, so a hot key changes nothing.
+idle-work = Nodes in this system process requests instantly, so there is nothing to slow down.
 idle-disk = With these settings, the system does not write to disk.
 idle-clock = This system never reads the wall clock. Try clock drift, which also changes how fast timers run.
 idle-streams = Stream links, like TCP, deliver each message once and in order. Use datagram links instead.
@@ -261,7 +261,7 @@ judged-undecided-session = A client ran two operations at once in one session, s
 judged-undecided-order = This check needs the order of each key's versions, which is unknown in this run.
 judged-undecided-which = A session guarantee was violated, but the history does not show which one.
 judged-linearizable = { $count ->
-    [one] { $count } operation does not fit any valid order, at { $time }.
+    [one] { $count } operation, at { $time }, does not fit any valid order.
    *[other] { $count } operations do not fit any valid order. The first was at { $time }.
  }
 judged-model-kept = The transactions show none of the anomalies that this isolation level forbids.
@@ -282,11 +282,11 @@ judged-session-monotonic-reads = { $client } read an older value after it had se
     [one] { $count } violation
    *[other] { $count } violations
  } in this run).
-judged-session-monotonic-writes = { $client } saw one client's writes out of order ({ $count ->
+judged-session-monotonic-writes = { $client } saw the writes of a single client out of order ({ $count ->
     [one] { $count } violation
    *[other] { $count } violations
  } in this run).
-judged-session-writes-follow-reads = { $client } saw a write, but not an earlier write that it depended on ({ $count ->
+judged-session-writes-follow-reads = { $client } saw a write, but missed an earlier write on which that write depended ({ $count ->
     [one] { $count } violation
    *[other] { $count } violations
  } in this run).
@@ -315,7 +315,7 @@ judged-read-lasts = { $count ->
 judged-live-kept = { $count ->
     [one] { $count } request
    *[other] { $count } requests
- } succeeded. Except during faults, the longest wait for a successful response was { $longest }.
+ } succeeded. While no fault was active, the longest wait for a successful response was { $longest }.
 judged-live = No request succeeded for more than 10 s, starting at { $time }, and no fault explains it.{ $count ->
     [one] {""}
    *[other] {" "}This happened { $count } times.
@@ -391,16 +391,16 @@ anomaly-internal = A transaction's read contradicts its own earlier reads or wri
 anomaly-orders = Two reads returned the elements of a list in incompatible orders ({ $name }).
 anomaly-lost = Several transactions read the same version and then updated it, so an update was lost ({ $name }).
 # Why transaction number $from must be ordered before transaction number $to.
-before-wr = Transaction { $from } must come before { $to }, because { $to } read the { $value } that { $from } appended to { $key }.
-before-ww = Transaction { $from } must come before { $to }, because { $from } appended { $before } to { $key } and { $to } appended { $after } after it.
-before-rw = Transaction { $from } must come before { $to }, because { $from } read { $key } as { $saw }, without the { $after } that { $to } appended.
+before-wr = Transaction { $from } must come before { $to }, because transaction { $to } read the value { $value }, which transaction { $from } appended to { $key }.
+before-ww = Transaction { $from } must come before { $to }, because transaction { $from } appended { $before } to { $key }, and transaction { $to } then appended { $after }.
+before-rw = Transaction { $from } must come before { $to }, because transaction { $from } read { $key } = { $saw } and missed the value { $after }, which transaction { $to } appended.
 before-process = Transaction { $from } must come before { $to }, because the same client ran them in that order.
-before-realtime = Transaction { $from } must come before { $to }, because { $from } finished before { $to } started.
+before-realtime = Transaction { $from } must come before { $to }, because it finished before transaction { $to } started.
 # The labels of the two arrows in the diagram.
 finding-real-time = { $other } ended { $gap } before { $last } began
 finding-by-value = { $last } read a value from before { $other }
-finding-proof = These { $count } operations are a minimal proof: without any one of them, the rest have a valid order. The checker examined { $all } operations, { $own } of them on { $key }.
-finding-beside = Operation { $beside } makes the problem easier to see, but the others prove it on their own. The checker examined { $all } operations.
+finding-proof = These { $count } operations are a minimal proof of the violation: if you remove any one of them, the rest have a valid order. The checker examined { $all } operations, { $own } of them on { $key }.
+finding-beside = Operation { $beside } makes the problem easier to see, but the other operations are enough to prove it. The checker examined { $all } operations.
 finding-checked = The checker examined { $all ->
     [one] { $all } operation
    *[other] { $all } operations
@@ -464,14 +464,14 @@ cap-c-said = C means that every node has the same data
 cap-c-true = C is linearizability. Replicas may differ at any time, as long as clients cannot tell them apart from a single copy.
 cap-a-said = A means that the system is up
 cap-a-true = A means that every request to a running node gets a response that is not an error. A system in which only the majority keeps working is useful, but it is not available in this sense.
-cap-p-said = P means that it survives crashes
+cap-p-said = P means that the system survives crashes
 cap-p-true = P is about messages being lost between running nodes. A crash is a different fault, and an easier one, because a crashed node cannot return stale data.
 cap-calm-said = CAP covers every trade-off
-cap-calm-true = CAP says nothing about a healthy network, which is the usual case. There, the trade-off is between latency and consistency (PACELC): to be sure that its answer is current, a node must wait for other nodes.
+cap-calm-true = CAP says nothing about a healthy network, which is the usual case. Without a partition, the trade-off is between latency and consistency (PACELC): a node must wait for other nodes to be sure that its answer is current.
 cap-copies-said = Replication prevents data loss
 cap-copies-true = Replication protects against a lost disk. But an accidental delete is replicated too, and a failover can lose writes that were acknowledged before they were replicated.
 cap-agree-said = Consensus means that all nodes agree
-cap-agree-true = A majority is enough to decide, and no two nodes decide differently. The other nodes may lag behind, or learn nothing for as long as they are cut off.
+cap-agree-true = A majority is enough to decide, and no two nodes decide differently. The remaining nodes may lag behind, and a node that is cut off does not learn the decision until it reconnects.
 cap-converge-said = If it converges, it is correct
 cap-converge-true = Replicas can converge on the wrong value. A write that loses a conflict is discarded even though it was acknowledged.
 cap-more-said = More nodes mean more throughput
@@ -487,7 +487,7 @@ model-snapshot-isolation = Each transaction reads from a consistent snapshot, wh
 model-repeatable-read = Data that a transaction has read does not change until the transaction ends. Phantom reads are possible.
 model-read-committed = Transactions read only committed data, so there are no dirty reads.
 model-read-uncommitted = There are no dirty writes, but transactions may read uncommitted data.
-model-sequential = All clients see the operations in the same order. It respects each client's own order, but not necessarily real time.
+model-sequential = All clients see the operations in the same order. This order preserves the sequence of each client's operations, but it need not match real time.
 model-read-your-writes = A client's reads reflect its own earlier writes.
 model-monotonic-reads = Once a client has read a value, it never reads an older one.
 model-monotonic-writes = Each client's writes take effect in the order in which it made them.
@@ -568,7 +568,7 @@ compare-higher = { $times }× higher
 compare-lower = { $times }× lower
 compare-above = { $count } more
 compare-below = { $count } less
-compare-contents = Both runs have the same events, but their contents differ from event { $event } at { $time } onward: { $a }.
+compare-contents = Both runs have the same events, but the data in those events differs, starting with event { $event } at { $time }: { $a }.
 compare-diverges = The runs first differ at event { $event } ({ $time }). A: { $a }. B: { $b }.
 
 ## Intervals in the space-time diagram
@@ -717,7 +717,7 @@ ending-drawing = Chart of each request's latency. { $waited ->
 
 condition-no-disk-lost = no disk is lost
 condition-few-disks-lost = fewer than half of the disks are lost
-condition-no-power-loss = no machine loses power or its disk
+condition-no-power-loss = no machine has a power outage or a disk failure
 condition-synced-in-time = no node crashes before its writes are synced to disk
 condition-backups-acknowledge = every backup stores every acknowledged write
 condition-no-restart = no server restarts
@@ -728,7 +728,7 @@ condition-no-message-lost = no message is lost
 condition-only-crashes = nodes fail only by crashing
 condition-same-rate = all clocks run at the same rate
 condition-drift-bounded = clock drift stays within its bound
-condition-no-jump = no clock jumps during a measurement
+condition-no-jump = clocks do not jump during a measurement
 condition-clocks-left-alone = no clock is set forward or back
 condition-clocks-honest = every clock's error is within its reported uncertainty
 condition-nobody-pauses = no process pauses
@@ -752,7 +752,7 @@ condition-retry-left = retries are not exhausted
 condition-all-reachable = all nodes can reach each other directly or indirectly
 condition-out-of-safe-mode = the NameNode is not in safe mode
 condition-writes-stop = clients eventually stop writing
-condition-enough-reachable = enough nodes for a quorum are up and reachable
+condition-enough-reachable = enough nodes are up and reachable to form a quorum
 condition-one-reachable = the client can reach a running node
 condition-owner-reachable = the key's owner is up and reachable
 

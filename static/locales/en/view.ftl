@@ -163,7 +163,7 @@ share-no-panel = None
 share-stage = Save an image of the run at this moment.
 share-png = PNG, for slides and chat
 share-svg = SVG, for print (sharp at any size)
-share-files = Download this run, or export its data for other tools. The netsplit command reproduces the same run from the scenario file.
+share-files = Download this run, or export its data for other tools. The netsplit command-line tool can reproduce the run from the scenario file.
 share-page = This run as a single HTML file that works offline
 share-scenario = Scenario (JSON)
 save-trace = Trace (JSON Lines)
@@ -413,7 +413,7 @@ fault-to-end = the end of the run
 fault-from = Start
 fault-heal = Heal now
 fault-about = Healing ends the fault now. Removing it replays the run as if the fault had never happened.
-fault-chaos = This is a random fault, generated from the seed by the scenario's chaos settings.
+fault-chaos = This fault was generated at random from the scenario's chaos settings and the seed.
 fault-active = active
 fault-over = inactive
 fault-effect = Effect
@@ -476,7 +476,7 @@ message-delay = Delay
 message-duplicate = Duplicate
 node-serving = In progress
 node-waiting = Queued
-node-log-disk = These entries are on the node's disk. After a restart, it will learn again which ones are committed.
+node-log-disk = These entries are on the node's disk. After a restart, the node has to find out again which of them are committed.
 # The next three messages form one legend: "Solid: … Dashed: …".
 node-log-solid = Solid: committed, as far as this node knows.
 node-log-dashed = Dashed
@@ -521,7 +521,7 @@ lanes-gap = operation { $number } read { $value }
 lanes-gap-yet = { $held }, but operation { $number } read { $value }
 lanes-gap-short = not { $value }
 lanes-no-order = The search ended before it found a valid order for the other operations.
-lanes-held = Value of { $key } in the order that the line shows. This order explains { $fit } of { $count } operations.
+lanes-held = Value of { $key } if operations take effect in the order shown. This order explains { $fit } of { $count } operations.
 lanes-held-short = Value of { $key } ({ $fit } of { $count } ops explained)
 
 ## Consistency and availability (CAP) sheet
@@ -661,7 +661,7 @@ compare-fork = Start a new branch from this moment (F)
 ## Charts and key distribution
 
 charts-table = { $what }: view as table
-charts-warm-up = The first { $time } is warm-up. It appears in the charts but not in the totals.
+charts-warm-up = The run starts with a warm-up of { $time }, which appears in the charts but not in the totals.
 charts-read = { $what } at { $time }: { $values }
 charts-play = Press Play to see data
 split-map = Key ownership
@@ -821,4 +821,4 @@ fidelity-unavailable = The notes could not be loaded. Check your connection, the
 ## Restart time setting
 
 rail-restart-time = Restart time
-rail-restart-time-about = How long a server's process takes to start after a crash. It refuses connections until then.
+rail-restart-time-about = How long a server's process takes to start after a crash. The server refuses connections until it has started.

@@ -352,7 +352,7 @@ impl Breakpoints {
 }
 
 /// Describes a lesson goal's condition. A goal is worded as a state ("Leaders: more than 1"), whereas a
-/// breakpoint is worded as a change ("Leaders rises above 1").
+/// breakpoint is worded as a change ("The metric “Leaders” rises above 1").
 pub fn describe_goal_condition(
     condition: &StopCondition,
     experiment: &Experiment,
@@ -504,7 +504,7 @@ mod tests {
         assert_eq!(describe(StopCondition::Event("lost".to_owned(), Some(1))), "A message is lost (n2)");
         assert_eq!(
             describe(StopCondition::Metric("failed".to_owned(), true, 2.0)),
-            "Failed operations rises above 2"
+            "The metric “Failed operations” rises above 2"
         );
         let describe_promise =
             |grade: &str| describe(StopCondition::Promise("live".to_owned(), grade.to_owned()));

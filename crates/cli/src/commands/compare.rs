@@ -15,7 +15,7 @@ use crate::{Failure, output};
 pub(crate) struct CompareArgs {
     #[command(flatten)]
     scenario: ScenarioArg,
-    /// Use another algorithm of the same pattern for the second run, instead of the scenario's `compare` field.
+    /// Use this algorithm, from the same pattern, for the second run. Overrides the scenario's `compare` field.
     #[arg(long, value_name = "ALGORITHM")]
     with: Option<String>,
     #[command(flatten)]

@@ -155,9 +155,7 @@ impl BankCollector {
         let start_position = match process.and_then(|process| self.pending.remove(&process)) {
             Some(pending) if pending.function == function => pending.start_position,
             Some(_) => {
-                return Err(
-                    "this completion has a different f from the process's pending invocation".to_owned()
-                );
+                return Err("the f field of this completion does not match its pending invocation".to_owned());
             }
             // Some histories record only completions. Such an operation is treated as instantaneous.
             None => self.position,

@@ -28,7 +28,7 @@ pub(super) fn render(report: &LinearizabilityReport, history_name: &str) -> Stri
         let Some(witness) = witness else { continue };
         let _ = writeln!(
             body,
-            "<h2>{}: witness{}</h2>\n<p>The history stops being linearizable at line {line}. The operations below have no valid order. Removing any read, or any write that was never observed, would make them linearizable.</p>",
+            "<h2>{}: witness{}</h2>\n<p>The history stops being linearizable at line {line}. The operations below have no valid order. They would be linearizable if you removed any one of the reads, or any write that was never observed.</p>",
             escape(&key_label(key.as_deref())),
             witness.brute_force_note()
         );

@@ -91,7 +91,7 @@ fn lost_elements<M: ObjectModel>(violation: &Violation<M>, symbols: &Symbols) ->
         count => format!("; {count} operations with unknown outcomes may have removed some of them"),
     };
     let message =
-        format!("lost elements, acknowledged but {evidence}: {}{caveat}", list_elements(&lost, symbols));
+        format!("lost elements (acknowledged, but {evidence}): {}{caveat}", list_elements(&lost, symbols));
     Some(Hint { id: "lost", line: Some(line), message })
 }
 

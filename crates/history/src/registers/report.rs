@@ -76,7 +76,7 @@ impl Findings {
             UndecidedReason::NeverQuiet => {
                 let max_retained = self.limits.kept;
                 let message = format!(
-                    "reached the limit of {max_retained} operations in memory. Older operations can be discarded only after a read that overlaps no other operation."
+                    "reached the limit of {max_retained} operations in memory. The checker can discard older operations only after a read that does not overlap any other operation."
                 );
                 UndecidedKey { key, reason: "never_quiet", message }
             }

@@ -33,7 +33,7 @@ pub(super) fn define_anomaly(anomaly: Anomaly) -> String {
             "a transaction read a value that its writer later overwrote in the same transaction (intermediate read)"
         }
         Kind::G1c => "a cycle of write-write and write-read dependencies (circular information flow)",
-        Kind::FutureRead => "a transaction read one of its own writes before making it",
+        Kind::FutureRead => "a transaction read a value that it did not write until later",
         Kind::Internal => "a read is inconsistent with earlier reads or writes in the same transaction",
         Kind::LostUpdate => {
             "several transactions read the same version of a key, and each of them overwrote it"

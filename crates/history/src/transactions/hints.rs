@@ -28,7 +28,7 @@ fn no_committed_reads(history: &History) -> Option<Hint> {
 
 /// Detects a history without start times, in which process order and real-time order cannot be checked.
 fn no_invocations(history: &History) -> Option<Hint> {
-    let message = "no transaction has an invocation with a process, so process order and real-time order are unknown. Only data dependencies were checked.";
+    let message = "no transaction has an invoke event with a process ID, so process order and real-time order are unknown. Only data dependencies were checked.";
     let applies = history.counts.ok > 0 && history.counts.ok_with_start == 0;
     applies.then(|| Hint { id: "no_invocations", line: None, message: message.to_owned() })
 }
@@ -38,7 +38,7 @@ fn unwritten_values(history: &History, findings: &Findings) -> Option<Hint> {
     let (reader, key, value) = findings.unwritten.first?;
     let value = history.symbols.text(value);
     let message = format!(
-        "reads of values that were never written reveal nothing about the order of transactions ({} found; the first saw {value} in {}). If that is the initial value, pass --initial {}",
+        "some reads returned values that were never written, so they reveal nothing about the order of transactions ({} found; the first saw {value} in {}). If that is the initial value, pass --initial {}",
         findings.unwritten.count,
         history.symbols.display(key),
         shell_quote(&value)
@@ -51,7 +51,7 @@ fn unwritten_values(history: &History, findings: &Findings) -> Option<Hint> {
 fn ambiguous_values(history: &History, findings: &Findings) -> Option<Hint> {
     let (reader, key, value) = findings.ambiguous.first?;
     let message = format!(
-        "reads of ambiguous values reveal nothing about the order of transactions ({} found; the first saw {} in {}). Give every write a unique value that also differs from the initial value.",
+        "some reads returned values with more than one possible writer, so they reveal nothing about the order of transactions ({} found; the first saw {} in {}). Give every write a unique value that also differs from the initial value.",
         findings.ambiguous.count,
         history.symbols.text(value),
         history.symbols.display(key)

@@ -181,7 +181,7 @@ fn an_invalid_setting_is_reported_under_its_written_name() {
         (r#"{"heartbeat": 20}"#, "system.params.heartbeat: the number 20 is not valid here"),
         (r#"{"batch.sise": 2}"#, r#"did you mean "batch.size"?"#),
         (r#"{"mode": "log"}"#, r#"system.params.mode: unknown option "log" (expected: fast, safe)"#),
-        (r#"{"--heartbeat.ms": 0}"#, "0 has a different meaning"),
+        (r#"{"--heartbeat.ms": 0}"#, "interpret 0 differently"),
         (r#"{"reads": 2}"#, r#"unknown option "2""#),
     ] {
         let error = error_text(&format!(r#"{{"system": {{"algorithm": "raft", "params": {written}}}}}"#));

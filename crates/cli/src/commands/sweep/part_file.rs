@@ -149,7 +149,7 @@ fn parse_header(line: &str) -> Result<Header, String> {
         json.get("netsplit_sweep").ok_or("not a part file. Create one with `netsplit sweep --out`.")?;
     if *format_version != FORMAT_VERSION {
         return Err(format!(
-            "the file uses format version {format_version}, but this netsplit reads version {FORMAT_VERSION}. Merge it with the netsplit that wrote it."
+            "the file uses format version {format_version}, but this netsplit reads version {FORMAT_VERSION}. Run the merge with the version of netsplit that wrote the file."
         ));
     }
     let header: Header = serde_json::from_value(json).map_err(|error| format!("line 1: {error}"))?;
