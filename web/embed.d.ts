@@ -29,6 +29,8 @@ export interface NetsplitLabEventMap {
   answer: CustomEvent<{ step: number; chosen: number; right: boolean }>;
   /** The student reached the goal of a step, or completed the lesson. */
   goal: CustomEvent<{ id: number | 'lesson'; reached: boolean }>;
+  /** The student's progress changed. This only fires if the URL in the `page` attribute has a `progress` parameter. */
+  progress: CustomEvent<{ state: string; completed: boolean; right: number; questions: number }>;
   /** The preferred height changed (px). */
   size: CustomEvent<{ height: number }>;
 }
