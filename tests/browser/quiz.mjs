@@ -53,7 +53,7 @@ export async function completeSteps(view, ...numbers) {
  */
 export async function reachGoal(view) {
   await view.locator('.time svg[role=slider]').first().press('End');
-  await view.locator('.tracker .c-ok').waitFor();
+  await view.locator('.tracker .c-ok').waitFor({ state: 'attached' });
 }
 
 /**
