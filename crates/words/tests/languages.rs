@@ -121,11 +121,10 @@ fn the_glossary_has_each_term_in_each_language() {
 }
 
 /// Messages whose count is always greater than one, so that they need no singular form.
-const ALWAYS_PLURAL: [&str; 14] = [
+const ALWAYS_PLURAL: [&str; 13] = [
     "breach-lease-holders",
     "dynamo-merges",
     "finding-proof",
-    "first-alike",
     "gallery-more-of",
     "lanes-held",
     "lanes-held-short",

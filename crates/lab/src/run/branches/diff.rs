@@ -347,7 +347,7 @@ mod tests {
         assert!(kept.keep && kept.faults == [b]);
         assert_eq!(
             describe_difference(&with_faults(&lists[1]), &with_faults(&[c])),
-            "without crash n1 (2.000 s), with slow n3 (6.000 s)"
+            "without crash n1 (2.000 s), with slow node n3 (6.000 s)"
         );
     }
 

@@ -43,7 +43,7 @@ fn try_step(document: &Scenario, lesson: &Lesson, step: usize, attempt: &Value) 
     let attempt: Solution = from_value(attempt).expect("a valid attempt");
     let (experiment, reached) = solve(experiment, goal, &attempt).expect("the edits are valid");
     let edits = lesson::learner_edits(&initial, experiment.document());
-    assert!(edits != lesson::LearnerEdits::default(), "nothing was done");
+    assert!(edits != lesson::LearnerEdits::default(), "nothing was done: {attempt:?}");
     (reached.is_some(), edits.rule_violation(&lesson::tools(lesson, step).0, goal))
 }
 

@@ -242,7 +242,7 @@ fn a_wrong_attempt_does_not_complete_a_step() {
             "",
         ),
         // By then n2 has taken over.
-        ("lesson-what-happened", 5, json!({"heal": "5s"}), ""),
+        ("lesson-what-happened", 5, json!({"heal": "4s"}), ""),
         ("lesson-on-call", 1, one_fault(fault("0s", "restart", "n4")), ""),
         ("lesson-on-call", 2, one_fault(fault("0s", "crash", "n2")), ""),
         ("lesson-on-call", 2, one_fault(json!({"at": "0s", "kind": "crash", "node": "n1", "for": "1s"})), ""),

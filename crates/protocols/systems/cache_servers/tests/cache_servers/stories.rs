@@ -27,8 +27,8 @@ fn one_more_cache_server_moves_as_many_keys_as_its_story_says() {
     let (hits, misses) = (growth(&modulo, "hits", 5, 10), growth(&modulo, "misses", 5, 10));
     let (answered, most) = (100.0 * hits / (hits + misses), growth(&modulo, "queries", 30, 40) / 10.0);
     println!("{answered:.1} % hits, and {most:.1} queries a second at most, of 400 requests");
-    assert_story_mentions(id, &format!("answer {answered:.0} of 100 reads"));
-    assert_story_mentions(id, &format!("sized for {:.0}", (100.0 * most / modulo.workload.rate).floor()));
+    assert_story_mentions(id, &format!("answer {answered:.0}% of reads"));
+    assert_story_mentions(id, &format!("handle only {:.0}%", (100.0 * most / modulo.workload.rate).floor()));
     assert!(results::errors(&run_to_end(&modulo)) > 1000 && successes_during(&ring, 30..40) > 3900);
 }
 

@@ -21,8 +21,8 @@ fn carts_lose_or_regain_items_and_the_cure_prevents_it() {
     ] {
         let (bad, good) = (ends(&story(id)), ends(&alternative(id)));
         println!("{id}: {bad:?}, cured: {good:?}");
-        assert_eq!(bad, (format!("c3 read cart = {broken}"), 0.0), "{id}");
-        assert_eq!(good, (format!("c3 read cart = {cured}"), 0.0), "{id}");
+        assert_eq!(bad, (format!("c3 read {broken} from cart"), 0.0), "{id}");
+        assert_eq!(good, (format!("c3 read {cured} from cart"), 0.0), "{id}");
     }
 }
 

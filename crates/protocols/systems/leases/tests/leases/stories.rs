@@ -18,7 +18,7 @@ fn the_client_who_woke_up_late() {
             "{id}"
         );
         let log = x.event_log().page(None, 100_000, 0).rows;
-        let said = log.iter().any(|row| row.sentence.contains("33 < 34"));
+        let said = log.iter().any(|row| row.sentence.contains("token 33 is older than token 34"));
         assert_eq!(said, stale == 0, "{id}");
     }
 }

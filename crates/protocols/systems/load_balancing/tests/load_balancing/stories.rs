@@ -219,7 +219,7 @@ fn a_dead_balancer_moves_few_clients_by_maglev() {
     let moved = |scenario: &Scenario| -> u32 {
         let x = run_until(scenario, 15);
         let entries = x.event_log().page(None, 100_000, 0).rows;
-        let said = entries.iter().find(|entry| entry.sentence.contains("clients move")).expect("it is said");
+        let said = entries.iter().find(|entry| entry.sentence.contains("which moves")).expect("it is said");
         println!("{} ms: {}", said.time / 1_000_000, said.sentence);
         let words: Vec<&str> = said.sentence.split(' ').collect();
         let of = words.iter().position(|word| *word == "of").unwrap();

@@ -43,7 +43,7 @@ fn two_members_take_writes_for_eight_seconds() {
         run_and_check(&story("mongodb-two-primaries"), 100),
         run_and_check(&alternative("mongodb-two-primaries"), 100),
     );
-    let (second, down) = (when(&one, "n3", "takes writes"), when(&one, "n1", "steps down"));
+    let (second, down) = (when(&one, "n3", "starts accepting writes"), when(&one, "n1", "steps down"));
     println!("n3 from {second:.1} s, n1 until {down:.1} s");
     assert!((5.9..6.2).contains(&second) && (13.8..14.0).contains(&down));
     assert_eq!((results::counter(&one, "lost_writes"), results::counter(&majority, "lost_writes")), (11, 0));
@@ -54,7 +54,7 @@ fn with_the_default_heartbeat_timeout_the_two_primaries_do_not_overlap() {
     let mut scenario = story("mongodb-two-primaries");
     scenario.system.params.insert("silence".into(), "10s".into());
     let x = run_and_check(&scenario, 100);
-    assert!(when(&x, "n3", "takes writes") > when(&x, "n1", "steps down"));
+    assert!(when(&x, "n3", "starts accepting writes") > when(&x, "n1", "steps down"));
 }
 
 #[test]
