@@ -41,7 +41,7 @@ redis-cluster-promise-linearizable = A new master may lack writes that the old o
 redis-cluster-promise-one-owner = A slot has at most one owner in each config epoch.
 redis-cluster-promise-one-place = While a slot is migrating, each of its keys is on only one master.
 redis-cluster-promise-durable = A write is acknowledged before it is replicated, so a failover can lose it.
-redis-cluster-promise-live = A key is available while its master or one of its replicas can reach a majority of the masters.
+redis-cluster-promise-live = A key is available as long as its master or one of that master's replicas can reach a majority of the masters.
 
 role-redis-master = Master
 role-redis-replica = Replica
@@ -73,7 +73,7 @@ redis-will-stand = will request votes in { $delay } ms ({ $rank ->
  } ahead of it)
 redis-stands = requests votes from all masters in epoch { $epoch }
 redis-votes = votes for { $peer } in epoch { $epoch }
-redis-no-vote-old = refuses to vote for { $peer } because the request is older than epoch { $epoch }
+redis-no-vote-old = refuses to vote for { $peer } because the request is from an epoch before { $epoch }
 redis-no-vote-twice = refuses to vote for { $peer } because it has already voted in epoch { $epoch }
 redis-no-vote-up = refuses to vote for { $peer } because that replica's master is not marked as FAIL
 redis-no-vote-recent = refuses to vote for { $peer } because it recently voted for a replica of the same master

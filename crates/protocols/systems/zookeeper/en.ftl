@@ -6,7 +6,7 @@ zookeeper-param-tick = Tick time
 zookeeper-param-init-limit = Init limit
     .help = The time, in ticks, that followers are given to connect to a new leader and synchronize with it (initLimit).
 zookeeper-param-sync-limit = Sync limit
-    .help = A leader and a follower disconnect after this many ticks without a message, or if a proposal stays unacknowledged for that long (syncLimit).
+    .help = A leader and a follower disconnect if no message arrives for this many ticks, or if a proposal stays unacknowledged for that long (syncLimit).
 zookeeper-param-reads = Read mode
     .help = With sync, a server catches up with its leader before it reads. If the client writes first, its read is ordered after all earlier writes, which makes the read linearizable.
     .local = Local read
@@ -44,7 +44,7 @@ zookeeper-promise-linearizable-synced = After a sync, a server has everything th
 zookeeper-promise-linearizable-written = Each read is ordered among the writes, so it sees every write that was acknowledged before it began.
 zookeeper-promise-linearizable-writes = All writes take effect in a single order that is consistent with real time.
 zookeeper-promise-one-holder = A disconnected lock holder cannot know that its session has expired and that another client now holds the lock.
-zookeeper-promise-sequential = A client sees writes in order and never sees an older state than before, whichever server it uses.
+zookeeper-promise-sequential = A client sees writes in order and never sees a state older than one it has already seen, no matter which server it uses.
 
 role-looking = Looking
 role-lock-holder = Holds the lock
@@ -61,7 +61,7 @@ zk-leads = starts leading epoch { $epoch } with { $servers ->
    *[other] { $servers } servers
  } in sync
 zk-stops-leading = no longer leads epoch { $epoch }
-zk-no-followers = steps down because no quorum synchronized within initLimit
+zk-no-followers = steps down because a quorum did not synchronize with it within initLimit
 zk-no-quorum = steps down because it has lost its quorum, with { $count ->
     [one] { $count } follower
    *[other] { $count } followers
@@ -77,7 +77,7 @@ zk-truncates = truncates { $count ->
 zk-crosses = sends { $follower } a snapshot, because that follower has extra transactions from epoch { $epoch } and TRUNC cannot cross epochs
 zk-snapshot = receives a snapshot up to transaction { $count } of epoch { $epoch }
 zk-refuses-client = refuses { $client } because the client has seen a later zxid than this server
-zk-expires = expires session { $session } because { $owner } has not been heard from within the session timeout
+zk-expires = expires session { $session } because it has not heard from { $owner } within the session timeout
 zk-told-expired = learns that its session { $session } has expired
 zk-holds = acquires the lock with znode { $child }
 zk-woken = is notified that znode { $child } was deleted
@@ -114,7 +114,7 @@ zk-breach-local = { zk-breach-local.headline }: { zk-breach-local.detail }
     .detail = { $node } delivered transaction { $count } of epoch { $epoch } without its predecessor
 zk-breach-integrity = { zk-breach-integrity.headline }: { zk-breach-integrity.detail }
     .headline = Integrity is violated
-    .detail = { $node } delivered a transaction { $count } of epoch { $epoch } that no primary had broadcast
+    .detail = { $node } delivered transaction { $count } of epoch { $epoch }, which no primary had broadcast
 zk-breach-order = { zk-breach-order.headline }: { zk-breach-order.detail }
     .headline = Total order is violated
     .detail = { $node } delivered transaction { $count } of epoch { $epoch } but skipped one that other servers delivered before it
