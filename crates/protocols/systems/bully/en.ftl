@@ -10,7 +10,7 @@ bully-param-broken =
     .help = Plants a bug: a node that starts an election immediately declares itself the coordinator.
     .no_wait = Does not wait for answers
 bully-series-electing = Nodes in an election
-bully-promise-one-coordinator = Once crashes and restarts stop, all nodes follow the running node with the highest ID.
+bully-promise-one-coordinator = Once nodes stop crashing and restarting, all nodes follow the running node with the highest ID.
 
 role-member = Member
 role-electing = In an election

@@ -51,10 +51,10 @@ cache-has-left = removed from the list
 cache-places = now hashes keys to { $servers ->
         [one] { $servers } server
        *[other] { $servers } servers
-    }, which moves { $share }% of them
+    }, which moves { $share }% of the keys
 cache-ejects = ejects { $server } after two consecutive failures
 cache-refuses = rejects a stale value of { $key } because the key was written after the value was read
-cache-breach-old = { $server } caches the value of { $key } from write { $made } after write { $told } invalidated it
+cache-breach-old = { $server } caches the value of { $key } from write { $made } after write { $told } invalidated that value
 cache-list = servers
 cache-hits = hits
 cache-misses = misses

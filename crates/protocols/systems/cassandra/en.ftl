@@ -30,7 +30,7 @@ cassandra-param-speculative-retry = Speculative retry
 cassandra-param-lwt = Lightweight transactions
     .help = Every write is a lightweight transaction (IF …), which runs Paxos in four round trips, and every read uses SERIAL. A compare-and-set that you send yourself is always a lightweight transaction.
 cassandra-param-replication = Replication factor
-    .help = The number of replicas of each row (replication_factor), per datacenter with NetworkTopologyStrategy. Consistency levels are based on this number even if there are fewer nodes.
+    .help = The number of replicas of each row (replication_factor), per datacenter with NetworkTopologyStrategy. Consistency levels are based on this number even if the cluster has fewer nodes than that.
 cassandra-param-strategy = Replication strategy
     .help = NetworkTopologyStrategy places replicas in different racks of each datacenter. SimpleStrategy takes the next nodes on the ring.
     .network_topology = NetworkTopologyStrategy
@@ -54,7 +54,7 @@ cassandra-param-hinted-handoff = Hinted handoff
 cassandra-param-hint-window = Maximum hint window
     .help = Coordinators stop storing hints for a node that has been down for this long, so the node then needs a repair (max_hint_window).
 cassandra-param-hint-throttle = Hinted handoff throttle
-    .help = Limits the rate of hint replay (hinted_handoff_throttle). Each node divides it by the number of other nodes. A hint counts as 1 KiB.
+    .help = Limits the rate of hint replay (hinted_handoff_throttle). Each node divides this limit by the number of other nodes. A hint counts as 1 KiB.
     .unit = KiB/s
 cassandra-param-scale = Speedup of timers
     .help = Divides the gossip interval (1 s), the ring delay (30 s), and the periods of hint replay and commit log sync (10 s) by this factor.
@@ -86,7 +86,7 @@ cassandra-action-repair = Run a repair
 cassandra-action-restart-node = Restart Cassandra
 cassandra-promise-transactions = Each lightweight transaction sees all transactions that completed before it, regardless of clock skew.
 cassandra-promise-linearizable = The highest timestamp wins. If the clock that stamps a write is behind, the write can be acknowledged but never read.
-cassandra-promise-overlap = A read sees every previously acknowledged write, or one with a higher timestamp. For a delete, this holds only until the tombstone is purged.
+cassandra-promise-overlap = A read returns the latest acknowledged write, or one with a higher timestamp. For a delete, this holds only until the tombstone is purged.
 cassandra-promise-no-way-back = Reads are monotonic: a read never returns an older version than an earlier read.
 cassandra-promise-eventual = The replicas of a row converge through hinted handoff, read repair and anti-entropy repair.
 cassandra-promise-durable = An acknowledged write is on a majority of its replicas.
@@ -140,7 +140,7 @@ cassandra-replays = replays { $count ->
        *[other] { $count } hints
     } for { $node }
 cassandra-older = keeps { $key } = { $kept }, which supersedes the incoming { $value }
-cassandra-future = ignores { $key } = { $value } because the stored value, { $kept }, has a timestamp that is { $ahead } ahead of its own clock
+cassandra-future = ignores { $key } = { $value } because the stored value, { $kept }, has a timestamp that is { $ahead } ahead of this node's clock
 cassandra-speculates = sends a speculative retry for { $key } to { $node }
 cassandra-mismatch = finds a digest mismatch for { $key } and requests the full data
 cassandra-read-repair = sends { $key } = { $value } to { $count ->
@@ -176,8 +176,8 @@ cassandra-breach-hints = { $node } does not replay its hints for { $other }, alt
 cassandra-breach-transaction = { $node } committed a transaction on { $key } that is ordered before one that had already completed
 invariant-reads-meet-writes = read-write quorum overlap
 invariant-reads-go-on = monotonic reads
-cassandra-breach-missed = { $node } returned { $key } = { $seen }, although the newer write of { $known } was already acknowledged
-cassandra-breach-back = { $node } returned { $key } = { $seen }, although an earlier read had returned the newer { $known }
+cassandra-breach-missed = { $node } returned { $key } = { $seen }, although a write of the newer value { $known } had already been acknowledged
+cassandra-breach-back = { $node } returned { $key } = { $seen }, although an earlier read had returned the newer value { $known }
 
 phrase-deleted-at-time = deleted at { $time } s
 phrase-transaction-ballot = transaction, ballot { $ballot }

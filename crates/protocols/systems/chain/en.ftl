@@ -1,7 +1,7 @@
 chain = Chain replication
     .summary = Writes pass down a chain of servers from head to tail, and the tail acknowledges them. Reads go to the tail, or to any server with CRAQ.
 chain-param-reads = Reads
-    .help = Which servers answer reads. With CRAQ any server does, but one that has an uncommitted write to the key first checks with the tail.
+    .help = Which servers answer reads. With CRAQ, any server can answer, but it first checks with the tail if it has an uncommitted write to the key.
     .tail = Tail only
     .any = Any server (CRAQ)
 chain-param-heartbeat = Heartbeat interval
@@ -11,7 +11,7 @@ chain-param-patience = Failure timeout
 chain-param-sync = Disk sync
     .help = How long it takes to make a write durable. A server forwards a write only after syncing it.
 chain-param-broken =
-    .help = Plants a bug for you to find. Either a failed server's predecessor does not resend the writes that were lost with it, or a server returns its newest version without asking the tail.
+    .help = Plants a bug for you to find. Either the writes that were lost with a failed server are not resent by its predecessor, or a server returns its newest version without asking the tail.
     .no_resend = Does not resend lost writes
     .dirty = Reads uncommitted versions
 chain-series-length = Servers in the chain
@@ -19,7 +19,7 @@ chain-series-pending = Uncommitted writes
 chain-series-asked = Version queries
 chain-lane-heads = Head
 chain-lane-tails = Tail
-chain-promise-durable = An acknowledged write is on the disk of every server in the chain, so it survives as long as one of those disks does.
+chain-promise-durable = An acknowledged write is on the disk of every server in the chain, so it is safe as long as one of those disks survives.
 chain-promise-live = Requests are answered as long as the master and at least one server in the chain are up.
 
 role-head = Head

@@ -23,7 +23,7 @@ crdt-param-type = Type
     .rga = Character IDs (RGA)
     .index = Character positions
 crdt-param-by = Replication
-    .help = What replicas send to each other: their full state, only the changes (deltas) that a peer lacks, or operations, which each replica applies once in causal order.
+    .help = What replicas send to each other: their full state, only the changes (deltas) that a peer lacks, or individual operations. Each replica applies an operation once, in causal order.
     .state = State-based
     .delta = Delta-based
     .operations = Operation-based
@@ -81,9 +81,9 @@ invariant-same-updates-same-value = same updates, same value
 invariant-not-below-zero = never below zero
 invariant-latest-seen = freshness of reads
 breach-crdt-odd = { $node } has { $value } for { $key }, but the updates it has seen should give { $expected }
-breach-crdt-apart = { $node } and { $peer } have seen the same updates but have { $value } and { $other } for { $key }
+breach-crdt-apart = { $node } and { $peer } have seen the same updates but have different values for { $key }: { $value } and { $other }
 breach-crdt-below-zero = { $node } has the negative value { $value } for { $key }
-breach-crdt-missed = { $node } answers a read of { $key } without { $count ->
+breach-crdt-missed = { $node } answers a read of { $key } without having seen { $count ->
     [one] an update that was
    *[other] { $count } updates that were
  } acknowledged elsewhere

@@ -1,10 +1,10 @@
 etcd = etcd
-    .summary = A key-value store on Raft. Every change gets a revision, watches stream the changes, and keys can expire with a lease.
+    .summary = A key-value store built on Raft. Every change gets a revision, watches stream the changes, and keys can expire with a lease.
 etcd-group-clients = Watches and leases
 etcd-param-heartbeat = Heartbeat interval
     .help = How often the leader sends heartbeats (--heartbeat-interval). Set it to about the round-trip time between members.
 etcd-param-election = Election timeout
-    .help = A follower starts an election if it gets no heartbeat for a random time between one and two election timeouts (--election-timeout). Allow at least ten round trips.
+    .help = A follower that stops receiving heartbeats starts an election after a random delay of one to two election timeouts (--election-timeout). Set it to at least ten times the round-trip time.
 etcd-param-reads = Read consistency
     .help = A linearizable read waits until the leader confirms its leadership with a round of heartbeats. A serializable read uses the member's local state and may be stale.
     .linearizable = Linearizable

@@ -21,7 +21,7 @@ fn one_more_cache_server_moves_as_many_keys_as_its_story_says() {
     let (moved, less) = (share(&modulo), share(&ring));
     println!("moved: {moved} %, on a ring {less} %");
     assert_story_mentions(id, &format!("sends {moved}% of the keys to a different server"));
-    assert_story_mentions(id, "On a ring, one key in five would move");
+    assert_story_mentions(id, "On a hash ring, only one key in five would move");
     assert!((15.0..25.0).contains(&less));
     // Measure the hit rate before the change, and the database's capacity.
     let (hits, misses) = (growth(&modulo, "hits", 5, 10), growth(&modulo, "misses", 5, 10));
