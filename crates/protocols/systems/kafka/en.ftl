@@ -13,7 +13,7 @@ kafka-param-min-insync = Minimum in-sync replicas
 kafka-param-unclean = Unclean leader election
     .help = Lets an out-of-sync replica become leader if no in-sync replica is available. Any records that it lacks are lost (unclean.leader.election.enable).
 kafka-param-elr = Eligible leader replicas
-    .help = Replicas that left the ISR when it fell below the minimum still have every committed record, so they can be elected (eligible.leader.replicas.version; on in new clusters since 4.1).
+    .help = A replica that leaves the ISR when the ISR falls below its minimum size still has every committed record, so it can be elected leader (eligible.leader.replicas.version; on in new clusters since 4.1).
 kafka-param-acks = Acknowledgments (acks)
     .help = When the producer considers a record written: once all in-sync replicas have it (acks=all), once the leader has it (acks=1), or as soon as it is sent (acks=0).
     .all = all
@@ -46,7 +46,7 @@ kafka-param-join = Join delay
 kafka-param-poll-interval = Maximum poll interval
     .help = A consumer that does not poll for this long leaves its group (max.poll.interval.ms).
 kafka-param-member-session = Consumer session timeout
-    .help = The coordinator removes a consumer from the group if it sends no heartbeat for this long (session.timeout.ms).
+    .help = If a consumer sends no heartbeat for this long, the coordinator removes it from the group (session.timeout.ms).
 kafka-param-readers = Result readers
     .help = The number of nodes that read a second topic, which holds results. If there is at least one reader, consumers write one result to that topic for each record that they process.
 kafka-param-isolation = Isolation level
@@ -99,7 +99,7 @@ kafka-promise-once = A producer's records are written without duplicates and in 
 kafka-promise-exactly-once = Each record has exactly one committed result.
 kafka-promise-read-committed = A reader sees a result only after its transaction commits.
 kafka-promise-all-at-once = All results of a transaction become visible at the same time.
-kafka-promise-live = Records are acknowledged while brokers and a majority of the controllers are up.
+kafka-promise-live = Records are acknowledged as long as the brokers and a majority of the controllers are up.
 members-kafka = The set of brokers is fixed. A broker that restarts registers with the controllers again.
 
 role-kafka-broker = Broker

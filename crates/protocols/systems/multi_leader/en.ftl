@@ -3,7 +3,7 @@
 multi-leader = Multi-leader
     .summary = Every site accepts writes and replicates them asynchronously. Concurrent writes to the same key conflict.
 multi-leader-param-topology = Replication topology
-    .help = Each site sends its changes to all others, to the next site in a ring, or through n1 at the center of a star.
+    .help = Where a site sends its changes: to all other sites, to the next site in a ring, or to n1, which relays them from the center of a star.
     .all_to_all = All-to-all
     .ring = Ring
     .star = Star

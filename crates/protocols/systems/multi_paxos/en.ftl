@@ -1,13 +1,13 @@
 multi-paxos = Multi-Paxos
     .summary = A leader runs phase 1 once. After that, it needs only phase 2 to get each slot of the log accepted by a majority.
 multi-paxos-param-election-min = Minimum election timeout
-    .help = A node starts phase 1 if it does not hear from a leader within its timeout, which is a random time between the minimum and the maximum.
+    .help = A node starts phase 1 if it does not hear from a leader within its election timeout, which is chosen at random between the minimum and the maximum.
 multi-paxos-param-election-max = Maximum election timeout
     .help = A wider range makes dueling proposers less likely.
 multi-paxos-param-heartbeat = Heartbeat interval
     .help = How often a leader sends a heartbeat and resends proposals that have not been accepted.
 multi-paxos-param-window = Outstanding proposals
-    .help = How many undecided proposals a leader may have in flight. A limit of 1 preserves primary order.
+    .help = How many undecided proposals a leader may have in flight. A limit of 1 preserves primary order: a leader's commands are decided in the order in which it proposed them.
 multi-paxos-param-sync =
     .help = How long it takes to sync a write to disk. An acceptor syncs before it promises or accepts.
 multi-paxos-param-broken =

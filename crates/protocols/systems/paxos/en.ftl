@@ -1,5 +1,5 @@
 paxos = Paxos, single decree
-    .summary = Any server can propose. A value is chosen once a majority has promised the proposer's ballot and then accepted the value.
+    .summary = Any server can propose. A value is chosen once a majority has promised to ignore lower ballots and has then accepted the value.
 paxos-param-backoff = Backoff
     .help = How a rejected proposer waits before it retries with a higher ballot. Random backoff grows with each rejection.
     .random = Random pause

@@ -3,7 +3,7 @@
 ping = Distributed ping
     .summary = Machines ping each other, log timestamps from their own clocks, and estimate clock offsets with Cristian's algorithm and NTP.
 ping-param-interval = Ping interval
-    .help = How often a machine pings each of the others, by its own clock.
+    .help = How often a machine pings each of the others, as measured by its own clock.
 ping-param-turnaround = Reply delay
     .help = How long a machine takes to reply. NTP subtracts this from the round-trip time, but Cristian's algorithm does not.
 ping-param-least = Minimum one-way delay
@@ -21,7 +21,7 @@ ping-series-apart = Largest offset
 ping-series-error = Error bound
     .unit = ms
 ping-series-impossible = Logged as received before sent
-ping-promise-offset-within-bound = The true offset lies within the estimate's error bound, however asymmetric the delays are.
+ping-promise-offset-within-bound = The true offset lies within the estimate's error bound, no matter how asymmetric the delays are.
 ping-promise-logs-in-order = Timestamps from two machines' logs may show an effect before its cause.
 
 role-machine = Machine
