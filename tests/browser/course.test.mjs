@@ -53,7 +53,7 @@ test('acting in the past makes a branch and keeps what was there, to the very ha
   await page.keyboard.press('Escape');
   assert.equal(await lanes(page).count(), 2);
   assert.match(await shown(page), /with crash n3/);
-  assert.match(await page.locator('.toast').textContent(), /Created the branch "with crash n3"/);
+  assert.match(await page.locator('.toast').textContent(), /Created the branch "with crash n3 \(/);
   await move(page, 10);
   const branch = await hash(page);
   assert.notEqual(branch, main);

@@ -117,7 +117,7 @@ test('the workbench opens around the same run, and stays', async () => {
   await ready(page);
   await analysis(page).waitFor();
   // But who asks for the start page has it.
-  await page.getByRole('link', { name: 'netsplit, start page' }).click();
+  await page.getByRole('link', { name: 'netsplit home page' }).click();
   await heading(page, 'Six servers share the work');
   errors.none();
   const other = await site.open('', { first: true });

@@ -228,7 +228,7 @@ test('on a phone, a partition is made by tapping its nodes and Apply', async () 
   const { page, errors } = await site.open('?scenario=challenge-two-leaders', PHONE);
   await does(page, false, LESSONS.find(({ id }) => id === 'challenge-two-leaders').lesson.steps[0].goal.solution.faults[0]);
   await page.locator('.play').tap();
-  await page.locator('.tracker').getByText(/reached at/).waitFor({ timeout: 60_000 });
+  await page.locator('.keep').waitFor({ timeout: 60_000 });
   errors.none();
 });
 

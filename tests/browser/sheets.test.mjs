@@ -115,7 +115,7 @@ for (const theme of ['dark', 'light']) {
   test(`what a partition cost, beside other settings with the same faults, ${theme}`, async () => {
     const { page, errors } = await site.open(`?scenario=drift-apart&autoplay=0&theme=${theme}`);
     await until(page, 16);
-    await verdict(page).getByRole('button', { name: 'Show trade-offs' }).click();
+    await verdict(page).getByRole('button', { name: 'Trade-offs' }).click();
     const sheet = page.getByRole('region', { name: 'Consistency vs. availability' });
     await page.waitForFunction(() => !document.querySelector('.cap .wait') && document.querySelectorAll('.cmp thead th').length >= 3, undefined, { timeout: 60_000 });
     const row = (name) => sheet.getByRole('row', { name }).first().getByRole('cell').allInnerTexts();
@@ -184,7 +184,7 @@ test('a broken invariant stops the run, is named and explained', async () => {
   const excused = await mark(panel.locator('.why .strong'));
   assert.equal(excused[0], '#i-warn');
   assert.deepEqual(await mark(verdict(page)), excused);
-  await panel.getByText('assumption not met (the invariant assumes that no disk is lost)').waitFor();
+  await panel.getByText('assumption not met (the invariant assumes that no disk is lost').waitFor();
   await shot(page, 'breach');
   await audit(page, 'breach');
   // Once for each kind: played on, it does not stop for the next of the same.

@@ -82,7 +82,7 @@ const SHOTS = [
   ['why', '?scenario=acknowledged-then-gone&story=0', then(at(12), click('button', 'Show why'), wait)],
   ['why-light', '?scenario=acknowledged-then-gone&story=0', then(at(12), click('button', 'Show why'), wait), { colorScheme: 'light' }],
   ['why-phone', '?scenario=acknowledged-then-gone&story=0', then(at(12), click('button', 'Show why'), wait), PHONE],
-  ['given-up', '?scenario=drift-apart&story=0', then(at(16), click('button', 'Show trade-offs'), wait, wait, wait)],
+  ['given-up', '?scenario=drift-apart&story=0', then(at(16), click('button', 'Trade-offs'), wait, wait, wait)],
   ['try-a-copy', '?scenario=try-a-copy', at(2.3)],
   ['gallery', '#gallery', wait],
   ['gallery-light', '#gallery', wait, { colorScheme: 'light' }],

@@ -169,7 +169,7 @@ test('the paper\'s figure from the gallery: its sweep runs, with the published n
   assert.ok(Math.abs(Number(shown.Median) / 171 - 1) < 0.1, shown.Median);
   assert.ok(Math.abs(Number(shown.Mean) / 180 - 1) < 0.1, shown.Mean);
   assert.equal(await page.getByRole('combobox', { name: 'Metric' }).inputValue(), 'without_leader');
-  await page.getByText(/median near 171 ms/).first().waitFor();
+  await page.getByText(/median of about 171 ms/).first().waitFor();
   await shot(page, 'sweep-figure');
   errors.none();
 });

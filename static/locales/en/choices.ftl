@@ -118,7 +118,7 @@ network-bandwidth = Bandwidth
     .help = The capacity of each link. Use 0 for no limit.
 network-transport = Transport
     .help = Datagrams can arrive out of order, as with UDP. Streams deliver messages in order, as with TCP.
-    .auto = System default
+    .auto = Algorithm default
     .datagram = Datagrams
     .stream = Streams
 

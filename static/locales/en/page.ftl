@@ -219,7 +219,7 @@ break-though-promised = Violated
 break-excused = Assumption not met
 break-never-promised = Not guaranteed
 break-wants-promise = Choose a guarantee.
-break-wants-share = Enter a percentage and a time, such as 99 and 200 ms.
+break-wants-share = Enter a percentage (such as 99) and a time (such as 200 ms).
 
 ## Branches and comparisons
 

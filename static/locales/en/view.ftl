@@ -486,7 +486,7 @@ node-on-disk = On disk
 ## Verdict bar and the explanation of a violation
 
 verdict-why = Show why
-verdict-cost = Show trade-offs
+verdict-cost = Trade-offs
 sheet-back = Back to the run
 sheet-violation = Violation { $number } of { $all }
 sheet-previous = Previous violation
