@@ -97,7 +97,7 @@ test('servers join and leave by the tools of the stage, and what does nothing he
   await on(0.5);
   await page.locator('.nodes [data-name=n6]').waitFor();
   await tools.getByRole('button', { name: 'Remove server' }).click();
-  await page.getByText('Click a node to apply this action to it.').waitFor();
+  await page.getByText('Select a node.').waitFor();
   await page.locator('.nodes [data-name=n5]').press('Enter');
   await on(1);
   await page.getByRole('tab', { name: 'Events' }).click();

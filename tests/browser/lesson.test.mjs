@@ -130,7 +130,6 @@ const play = async (lesson, keys) => {
       const over = await time(page);
       await press(panel.getByRole('button', { name: 'Restart step' }));
       await page.waitForFunction((over) => Number(document.querySelector('[data-time]').dataset.time) < over, over);
-      if (question) await answer(panel, press, question, false);
       await solve(page, keys, goal.solution);
     }
     if (goal) {
@@ -221,6 +220,23 @@ test('a phone has the setting of a step in its card', async () => {
   const [card, box] = [await panel.boundingBox(), await list.boundingBox()];
   assert.ok(box.y >= card.y && box.y + box.height <= card.y + card.height, JSON.stringify({ card, box }));
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), true);
+  errors.none();
+});
+
+test('on a phone, a lesson with panels offers its tabs, and the next step starts uncovered', async () => {
+  const { page, errors, panel, step } = await after('lesson-what-happened', 3, PHONE);
+  const press = hand(page, false);
+  assert.equal((await panel.boundingBox()).width, PHONE.viewport.width);
+  await answer(panel, press, step.question, true);
+  assert.equal(await page.locator('[data-playing]').getAttribute('data-playing'), 'false');
+  await panel.getByRole('button', { name: 'Events' }).tap();
+  await page.getByRole('tabpanel', { name: 'Events' }).waitFor();
+  await panel.getByRole('button', { name: 'Space-time', exact: true }).tap();
+  await page.locator('.app.times .side:not(.open)').waitFor({ state: 'attached' });
+  await end(page);
+  await panel.getByRole('button', { name: 'Next step' }).tap();
+  await answer(panel, press, LESSONS.find(({ id }) => id === 'lesson-what-happened').lesson.steps[4].question, true);
+  await page.locator('.palette [data-tool=heal]').waitFor();
   errors.none();
 });
 

@@ -15,7 +15,7 @@ const PATTERNS = [
   ['Sharding', 'Consistent hashing', 1],
   ['Replication', 'Single leader', 8],
   ['Leader election', 'Raft', 1],
-  ['Eventual consistency', 'Anti-entropy, last writer wins', 3],
+  ['Eventual consistency', 'Anti-entropy, last write wins', 3],
 ];
 
 /** The cursor in seconds. */

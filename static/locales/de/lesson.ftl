@@ -93,6 +93,6 @@ course-challenges-about = Jede Herausforderung gibt dir ein Ziel vor. Den Weg fi
 
 ## The conditions of a goal. $what is the name of a metric.
 
-goal-more = { $what }: mehr als { $limit }
-goal-fewer = { $what }: weniger als { $limit }
+goal-more = { $what }: über { $limit }
+goal-fewer = { $what }: unter { $limit }
 goal-shows = { $node }: { $value }

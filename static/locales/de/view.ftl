@@ -246,8 +246,7 @@ stage-board-choice = Angezeigte Datentafel
 stage-divider = Trennlinie zwischen Karte und Datentafel
 stage-box = { $name }, enthält { $servers }
 aim-keys = Wähle Knoten mit der Leertaste und bestätige mit Enter.
-# Comes before the field for a fault's duration.
-aim-lasts = für
+aim-lasts = Dauer
 aim-name = Gewähltes Werkzeug: { $what }
 aim-apply = Anwenden
 menu-look = Details anzeigen

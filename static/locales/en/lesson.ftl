@@ -93,6 +93,6 @@ course-challenges-about = Each challenge gives you a goal and lets you work out 
 
 ## The conditions of a goal. $what is the name of a metric.
 
-goal-more = { $what }: more than { $limit }
-goal-fewer = { $what }: less than { $limit }
+goal-more = { $what }: above { $limit }
+goal-fewer = { $what }: below { $limit }
 goal-shows = { $node }: { $value }

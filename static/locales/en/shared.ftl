@@ -196,7 +196,7 @@ idle-streams = Stream links, like TCP, deliver each message once and in order. U
 
 members-start = Changing this restarts the run.
 members-by-hand = To add or remove servers during a run, use the toolbar.
-members-click = Click a node to apply this action to it.
+members-click = Select a node.
 
 ## The consistency verdict
 

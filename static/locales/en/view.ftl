@@ -249,8 +249,7 @@ stage-board-choice = Board to show
 stage-divider = Divider between the map and the board
 stage-box = { $name }, containing { $servers }
 aim-keys = Press Space to select nodes and Enter to apply.
-# Comes before the field for a fault's duration.
-aim-lasts = for
+aim-lasts = Duration
 aim-name = Selected tool: { $what }
 aim-apply = Apply
 menu-look = Inspect

@@ -93,6 +93,6 @@ course-challenges-about = Cada reto te da un objetivo y tú averiguas cómo alca
 
 ## The conditions of a goal. $what is the name of a metric.
 
-goal-more = { $what }: más de { $limit }
-goal-fewer = { $what }: menos de { $limit }
+goal-more = { $what }: por encima de { $limit }
+goal-fewer = { $what }: por debajo de { $limit }
 goal-shows = { $node }: { $value }

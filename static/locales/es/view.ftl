@@ -252,8 +252,7 @@ stage-board-choice = Tablero que se muestra
 stage-divider = Separador entre el mapa y el tablero
 stage-box = { $name }, contiene { $servers }
 aim-keys = Pulsa Espacio para seleccionar nodos y Enter para aplicar.
-# Comes before the field for a fault's duration.
-aim-lasts = durante
+aim-lasts = Duración
 aim-name = Herramienta seleccionada: { $what }
 aim-apply = Aplicar
 menu-look = Inspeccionar

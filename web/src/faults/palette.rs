@@ -33,7 +33,8 @@ pub fn fault_palette(run: &Run, ui: &Ui, stage_state: &StageState, dispatch: &Ca
             // The tools would give the answer away.
             return LessonTools::default();
         }
-        let (unlocked, new) = lesson::tools(&active_lesson.lesson, active_lesson.step_index);
+        let (mut unlocked, new) = lesson::tools(&active_lesson.lesson, active_lesson.step_index);
+        unlocked.extend(active_lesson.has_tool(POWER_CUT).then_some(POWER_CUT));
         LessonTools { unlocked, new }
     });
     let active_kind = stage_state.tool.as_ref().map(|active_tool| active_tool.decl.kind.as_str());
@@ -83,8 +84,6 @@ struct Palette<'a> {
 
 impl Palette<'_> {
     fn is_unlocked(&self, kind: &str) -> bool {
-        // Unlocking crashes also unlocks power cuts.
-        let kind = if kind == POWER_CUT { "crash" } else { kind };
         self.lesson_tools.as_ref().is_none_or(|tools| tools.unlocked.contains(&kind))
     }
 

@@ -1,7 +1,6 @@
 //! The buttons at the bottom of the lesson panel.
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::teach::lesson::Solution;
 use yew::prelude::*;
 
 use super::model::{ActiveLesson, LessonMsg};
@@ -27,9 +26,7 @@ pub fn footer(run: &Run, ui: &Ui, active: &ActiveLesson, dispatch: &Callback<Msg
     let (secondary, primary) = if stuck_notice(run, active).is_some() {
         (None, restart("btn solid"))
     } else if active.awaits_answer() {
-        // An empty solution means that the learner reaches the goal just by watching.
-        let watch_only = active.goal().is_some_and(|goal| goal.solution == Solution::default());
-        let label_id = if watch_only && !active.goal_satisfied() { "lesson-keep-run" } else { "lesson-keep" };
+        let label_id = if active.plays_on_submit() { "lesson-keep-run" } else { "lesson-keep" };
         let submit = button("btn solid", label_id, LessonMsg::SubmitAnswer.into());
         (None, submit.bool_attr("disabled", active.selected_answer.is_none()))
     } else if !active.is_step_complete() {

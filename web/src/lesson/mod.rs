@@ -12,3 +12,4 @@ pub mod store;
 pub mod tracker;
 pub mod update;
 pub mod view;
+mod view_switch;

@@ -10,12 +10,14 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::{BreakpointSpec, Scenario};
 use netsplit_lab::stage::Snapshot;
 use netsplit_lab::teach::lesson::{
-    self, Answer, Attempt, Goal, Lesson, Step, earliest_goal_time, learner_edits,
+    self, Answer, Attempt, Goal, Lesson, Solution, Step, earliest_goal_time, learner_edits,
 };
 use netsplit_lab::{Experiment, Frame};
 
 use super::result::link::take_result;
 use super::result::model::ResultCard;
+use crate::faults::tool::POWER_CUT;
+use crate::shell::model::Tab;
 
 /// A user action in a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,6 +26,8 @@ pub enum LessonMsg {
     SelectAnswer(usize),
     /// Submits the selected answer, which unblocks playback.
     SubmitAnswer,
+    /// Shows a tab of the side panel, or with `None` the map.
+    ShowTab(Option<Tab>),
     /// Reveals the next hint.
     ShowHint,
     /// Plays the step's solution.
@@ -169,6 +173,23 @@ impl ActiveLesson {
         self.step().goal.as_ref()
     }
 
+    /// Returns whether the current step allows a kind of fault or action, or a built-in tool.
+    pub fn has_tool(&self, kind: &str) -> bool {
+        if kind == POWER_CUT {
+            // Documents treat a power cut as a crash. It is offered separately only if the solution needs it.
+            let mut faults = self.goal().into_iter().flat_map(|goal| &goal.solution.faults);
+            return self.has_tool("crash") && faults.any(|fault| fault.params.contains_key("host"));
+        }
+        lesson::tools(&self.lesson, self.step_index).0.contains(&kind)
+    }
+
+    /// Returns whether submitting an answer starts playback: the learner has nothing to do but watch, and no
+    /// panel to open first.
+    pub fn plays_on_submit(&self) -> bool {
+        let is_watch_only = self.goal().is_some_and(|goal| goal.solution == Solution::default());
+        is_watch_only && !self.goal_satisfied() && !self.has_tool("panels")
+    }
+
     /// Returns the settings that the goal's solution changes. The lesson panel offers controls for these.
     pub fn required_settings(&self) -> Vec<Setting> {
         let solved_system = self.goal().and_then(|goal| goal.solution.system.as_ref());
@@ -232,6 +253,9 @@ impl ActiveLesson {
         let is_restart = step_index == self.step_index && self.result.is_none();
         let step_start = self.step_start.take().filter(|_| is_restart);
         let solution_shown = self.solution_shown && is_restart;
+        // A prediction that has not been graded yet still stands.
+        let is_predicted = is_restart && self.answer_submitted && !self.goal_satisfied();
+        let prediction = self.selected_answer.filter(|_| is_predicted);
         *self = Self::at_step(
             take(&mut self.document),
             take(&mut self.lesson),
@@ -240,11 +264,21 @@ impl ActiveLesson {
         );
         self.step_start = step_start;
         self.solution_shown = solution_shown;
+        self.selected_answer = prediction;
+        self.answer_submitted = is_predicted;
     }
 
-    /// Returns the goal's conditions, or nothing once the goal has been reached.
-    pub fn pending_conditions(&self) -> &[BreakpointSpec] {
-        self.goal().filter(|_| !self.goal_satisfied()).map_or(&[], |goal| &goal.when)
+    /// Returns the conditions at which the run stops, or nothing once the goal has been reached.
+    pub fn pending_conditions(&self) -> Vec<BreakpointSpec> {
+        let Some(goal) = self.goal().filter(|_| !self.goal_satisfied()) else { return Vec::new() };
+        // Undo and rewinding replay the time before the step, when a goal such as "the queue is short" may
+        // have held without the learner's help.
+        let needs_edit = goal.solution != Solution::default() && goal.solution.system.is_none();
+        let start_cursor =
+            self.step_start.as_ref().and_then(|start| start.view.cursor).filter(|_| needs_edit);
+        let has_begun =
+            start_cursor.map(|cursor| BreakpointSpec { at: Some(cursor.time), ..Default::default() });
+        goal.when.iter().cloned().chain(has_begun).collect()
     }
 
     fn submitted_answer(&self) -> Option<&Answer> {
@@ -391,7 +425,7 @@ mod tests {
         let mut experiment = Experiment::open(&active.entry_scenario()).expect("valid scenario");
         experiment.seek_to_opening();
         active.step_start = Some(experiment.scenario());
-        experiment.set_goal(active.pending_conditions());
+        experiment.set_goal(&active.pending_conditions());
         experiment
     }
 
@@ -473,6 +507,28 @@ mod tests {
         other_tab.record_answer(0);
         other_tab.merge_saved_attempt(first_attempt.clone());
         assert_eq!(other_tab.attempt, first_attempt);
+    }
+
+    #[test]
+    fn replaying_the_time_before_a_step_does_not_reach_its_goal() {
+        // The goal is a short queue, which the run also has before its traffic spike.
+        let mut active = open_lesson("lesson-latency");
+        active.go_to_step(4);
+        let mut experiment = start_step(&mut active);
+        let start = experiment.now();
+        experiment.seek(0);
+        while !experiment.advance(start, u64::MAX).done {}
+        assert!(!active.check_goal(&experiment));
+        assert_eq!((experiment.now(), &active.rejection_reason), (start, &None));
+    }
+
+    #[test]
+    fn a_power_cut_is_offered_only_if_the_solution_uses_it() {
+        let mut active = open_lesson("lesson-three-words");
+        active.go_to_step(1);
+        assert!(active.has_tool("crash") && active.has_tool(POWER_CUT));
+        let active = open_lesson("lesson-leader-crashes");
+        assert!(active.has_tool("crash") && !active.has_tool(POWER_CUT));
     }
 
     #[test]

@@ -5,7 +5,7 @@
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::teach::lesson::{self, Solution, Submission};
+use netsplit_lab::teach::lesson::{self, Submission};
 use serde_json::{Value, json};
 use web_sys::Element;
 
@@ -22,6 +22,7 @@ use crate::playback::model::PlaybackMsg;
 use crate::run::actions::RunMsg;
 use crate::run::session::Session;
 use crate::shell::mode::Mode;
+use crate::shell::model::{Drawer, ShellMsg, Tab};
 use crate::stage::model::StageMsg;
 use crate::stage::render::{Overlay, Renderer};
 
@@ -29,7 +30,7 @@ use crate::stage::render::{Overlay, Renderer};
 const HEADING_SELECTOR: &str = ".taught .rail h2";
 
 /// Matches a screen with no room for a step's text, the map and the board together. `lesson.css` has it too.
-const SHORT_PHONE_QUERY: &str = "(max-width:599px) and (max-height:799px)";
+const SHORT_PHONE_QUERY: &str = "(max-width:599px) and (max-height:699px)";
 
 /// The maximum length of the state in a `progress` message. It is the limit of `cmi.suspend_data` in SCORM 1.2.
 const MAX_HOSTED_STATE_CHARS: usize = 4096;
@@ -68,7 +69,7 @@ impl App {
     pub fn begin_lesson_step(&mut self) {
         if let (Some(active), Some(session)) = (self.ui.lesson.as_deref_mut(), self.run.session.as_mut()) {
             active.step_start.get_or_insert_with(|| session.experiment().scenario());
-            session.wait_for(active.pending_conditions());
+            session.wait_for(&active.pending_conditions());
             if active.blocks_playback() {
                 session.playback.set_playing(false);
             }
@@ -82,9 +83,7 @@ impl App {
             LessonMsg::SelectAnswer(answer) => active.select_answer(answer),
             LessonMsg::SubmitAnswer => {
                 let Some((answer_index, is_correct)) = active.submit_answer() else { return };
-                // Start playing only if the learner has nothing to do but watch.
-                let watch_only = active.goal().is_some_and(|goal| goal.solution == Solution::default());
-                let should_play = watch_only && !active.goal_satisfied();
+                let should_play = active.plays_on_submit();
                 let step_number = active.step_index + 1;
                 self.send_lesson_event(
                     "answer",
@@ -96,6 +95,7 @@ impl App {
                 self.focus.scroll_to_id = Some(FEEDBACK_ID);
                 self.save_lesson_progress();
             }
+            LessonMsg::ShowTab(tab) => self.show_lesson_tab(tab),
             LessonMsg::ShowHint => {
                 active.hints_shown += 1;
                 self.focus.scroll_to_id = Some(HINTS_ID);
@@ -122,6 +122,13 @@ impl App {
             }
             LessonMsg::CopyResultLink => self.copy_result_link(),
         }
+    }
+
+    fn show_lesson_tab(&mut self, tab: Option<Tab>) {
+        self.update_shell(ShellMsg::SelectTab(tab.unwrap_or_default()));
+        // The space-time diagram takes the place of the map, so the drawer would only cover it.
+        let opens_drawer = tab.is_some_and(|tab| tab != Tab::SpaceTime);
+        self.ui.drawer = if opens_drawer { Drawer::Analysis } else { Drawer::Closed };
     }
 
     fn go_to_lesson_step(&mut self, step: usize) {
@@ -151,6 +158,11 @@ impl App {
                 self.begin_lesson_step();
                 self.save_run_to_history();
             }
+        }
+        // A step starts with its question, its map and its tools uncovered.
+        self.ui.drawer = Drawer::Closed;
+        if self.ui.shows_diagram() && !is_restart {
+            self.show_lesson_tab(None);
         }
         self.reset_pace();
         self.focus.pending_selector = Some(HEADING_SELECTOR);
@@ -207,6 +219,8 @@ impl App {
         };
         if active.check_goal(session.experiment()) {
             let step = active.step_index + 1;
+            // The tool's instructions would take the room of the outcome.
+            self.stage.tool = None;
             self.focus.scroll_to_id = Some(TAKEAWAY_ID);
             self.send_lesson_event("goal", json!({ "id": step, "reached": true }));
             self.save_lesson_progress();
@@ -274,8 +288,7 @@ impl App {
     /// Returns the reason why the current step forbids `msg`, or `None` if it is allowed.
     pub fn lesson_refusal(&self, msg: &Msg) -> Option<String> {
         let active = self.ui.lesson.as_deref()?;
-        let (tools, _) = lesson::tools(&active.lesson, active.step_index);
-        let has_tool = |kind: &str| tools.contains(&kind);
+        let has_tool = |kind: &str| active.has_tool(kind);
         let allowed = match msg {
             Msg::Playback(
                 PlaybackMsg::SetSpeed(_)

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::footer::footer;
 use super::model::{ActiveLesson, LessonMsg};
 use super::result::view::result_card;
+use super::view_switch::view_switch;
 use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
 use crate::browser;
@@ -86,6 +87,7 @@ pub fn lesson_panel(
         .child(step_text(ui, active))
         .child(question_form(active, dispatch))
         .child(task)
+        .child(view_switch(ui, active, dispatch))
         .child(takeaway);
     let body = result_card(active, dispatch).unwrap_or(body);
     fragment().child(header).child(body).child(footer(run, ui, active, dispatch))

@@ -27,6 +27,8 @@ const MENU_UNLOCK_DELAY_MS: f64 = 350.0;
 const NOTICE_DURATION_MS: f64 = 4000.0;
 /// The height of the stage from which the welcome screen shows the board, in CSS pixels. `boot.css` has it too.
 const MIN_WELCOME_HEIGHT_FOR_BOARD: f64 = 480.0;
+/// The same for a lesson while a tool is active.
+const MIN_HEIGHT_FOR_TOOL_AND_BOARD: f64 = 340.0;
 
 impl App {
     /// Handles a pointer event. Returns whether the DOM has to be rendered, in addition to the canvases.
@@ -189,6 +191,10 @@ impl App {
     fn hides_board(&self) -> bool {
         let has_room = match self.ui.mode {
             Mode::Welcome => self.surfaces.stage_size.1 >= MIN_WELCOME_HEIGHT_FOR_BOARD,
+            // On a phone, a learner needs the whole stage to select nodes.
+            Mode::Workbench if self.ui.lesson.is_some() && self.stage.tool.is_some() => {
+                !self.stage.board.is_folded && self.surfaces.stage_size.1 >= MIN_HEIGHT_FOR_TOOL_AND_BOARD
+            }
             Mode::Workbench => !self.stage.board.is_folded || self.ui.narrates(&self.run),
             Mode::Story | Mode::Embed => true,
         };

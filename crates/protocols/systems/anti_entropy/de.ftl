@@ -1,4 +1,4 @@
-# Anti-entropy, last writer wins.
+# Anti-entropy, last write wins.
 
 anti-entropy-lww = Anti-Entropy, Last Writer Wins
     .summary = Jeder Knoten nimmt Lese- und Schreibzugriffe an. Zufällige Paare gleichen ihre Daten ab, und der höhere Zeitstempel gewinnt.

@@ -1,6 +1,6 @@
-# Anti-entropy, last writer wins.
+# Anti-entropy, last write wins.
 
-anti-entropy-lww = Anti-entropy, last writer wins
+anti-entropy-lww = Anti-entropy, last write wins
     .summary = Every node accepts reads and writes. Random pairs of nodes reconcile their data, and the higher timestamp wins.
 anti-entropy-lww-param-interval = Anti-entropy interval
     .help = How often a node reconciles its data with a random peer.
@@ -9,7 +9,7 @@ anti-entropy-lww-param-sync =
 anti-entropy-lww-param-broken =
     .help = Plants a bug: a node keeps the version that arrives last, regardless of timestamps.
     .last_arrival = Last arrival wins
-anti-entropy-lww-series-divergent-keys = Divergent keys
+anti-entropy-lww-series-divergent-keys = Keys that differ
 anti-entropy-lww-series-discarded = Discarded writes
 anti-entropy-lww-lane-agreement = Agreement
 anti-entropy-lww-promise-eventual = All nodes eventually converge.

@@ -1,4 +1,4 @@
-# Anti-entropy, last writer wins.
+# Anti-entropy, last write wins.
 
 anti-entropy-lww = Antientropía, gana la última
     .summary = Cada nodo acepta lecturas y escrituras. Pares de nodos al azar concilian sus datos y gana la marca de tiempo mayor.

@@ -122,6 +122,8 @@ fn a_wrong_attempt_does_not_complete_a_step() {
     let action = |kind: &str, node: &str| json!({"actions": [{"at": "0s", "kind": kind, "node": node}]});
     let system = |pattern: &str, algorithm: &str, nodes: u32, params: Value| json!({"system": {"pattern": pattern, "algorithm": algorithm, "nodes": nodes, "params": params}});
     let service = json!({"service": {"kind": "uniform", "min": "40ms", "max": "60ms"}});
+    let add_node = |node: &str| json!({"at": "0s", "kind": "add_node", "node": node});
+    let two_new_nodes = json!({"actions": [add_node("n5"), add_node("n6")]});
     let attempts = [
         // c1 sends its requests to n1.
         ("lesson-three-words", 2, one_fault(fault("0s", "crash", "n2")), ""),
@@ -154,6 +156,8 @@ fn a_wrong_attempt_does_not_complete_a_step() {
             json!({"actions": [{"at": "12s", "kind": "decommission", "node": "b3"}]}),
             "",
         ),
+        // The question is about going from four servers to five.
+        ("lesson-sharding", 2, two_new_nodes, ""),
         ("lesson-sharding", 2, one_fault(fault("0s", "crash", "n1")), "Crash"),
         ("lesson-sharding", 3, action("decommission", "n1"), "decommission"),
         ("lesson-sharding", 4, one_fault(fault("0s", "crash", "n3")), ""),
@@ -245,7 +249,8 @@ fn a_wrong_attempt_does_not_complete_a_step() {
         ("lesson-what-happened", 5, json!({"heal": "4s"}), ""),
         ("lesson-on-call", 1, one_fault(fault("0s", "restart", "n4")), ""),
         ("lesson-on-call", 2, one_fault(fault("0s", "crash", "n2")), ""),
-        ("lesson-on-call", 2, one_fault(json!({"at": "0s", "kind": "crash", "node": "n1", "for": "1s"})), ""),
+        // The question is about n1, although any third server would restore service.
+        ("lesson-on-call", 1, one_fault(fault("0s", "restart", "n3")), ""),
         ("lesson-on-call", 3, action("decommission", "b1"), ""),
         ("lesson-on-call", 3, one_fault(fault("0s", "crash", "b3")), "Crash"),
         ("lesson-on-call", 4, one_fault(fault("0s", "clock_offset", "n1")), "Clock offset"),

@@ -9,7 +9,7 @@
 //! site had seen, and two writes are concurrent if neither saw the other. There are three ways to resolve
 //! conflicts:
 //!
-//! - **Last writer wins** keeps the version with the later timestamp. A site applies its own clients' writes
+//! - **Last write wins** keeps the version with the later timestamp. A site applies its own clients' writes
 //!   without comparing timestamps, so sites with clock skew may never converge.
 //! - **Precedence** serves the concurrent write from the site with the higher number.
 //! - **Keeping both** stores all concurrent versions and serves the one with the longest history, until a
