@@ -36,7 +36,7 @@ const hiddenHeight = (page) => page.locator('.rail > .scroll').evaluate((panel) 
 for (const { name: size, query, ...options } of SIZES) {
   test(`the question and the feedback fit on ${size}`, async () => {
     const problems = [];
-    for (const lang of SOAK ? ['en', 'de', 'es'] : ['en']) {
+    for (const lang of ['en', 'de', 'es']) {
       const cases = questionSteps(lang);
       for (const { name, step, link } of SOAK ? cases : longestSteps(cases)) {
         const { page, errors } = await site.open(`?lang=${lang}${query}${link}`, options);

@@ -87,8 +87,8 @@ pub fn lesson_panel(
         .child(step_text(ui, active))
         .child(question_form(active, dispatch))
         .child(task)
-        .child(view_switch(ui, active, dispatch))
-        .child(takeaway);
+        .child(takeaway)
+        .child(view_switch(ui, active, dispatch));
     let body = result_card(active, dispatch).unwrap_or(body);
     fragment().child(header).child(body).child(footer(run, ui, active, dispatch))
 }

@@ -38,5 +38,5 @@ fn rabbitmq_loses_as_many_transient_messages_as_its_story_says() {
     println!("{transient:?}, {persistent:?}");
     assert_eq!(transient, (58, 58, "never_promised".to_owned()));
     assert_eq!(persistent, (0, 0, "kept".to_owned()));
-    assert!(story(id).notes.contains("58 confirmed messages are gone"));
+    assert!(story(id).notes.contains("58 confirmed messages are lost"));
 }
