@@ -219,7 +219,7 @@ impl App {
             past.iter().rev().find(|entry| matches!(entry.kind(), LogKind::Notable | LogKind::Fault));
         let line = newest.map(|entry| {
             let SentenceParts { subject, predicate, .. } = entry.sentence_parts();
-            (entry.event, format!("{subject}{predicate}."))
+            (entry.event, format!("{subject}{}.", predicate.trim_end_matches('.')))
         });
         let line = line.as_ref().map(|(event, line)| (*event, line.as_str()));
         if let Some(delay_ms) = self.ui.announcer.enqueue(line, self.panels_updated_ms) {

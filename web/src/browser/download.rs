@@ -36,7 +36,7 @@ extern "C" {
     fn build_standalone_page(link: &str, systems: &str, gallery_id: &str) -> Result<JsValue, JsValue>;
 }
 
-/// What a standalone HTML file contains.
+/// The contents of a standalone HTML file.
 pub struct StandaloneContents<'a> {
     /// The fragment of the run's link.
     pub link: &'a str,

@@ -13,7 +13,7 @@ const MIN_STORY_STAGE_HEIGHT: f64 = 430.0;
 const LESSON_HEIGHT: f64 = 640.0;
 const NARROW_LESSON_HEIGHT: f64 = 740.0;
 
-/// What an embed shows, as far as that affects its height.
+/// The kind of content in an embed, which determines its height.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Content {
     /// Only the run.

@@ -75,10 +75,10 @@ pub fn lesson_panel(
     // The goal and the means to reach it would give the answer away.
     let task = (!active.blocks_playback() && !active.goal_satisfied()).then(|| {
         fragment()
+            .child(stuck_notice(run, active))
             .child(goal_card(active))
             .child(settings)
             .child((active.hints_shown > 0).then_some(hints))
-            .child(stuck_notice(run, active))
             .child(goal_preview(active, refs, dispatch))
     });
     let body = el("div")

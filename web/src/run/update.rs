@@ -50,7 +50,7 @@ impl App {
     }
 
     /// Invalidates cached views, and records the changed run for undo, the browser history and crash reports.
-    /// Returns whether the change created a branch, which this announces in a toast.
+    /// Returns whether it announced a new branch in a toast.
     pub fn on_run_changed(&mut self) -> bool {
         let new_branch_name = self.run.session.as_mut().and_then(|session| session.take_new_branch_name());
         self.sheets.invalidate();
@@ -70,7 +70,8 @@ impl App {
             self.save_link_to_history(&link);
             browser::set_crash_context(Some(link), now);
         }
-        let Some(name) = new_branch_name else { return false };
+        // A lesson does not show branches.
+        let Some(name) = new_branch_name.filter(|_| self.ui.lesson.is_none()) else { return false };
         let message = translate("branch-left", &[("name", name)]);
         self.show_toast(Toast::undoable(message, 8000.0));
         true

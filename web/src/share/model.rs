@@ -4,7 +4,7 @@
 //!
 //! - Canvas (`canvas_sanitize.rb`) keeps `src`, `width`, `height`, `sandbox`, `allowfullscreen`, `title`, and a
 //!   `style` with `border` and `max-width`.
-//! - Moodle leaves a teacher's page or label unchanged. Where it does sanitize (HTML Purifier), it keeps `src`,
+//! - Moodle leaves a teacher's page or label unchanged. When it does sanitize (HTML Purifier), it keeps `src`,
 //!   `width`, `height`, `title`, `frameborder` and `scrolling`, so its snippet also has `frameborder`.
 
 use crate::embed;
@@ -17,7 +17,7 @@ pub struct ShareInfo {
     /// The URL that opens the run at its start.
     pub start_url: String,
     pub title: String,
-    /// What an embed of the run would show.
+    /// The kind of content that an embed of the run would have.
     pub embed_content: embed::Content,
     /// A summary of the link's contents, as pairs of a label's message id and a description.
     pub contents: Vec<(&'static str, String)>,
@@ -80,7 +80,7 @@ pub struct EmbedOptions {
     pub start_at_cursor: bool,
     /// Whether to show the playback controls.
     pub show_controls: bool,
-    /// What the embed needs room for.
+    /// The kind of content that the embed needs room for.
     pub content: embed::Content,
     /// Whether readers can inject faults.
     pub editable: bool,

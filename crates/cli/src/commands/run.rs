@@ -141,7 +141,11 @@ fn format_report(report: &Report) -> String {
     for label in &report.no_effect {
         let _ = writeln!(out, "  fault had no effect: {label}");
     }
-    for verdict in &report.verdicts {
+    for (index, verdict) in report.verdicts.iter().enumerate() {
+        // The report lists a violated invariant again, even if it is also one of the system's guarantees.
+        if report.verdicts[..index].iter().any(|earlier| earlier.promise == verdict.promise) {
+            continue;
+        }
         let grade = output::grade_label(&verdict.verdict);
         let _ = writeln!(out, "  {} ({grade}): {}", verdict.promise, verdict.sentence);
         let violation_count = verdict.number;
@@ -194,8 +198,10 @@ fn write_metrics(metrics: &Metrics, out: &mut String) {
         let ongoing_note = if outage.ongoing { " until the end of the run" } else { "" };
         let _ = writeln!(out, "  longest write outage: {duration}, from {start}{ongoing_note}");
     }
-    // These are the metrics that only this system has.
+    if !metrics.own.is_empty() {
+        let _ = writeln!(out, "  metrics of this system, by id:");
+    }
     for (name, value) in &metrics.own {
-        let _ = writeln!(out, "  {name}: {value}");
+        let _ = writeln!(out, "    {name}: {value}");
     }
 }

@@ -68,14 +68,14 @@ impl FirstScreen {
     }
 }
 
-/// What a first screen says and offers once its button has had an effect. A scenario defines it in
+/// The explanation and the next steps that follow a first screen's action. A scenario defines them in
 /// `lesson.first.outcome`.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Outcome {
     /// The simulated time from the button press until [`Outcome::text`] is true (`at` in JSON).
     pub delay: Duration,
-    /// What happened.
+    /// The explanation of the fault's effect.
     pub text: String,
     /// The id of the lesson that explains it (`scenario` in JSON).
     pub lesson: String,
@@ -95,7 +95,7 @@ pub struct Fix {
     pub notes: String,
     /// The simulated time from the first button press until [`Fix::text`] is true (`at` in JSON).
     pub delay: Duration,
-    /// What happens with the fix.
+    /// The explanation of the fix's effect.
     pub text: String,
 }
 

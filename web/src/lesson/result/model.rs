@@ -15,7 +15,7 @@ pub struct Suggestion {
 pub struct ResultCard {
     /// The result from a link. If this is `None`, the card shows the learner's own result.
     pub shared: Option<Submission>,
-    /// What to do next, best first.
+    /// The lessons and challenges to try next, best first.
     pub suggestions: Vec<Suggestion>,
     /// The name that the learner has entered for the result link.
     pub name: String,

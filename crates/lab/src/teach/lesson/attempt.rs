@@ -1,4 +1,4 @@
-//! What a learner has done in a lesson: the first answer to each question, and the run that reached each goal.
+//! A learner's work in a lesson: the first answer to each question, and the run that reached each goal.
 
 use netsplit_scenario::lesson::{Lesson, Step};
 use netsplit_scenario::link::{encode_json, extract_json};
