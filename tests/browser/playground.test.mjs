@@ -229,7 +229,7 @@ test('what is folded away stays open, and says how much of it is set', async () 
 
 test("a product's defaults are chosen, and say where they come from", async () => {
   const { page, errors } = await site.open('?scenario=queue-in-balancer');
-  const defaults = page.getByRole('combobox', { name: 'Preset', exact: true });
+  const defaults = page.getByRole('combobox', { name: 'Defaults from', exact: true });
   const chosen = () => defaults.evaluate((list) => list.selectedOptions[0].textContent);
   const becomes = (name) => page.waitForFunction((start) =>
     document.querySelector('#preset').selectedOptions[0].textContent.startsWith(start), name);

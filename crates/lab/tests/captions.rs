@@ -72,7 +72,7 @@ fn frames_are_translated_and_conditions_stay_english() {
                 let node = experiment.inspect(id);
                 let facts = fact_choices(&experiment, id);
                 serialized += &serde_json::to_string(&(&node, &facts)).expect("a node serializes");
-                if let Some(term) = node.caption.strip_prefix("Amtszeit ") {
+                if let Some(term) = node.caption.strip_prefix("Term ") {
                     assert!(facts.contains(&("caption".to_owned(), format!("term {term}"))), "{facts:?}");
                 }
                 texts.extend(node_texts(node));

@@ -25,5 +25,5 @@ promise-linearizable = Jeder Lesezugriff sieht alle Schreibzugriffe, die vor sei
 promise-durable = Jeder bestätigte Schreibzugriff liegt bei einer Mehrheit der Server auf der Platte.
 promise-live = Der Cluster wählt schließlich einen Leader und beantwortet Anfragen.
 promise-live-synchronous = Stürzt der Koordinator ab, übernimmt bald ein anderer Knoten.
-warning-election-heartbeat = Das Heartbeat-Intervall ({ $other }) liegt nicht unter dem minimalen Wahl-Timeout ({ $min }). Follower beginnen deshalb Wahlen gegen einen gesunden Leader.
-warning-election-range = Der maximale Wahl-Timeout ({ $other }) liegt unter dem minimalen ({ $min }). Jeder Server wartet deshalb genau das Minimum ab.
+warning-election-heartbeat = Das Heartbeat-Intervall ({ $other }) liegt nicht unter dem minimalen Election-Timeout ({ $min }). Follower beginnen deshalb Wahlen gegen einen gesunden Leader.
+warning-election-range = Der maximale Election-Timeout ({ $other }) liegt unter dem minimalen ({ $min }). Jeder Server wartet deshalb genau das Minimum ab.

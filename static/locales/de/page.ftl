@@ -16,7 +16,7 @@ count-faults = { $count ->
    *[other] { $count } Störungen
 }
 speed-real = Echtzeit
-speed-slower = 1/{ $count } der Echtzeit
+speed-slower = 1/{ $count } Echtzeit
 speed-times = { $speed } Echtzeit
 value-other = Gib einen gültigen Wert ein.
 
@@ -96,7 +96,7 @@ cell-served = { $span ->
    *[second] Letzte Sekunde
 }: { $share } beantwortet
 cell-served-short = { $share } beantwortet
-cell-requests = { $count } von { $all } Anfragen{ $asked ->
+cell-requests = Zuletzt { $count } von { $all } Anfragen{ $asked ->
     [0] .
    *[other] , { $asked } offen.
 }

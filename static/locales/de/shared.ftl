@@ -167,9 +167,9 @@ glossary-open = Im Glossar öffnen
 ## Warnings about settings
 
 advice-timeout = Dieser Timeout ist kürzer als der mittlere Roundtrip ({ $trip }). Die meisten Anfragen laufen daher in den Timeout.
-advice-heartbeat = Der Wahl-Timeout sollte länger sein als das Heartbeat-Intervall ({ $heartbeat }). Sonst starten Follower Wahlen, obwohl der Leader funktioniert.
-advice-election = Der Wahl-Timeout ist kürzer als der mittlere Roundtrip ({ $trip }). Er kann daher ablaufen, bevor ein Kandidat seine Stimmen erhält.
-advice-range = Der maximale Wahl-Timeout ist kleiner als der minimale.
+advice-heartbeat = Der Election-Timeout sollte länger sein als das Heartbeat-Intervall ({ $heartbeat }). Sonst starten Follower Wahlen, obwohl der Leader funktioniert.
+advice-election = Der Election-Timeout ist kürzer als der mittlere Roundtrip ({ $trip }). Er kann daher ablaufen, bevor ein Kandidat seine Stimmen erhält.
+advice-range = Der maximale Election-Timeout ist kleiner als der minimale.
 advice-check = Dieser Timeout ist länger als das Health-Check-Intervall ({ $interval }). Die Checks können sich daher überlappen.
 advice-check-trip = Dieser Timeout ist kürzer als der mittlere Roundtrip ({ $trip }). Daher bestehen auch gesunde Backends ihre Health Checks nicht.
 advice-load = Die Last beträgt das { $load }-Fache der Kapazität, sodass die Server nicht nachkommen.
@@ -719,7 +719,7 @@ condition-clocks-honest = der Fehler jeder Uhr liegt innerhalb ihrer gemeldeten 
 condition-nobody-pauses = kein Prozess pausiert
 condition-majority-connected = eine Mehrheit der Server läuft und ist verbunden
 condition-locks-connected = der Speicher und eine Mehrheit der Lock-Server laufen und sind verbunden
-condition-quick-beside-election = die Latenz liegt weit unter dem Wahl-Timeout
+condition-quick-beside-election = die Latenz liegt weit unter dem Election-Timeout
 condition-quick-beside-timeout = die Latenz liegt weit unter dem Timeout der Ausfallerkennung
 condition-quick-beside-session = die Latenz liegt weit unter dem Session-Timeout
 condition-quick-beside-tick = die Latenz liegt weit unter der Dauer eines Ticks

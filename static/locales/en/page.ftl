@@ -5,7 +5,7 @@
 page-to-stage = Skip to the simulation
 log-all = All
 log-notable = Notable
-log-lost = Lost
+log-lost = Lost messages
 log-failed = Failed
 
 ## Numbers and settings
@@ -91,7 +91,7 @@ cell-served = { $share } answered { $span ->
    *[second] in the last second
 }
 cell-served-short = { $share } answered
-cell-requests = { $count } of { $all } { $all ->
+cell-requests = { $count } of { $all } recent { $all ->
     [one] request
    *[other] requests
 }{ $asked ->

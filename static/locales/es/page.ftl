@@ -19,7 +19,7 @@ count-faults = { $count ->
    *[other] { $count } fallos
 }
 speed-real = tiempo real
-speed-slower = 1/{ $count } del tiempo real
+speed-slower = 1/{ $count } de lo real
 speed-times = { $speed } tiempo real
 value-other = Escribe un valor válido.
 
@@ -99,7 +99,7 @@ cell-served = { $span ->
    *[second] Último segundo
 }: { $share } respondido
 cell-served-short = { $share } respondido
-cell-requests = { $count } de { $all } peticiones{ $asked ->
+cell-requests = { $count } de { $all } peticiones recientes{ $asked ->
     [0] .
    *[other] , { $asked } en espera.
 }

@@ -3,14 +3,14 @@ etcd = etcd
 etcd-group-clients = Watches und Leases
 etcd-param-heartbeat = Heartbeat-Intervall
     .help = So oft sendet der Leader Heartbeats (--heartbeat-interval). Empfohlen ist etwa die Round-Trip-Zeit zwischen den Mitgliedern.
-etcd-param-election = Wahl-Timeout
+etcd-param-election = Election-Timeout
     .help = Bleiben Heartbeats für das Ein- bis Zweifache dieser Zeit aus, startet ein Follower eine Wahl (--election-timeout). Empfohlen sind mindestens zehn Round Trips.
 etcd-param-reads = Lesekonsistenz
     .help = Ein linearisierbarer Lesezugriff wartet, bis der Leader seine Rolle mit einer Runde Heartbeats bestätigt hat. Ein serialisierbarer liest den lokalen, womöglich veralteten Zustand des Mitglieds.
     .linearizable = Linearizable
     .serializable = Serializable
 etcd-param-pre-vote = PreVote
-    .help = Ein Mitglied prüft, ob es eine Wahl gewinnen könnte, bevor es seine Amtszeit erhöht (--pre-vote).
+    .help = Ein Mitglied prüft, ob es eine Wahl gewinnen könnte, bevor es seinen Term erhöht (--pre-vote).
 etcd-param-snapshot-count = Snapshot Count
     .help = Das Log wird alle 100 Einträge gekürzt und behält die Hälfte von --snapshot-count (standardmäßig 5000) für Nachzügler. Liegt ein Mitglied weiter zurück, erhält es einen Snapshot. 0 behält alle Einträge.
     .unit = Einträge
@@ -21,7 +21,7 @@ etcd-param-watchers = Watcher
 etcd-param-contenders = Bewerber um eine Sperre
     .help = Clients, die die Sperre wollen: Jeder legt unter lock/ einen Schlüssel mit seiner Lease an und wartet, bis der Schlüssel direkt davor gelöscht ist.
 etcd-param-ttl = Lease-TTL
-    .help = Die Lebensdauer, die Clients anfordern; etcdctl lock verwendet 10 s. etcd gewährt mindestens 1,5 Wahl-Timeouts, auf ganze Sekunden aufgerundet.
+    .help = Die Lebensdauer, die Clients anfordern; etcdctl lock verwendet 10 s. etcd gewährt mindestens 1,5 Election-Timeouts, auf ganze Sekunden aufgerundet.
 etcd-param-hold = Haltedauer der Sperre
     .help = So lange hält ein Client die Sperre. Bei 0 hält er sie, bis er seine Lease verliert.
 etcd-param-broken =
@@ -44,7 +44,7 @@ role-resting = Bewirbt sich nicht
 etcd-extends = setzt { $count ->
     [one] { $count } Lease
    *[other] { $count } Leases
- } auf die volle TTL plus einen Wahl-Timeout, weil ein neuer Leader die Restzeit nicht kennt
+ } auf die volle TTL plus einen Election-Timeout, weil ein neuer Leader die Restzeit nicht kennt
 etcd-expired = widerruft Lease { $lease }, weil kein Keep-alive rechtzeitig ankam
 etcd-compacts = kompaktiert den Verlauf vor Revision { $revision }
 etcd-holds = erhält die Sperre bei Revision { $revision }
@@ -100,7 +100,7 @@ kind-readindex-request = ReadIndex-Anfrage
 kind-watch-events = Ereignisse des Watch
 etcd-request-timed-out = antwortet { $client } mit „request timed out“
 etcd-exits-disk-full = beendet sich, weil es sein Log nicht auf die volle Platte schreiben kann; systemd startet es in 10 s neu
-etcd-warning-heartbeat = etcd startet nur, wenn der Wahl-Timeout ({ $election }) mindestens das Fünffache des Heartbeat-Intervalls ({ $heartbeat }) beträgt.
+etcd-warning-heartbeat = etcd startet nur, wenn der Election-Timeout ({ $election }) mindestens das Fünffache des Heartbeat-Intervalls ({ $heartbeat }) beträgt.
 kind-peer-connection = Verbindungsaufbau zum Peer
 
 scene-etcd-member = Member

@@ -1,8 +1,8 @@
 multi-paxos = Multi-Paxos
     .summary = Ein Leader führt Phase 1 einmal aus. Danach genügt Phase 2, damit eine Mehrheit jeden Slot des Logs entscheidet.
-multi-paxos-param-election-min = Minimales Wahl-Timeout
+multi-paxos-param-election-min = Minimaler Election-Timeout
     .help = Ein Knoten startet Phase 1, wenn er für eine zufällige Zeit zwischen Minimum und Maximum keinen Leader hört.
-multi-paxos-param-election-max = Maximales Wahl-Timeout
+multi-paxos-param-election-max = Maximaler Election-Timeout
     .help = Eine größere Spanne macht Duelle zwischen Proposern seltener.
 multi-paxos-param-heartbeat = Heartbeat-Intervall
     .help = Wie oft ein Leader einen Heartbeat sendet und noch nicht akzeptierte Vorschläge wiederholt.

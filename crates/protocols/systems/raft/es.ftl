@@ -71,7 +71,7 @@ sessions = sesiones
 raft-promise-live-fixed-timeout = Sin timeouts de elección aleatorios, los empates pueden repetirse indefinidamente.
 raft-warning-batch = El líder acumula comandos durante { $batch }, pero los clientes solo esperan { $timeout }, así que muchas peticiones agotan el timeout.
 
-scene-raft-timers = Temporizadores de elección
+scene-raft-timers = Timeouts de elección
 scene-raft-timers-subtitle = cada heartbeat los reinicia
 scene-raft-timeout = timeout de { $duration }
 scene-raft-now = ahora

@@ -1,4 +1,4 @@
-series-term = Amtszeit
+series-term = Term
 series-committed = Committete Einträge
 series-snapshots = Installierte Snapshots
 action-transfer-leadership = Führung übergeben
@@ -19,17 +19,17 @@ followers = Follower
 role-follower = Follower
 role-candidate = Kandidat
 role-leader = Leader
-raft-stands = stellt sich in Amtszeit { $term } zur Wahl: hat für die Dauer des Wahl-Timeouts keinen Leader gehört
-raft-leads = führt Amtszeit { $term } mit { $votes ->
+raft-stands = stellt sich in Term { $term } zur Wahl: hat für die Dauer des Election-Timeouts keinen Leader gehört
+raft-leads = führt Term { $term } mit { $votes ->
     [one] { $votes } Stimme
    *[other] { $votes } Stimmen
  }
-raft-stepped-down = führt nicht mehr: hat von Amtszeit { $term } gehört
-raft-quorum-lost = führt Amtszeit { $term } nicht weiter: hat für die Dauer eines Wahl-Timeouts keine Mehrheit gehört
-raft-refuses-old = verweigert { $candidate } die Stimme für Amtszeit { $term }: ist selbst schon in Amtszeit { $now }
-raft-refuses-leads = verweigert { $candidate } die Stimme für Amtszeit { $term }: führt selbst Amtszeit { $now }
-raft-refuses-voted = verweigert { $candidate } die Stimme für Amtszeit { $term }: hat schon für { $other } gestimmt
-raft-refuses-log = verweigert { $candidate } die Stimme für Amtszeit { $term }: das Log von { $candidate } endet bei { $last }, das eigene bei { $mine }
+raft-stepped-down = führt nicht mehr: hat von Term { $term } gehört
+raft-quorum-lost = führt Term { $term } nicht weiter: hat für die Dauer eines Election-Timeouts keine Mehrheit gehört
+raft-refuses-old = verweigert { $candidate } die Stimme für Term { $term }: ist selbst schon in Term { $now }
+raft-refuses-leads = verweigert { $candidate } die Stimme für Term { $term }: führt selbst Term { $now }
+raft-refuses-voted = verweigert { $candidate } die Stimme für Term { $term }: hat schon für { $other } gestimmt
+raft-refuses-log = verweigert { $candidate } die Stimme für Term { $term }: das Log von { $candidate } endet bei { $last }, das eigene bei { $mine }
 raft-truncates = gibt { $count ->
     [one] { $count } nicht committeten Eintrag
    *[other] { $count } nicht committete Einträge
@@ -41,18 +41,18 @@ invariant-one-holder = Gegenseitiger Ausschluss
 invariant-configurations-intersect = Mehrheiten überschneiden sich
 role-pre-candidate = Vorkandidat
 role-observer = Ohne Stimme
-raft-asks = fragt, ob die anderen ihn in Amtszeit { $term } wählen würden: hat für die Dauer des Wahl-Timeouts keinen Leader gehört
-raft-refuses-hears = beachtet die Anfrage von { $candidate } für Amtszeit { $term } nicht: hört { $leader }
+raft-asks = fragt, ob die anderen ihn in Term { $term } wählen würden: hat für die Dauer des Election-Timeouts keinen Leader gehört
+raft-refuses-hears = beachtet die Anfrage von { $candidate } für Term { $term } nicht: hört { $leader }
 raft-snapshot = speichert seinen Zustand bis Eintrag { $index } und wirft das Log davor weg
 raft-installs = übernimmt den Zustand von { $leader } bis Eintrag { $index }: liegt für einzelne Einträge zu weit zurück
 raft-adds = nimmt { $server } als Stimmberechtigten auf
 raft-removes = entzieht { $server } das Stimmrecht
 raft-lost = schickt { $server } noch einmal, was dieser schon bestätigt hatte und nicht mehr hat
-raft-left = führt Amtszeit { $term } nicht weiter: ist nicht mehr stimmberechtigt
-breach-log-matching = Zwei Logs haben einen Eintrag { $index } aus Amtszeit { $term } und unterscheiden sich dort oder davor.
-breach-append-only = { $leader } hat sein eigenes Log geändert, während er Amtszeit { $term } führte.
-breach-election-safety = { $a } und { $b } führen beide Amtszeit { $term }.
-breach-leader-completeness = { $leader } führt Amtszeit { $term } ohne Eintrag { $index }, der vorher committet war.
+raft-left = führt Term { $term } nicht weiter: ist nicht mehr stimmberechtigt
+breach-log-matching = Zwei Logs haben einen Eintrag { $index } aus Term { $term } und unterscheiden sich dort oder davor.
+breach-append-only = { $leader } hat sein eigenes Log geändert, während er Term { $term } führte.
+breach-election-safety = { $a } und { $b } führen beide Term { $term }.
+breach-leader-completeness = { $leader } führt Term { $term } ohne Eintrag { $index }, der vorher committet war.
 breach-state-machine = { $server } hält einen anderen Eintrag { $index } für committet als ein Server vor ihm.
 breach-applied-twice = Operation { $number } von { $client } hat zweimal gewirkt, als Eintrag { $first } und als Eintrag { $second }.
 breach-durability = Eintrag { $index } wurde bestätigt und liegt nur auf { $copies ->
@@ -61,7 +61,7 @@ breach-durability = Eintrag { $index } wurde bestätigt und liegt nur auf { $cop
  }. Das ist keine Mehrheit.
 breach-stale-read = { $server } las Schlüssel { $key } auf dem Stand nach Eintrag { $index }. Eintrag { $missed } war aber schon bestätigt, bevor die Anfrage ankam.
 breach-configurations = { $a } und { $b } haben Konfigurationen, deren Mehrheiten sich nicht überschneiden müssen.
-raft-refuses-lease = beachtet die Anfrage von { $candidate } für Amtszeit { $term } nicht: die Lease des letzten Leaders kann noch laufen
+raft-refuses-lease = beachtet die Anfrage von { $candidate } für Term { $term } nicht: die Lease des letzten Leaders kann noch laufen
 
 scene-raft-leaders = Leader
 scene-raft-highest-term = Höchster Term
