@@ -96,7 +96,7 @@ cell-served = { $span ->
    *[second] Letzte Sekunde
 }: { $share } beantwortet
 cell-served-short = { $share } beantwortet
-cell-requests = Zuletzt { $count } von { $all } Anfragen{ $asked ->
+cell-requests = { $count } von { $all } Anfragen{ $asked ->
     [0] .
    *[other] , { $asked } offen.
 }

@@ -91,7 +91,7 @@ cell-served = { $share } answered { $span ->
    *[second] in the last second
 }
 cell-served-short = { $share } answered
-cell-requests = { $count } of { $all } recent { $all ->
+cell-requests = { $count } of { $all } { $all ->
     [one] request
    *[other] requests
 }{ $asked ->

@@ -99,7 +99,7 @@ cell-served = { $span ->
    *[second] Último segundo
 }: { $share } respondido
 cell-served-short = { $share } respondido
-cell-requests = { $count } de { $all } peticiones recientes{ $asked ->
+cell-requests = { $count } de { $all } peticiones{ $asked ->
     [0] .
    *[other] , { $asked } en espera.
 }

@@ -351,7 +351,7 @@ impl Breakpoints {
     }
 }
 
-/// Describes a lesson goal's condition. A goal is worded as a state ("Leaders: more than 1"), whereas a
+/// Describes a lesson goal's condition. A goal is worded as a state ("Leaders: above 1"), whereas a
 /// breakpoint is worded as a change ("The metric “Leaders” rises above 1").
 pub fn describe_goal_condition(
     condition: &StopCondition,
@@ -517,10 +517,7 @@ mod tests {
         );
         let describe_goal =
             |condition: StopCondition| describe_goal_condition(&condition, &experiment, &legend);
-        assert_eq!(
-            describe_goal(StopCondition::Metric("leaders".to_owned(), true, 1.0)),
-            "Leaders: more than 1"
-        );
+        assert_eq!(describe_goal(StopCondition::Metric("leaders".to_owned(), true, 1.0)), "Leaders: above 1");
         assert_eq!(
             describe_goal(StopCondition::Fact(0, "state".to_owned(), "crashed".to_owned())),
             "n1: crashed"

@@ -99,7 +99,8 @@ fn with_layout_report(element: El, renderer: &Renderer, spotlight: &Spotlight) -
 /// stage keeps its size.
 pub fn latest_decision(run: &Run, frame: &Frame) -> Option<El> {
     let has_line = frame.line.is_some() || run.scenario.system.pattern == "load_balancing";
-    let text = frame.line.clone().unwrap_or_default();
+    let with_subject = |line: &String| format!("{} {line}", raw_message("role-balancer"));
+    let text = frame.line.as_ref().map(with_subject).unwrap_or_default();
     has_line.then(|| el("p").class("decision").attr("title", &text).child(text))
 }
 

@@ -379,7 +379,7 @@ mod tests {
         };
         let cells = verdict_cells(None, &spike, Some(Grade::Broken), &Frame::default(), &[]);
         assert_eq!((cells[1].tone, cells[1].title.as_str()), (Tone::Warn, "75% answered in the last second"));
-        assert_eq!(cells[1].detail, "735 of 980 recent requests, 245 still waiting.");
+        assert_eq!(cells[1].detail, "735 of 980 requests, 245 still waiting.");
         assert_eq!(cells[0].detail, "None failed, 245 still waiting.");
         // 99.9% must not be rounded up to 100%.
         let finished = OperationCounts {

@@ -106,8 +106,11 @@ fn a_condition_stops_the_run_when_it_becomes_true() {
         .map(|stop| stop.1)
         .collect();
     let log = experiment.event_log().entries(0, usize::MAX);
-    let elected: Vec<u64> =
-        log.iter().filter(|entry| entry.sentence.contains("is leader of")).map(|entry| entry.time).collect();
+    let elected: Vec<u64> = log
+        .iter()
+        .filter(|entry| entry.sentence.contains("becomes the leader of"))
+        .map(|entry| entry.time)
+        .collect();
     assert_eq!(
         {
             let mut leader_times = leader_times;
@@ -149,7 +152,7 @@ fn a_node_diff_shows_the_old_and_new_values() {
     experiment.seek(END);
     let log = experiment.event_log().entries(0, usize::MAX);
     let elected =
-        log.iter().find(|entry| entry.sentence.contains("is leader of")).expect("there is a leader");
+        log.iter().find(|entry| entry.sentence.contains("becomes the leader of")).expect("there is a leader");
     experiment.seek(elected.time - 1);
     while experiment.events() < elected.event {
         experiment.step();

@@ -1,7 +1,7 @@
 role-client = Client
-client-timeout = operation { $number } had no answer from { $server } in time
+client-timeout = operation { $number } timed out waiting for { $server }
 client-refused = { $server } refused the connection for operation { $number }
-client-overload = { $server } was full and turned operation { $number } away
+client-overload = { $server } rejected operation { $number } because its queue was full
 client-unavailable = { $server } could not serve operation { $number }
 client-error = { $server } answered operation { $number } with an error
 client-crash = the client crashed during operation { $number }

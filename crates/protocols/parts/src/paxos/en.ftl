@@ -5,26 +5,26 @@ param-broken =
 
 role-acceptor = Acceptor
 role-proposer = Proposer
-paxos-prepares = asks for promises in ballot { $ballot }
-paxos-leads = leads in ballot { $ballot } with { $promises ->
+paxos-prepares = sends Prepare for ballot { $ballot }
+paxos-leads = becomes the leader for ballot { $ballot } with { $promises ->
     [one] { $promises } promise
    *[other] { $promises } promises
  }
-paxos-gives-way = gives way to ballot { $ballot }
-paxos-fills = fills slot { $slot } with a no-op: nobody who promised had accepted anything there
+paxos-gives-way = yields to the higher ballot { $ballot }
+paxos-fills = fills slot { $slot } with a no-op because no acceptor in its quorum had accepted a value there
 paxos-timer = until it proposes itself
 paxos-log = log
 paxos-decided = decided
 paxos-promised = promised ballot
 paxos-order-lost = commands lost before later ones
-invariant-paxos-chosen = safety of a choice
-invariant-paxos-promise = promise to a ballot
+invariant-paxos-chosen = stability of a chosen value
+invariant-paxos-promise = monotonicity of promises
 invariant-paxos-validity = validity
 invariant-paxos-agreement = agreement
-breach-paxos-promise = { $node } promises ballot { $now }, and had answered in { $ballot }
-breach-paxos-agreement = { $node } and { $other } know different values to be decided in slot { $slot }
-breach-paxos-validity = { $node } knows a value to be decided in slot { $slot } that nobody proposed
-breach-paxos-ballot = two values in ballot { $ballot } for slot { $slot }
+breach-paxos-promise = { $node } promises ballot { $now }, although it had already responded to the higher ballot { $ballot }
+breach-paxos-agreement = { $node } and { $other } have decided on different values for slot { $slot }
+breach-paxos-validity = { $node } has decided on a value for slot { $slot } that was never proposed
+breach-paxos-ballot = ballot { $ballot } has two different values for slot { $slot }
 paxos-refused-writes = writes that wait for room on the disk
-breach-paxos-chosen = { $node } accepted another value for slot { $slot } in ballot { $ballot } than the one that was chosen in { $chosen }
-breach-paxos-order = slot { $slot } is decided without { $count } earlier of the commands that its leader proposed in ballot { $ballot }
+breach-paxos-chosen = { $node } accepted a different value for slot { $slot } in ballot { $ballot }, although a value had been chosen in ballot { $chosen }
+breach-paxos-order = slot { $slot } was decided, but { $count } of the earlier commands that the same leader proposed in ballot { $ballot } got lost

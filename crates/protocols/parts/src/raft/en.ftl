@@ -19,49 +19,49 @@ followers = followers
 role-follower = Follower
 role-candidate = Candidate
 role-leader = Leader
-raft-stands = stands for election in term { $term }: it heard no leader for its election timeout
-raft-leads = is leader of term { $term } with { $votes ->
+raft-stands = starts an election for term { $term } because its election timeout expired
+raft-leads = becomes the leader of term { $term } with { $votes ->
     [one] { $votes } vote
    *[other] { $votes } votes
  }
-raft-stepped-down = no longer leads: it saw term { $term }
-raft-quorum-lost = stops leading term { $term }: it heard no majority for an election timeout
-raft-refuses-old = refused { $candidate }'s vote for term { $term }: it is in term { $now } already
-raft-refuses-leads = refused { $candidate }'s vote for term { $term }: it leads term { $now }
-raft-refuses-voted = refused { $candidate }'s vote for term { $term }: already voted for { $other }
-raft-refuses-log = refused { $candidate }'s vote for term { $term }: the log of { $candidate } ends at { $last }, its own at { $mine }
-raft-truncates = gives up { $count ->
+raft-stepped-down = steps down because it has seen the newer term { $term }
+raft-quorum-lost = steps down in term { $term } because no majority has responded within an election timeout
+raft-refuses-old = denies { $candidate } its vote for term { $term } because it is already in term { $now }
+raft-refuses-leads = denies { $candidate } its vote for term { $term } because it is the leader of term { $now }
+raft-refuses-voted = denies { $candidate } its vote for term { $term } because it has already voted for { $other }
+raft-refuses-log = denies { $candidate } its vote for term { $term } because { $candidate }'s log (last entry { $last }) is behind its own (last entry { $mine })
+raft-truncates = discards { $count ->
     [one] { $count } uncommitted entry
    *[other] { $count } uncommitted entries
  } that { $leader } does not have
 invariant-durability = durability on a majority
 invariant-leader-append-only = leader append-only
-invariant-applied-once = execution exactly once
+invariant-applied-once = exactly-once execution
 invariant-one-holder = mutual exclusion
-invariant-configurations-intersect = overlap of majorities
+invariant-configurations-intersect = quorum intersection
 role-pre-candidate = Pre-candidate
 role-observer = No vote
-raft-asks = asks whether it would be elected in term { $term }: it heard no leader for its election timeout
-raft-refuses-hears = ignored { $candidate }'s request for term { $term }: it hears { $leader }
-raft-snapshot = saves its state up to entry { $index } and drops the log before it
-raft-installs = takes { $leader }'s state up to entry { $index }: it lags too far behind for entries
-raft-adds = admits { $server } as a voter
+raft-asks = starts a pre-vote for term { $term } because its election timeout expired
+raft-refuses-hears = ignores { $candidate }'s vote request for term { $term } because it still gets heartbeats from { $leader }
+raft-snapshot = takes a snapshot up to entry { $index } and compacts its log
+raft-installs = installs { $leader }'s snapshot up to entry { $index } because the entries that it needs have been compacted
+raft-adds = adds { $server } as a voter
 raft-removes = removes { $server } from the voters
-raft-lost = sends { $server } again what that had acknowledged and has no more
-raft-left = stops leading term { $term }: it is no voter any more
-breach-log-matching = Two logs have an entry { $index } of term { $term } and differ there or before.
-breach-append-only = { $leader } changed its own log while it led term { $term }.
-breach-election-safety = { $a } and { $b } both lead term { $term }.
-breach-leader-completeness = { $leader } leads term { $term } without entry { $index }, which was committed before.
-breach-state-machine = { $server } holds another entry { $index } as committed than a server before it.
+raft-lost = resends entries that { $server } had acknowledged but has since lost
+raft-left = steps down in term { $term } because it is no longer a voter
+breach-log-matching = Two logs both have an entry at index { $index } from term { $term }, but they differ at or before that index.
+breach-append-only = { $leader } overwrote its own log while it was the leader of term { $term }.
+breach-election-safety = { $a } and { $b } are both leaders of term { $term }.
+breach-leader-completeness = { $leader } is the leader of term { $term }, but lacks the committed entry { $index }.
+breach-state-machine = { $server } committed an entry at index { $index } that differs from the one that another server committed there.
 breach-applied-twice = { $client }'s operation { $number } took effect twice, as entry { $first } and as entry { $second }.
-breach-durability = Entry { $index } was acknowledged and is on { $copies ->
-    [one] { $copies } disk only, which is
-   *[other] { $copies } disks only, which are
- } no majority.
-breach-stale-read = { $server } answered a read of key { $key } from its state after entry { $index }, and entry { $missed } had been acknowledged before the read arrived.
-breach-configurations = { $a } and { $b } have configurations whose majorities need not meet.
-raft-refuses-lease = ignored { $candidate }'s request for term { $term }: the last leader may still hold a lease
+breach-durability = Entry { $index } was acknowledged, but it is on only { $copies ->
+    [one] { $copies } disk,
+   *[other] { $copies } disks,
+ } which is not a majority.
+breach-stale-read = { $server } answered a read of key { $key } using its state at entry { $index }, although entry { $missed } had been acknowledged before the read arrived.
+breach-configurations = { $a } and { $b } use configurations whose majorities may not overlap.
+raft-refuses-lease = ignores { $candidate }'s vote request for term { $term } because the previous leader may still hold a lease
 
 scene-raft-leaders = Leaders
 scene-raft-highest-term = Highest term
