@@ -1,7 +1,7 @@
 role-client = Client
-client-timeout = Operation { $number } bekam keine rechtzeitige Antwort von { $server }
+client-timeout = Operation { $number } lief beim Warten auf { $server } in einen Timeout
 client-refused = { $server } lehnte die Verbindung für Operation { $number } ab
-client-overload = { $server } war voll und wies Operation { $number } ab
+client-overload = { $server } lehnte Operation { $number } ab, weil seine Warteschlange voll war
 client-unavailable = { $server } konnte Operation { $number } nicht ausführen
 client-error = { $server } antwortete auf Operation { $number } mit einem Fehler
 client-crash = der Client stürzte während Operation { $number } ab

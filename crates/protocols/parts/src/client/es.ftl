@@ -1,8 +1,8 @@
 role-client = Cliente
-client-timeout = la operación { $number } no tuvo respuesta de { $server } a tiempo
+client-timeout = la operación { $number } agotó su timeout esperando a { $server }
 client-refused = { $server } rechazó la conexión para la operación { $number }
-client-overload = { $server } estaba lleno y rechazó la operación { $number }
-client-unavailable = { $server } no podía atender la operación { $number }
+client-overload = { $server } rechazó la operación { $number } porque su cola estaba llena
+client-unavailable = { $server } no pudo atender la operación { $number }
 client-error = { $server } respondió con un error a la operación { $number }
 client-crash = el cliente se cayó durante la operación { $number }
 client-in-flight = en camino

@@ -5,26 +5,26 @@ param-broken =
 
 role-acceptor = Aceptador
 role-proposer = Proponente
-paxos-prepares = pide promesas en la ronda { $ballot }
-paxos-leads = lidera en la ronda { $ballot } con { $promises ->
+paxos-prepares = envía Prepare para la ronda { $ballot }
+paxos-leads = se convierte en líder de la ronda { $ballot } con { $promises ->
     [one] { $promises } promesa
    *[other] { $promises } promesas
  }
-paxos-gives-way = cede el paso a la ronda { $ballot }
-paxos-fills = llena la posición { $slot } con un no-op: nadie que prometió había aceptado nada ahí
+paxos-gives-way = cede ante una ronda superior, la { $ballot }
+paxos-fills = rellena la posición { $slot } con un no-op porque ningún aceptador de su quórum había aceptado un valor en ella
 paxos-timer = hasta que él mismo propone
 paxos-log = log
 paxos-decided = decidido
 paxos-promised = ronda prometida
 paxos-order-lost = comandos perdidos antes de otros posteriores
-invariant-paxos-chosen = firmeza de lo elegido
-invariant-paxos-promise = promesa a una ronda
+invariant-paxos-chosen = estabilidad del valor elegido
+invariant-paxos-promise = monotonía de las promesas
 invariant-paxos-validity = validez
 invariant-paxos-agreement = acuerdo
-breach-paxos-promise = { $node } promete la ronda { $now }, y ya había respondido en { $ballot }
-breach-paxos-agreement = { $node } y { $other } dan por decididos valores distintos en la posición { $slot }
-breach-paxos-validity = { $node } da por decidido en la posición { $slot } un valor que nadie propuso
-breach-paxos-ballot = dos valores en la ronda { $ballot } para la posición { $slot }
+breach-paxos-promise = { $node } hace una promesa para la ronda { $now }, aunque ya había respondido a una ronda superior, la { $ballot }
+breach-paxos-agreement = { $node } y { $other } han decidido valores distintos para la posición { $slot }
+breach-paxos-validity = { $node } ha decidido para la posición { $slot } un valor que nunca se propuso
+breach-paxos-ballot = la ronda { $ballot } tiene dos valores distintos para la posición { $slot }
 paxos-refused-writes = escrituras que esperan sitio en el disco
-breach-paxos-chosen = { $node } aceptó para la posición { $slot } en la ronda { $ballot } un valor distinto del que se eligió en { $chosen }
-breach-paxos-order = la posición { $slot } se decide sin { $count } comandos anteriores que su líder propuso en la ronda { $ballot }
+breach-paxos-chosen = { $node } aceptó otro valor para la posición { $slot } en la ronda { $ballot }, aunque ya se había elegido un valor en la ronda { $chosen }
+breach-paxos-order = se decidió la posición { $slot }, pero con la pérdida de { $count } de los comandos anteriores que el mismo líder propuso en la ronda { $ballot }

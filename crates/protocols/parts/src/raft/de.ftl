@@ -19,49 +19,49 @@ followers = Follower
 role-follower = Follower
 role-candidate = Kandidat
 role-leader = Leader
-raft-stands = stellt sich in Term { $term } zur Wahl: hat für die Dauer des Election-Timeouts keinen Leader gehört
-raft-leads = führt Term { $term } mit { $votes ->
+raft-stands = startet eine Wahl für Term { $term }, weil sein Election-Timeout abgelaufen ist
+raft-leads = wird mit { $votes ->
     [one] { $votes } Stimme
    *[other] { $votes } Stimmen
- }
-raft-stepped-down = führt nicht mehr: hat von Term { $term } gehört
-raft-quorum-lost = führt Term { $term } nicht weiter: hat für die Dauer eines Election-Timeouts keine Mehrheit gehört
-raft-refuses-old = verweigert { $candidate } die Stimme für Term { $term }: ist selbst schon in Term { $now }
-raft-refuses-leads = verweigert { $candidate } die Stimme für Term { $term }: führt selbst Term { $now }
-raft-refuses-voted = verweigert { $candidate } die Stimme für Term { $term }: hat schon für { $other } gestimmt
-raft-refuses-log = verweigert { $candidate } die Stimme für Term { $term }: das Log von { $candidate } endet bei { $last }, das eigene bei { $mine }
-raft-truncates = gibt { $count ->
-    [one] { $count } nicht committeten Eintrag
-   *[other] { $count } nicht committete Einträge
- } auf, die { $leader } nicht hat
-invariant-durability = Dauerhaft bei einer Mehrheit
-invariant-leader-append-only = Ein Leader hängt nur an
-invariant-applied-once = Jeder Befehl wirkt einmal
+ } Leader von Term { $term }
+raft-stepped-down = tritt zurück, weil er den neueren Term { $term } gesehen hat
+raft-quorum-lost = tritt in Term { $term } zurück, weil innerhalb eines Election-Timeouts keine Mehrheit geantwortet hat
+raft-refuses-old = verweigert { $candidate } die Stimme für Term { $term }, weil er selbst schon in Term { $now } ist
+raft-refuses-leads = verweigert { $candidate } die Stimme für Term { $term }, weil er selbst Leader von Term { $now } ist
+raft-refuses-voted = verweigert { $candidate } die Stimme für Term { $term }, weil er schon für { $other } gestimmt hat
+raft-refuses-log = verweigert { $candidate } die Stimme für Term { $term }, weil das Log von { $candidate } (letzter Eintrag { $last }) weniger aktuell ist als sein eigenes (letzter Eintrag { $mine })
+raft-truncates = verwirft { $count ->
+    [one] { $count } nicht committeten Eintrag, den
+   *[other] { $count } nicht committete Einträge, die
+ } { $leader } nicht hat
+invariant-durability = Dauerhaftigkeit auf einer Mehrheit
+invariant-leader-append-only = Leader Append-Only
+invariant-applied-once = Exactly-once-Ausführung
 invariant-one-holder = Gegenseitiger Ausschluss
-invariant-configurations-intersect = Mehrheiten überschneiden sich
+invariant-configurations-intersect = Überschneidung der Quoren
 role-pre-candidate = Vorkandidat
 role-observer = Ohne Stimme
-raft-asks = fragt, ob die anderen ihn in Term { $term } wählen würden: hat für die Dauer des Election-Timeouts keinen Leader gehört
-raft-refuses-hears = beachtet die Anfrage von { $candidate } für Term { $term } nicht: hört { $leader }
-raft-snapshot = speichert seinen Zustand bis Eintrag { $index } und wirft das Log davor weg
-raft-installs = übernimmt den Zustand von { $leader } bis Eintrag { $index }: liegt für einzelne Einträge zu weit zurück
-raft-adds = nimmt { $server } als Stimmberechtigten auf
+raft-asks = startet ein Pre-Vote für Term { $term }, weil sein Election-Timeout abgelaufen ist
+raft-refuses-hears = ignoriert die Stimmanfrage von { $candidate } für Term { $term }, weil er noch Heartbeats von { $leader } erhält
+raft-snapshot = erstellt einen Snapshot bis Eintrag { $index } und kompaktiert sein Log
+raft-installs = installiert den Snapshot von { $leader } bis Eintrag { $index }, weil die benötigten Einträge schon kompaktiert wurden
+raft-adds = nimmt { $server } als stimmberechtigtes Mitglied auf
 raft-removes = entzieht { $server } das Stimmrecht
-raft-lost = schickt { $server } noch einmal, was dieser schon bestätigt hatte und nicht mehr hat
-raft-left = führt Term { $term } nicht weiter: ist nicht mehr stimmberechtigt
-breach-log-matching = Zwei Logs haben einen Eintrag { $index } aus Term { $term } und unterscheiden sich dort oder davor.
-breach-append-only = { $leader } hat sein eigenes Log geändert, während er Term { $term } führte.
-breach-election-safety = { $a } und { $b } führen beide Term { $term }.
-breach-leader-completeness = { $leader } führt Term { $term } ohne Eintrag { $index }, der vorher committet war.
-breach-state-machine = { $server } hält einen anderen Eintrag { $index } für committet als ein Server vor ihm.
-breach-applied-twice = Operation { $number } von { $client } hat zweimal gewirkt, als Eintrag { $first } und als Eintrag { $second }.
-breach-durability = Eintrag { $index } wurde bestätigt und liegt nur auf { $copies ->
+raft-lost = sendet erneut Einträge, die { $server } bestätigt, aber inzwischen verloren hat
+raft-left = tritt in Term { $term } zurück, weil er nicht mehr stimmberechtigt ist
+breach-log-matching = Zwei Logs haben an Index { $index } einen Eintrag aus Term { $term }, unterscheiden sich aber an diesem Index oder davor.
+breach-append-only = { $leader } hat als Leader von Term { $term } sein eigenes Log überschrieben.
+breach-election-safety = { $a } und { $b } sind beide Leader von Term { $term }.
+breach-leader-completeness = { $leader } ist Leader von Term { $term }, aber ihm fehlt der committete Eintrag { $index }.
+breach-state-machine = { $server } hat an Index { $index } einen anderen Eintrag committet als zuvor ein anderer Server.
+breach-applied-twice = Operation { $number } von { $client } wurde zweimal ausgeführt, als Eintrag { $first } und als Eintrag { $second }.
+breach-durability = Eintrag { $index } wurde bestätigt, liegt aber nur auf { $copies ->
     [one] { $copies } Platte
    *[other] { $copies } Platten
- }. Das ist keine Mehrheit.
-breach-stale-read = { $server } las Schlüssel { $key } auf dem Stand nach Eintrag { $index }. Eintrag { $missed } war aber schon bestätigt, bevor die Anfrage ankam.
-breach-configurations = { $a } und { $b } haben Konfigurationen, deren Mehrheiten sich nicht überschneiden müssen.
-raft-refuses-lease = beachtet die Anfrage von { $candidate } für Term { $term } nicht: die Lease des letzten Leaders kann noch laufen
+ } und damit nicht auf einer Mehrheit.
+breach-stale-read = { $server } hat einen Lesezugriff auf Schlüssel { $key } mit dem Stand von Eintrag { $index } beantwortet, obwohl Eintrag { $missed } schon vor dem Eintreffen der Anfrage bestätigt worden war.
+breach-configurations = { $a } und { $b } verwenden Konfigurationen, deren Mehrheiten sich nicht unbedingt überschneiden.
+raft-refuses-lease = ignoriert die Stimmanfrage von { $candidate } für Term { $term }, weil der vorherige Leader noch eine Lease halten könnte
 
 scene-raft-leaders = Leader
 scene-raft-highest-term = Höchster Term

@@ -19,49 +19,49 @@ followers = seguidores
 role-follower = Seguidor
 role-candidate = Candidato
 role-leader = Líder
-raft-stands = se presenta a la elección en el mandato { $term }: no oyó a ningún líder durante su timeout de elección
-raft-leads = lidera el mandato { $term } con { $votes ->
+raft-stands = inicia una elección para el mandato { $term } porque venció su timeout de elección
+raft-leads = se convierte en líder del mandato { $term } con { $votes ->
     [one] { $votes } voto
    *[other] { $votes } votos
  }
-raft-stepped-down = deja de liderar: vio el mandato { $term }
-raft-quorum-lost = deja de liderar el mandato { $term }: no oyó a una mayoría durante un timeout de elección
-raft-refuses-old = negó su voto a { $candidate } en el mandato { $term }: ya está en el mandato { $now }
-raft-refuses-leads = negó su voto a { $candidate } en el mandato { $term }: lidera el mandato { $now }
-raft-refuses-voted = negó su voto a { $candidate } en el mandato { $term }: ya votó por { $other }
-raft-refuses-log = negó su voto a { $candidate } en el mandato { $term }: el log de { $candidate } termina en { $last }, el suyo en { $mine }
+raft-stepped-down = deja de ser líder porque ha visto un mandato más reciente, el { $term }
+raft-quorum-lost = deja de ser líder en el mandato { $term } porque no recibió respuesta de una mayoría dentro del timeout de elección
+raft-refuses-old = niega su voto a { $candidate } para el mandato { $term } porque ya está en el mandato { $now }
+raft-refuses-leads = niega su voto a { $candidate } para el mandato { $term } porque ya es el líder del mandato { $now }
+raft-refuses-voted = niega su voto a { $candidate } para el mandato { $term } porque ya votó por { $other }
+raft-refuses-log = niega su voto a { $candidate } para el mandato { $term } porque el log de { $candidate } (última entrada: { $last }) está menos actualizado que el suyo (última entrada: { $mine })
 raft-truncates = descarta { $count ->
     [one] { $count } entrada
    *[other] { $count } entradas
- } sin comprometer que { $leader } no tiene
+ } sin commit que { $leader } no tiene
 invariant-durability = durabilidad en una mayoría
-invariant-leader-append-only = el líder solo añade
+invariant-leader-append-only = log del líder append-only
 invariant-applied-once = ejecución exactamente una vez
 invariant-one-holder = exclusión mutua
-invariant-configurations-intersect = mayorías que se cruzan
+invariant-configurations-intersect = intersección de quórums
 role-pre-candidate = Precandidato
 role-observer = Sin voto
-raft-asks = pregunta si lo elegirían en el mandato { $term }: no oyó a ningún líder durante su timeout de elección
-raft-refuses-hears = ignoró la petición de { $candidate } para el mandato { $term }: oye a { $leader }
-raft-snapshot = guarda su estado hasta la entrada { $index } y descarta el log anterior
-raft-installs = toma el estado de { $leader } hasta la entrada { $index }: va demasiado atrás para recibir entradas
-raft-adds = admite a { $server } como votante
+raft-asks = inicia un pre-vote para el mandato { $term } porque venció su timeout de elección
+raft-refuses-hears = ignora la solicitud de voto de { $candidate } para el mandato { $term } porque sigue recibiendo heartbeats de { $leader }
+raft-snapshot = crea un snapshot hasta la entrada { $index } y compacta su log
+raft-installs = instala el snapshot de { $leader } hasta la entrada { $index } porque las entradas que necesita ya se compactaron
+raft-adds = añade a { $server } como votante
 raft-removes = quita a { $server } de los votantes
-raft-lost = vuelve a enviar a { $server } lo que este había confirmado y ya no tiene
-raft-left = deja de liderar el mandato { $term }: ya no es votante
-breach-log-matching = Dos logs tienen una entrada { $index } del mandato { $term } y difieren ahí o antes.
-breach-append-only = { $leader } cambió su propio log mientras lideraba el mandato { $term }.
-breach-election-safety = { $a } y { $b } lideran a la vez el mandato { $term }.
-breach-leader-completeness = { $leader } lidera el mandato { $term } sin la entrada { $index }, que ya estaba comprometida.
-breach-state-machine = { $server } tiene como comprometida otra entrada { $index } que un servidor anterior.
-breach-applied-twice = La operación { $number } de { $client } tuvo efecto dos veces, como entrada { $first } y como entrada { $second }.
-breach-durability = La entrada { $index } se confirmó y solo está en { $copies ->
-    [one] { $copies } disco, que no es
-   *[other] { $copies } discos, que no son
- } mayoría.
-breach-stale-read = { $server } respondió a una lectura de la clave { $key } con su estado tras la entrada { $index }, y la entrada { $missed } se había confirmado antes de que llegara la lectura.
-breach-configurations = { $a } y { $b } tienen configuraciones cuyas mayorías pueden no cruzarse.
-raft-refuses-lease = ignoró la petición de { $candidate } para el mandato { $term }: el último líder aún puede tener un lease vigente
+raft-lost = reenvía entradas que { $server } había confirmado pero luego perdió
+raft-left = deja de ser líder en el mandato { $term } porque ya no es votante
+breach-log-matching = Dos logs tienen una entrada del mandato { $term } en el índice { $index }, pero difieren en ese índice o en uno anterior.
+breach-append-only = { $leader } sobrescribió su propio log mientras era el líder del mandato { $term }.
+breach-election-safety = Tanto { $a } como { $b } son líderes del mandato { $term }.
+breach-leader-completeness = { $leader } es el líder del mandato { $term }, pero le falta la entrada { $index }, de la que ya se hizo commit.
+breach-state-machine = { $server } y otro servidor hicieron commit de entradas distintas en el índice { $index }.
+breach-applied-twice = La operación { $number } de { $client } se aplicó dos veces, como entrada { $first } y como entrada { $second }.
+breach-durability = La entrada { $index } se confirmó, pero solo está en { $copies ->
+    [one] { $copies } disco
+   *[other] { $copies } discos
+ }, lo que no es una mayoría.
+breach-stale-read = { $server } respondió a una lectura de la clave { $key } con su estado en la entrada { $index }, aunque la entrada { $missed } se había confirmado antes de que llegara la lectura.
+breach-configurations = { $a } y { $b } usan configuraciones cuyas mayorías podrían no solaparse.
+raft-refuses-lease = ignora la solicitud de voto de { $candidate } para el mandato { $term } porque el líder anterior aún podría tener un lease vigente
 
 scene-raft-leaders = Líderes
 scene-raft-highest-term = Mandato más alto
