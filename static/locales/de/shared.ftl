@@ -200,7 +200,7 @@ verdict-checked = { $count ->
    *[other] { $count } Operationen
  } geprüft{ $unknown ->
     [0] {""}
-   *[other] , dazu { $unknown } mit unbekanntem Ausgang
+   *[other] , { $unknown } ohne Antwort
  }.
 verdict-promised = Dieses System garantiert Linearisierbarkeit: Jeder Lesezugriff liefert den zuletzt geschriebenen Wert.
 verdict-not-promised = Dieses System garantiert keine Linearisierbarkeit. Lesezugriffe können also veraltete Werte liefern.

@@ -207,7 +207,7 @@ verdict-checked = { $count ->
    *[other] { $count } operations
  } checked{ $unknown ->
     [0] {""}
-   *[other] , plus { $unknown } with an unknown outcome
+   *[other] , { $unknown } unanswered
  }.
 verdict-promised = This system guarantees linearizability: every read returns the latest write.
 verdict-not-promised = This system does not guarantee linearizability, so reads may be stale.

@@ -200,7 +200,7 @@ verdict-checked = { $count ->
    *[other] { $count } operaciones comprobadas
  }{ $unknown ->
     [0] {""}
-   *[other] , más { $unknown } con resultado desconocido
+   *[other] , { $unknown } sin respuesta
  }.
 verdict-promised = Este sistema garantiza la linealizabilidad: cada lectura devuelve la última escritura.
 verdict-not-promised = Este sistema no garantiza la linealizabilidad, así que puede haber lecturas obsoletas.
