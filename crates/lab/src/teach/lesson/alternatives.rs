@@ -4,9 +4,8 @@ use netsplit_scenario::catalogue::{NodeUse, TargetKind};
 use netsplit_scenario::lesson::{Lesson, Solution};
 use netsplit_scenario::{Action, Duration, Fault, LinkName, Scenario, Target};
 
-use crate::FaultType;
 use crate::catalog::declarations::catalog;
-use crate::catalog::ids::StringId;
+use crate::catalog::ids::{FaultType, StringId};
 use crate::run::experiment::Experiment;
 use crate::teach::lesson::{learner_edits, scenario_at_step, solve, tools};
 

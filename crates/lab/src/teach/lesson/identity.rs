@@ -5,7 +5,7 @@ use netsplit_scenario::{Scenario, json, read, to_value};
 use serde_json::Value;
 
 use crate::catalog::declarations::catalog;
-use crate::gallery;
+use crate::catalog::gallery;
 use crate::teach::lesson::opening_scenario;
 
 /// The 32-bit FNV-1a hash of a text. Saved progress and result links contain these hashes, so the function
