@@ -20,11 +20,11 @@ static NETSPLIT_COMPAT_SYSTEMS: &[&[&Algorithm]] = crate::systems::SYSTEMS;
 #[expect(deprecated)]
 mod tests {
     use crate::operations::{Model, Shared, is_offered};
-    use crate::registry::{PATTERNS, algorithms_of};
+    use crate::registry::{ALL_PATTERNS, algorithms_of};
 
     #[test]
     fn pattern_algorithms_matches_the_registry() {
-        for pattern in &PATTERNS {
+        for pattern in ALL_PATTERNS {
             let ids: Vec<_> = pattern.algorithms().map(|algorithm| algorithm.id).collect();
             assert!(!ids.is_empty());
             assert_eq!(ids, algorithms_of(pattern).map(|algorithm| algorithm.id).collect::<Vec<_>>());

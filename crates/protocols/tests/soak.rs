@@ -164,5 +164,5 @@ fn assert_survives(algorithm: &Algorithm) {
 #[test]
 fn every_algorithm_survives_chaos() {
     // This leaves out the record of designs, which has no nodes of its own.
-    for_each_in_parallel(registry::PATTERNS.iter().flat_map(registry::algorithms_of), assert_survives);
+    for_each_in_parallel(registry::ALL_PATTERNS.iter().flat_map(registry::algorithms_of), assert_survives);
 }

@@ -8,6 +8,7 @@ pattern-replication = Replikation
 pattern-leader-election = Leader-Wahl
 pattern-eventual-consistency = Eventual Consistency
 pattern-time = Uhren
+pattern-operations = Betrieb
 
 ## Faults and their settings. The help of a fault is also the instruction shown while its tool is active.
 

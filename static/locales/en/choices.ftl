@@ -8,6 +8,7 @@ pattern-replication = Replication
 pattern-leader-election = Leader election
 pattern-eventual-consistency = Eventual consistency
 pattern-time = Clocks
+pattern-operations = Operations
 
 ## Faults and their settings. The help of a fault is also the instruction shown while its tool is active.
 

@@ -8,6 +8,7 @@ pattern-replication = Replicación
 pattern-leader-election = Elección de líder
 pattern-eventual-consistency = Consistencia eventual
 pattern-time = Relojes
+pattern-operations = Operaciones
 
 ## Faults and their settings. The help of a fault is also the instruction shown while its tool is active.
 

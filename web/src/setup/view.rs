@@ -28,13 +28,14 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
 /// The icon id for each pattern id.
-const PATTERN_ICONS: [(&str, &str); 7] = [
+const PATTERN_ICONS: [(&str, &str); 8] = [
     ("load_balancing", "i-balance"),
     ("sharding", "i-shard"),
     ("replication", "i-replicate"),
     ("leader_election", "i-elect"),
     ("eventual_consistency", "i-converge"),
     ("time", "i-skew"),
+    ("operations", "i-containers"),
     ("architecture", "i-service"),
 ];
 

@@ -4,7 +4,7 @@ use std::hint::black_box;
 
 use netsplit_lab::Experiment;
 use netsplit_lab::scenario::{Duration, Mode, Scenario};
-use netsplit_protocols::registry::{self, PATTERNS};
+use netsplit_protocols::registry::{self, ALL_PATTERNS};
 
 /// The system that the others are compared with. It also stands for all other load-balancing algorithms.
 pub const BASELINE: &str = "round_robin";
@@ -25,7 +25,7 @@ pub struct System {
 #[must_use]
 pub fn systems() -> Vec<System> {
     let mut systems = Vec::new();
-    for pattern in &PATTERNS {
+    for pattern in ALL_PATTERNS {
         for algorithm in registry::algorithms_of(pattern) {
             if pattern.id != "load_balancing" || algorithm.id == BASELINE {
                 systems.push(System { index: systems.len(), name: algorithm.id, pattern: pattern.id });

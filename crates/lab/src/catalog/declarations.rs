@@ -48,7 +48,7 @@ pub fn catalog() -> &'static Catalogue {
     CATALOG.get_or_init(|| {
         Catalogue {
             engine: ENGINE_SEMANTICS,
-            patterns: registry::PATTERNS
+            patterns: registry::ALL_PATTERNS
                 .iter()
                 .map(|pattern| PatternDecl {
                     id: pattern.id.to_owned(),
@@ -266,7 +266,7 @@ mod tests {
 
     #[test]
     fn presets_set_only_declared_parameters() {
-        for pattern in &registry::PATTERNS {
+        for pattern in registry::ALL_PATTERNS {
             let is_declared = |id| {
                 registry::algorithms_of(pattern)
                     .any(|algorithm| algorithm.params.iter().any(|param| param.id == id))

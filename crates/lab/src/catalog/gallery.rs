@@ -5,7 +5,7 @@
 
 use std::sync::OnceLock;
 
-use netsplit_protocols::registry::PATTERNS;
+use netsplit_protocols::registry::ALL_PATTERNS;
 use netsplit_scenario::{Moment, Scenario, design, from_value, json};
 use netsplit_sim::small;
 use serde::Serialize;
@@ -75,7 +75,8 @@ pub fn gallery() -> &'static [GalleryEntry] {
         let mut entries: Vec<GalleryEntry> =
             text.lines().filter(|line| !is_lesson(line)).filter_map(parse_entry).collect();
         small::sort_by_key(&mut entries, |entry| {
-            PATTERNS.iter().position(|pattern| pattern.id == entry.pattern).unwrap_or(PATTERNS.len()) as u64
+            ALL_PATTERNS.iter().position(|pattern| pattern.id == entry.pattern).unwrap_or(ALL_PATTERNS.len())
+                as u64
         });
         entries
     })

@@ -297,7 +297,7 @@ mod tests {
     #[test]
     fn every_metric_has_a_label() {
         let mut unlabeled = std::collections::BTreeSet::new();
-        for pattern in &registry::PATTERNS {
+        for pattern in registry::ALL_PATTERNS {
             for algorithm in registry::algorithms_of(pattern) {
                 let scenario = default_scenario(pattern.id, algorithm.id);
                 let mut experiment = Experiment::open(&scenario).expect("valid");

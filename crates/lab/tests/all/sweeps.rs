@@ -4,7 +4,7 @@ use netsplit_lab::batch::sweep;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Duration, Fault, Scenario, Target, read};
 use netsplit_lab::{Experiment, default_scenario};
-use netsplit_protocols::registry::PATTERNS;
+use netsplit_protocols::registry::ALL_PATTERNS;
 
 /// Returns the sorted `(promise, verdict)` pairs of a fully recorded run, including violated invariants.
 fn full_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
@@ -22,7 +22,7 @@ fn sweep_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
 
 #[test]
 fn sweep_verdicts_match_those_of_full_runs() {
-    for pattern in &PATTERNS {
+    for pattern in ALL_PATTERNS {
         for algorithm in netsplit_protocols::registry::algorithms_of(pattern) {
             let mut scenario = default_scenario(pattern.id, algorithm.id);
             scenario.duration = Duration::from_secs(6);

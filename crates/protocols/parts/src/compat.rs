@@ -39,3 +39,17 @@ impl Model {
         !matches!(self, Self::Queue | Self::Log | Self::Counter)
     }
 }
+
+pub mod record {
+    use crate::record::{ALL_PATTERNS, Pattern};
+
+    const fn pattern(index: usize) -> Pattern {
+        Pattern { id: ALL_PATTERNS[index].id }
+    }
+
+    /// The first six patterns. The length is part of the released type, so this array cannot grow.
+    #[deprecated = "use `ALL_PATTERNS`"]
+    #[doc(hidden)]
+    pub static PATTERNS: [Pattern; 6] =
+        [pattern(0), pattern(1), pattern(2), pattern(3), pattern(4), pattern(5)];
+}

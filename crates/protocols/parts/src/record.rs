@@ -258,27 +258,30 @@ pub struct Pattern {
 }
 
 /// All patterns, in the order in which the page lists them.
-pub static PATTERNS: [Pattern; 6] = [
+pub static ALL_PATTERNS: &[Pattern] = &[
     Pattern { id: "load_balancing" },
     Pattern { id: "sharding" },
     Pattern { id: "replication" },
     Pattern { id: "leader_election" },
     Pattern { id: "eventual_consistency" },
     Pattern { id: "time" },
+    Pattern { id: "operations" },
 ];
 
 /// Spreading requests over servers.
-pub const LOAD_BALANCING: &Pattern = &PATTERNS[0];
+pub const LOAD_BALANCING: &Pattern = &ALL_PATTERNS[0];
 /// Spreading data over servers.
-pub const SHARDING: &Pattern = &PATTERNS[1];
+pub const SHARDING: &Pattern = &ALL_PATTERNS[1];
 /// Keeping copies of data on several servers.
-pub const REPLICATION: &Pattern = &PATTERNS[2];
+pub const REPLICATION: &Pattern = &ALL_PATTERNS[2];
 /// Choosing one node to coordinate the others.
-pub const LEADER_ELECTION: &Pattern = &PATTERNS[3];
+pub const LEADER_ELECTION: &Pattern = &ALL_PATTERNS[3];
 /// Letting replicas diverge and reconciling them later.
-pub const EVENTUAL_CONSISTENCY: &Pattern = &PATTERNS[4];
+pub const EVENTUAL_CONSISTENCY: &Pattern = &ALL_PATTERNS[4];
 /// Physical and logical clocks.
-pub const TIME: &Pattern = &PATTERNS[5];
+pub const TIME: &Pattern = &ALL_PATTERNS[5];
+/// Deploying and monitoring services.
+pub const OPERATIONS: &Pattern = &ALL_PATTERNS[6];
 
 /// The inputs from which a simulation is built.
 #[derive(Clone, Debug)]
@@ -316,3 +319,5 @@ impl Setup {
         NodeMeta { zone, ..NodeMeta::new(name, role) }
     }
 }
+
+pub use crate::compat::record::*;

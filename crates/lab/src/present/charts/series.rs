@@ -233,7 +233,7 @@ pub(crate) fn plots(experiment: &Experiment) -> Vec<Plot> {
 mod tests {
     use super::*;
 
-    use netsplit_protocols::registry::PATTERNS;
+    use netsplit_protocols::registry::ALL_PATTERNS;
     use netsplit_scenario::{Duration, Fault, Mode, Scenario, Target};
 
     #[test]
@@ -280,7 +280,7 @@ mod tests {
 
     #[test]
     fn series_that_share_a_chart_are_compatible() {
-        for algorithm in PATTERNS.iter().flat_map(registry::algorithms_of) {
+        for algorithm in ALL_PATTERNS.iter().flat_map(registry::algorithms_of) {
             for series in algorithm.series {
                 let is_builtin = |id: &str| ["throughput", "latency", "queues"].contains(&id);
                 assert!(
@@ -336,7 +336,7 @@ mod tests {
 
     #[test]
     fn the_timeline_has_at_most_four_lanes() {
-        for pattern in &PATTERNS {
+        for pattern in ALL_PATTERNS {
             for algorithm in registry::algorithms_of(pattern) {
                 let experiment = Experiment::open(&Scenario::new(pattern.id, algorithm.id)).expect("valid");
                 let lanes =
