@@ -70,6 +70,10 @@ try {
   // From now on it works without a network, where it is a page of its own.
   if (isSecureContext && origin !== 'null' && parent === window && !('onefile' in document.documentElement.dataset)) {
     navigator.serviceWorker?.register(new URL('./sw.js', import.meta.url)).catch(() => {});
+    navigator.serviceWorker?.ready.then((registration) => {
+      const report = (list) => list.getEntries().forEach(({ name }) => registration.active?.postMessage(name));
+      new PerformanceObserver(report).observe({ type: 'resource', buffered: true });
+    });
   }
 } catch (error) {
   fail(error);

@@ -77,7 +77,7 @@ export async function make(run, systems, galleryId) {
   if (!/^#s=[\w.-]+(&story=1|&result=[\w.-]+)?$/.test(run)) throw new Error('the link to the run is not valid');
   const { lang } = document.documentElement;
   const languages = globalThis.netsplitLanguages;
-  const parts = ['bg', 'shared', 'finder', ...systems.split(' ')];
+  const parts = ['bg', 'shared', 'finder', ...systems.split(' ').flatMap((name) => globalThis.netsplitParts?.withNeeds(name) ?? name)];
   const wanted = (/** @type {string} */ address) => {
     const part = /^netsplit-web_(\w+)\.wasm/.exec(address)?.[1];
     return part ? parts.includes(part) || part.startsWith('board_') : !/^(cards\.svg|icon|first\.js|onefile\.js)/.test(address);

@@ -5,8 +5,8 @@ const pieces = (() => {
   const names = Object.keys(files);
   // What several of them need comes with any of them.
   const shared = '__SHARED__';
-  // The parts that draw each system's boards.
-  const boards = __BOARDS__;
+  // The other parts that each part needs: its boards and its base.
+  const needs = __NEEDS__;
   const there = new Set();
   const coming = new Map();
   let begin;
@@ -29,7 +29,7 @@ const pieces = (() => {
   const load = (name) => {
     if (ready(name)) return Promise.resolve(true);
     if (!coming.has(name)) {
-      const other = name === shared || Promise.all([shared, ...(boards[name] ?? [])].map(load));
+      const other = name === shared || Promise.all([shared, ...(needs[name] ?? [])].map(load));
       const part = Promise.all([compiled(name), first, other]).then(([module]) => { put(name, module); return true; });
       part.catch(() => coming.delete(name));
       coming.set(name, part);
@@ -49,7 +49,8 @@ const pieces = (() => {
     const bytes = Uint8Array.from(request.responseText, (letter) => letter.charCodeAt(0) & 0xff);
     put(name, new WebAssembly.Module(bytes));
   };
-  globalThis.netsplitParts = { has: (name) => name in files, ready, load };
+  const withNeeds = (name) => [name, ...(needs[name] ?? []).flatMap(withNeeds)];
+  globalThis.netsplitParts = { has: (name) => name in files, ready, load, withNeeds };
   return {
     imports: (known) => ({ ...known, netsplit: { need } }),
     begin: (instance) => { exports = instance.exports; begin(); },

@@ -1,4 +1,4 @@
-// The page without a network: it keeps all files of the page after the first visit. The entry page is asked for from the
+// The page without a network: it keeps the files of the page after the first visit. The entry page is asked for from the
 // network first, so a new version is never kept away; the addresses of all other files change with their content.
 // @ts-check
 
@@ -8,6 +8,8 @@ const { scope } = worker.registration;
 const VERSION = '__VERSION__';
 /** The codes of all languages. Each one is cached, so that the language menu works offline. */
 const LANGUAGES = __LANGUAGES__;
+/** Matches the files that are cached only after the visitor has used them. */
+const OPTIONAL = /netsplit-web_(?:__OPTIONAL_PARTS__)\.wasm/;
 /** The caches of this page; its host may have others. */
 const OWN = `netsplit ${scope} `;
 /** The one that is filled now. */
@@ -24,7 +26,11 @@ async function kept(/** @type {string} */ address) {
 }
 
 worker.addEventListener('install', (event) => event.waitUntil((async () => {
-  const all = await files(scope, LANGUAGES);
+  // An optional file that an earlier version cached stays available offline.
+  const earlier = (await caches.keys()).filter((name) => name.startsWith(OWN));
+  const requests = await Promise.all(earlier.map(async (name) => (await caches.open(name)).keys()));
+  const used = new Set(requests.flat().map(({ url }) => OPTIONAL.exec(url)?.[0]));
+  const all = await files(scope, LANGUAGES, (address) => !OPTIONAL.test(address) || used.has(OPTIONAL.exec(address)?.[0]));
   const cache = await caches.open(NOW);
   for (const [address, response] of all) await cache.put(new URL(address, scope), response);
 })()));
@@ -35,6 +41,12 @@ worker.addEventListener('activate', (event) => event.waitUntil((async () => {
   await Promise.all(old.map((name) => caches.delete(name)));
   // Take over the first visit's tab too, so that it keeps working offline without a reload.
   await worker.clients.claim();
+})()));
+
+// The page reports each file that it has loaded, including those from before this worker started.
+worker.addEventListener('message', (event) => event.waitUntil((async () => {
+  const url = String(event.data);
+  if (url.startsWith(scope) && OPTIONAL.test(url) && !await kept(url)) await (await caches.open(NOW)).add(url);
 })()));
 
 worker.addEventListener('fetch', (event) => {

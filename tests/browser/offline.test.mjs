@@ -64,6 +64,24 @@ test('after the first visit it runs without a network, and a new version is ther
   errors.none();
 });
 
+test('Kubernetes, Docker and Prometheus are cached only after they have been opened', async () => {
+  const { page, context, errors } = await site.page();
+  const { id } = gallery().find(({ system }) => system?.algorithm === 'docker');
+  await page.goto(`${host.url}?scenario=${id}`);
+  await ready(page);
+  await kept(page);
+  const cached = await page.evaluate(async () => {
+    const has = (part) => caches.match(`netsplit-web_${part}.wasm`, { ignoreSearch: true }).then(Boolean);
+    while (!await has('docker')) await new Promise((next) => { setTimeout(next, 50); });
+    return Promise.all(['raft', 'kubernetes', 'manifest', 'prometheus', 'monitoring'].map(has));
+  });
+  assert.deepEqual(cached, [true, false, false, false, false]);
+  await context.setOffline(true);
+  await page.reload();
+  await ready(page);
+  errors.none();
+});
+
 /** Chooses a language in the visible menu, and waits until the page has reloaded in it. */
 async function switchLanguage(page, code) {
   await Promise.all([page.waitForEvent('load'), page.locator('.tongue:visible select').selectOption(code)]);

@@ -91,6 +91,7 @@ pub fn build(
 /// the other files, so browsers install a new service worker when one of them changes.
 pub fn service_worker(index_html: &str, languages: &Languages) -> Result<String> {
     let script = read_script_with_file_list("sw.js")?.replace("__LANGUAGES__", &languages.codes_json());
+    let script = script.replace("__OPTIONAL_PARTS__", &crate::split::OPTIONAL_PARTS.join("|"));
     Ok(script.replace("__VERSION__", &content_hash(&[index_html.as_bytes()])))
 }
 

@@ -217,7 +217,10 @@ fn add_part_loader(mut bindings: String, part_urls: &str, board_needs: &split::B
         }
         bindings = bindings.replace(original, patched);
     }
-    let loader =
-        read_web_file(PART_LOADER)?.replace("__BOARDS__", &serde_json::json!(board_needs).to_string());
+    let mut needs = board_needs.clone();
+    for (part, base) in split::BASES {
+        needs.entry(part.to_owned()).or_default().push(base.to_owned());
+    }
+    let loader = read_web_file(PART_LOADER)?.replace("__NEEDS__", &serde_json::json!(needs).to_string());
     Ok(bindings + &loader.replace("__SHARED__", split::SHARED_PART).replace("__PARTS__", part_urls))
 }

@@ -1,24 +1,25 @@
 //! Finds the board parts that each system needs.
 //!
-//! `netsplit-stage` draws boards with four modules, which it calls through function pointers. Each becomes a
+//! `netsplit-stage` draws boards and machines with modules that it calls through function pointers. Each becomes a
 //! part. The call graph does not connect a system to them, so this module reads the systems' source code.
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use super::plan::leading_identifier;
 use crate::Result;
 
 /// A board part's name is this prefix followed by the name of its module.
 pub const BOARD_PART_PREFIX: &str = "board_";
-const MODULE_PREFIX: &str = "netsplit_stage::boards::";
-/// Each module, with the variants of `Board` that it draws.
-const MODULES: [(&str, &[&str]); 4] = [
-    ("tracks", &["Logs", "KeySpace", "Ring", "Clocks"]),
-    ("table", &["Placement", "Versions", "Views"]),
-    ("queue", &["Queue"]),
-    ("dataflow", &["Dataflow"]),
+/// The path of each module, with the expressions by which a system builds what the module draws.
+const MODULES: [(&str, &[&str]); 7] = [
+    ("boards::tracks", &["Board::Logs", "Board::KeySpace", "Board::Ring", "Board::Clocks"]),
+    ("boards::table", &["Board::Placement", "Board::Versions", "Board::Views"]),
+    ("boards::queue", &["Board::Queue"]),
+    ("boards::dataflow", &["Board::Dataflow"]),
+    ("boards::inventory", &["Board::Inventory"]),
+    ("boards::graph", &["Board::Graph"]),
+    ("map::machines", &["Machine::new"]),
 ];
 
 /// The names of the board parts that each system needs, by the system's folder name.
@@ -26,8 +27,15 @@ pub type BoardNeeds = BTreeMap<String, Vec<String>>;
 
 /// Returns the name of the board part that a function belongs to, judging by its name.
 pub fn owning_board(function_name: &str) -> Option<String> {
-    let module = leading_identifier(function_name.split_once(MODULE_PREFIX)?.1);
-    MODULES.iter().any(|(name, _)| *name == module).then(|| format!("{BOARD_PART_PREFIX}{module}"))
+    let mut paths = function_name.split("netsplit_stage::").skip(1);
+    let is_inside =
+        |path: &str, module: &str| path.strip_prefix(module).is_some_and(|rest| rest.starts_with("::"));
+    let (module, _) = paths.find_map(|path| MODULES.iter().find(|(module, _)| is_inside(path, module)))?;
+    Some(part_name(module))
+}
+
+fn part_name(module: &str) -> String {
+    format!("{BOARD_PART_PREFIX}{}", module.rsplit("::").next().unwrap_or_default())
 }
 
 /// Scans every system in the folder `systems`.
@@ -41,9 +49,8 @@ pub fn board_needs(systems: &Path) -> Result<BoardNeeds> {
 }
 
 fn parts_used_by(source: &str) -> Vec<String> {
-    let is_used = |variant: &&str| source.contains(&format!("Board::{variant}"));
-    let used = MODULES.iter().filter(|(_, variants)| variants.iter().any(is_used));
-    used.map(|(module, _)| format!("{BOARD_PART_PREFIX}{module}")).collect()
+    let used = MODULES.iter().filter(|(_, expressions)| expressions.iter().any(|text| source.contains(text)));
+    used.map(|(module, _)| part_name(module)).collect()
 }
 
 fn list(folder: &Path) -> Result<Vec<std::path::PathBuf>> {

@@ -6,9 +6,8 @@
 //! - One **part** per system, with the functions that only this system needs. A part is a module that
 //!   contains only code, and imports everything else from the main module.
 //! - One part per module that draws [`boards`]. It is loaded with the first system that needs it.
-//! - One part with the search for violations. It is loaded when its sheet first opens.
-//! - One part with everything that only designs need, including the Build page. It is loaded before the first
-//!   design is read.
+//! - One part for each of the [`features`], such as the search for violations, designs or monitoring. It is
+//!   loaded before the feature is first used.
 //! - The **shared part**, with the functions that several systems need but the page does not. It is loaded
 //!   with the first system.
 //!
@@ -38,6 +37,7 @@
 //! Only release builds are split. Trunk and a plain `cargo xtask serve` produce a single module.
 
 mod boards;
+mod features;
 mod memory;
 mod module;
 mod plan;
@@ -47,10 +47,11 @@ mod write;
 use std::cmp::Reverse;
 
 pub use boards::{BOARD_PART_PREFIX, BoardNeeds, board_needs};
+pub use features::{BASES, OPTIONAL_PARTS, SEARCH_PART};
 use module::Module;
 pub use module::read_function_names;
 use plan::Plan;
-pub use plan::{SEARCH_PART, SHARED_PART, leading_identifier};
+pub use plan::{SHARED_PART, leading_identifier};
 use write::Writer;
 
 use crate::Result;
@@ -66,7 +67,7 @@ pub struct Output {
 
 /// A module that is loaded on demand.
 pub struct Part {
-    /// A system's folder name, a board part's name, [`SEARCH_PART`] or [`SHARED_PART`].
+    /// A system's folder name, the name of a board's or a feature's part, or [`SHARED_PART`].
     pub name: String,
     pub bytes: Vec<u8>,
 }

@@ -5,11 +5,12 @@
 //! - Exports and imports are needed by the page. So are the functions that list each algorithm's promises.
 //! - A function in the function table can be called indirectly, so its callers are unknown. If its name
 //!   mentions exactly one system's crate, in its path or its generic arguments, it is assumed to be needed by
-//!   that system. The same goes for the modules that draw boards, for designs and for the search. Otherwise it is
-//!   needed by the page.
+//!   that system. The same goes for the modules that draw boards and for [features](super::features).
+//!   Otherwise it is needed by the page.
 //!
 //! A function that the page can reach stays in the main module. Of the rest, a function that only one system
-//! can reach goes into that system's part, and one that several can reach goes into the shared part.
+//! can reach goes into that system's part, and one that several can reach goes into the shared part, unless
+//! one of them is the base of the others.
 //!
 //! A *part* is a WebAssembly module that is downloaded on demand, and a *stub* is the small function that
 //! stands in for one of its functions until then.
@@ -17,22 +18,12 @@
 use wasmparser::ExternalKind;
 
 use super::boards::owning_board;
+use super::features::{builds_on, owning_feature};
 use super::module::Module;
 
 /// The name of the part with the functions that several systems need.
 pub const SHARED_PART: &str = "shared";
 const SHARED_PART_INDEX: usize = 0;
-/// The name of the part with the search for violations. `web/src/search/entry.rs` has it too.
-pub const SEARCH_PART: &str = "finder";
-/// The modules whose functions belong to [`SEARCH_PART`].
-const SEARCH_MODULES: [&str; 3] =
-    ["netsplit_web::search::", "netsplit_lab::batch::search::", "netsplit_lab::teach::counterexample::"];
-/// The name of the part with everything that only designs need: their system, their document format and their
-/// editor. `web/src/build/entry.rs` has it too.
-const DESIGN_PART: &str = "design";
-/// The paths whose functions belong to [`DESIGN_PART`]. Each crate keeps such code in modules called `design`.
-const DESIGN_MODULES: [&str; 4] =
-    ["::design::", "netsplit_system_design", "netsplit_sim::composite::", "netsplit_web::build::"];
 /// A system's crate name is this prefix followed by its folder name.
 const SYSTEM_CRATE_PREFIX: &str = "netsplit_system_";
 /// The largest body, in bytes, for which [`is_tiny_leaf`] is true.
@@ -77,11 +68,11 @@ impl Plan {
             .chain(module.promise_functions.iter().copied())
             .chain(0..module.import_count());
         for root in page_roots {
-            mark_reachable(module, root, NeededBy::Page, &mut needed_by);
+            mark_reachable(module, root, NeededBy::Page, &part_names, &mut needed_by);
         }
         for &root in &module.function_table.functions {
             let owner = owning_parts[root as usize].map_or(NeededBy::Page, NeededBy::OneSystem);
-            mark_reachable(module, root, owner, &mut needed_by);
+            mark_reachable(module, root, owner, &part_names, &mut needed_by);
         }
 
         Self { part_names, placements: needed_by.into_iter().map(NeededBy::part).collect() }
@@ -102,7 +93,7 @@ impl Plan {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum NeededBy {
     Nothing,
-    /// The system with this part index, and nothing else.
+    /// The system with this part index, and at most the parts that build on it.
     OneSystem(usize),
     SeveralSystems,
     /// The page, and possibly systems too.
@@ -110,11 +101,17 @@ enum NeededBy {
 }
 
 impl NeededBy {
-    fn merge(self, other: Self) -> Self {
+    fn merge(self, other: Self, part_names: &[String]) -> Self {
         match (self, other) {
             (Self::Page, _) | (_, Self::Page) => Self::Page,
             (Self::Nothing, only) | (only, Self::Nothing) => only,
             _ if self == other => self,
+            (Self::OneSystem(part), Self::OneSystem(base))
+            | (Self::OneSystem(base), Self::OneSystem(part))
+                if builds_on(&part_names[part], &part_names[base]) =>
+            {
+                Self::OneSystem(base)
+            }
             _ => Self::SeveralSystems,
         }
     }
@@ -129,11 +126,17 @@ impl NeededBy {
 }
 
 /// Merges `owner` into the `needed_by` entry of every function that is reachable from `root`.
-fn mark_reachable(module: &Module, root: u32, owner: NeededBy, needed_by: &mut [NeededBy]) {
+fn mark_reachable(
+    module: &Module,
+    root: u32,
+    owner: NeededBy,
+    part_names: &[String],
+    needed_by: &mut [NeededBy],
+) {
     let mut pending = vec![root];
     while let Some(function) = pending.pop() {
         let entry = &mut needed_by[function as usize];
-        let merged = entry.merge(owner);
+        let merged = entry.merge(owner, part_names);
         if merged != *entry {
             *entry = merged;
             pending.extend(module.dependencies(function));
@@ -157,13 +160,6 @@ fn owning_system(function_name: &str) -> Option<&str> {
         .map(|(start, prefix)| leading_identifier(&function_name[start + prefix.len()..]));
     let first = systems.next()?;
     systems.all(|other| other == first).then_some(first)
-}
-
-/// Returns the part of the feature that `function_name` mentions, if it is downloaded on demand.
-fn owning_feature(function_name: &str) -> Option<&'static str> {
-    let mentions = |modules: &[&str]| modules.iter().any(|module| function_name.contains(module));
-    let design = mentions(&DESIGN_MODULES).then_some(DESIGN_PART);
-    design.or_else(|| mentions(&SEARCH_MODULES).then_some(SEARCH_PART))
 }
 
 /// Returns the ASCII letters, digits and underscores at the start of `text`.
@@ -243,6 +239,24 @@ mod tests {
         module.section(&types).section(&declarations).section(&tables).section(&memories).section(&exports);
         module.section(&elements).section(&code).section(&names);
         module.finish()
+    }
+
+    #[test]
+    fn code_that_a_part_shares_only_with_its_base_goes_into_the_base() {
+        let functions: [(&str, &[u32]); 8] = [
+            /* 0 */ ("main", &[]),
+            /* 1 */ ("netsplit_lab::kubernetes::manifest::import", &[5, 6]),
+            /* 2 */ ("netsplit_system_etcd::run", &[6, 7]),
+            /* 3 */ ("netsplit_system_kubernetes::run", &[5, 6, 7]),
+            /* 4 */ ("netsplit_system_raft::run", &[7]),
+            /* 5 */ ("core::sort", &[]),
+            /* 6 */ ("netsplit_parts::etcd::Store::put", &[]),
+            /* 7 */ ("netsplit_parts::raft::Replica::append", &[]),
+        ];
+        let bytes = encode_module(&functions, &[1, 2, 3, 4]);
+        let plan = Plan::new(&Module::parse(&bytes).unwrap(), &[]);
+        let modules = [1, 5, 6, 7].map(|function| plan.module_name(function));
+        assert_eq!(modules, ["manifest", "kubernetes", "etcd", "shared"]);
     }
 
     #[test]

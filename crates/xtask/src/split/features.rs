@@ -1,0 +1,50 @@
+//! Declares the parts that hold a feature instead of one system's crate, and how parts depend on each other.
+
+/// The name of the part with the search for violations. `web/src/search/entry.rs` has it too.
+pub const SEARCH_PART: &str = "finder";
+
+/// Each feature's part, with the paths whose functions belong to it. The first match wins. The page loads the
+/// parts by these names.
+const FEATURES: [(&str, &[&str]); 5] = [
+    ("manifest", &["::manifest::", "saphyr_parser::"]),
+    ("monitoring", &["::monitoring::", "netsplit_promql::", "regex_lite::"]),
+    ("kubernetes", &["::kubernetes::"]),
+    (
+        "design",
+        &["::design::", "netsplit_system_design", "netsplit_sim::composite::", "netsplit_web::build::"],
+    ),
+    (
+        SEARCH_PART,
+        &["netsplit_web::search::", "netsplit_lab::batch::search::", "netsplit_lab::teach::counterexample::"],
+    ),
+];
+
+/// Pairs of a part and its *base*, which is always loaded with it. Code that both need goes into the base, so
+/// that it does not enlarge the shared part.
+pub const BASES: [(&str, &str); 3] =
+    [("manifest", "kubernetes"), ("kubernetes", "etcd"), ("prometheus", "monitoring")];
+
+/// The parts that are cached for offline use only after a visitor has opened them.
+pub const OPTIONAL_PARTS: [&str; 8] = [
+    "kubernetes",
+    "manifest",
+    "docker",
+    "prometheus",
+    "monitoring",
+    "board_inventory",
+    "board_graph",
+    "board_machines",
+];
+
+/// Returns the part of the feature that `function_name` mentions, if it is downloaded on demand.
+pub fn owning_feature(function_name: &str) -> Option<&'static str> {
+    let feature = FEATURES.iter().find(|(_, paths)| paths.iter().any(|path| function_name.contains(path)));
+    feature.map(|(part, _)| *part)
+}
+
+/// Returns whether loading `part` also loads `base`, directly or through another base.
+pub fn builds_on(part: &str, base: &str) -> bool {
+    BASES
+        .iter()
+        .any(|&(name, direct_base)| name == part && (direct_base == base || builds_on(direct_base, base)))
+}
