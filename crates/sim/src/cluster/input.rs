@@ -40,7 +40,7 @@ impl Engine<'_> {
                 });
                 self.core.port.outputs.push((node, Outbound::Started { ticket, number }));
             }
-            Inbound::Front(input) => self.core.port.ready = Some((node, input)),
+            Inbound::Front(_) | Inbound::Container { .. } => self.core.port.ready = Some((node, input)),
             Inbound::Finish { .. } => {}
         }
         ControlFlow::Break(true)

@@ -34,6 +34,15 @@ pub struct JobId {
     pub(super) node: u32,
     pub(super) incarnation: u32,
     pub(super) number: u64,
+    pub(super) container: Option<u64>,
+}
+
+impl JobId {
+    /// Returns the key of the container that must process the job, if the member [named one](Context::delegate_to).
+    #[must_use]
+    pub fn container(&self) -> Option<u64> {
+        self.container
+    }
 }
 
 /// An event that a member causes at a node of the front.
@@ -88,8 +97,22 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// In a member: like [`Self::start_work`], but the front processes the request or message with this token
     /// and decides how long that takes.
     pub fn delegate(&mut self, token: u64, timer: T) {
-        let slot = self.core.delegate(self.me, token);
+        let slot = self.core.delegate(self.me, token, None);
         self.sink.timer(slot, timer);
+    }
+
+    /// In a member: like [`Self::delegate`], for one of the [containers](Self::report_container) on this node.
+    pub fn delegate_to(&mut self, container: u64, token: u64, timer: T) {
+        let slot = self.core.delegate(self.me, token, Some(container));
+        self.sink.timer(slot, timer);
+    }
+
+    /// In a member: tells the front that a container on this node has started or exited. Does nothing unless the
+    /// node is [attached](Self::is_attached).
+    pub fn report_container(&mut self, key: u64, is_running: bool) {
+        if self.is_attached() {
+            self.core.port.outputs.push((self.me, Outbound::Container { key, is_running }));
+        }
     }
 
     /// In a member: returns the result, if the timer being handled belongs to a [delegated](Self::delegate)

@@ -188,10 +188,21 @@ impl Member {
     /// Runs the event at `time`, and passes its results to the front. `index` is this member's index.
     pub(super) fn step(&mut self, index: u32, time: Nanos, front: &mut Core) {
         self.measure_until(time);
+        if front.measuring {
+            crate::telemetry::enable(self.simulation.as_mut());
+        }
         self.simulation.run(time, 1);
         let core = core_of(self.simulation.as_mut());
         front.overflowed |= core.overflowed;
         self.waits.update(core);
+        for mut measurement in core.port.measurements.drain(..) {
+            // Clients and delegates are part of their hosts, which measure their own requests.
+            let Wiring { hosts, clients, delegates } = &*self.wiring;
+            if !clients.contains(&measurement.node) && !delegates.contains(&measurement.node) {
+                measurement.node = hosts[measurement.node.index()];
+                front.port.measurements.push(measurement);
+            }
+        }
         if core.port.outputs.is_empty() && core.observations.is_empty() {
             return;
         }
@@ -215,10 +226,13 @@ impl Member {
                 let outcome = Outcome::Fail(Cause::Error);
                 self.send_to_host(node, Input::Returned { ticket, outcome, value: None }, front);
             }
-            Outbound::Delegate { job, token } => {
+            Outbound::Delegate { job, token, container } => {
                 let incarnation = self.simulation.core().nodes[node.index()].incarnation();
-                let id = JobId { member, node: node.0, incarnation, number: job };
+                let id = JobId { member, node: node.0, incarnation, number: job, container };
                 self.send_to_host(node, Input::Job { id, body: self.body(token) }, front);
+            }
+            Outbound::Container { key, is_running } => {
+                self.deliver_to_host(node, Inbound::Container { key, is_running }, front);
             }
             Outbound::Call(_) | Outbound::Finish { .. } => {}
         }
@@ -245,12 +259,16 @@ impl Member {
     }
 
     fn send_to_host(&self, node: NodeId, input: Input, front: &mut Core) {
+        self.deliver_to_host(node, Inbound::Front(input), front);
+    }
+
+    fn deliver_to_host(&self, node: NodeId, input: Inbound, front: &mut Core) {
         let core = self.simulation.core();
         front.deliver(Delivery {
             at: core.now + HANDOVER,
             node: self.wiring.hosts[node.index()],
             incarnation: core.nodes[node.index()].incarnation(),
-            input: Inbound::Front(input),
+            input,
         });
     }
 

@@ -21,9 +21,9 @@ mod waits;
 
 use std::any::Any;
 
-use crate::cluster::{Cluster, Simulation, Stop};
+use crate::cluster::{Cluster, CoreAccess, Simulation, Stop};
 use crate::core::Core;
-use crate::core::port::Outbound;
+use crate::core::port::{Inbound, Outbound};
 use crate::fault::Fault;
 use crate::history::Observation;
 use crate::node::{Action, Ctx, Node, NodeId};
@@ -51,6 +51,8 @@ pub trait Host: Node {
 
     /// Handles an event that a member caused.
     fn input(&mut self, input: Input, ctx: &mut Ctx<'_, Self>);
+    /// Handles a member's [report](crate::Context::report_container) that a container has started or exited.
+    fn container_changed(&mut self, _key: u64, _is_running: bool, _ctx: &mut Ctx<'_, Self>) {}
     /// Updates the journal after an event of the front, and returns the invariants that are now violated.
     fn record(journal: &mut Self::Journal, nodes: &mut [Self], core: &Core) -> Vec<Violation>;
     /// Estimates the heap bytes that a clone of the journal allocates.
@@ -88,6 +90,21 @@ impl<N: Host> Composite<N> {
         self.front.nodes()
     }
 
+    /// Returns the state that a node of the front would restore from its disk, if it persists any.
+    #[must_use]
+    pub fn recalled_state(&self, node: NodeId) -> Option<N> {
+        self.front.recalled_state(node)
+    }
+
+    /// Runs a handler on a node of the front between two events, to pass it an input from outside the composite.
+    pub fn run_handler(
+        &mut self,
+        node: NodeId,
+        handler: impl FnOnce(&mut N, &mut N::Journal, &mut Ctx<'_, N>),
+    ) {
+        self.front.run_handler(node, |state, ctx| handler(state, &mut self.journal, ctx));
+    }
+
     /// Returns the journal.
     #[must_use]
     pub fn journal(&self) -> &N::Journal {
@@ -120,7 +137,11 @@ impl<N: Host> Composite<N> {
     /// Finishes an event of the front: runs the handler of an input, and passes calls on to the members.
     fn finish_event(&mut self) {
         if let Some((node, input)) = self.front.core_mut().port.ready.take() {
-            self.front.run_handler(node, |state, ctx| state.input(input, ctx));
+            self.front.run_handler(node, |state, ctx| match input {
+                Inbound::Front(input) => state.input(input, ctx),
+                Inbound::Container { key, is_running } => state.container_changed(key, is_running, ctx),
+                Inbound::Operation { .. } | Inbound::Finish { .. } => {}
+            });
         }
         let (core, nodes) = self.front.core_and_nodes_mut();
         for (node, output) in std::mem::take(&mut core.port.outputs) {
@@ -129,7 +150,7 @@ impl<N: Host> Composite<N> {
                 Outbound::Finish { job, succeeded } => {
                     self.members[job.member as usize].finish(job, succeeded, core.now);
                 }
-                Outbound::Started { .. } | Outbound::Delegate { .. } => {}
+                Outbound::Started { .. } | Outbound::Delegate { .. } | Outbound::Container { .. } => {}
             }
         }
         for violation in N::record(&mut self.journal, nodes, core) {
@@ -267,6 +288,10 @@ impl<N: Host> Simulation for Composite<N> {
 
     fn members(&self) -> &[Member] {
         &self.members
+    }
+
+    fn core_access(&mut self) -> Option<CoreAccess<'_>> {
+        self.front.core_access()
     }
 
     fn as_composite(&self) -> Option<&dyn Any> {

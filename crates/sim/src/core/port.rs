@@ -23,6 +23,8 @@ pub(crate) enum Inbound {
     Finish { job: u64, succeeded: bool },
     /// An input for a node of the front.
     Front(Input),
+    /// A container on a node of the front has started or exited.
+    Container { key: u64, is_running: bool },
 }
 
 /// An input with its destination. A member's run is a function of these and its faults.
@@ -45,7 +47,9 @@ pub(crate) enum Outbound {
     /// A member's client started the operation for this ticket under this number, or does not offer it.
     Started { ticket: u64, number: Option<u64> },
     /// A member's node hands over the request or message with this token.
-    Delegate { job: u64, token: u64 },
+    Delegate { job: u64, token: u64, container: Option<u64> },
+    /// A container on a member's node has started or exited.
+    Container { key: u64, is_running: bool },
 }
 
 /// A job that a node has delegated and is waiting for.
@@ -61,8 +65,9 @@ pub(crate) struct Port {
     /// Whether each node is attached to a process of the front. Empty outside a composite.
     pub attached: Vec<bool>,
     pub outputs: Vec<(NodeId, Outbound)>,
+    pub measurements: Vec<crate::telemetry::Measurement>,
     /// The input that the latest event delivered to a node of the front.
-    pub ready: Option<(NodeId, Input)>,
+    pub ready: Option<(NodeId, Inbound)>,
     /// The inputs in the queue, by slot.
     pending: Map<u32, Inbound>,
     inputs: u64,
@@ -96,13 +101,13 @@ impl Core {
     }
 
     /// Starts a delegated job. The caller stores the node's timer value under the returned slot.
-    pub(crate) fn delegate(&mut self, node: NodeId, token: u64) -> u32 {
+    pub(crate) fn delegate(&mut self, node: NodeId, token: u64, container: Option<u64>) -> u32 {
         let slot = self.allocate();
         self.fill(slot, self.now, self.local_event(EventKind::JobDone, node));
         self.port.jobs += 1;
         let job = self.port.jobs;
         self.port.delegated.insert(job, Delegated { slot, token });
-        self.port.outputs.push((node, Outbound::Delegate { job, token }));
+        self.port.outputs.push((node, Outbound::Delegate { job, token, container }));
         slot
     }
 
@@ -141,6 +146,7 @@ impl Inbound {
             Self::Finish { job, succeeded } => crate::digest::of(&[job, u64::from(succeeded)]),
             Self::Front(Input::Returned { ticket, value, .. }) => crate::digest::of(&[ticket, body(value)]),
             Self::Front(Input::Job { body: job_body, .. }) => body(job_body),
+            Self::Container { key, is_running } => crate::digest::of(&[key, u64::from(is_running)]),
         }
     }
 }
