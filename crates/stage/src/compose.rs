@@ -104,6 +104,7 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
     let max_height = match board {
         Board::Ring(_) => area.height,
         Board::Versions(table) if table.over_time => area.height,
+        Board::Inventory(_) => needs.roomy_height * 1.35,
         _ => needs.roomy_height * 1.6,
     };
     if area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE && !options.stacks {

@@ -1,17 +1,18 @@
 //! Puts a board into words, for screen readers.
 
 use netsplit_sim::scene::{
-    Board, Chip, Fill, Header, Phase, Span, SpanForm, Table, Tone, Tracks, Tray, count, decimal, time,
+    Board, Chip, Fill, Header, Inventory, Machine, Phase, Process, Span, SpanForm, Table, Tone, Tracks, Tray,
+    count, decimal, time,
 };
 use netsplit_sim::text;
 
 use crate::snapshot::Snapshot;
 
-/// Further spans of a row are only counted.
+/// Further spans or items of a row are only counted.
 const MAX_SPANS: usize = 12;
 
-/// Describes the board: first its title, and then one line for each row, marker or phase. Returns nothing if
-/// there is no board.
+/// Describes the board: first its title, and then one line for each row, marker or phase, and for each machine
+/// on the map. Returns nothing if there is no board.
 #[must_use]
 pub fn describe_board(snapshot: &Snapshot) -> Vec<String> {
     let Some(board) = &snapshot.scene.board else { return Vec::new() };
@@ -28,6 +29,7 @@ pub fn describe_board(snapshot: &Snapshot) -> Vec<String> {
             words.tracks(tracks, &percent)
         }
         Board::Placement(table) | Board::Versions(table) | Board::Views(table) => words.table(table),
+        Board::Inventory(lists) => lists.iter().flat_map(|list| words.inventory(list)).skip(1).collect(),
         Board::Queue(queue) => words.phases(&queue.phases, &|tray| words.tray(tray)),
         Board::Dataflow(dataflow) => words.phases(&dataflow.phases, &|task| words.chip(task)),
         _ => Vec::new(),
@@ -37,6 +39,7 @@ pub fn describe_board(snapshot: &Snapshot) -> Vec<String> {
     if lines.len() == 1 {
         lines.push(words.join(&[&text!("scene-board-empty")]));
     }
+    lines.extend(snapshot.scene.machines.iter().filter_map(|machine| words.machine(machine)));
     lines
 }
 
@@ -100,6 +103,9 @@ impl Words<'_> {
             self.join(&[&place, &span.label, &self.style(span.hue, span.fill, span.tone)])
         };
         let mut lines = Vec::new();
+        for curve in tracks.graph.iter().flat_map(|graph| &graph.curves) {
+            lines.push(self.join(&[&curve.label]));
+        }
         for track in &tracks.rows {
             let skipped = track.spans.len().saturating_sub(MAX_SPANS);
             let more = (skipped > 0).then(|| self.join(&[&text!("scene-more", count = skipped)]));
@@ -137,6 +143,34 @@ impl Words<'_> {
             lines.push(self.line(&row.header, cells.chain([end])));
         }
         lines
+    }
+
+    /// Describes the first few of `count` items, and counts the rest.
+    fn first_few(&self, count: usize, items: &mut dyn Iterator<Item = String>) -> Vec<String> {
+        let more = (count > MAX_SPANS).then(|| self.join(&[&text!("scene-more", count = count - MAX_SPANS)]));
+        items.take(MAX_SPANS).chain(more).collect()
+    }
+
+    fn inventory(&self, list: &Inventory) -> Vec<String> {
+        let mut lines = vec![self.join(&[&list.title, &list.subtitle])];
+        for row in &list.rows {
+            let mut parts = Vec::new();
+            for (heading, total) in list.totals.iter().zip(&row.totals) {
+                parts.push(format!("{} {total}", self.snapshot.text(heading)));
+            }
+            let items = || row.items.iter().flatten();
+            parts.extend(self.first_few(items().count(), &mut items().map(|chip| self.chip(chip))));
+            parts.push(self.snapshot.text(&row.note.text));
+            lines.push(self.line(&row.header, parts.into_iter()));
+        }
+        lines
+    }
+
+    fn machine(&self, Machine { node, processes, .. }: &Machine) -> Option<String> {
+        let describe =
+            |Process { chip, state, .. }: &Process| self.join(&[&chip.label, &chip.detail, &state.text]);
+        let parts = self.first_few(processes.len(), &mut processes.iter().map(describe));
+        (!parts.is_empty()).then(|| self.line(&Header::node(*node), parts.into_iter()))
     }
 
     fn tray(&self, tray: &Tray) -> String {

@@ -61,6 +61,15 @@ pub struct NodePlace {
     pub is_round: bool,
     /// The space that it may use, including its crown and its state.
     pub cell: Rect,
+    pub(crate) ports: Ports,
+}
+
+/// The sides through which lines prefer to leave a card.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Ports {
+    Any,
+    LeftAndRight,
+    TopAndBottom,
 }
 
 /// Where a labeled box is drawn.

@@ -1,7 +1,7 @@
 //! The path that a line or a message takes between two nodes.
 
 use crate::geometry::{Point, Rect, point};
-use crate::picture::NodePlace;
+use crate::picture::{NodePlace, Ports};
 
 /// The distance between a node's outline and the end of a route.
 const NODE_GAP: f64 = 4.0;
@@ -78,7 +78,11 @@ fn exit(node: &NodePlace, target: Point) -> Point {
         return center.step(center.direction(target), body.width / 2.0, 0.0);
     }
     // Cards are stacked closely, so a route leaves through the middle of a side.
-    let is_beside = (target.x - center.x).abs() > body.width;
+    let is_beside = match node.ports {
+        Ports::Any => (target.x - center.x).abs() > body.width,
+        Ports::LeftAndRight => (target.x - center.x).abs() > body.width / 2.0,
+        Ports::TopAndBottom => false,
+    };
     if is_beside || (body.y..=body.bottom()).contains(&target.y) {
         point(body.nearest(target).x, center.y)
     } else {

@@ -1,7 +1,7 @@
 //! The input to the layout: a system's scene, and what the engine knows about its nodes and links.
 
 use netsplit_sim::declare::MessageKind;
-use netsplit_sim::scene::{Chip, Note, Scene};
+use netsplit_sim::scene::{Chip, Machine, Note, Scene};
 use netsplit_sim::view::Mark;
 
 /// The state of a run at one instant, ready to be laid out.
@@ -54,6 +54,10 @@ impl Snapshot {
     #[must_use]
     pub fn text(&self, text: &str) -> String {
         (self.translate)(text)
+    }
+
+    pub(crate) fn machine(&self, node: u32) -> Option<&Machine> {
+        self.scene.machines.iter().find(|machine| machine.node == node)
     }
 
     /// Returns whether a cut link or a partition separates two nodes, in either direction.

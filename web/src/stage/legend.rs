@@ -8,7 +8,6 @@ use netsplit_lab::stage::{Color, LegendItem, Shape, svg};
 use super::crowd::{self, DotStyle, StateGroup};
 use super::layout::is_huge_graph;
 use super::model::StageState;
-use super::render::is_crowd;
 use super::theme;
 use crate::run::model::Run;
 use crate::shell::model::Ui;
@@ -20,7 +19,7 @@ use crate::widgets::terms::link_first_term;
 /// Renders the legend: a crowd's node states, the picture's symbols, and the message kinds that are currently visible.
 pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
     let Some(session) = run.session.as_ref() else { return fragment() };
-    let is_crowd = is_crowd(&run.frame);
+    let is_crowd = stage.renderer.draws_crowd(&run.frame);
     let groups = if is_crowd { crowd::group_by_state(&run.frame) } else { Vec::new() };
     // A count is not informative if all nodes are in the same state.
     let groups = if groups.len() > 1 { groups.as_slice() } else { &[] };

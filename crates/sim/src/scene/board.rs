@@ -1,6 +1,6 @@
 //! The kinds of board. Each answers one question about a system's data.
 
-use super::{Dataflow, Note, Queue, Table, Tracks};
+use super::{Dataflow, Inventory, Note, Queue, Table, Tracks};
 
 /// One picture of a system's data. Keep its rows in a fixed order, and their number small and steady: about
 /// six rows fit below the map, and ten beside it.
@@ -25,6 +25,8 @@ pub enum Board {
     Views(Table),
     /// Which tasks are done, and which hold up the rest?
     Dataflow(Dataflow),
+    /// The items that each owner has, in a few lists below each other.
+    Inventory(Vec<Inventory>),
 }
 
 /// The kind of a [`Board`], by which a story asks for one.
@@ -35,7 +37,7 @@ pub enum BoardKind {
     Logs,
     /// [`Board::KeySpace`] or [`Board::Ring`].
     KeySpace,
-    /// [`Board::Placement`].
+    /// [`Board::Placement`] or [`Board::Inventory`].
     Placement,
     /// [`Board::Queue`].
     Queue,
@@ -76,7 +78,7 @@ impl Board {
         match self {
             Self::Logs(_) => BoardKind::Logs,
             Self::KeySpace(_) | Self::Ring(_) => BoardKind::KeySpace,
-            Self::Placement(_) => BoardKind::Placement,
+            Self::Placement(_) | Self::Inventory(_) => BoardKind::Placement,
             Self::Queue(_) => BoardKind::Queue,
             Self::Clocks(_) => BoardKind::Clocks,
             Self::Versions(_) => BoardKind::Versions,
@@ -95,6 +97,7 @@ impl Board {
             Self::Placement(table) | Self::Versions(table) | Self::Views(table) => {
                 (&table.title, &table.subtitle)
             }
+            Self::Inventory(lists) => lists.first().map_or(("", ""), |list| (&list.title, &list.subtitle)),
             Self::Queue(queue) => (&queue.title, &queue.subtitle),
             Self::Dataflow(dataflow) => (&dataflow.title, &dataflow.subtitle),
         }

@@ -113,6 +113,9 @@ pub struct NodeLabel {
     pub card: bool,
     /// A few things that the node holds, such as blocks. On a card, they replace a state with a normal tone.
     pub chips: Vec<Chip>,
+    /// The percentage of a timeout that has elapsed. It is drawn as a bar in the control plane of a map with
+    /// machines. `Some(0)` only keeps room for the bar.
+    pub countdown: Option<u8>,
 }
 
 impl NodeLabel {
@@ -122,7 +125,7 @@ impl NodeLabel {
         Self { node, kind, ..Self::default() }
     }
 
-    setters!([state: Note, mark: Option<Mark>], [card: bool, chips: Vec<Chip>]);
+    setters!([state: Note, mark: Option<Mark>, countdown: Option<u8>], [card: bool, chips: Vec<Chip>]);
 
     /// Sets the field `hue`.
     #[must_use]

@@ -50,6 +50,9 @@ macro_rules! setters {
 mod board;
 mod context;
 mod format;
+mod graph;
+mod inventory;
+mod machine;
 mod map;
 mod pipeline;
 mod style;
@@ -59,6 +62,9 @@ mod tracks;
 pub use board::{Board, BoardKind, Header};
 pub use context::{DisplayOnly, SceneContext};
 pub use format::{DECIMAL_MARK, GROUP_MARK, count, decimal, duration, time};
+pub use graph::{Curve, Graph};
+pub use inventory::{Inventory, InventoryRow};
+pub use machine::{Machine, Process};
 pub use map::{Arrangement, Flow, FlowKind, Group, NodeLabel, Outline, Stripe, StripeCell};
 pub use pipeline::{Dataflow, Edge, Phase, Queue, Tray};
 pub use style::{Chip, Fill, Note, Tone};
@@ -78,6 +84,8 @@ pub struct Scene {
     pub columns: Vec<Group>,
     /// The labels of nodes. A node without one is described by its role and its view.
     pub labels: Vec<NodeLabel>,
+    /// The nodes that host processes.
+    pub machines: Vec<Machine>,
     /// Sets of nodes that change during a run.
     pub outlines: Vec<Outline>,
     /// Lines to label or emphasize. Links that have recently carried a message get a plain line anyway.

@@ -1,6 +1,6 @@
 //! Boards whose rows share one horizontal axis: logs, key spaces and clocks.
 
-use super::{Fill, Header, Note, Tone};
+use super::{Fill, Graph, Header, Note, Tone};
 
 /// Rows of spans along a shared axis.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -21,6 +21,8 @@ pub struct Tracks {
     pub to: u64,
     /// Labels along the axis. If there are none, logs and clocks get round numbers.
     pub ticks: Vec<(u64, String)>,
+    /// A line chart above the rows.
+    pub graph: Option<Box<Graph>>,
     /// The rows.
     pub rows: Vec<Track>,
     /// Positions to point out, most important first.

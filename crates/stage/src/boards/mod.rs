@@ -1,11 +1,13 @@
 //! The boards: pictures of a system's data.
 //!
-//! Four modules draw all kinds. `tracks` draws logs, key spaces and clocks, and `table` draws placement, versions
-//! and views. `queue` and `dataflow` draw one kind each.
+//! `tracks` draws logs, key spaces and clocks, and `table` draws placement, versions
+//! and views. The other kinds have one module each.
 
 mod axis;
 mod dataflow;
+mod graph;
 mod headers;
+mod inventory;
 mod queue;
 mod ring;
 mod table;
@@ -52,6 +54,7 @@ pub(crate) fn needs(board: &Board) -> Needs {
             tracks::needs(tracks)
         }
         Board::Placement(table) | Board::Versions(table) | Board::Views(table) => table::needs(board, table),
+        Board::Inventory(lists) => inventory::needs(lists),
         Board::Queue(queue) => queue::needs(queue),
         Board::Dataflow(dataflow) => dataflow::needs(dataflow),
         _ => Needs { roomy_height: 0.0, min_height: 0.0, width: 0.0 },
@@ -64,6 +67,7 @@ pub(crate) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) {
     let draw_content: DrawBoard = match board {
         Board::Logs(_) | Board::KeySpace(_) | Board::Ring(_) | Board::Clocks(_) => tracks::draw,
         Board::Placement(_) | Board::Versions(_) | Board::Views(_) => table::draw,
+        Board::Inventory(_) => inventory::draw,
         Board::Queue(_) => queue::draw,
         Board::Dataflow(_) => dataflow::draw,
         _ => return,

@@ -1,9 +1,9 @@
 //! Draws boards whose rows share an axis: logs, key spaces and clocks.
 
-use netsplit_sim::scene::{Board, Fill, Span, SpanForm, Track, Tracks, Transfer};
+use netsplit_sim::scene::{Board, Fill, Graph, Span, SpanForm, Track, Tracks, Transfer};
 
 use super::axis::{Axis, Unit};
-use super::{Needs, Remarks, headers, ring, round_step, select};
+use super::{Needs, Remarks, graph, headers, ring, round_step, select};
 use crate::geometry::{Rect, point, rect};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter, tone_color};
@@ -16,14 +16,19 @@ const MIN_ROW_HEIGHT: f64 = 16.0;
 const ROOMY_ROW_HEIGHT: f64 = 29.0;
 const MAX_ROW_HEIGHT: f64 = 50.0;
 const MAX_BAR_HEIGHT: f64 = 28.0;
+const MIN_GRAPH_HEIGHT: f64 = 64.0;
+const ROOMY_GRAPH_HEIGHT: f64 = 150.0;
+/// The space for the labels of a graph's vertical axis.
+const GRAPH_AXIS_WIDTH: f64 = 58.0;
 /// Cells are merged so that each is at least this wide.
 const MIN_CELL_WIDTH: f64 = 9.0;
 
 pub(super) fn needs(tracks: &Tracks) -> Needs {
     let height = |row_height: f64| MARKER_STRIP + AXIS_STRIP + tracks.rows.len() as f64 * row_height;
+    let if_graph = |height: f64| if tracks.graph.is_some() { height } else { 0.0 };
     Needs {
-        roomy_height: height(ROOMY_ROW_HEIGHT).max(150.0),
-        min_height: height(MIN_ROW_HEIGHT),
+        roomy_height: (height(ROOMY_ROW_HEIGHT) + if_graph(ROOMY_GRAPH_HEIGHT)).max(150.0),
+        min_height: height(MIN_ROW_HEIGHT) + if_graph(MIN_GRAPH_HEIGHT),
         width: 520.0,
     }
 }
@@ -38,6 +43,12 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
     if matches!(board, Board::Ring(_)) {
         area = ring::draw(painter, tracks, area);
     }
+    let graph = tracks.graph.as_deref().map(|graph| {
+        let spare = area.height - (needs(tracks).roomy_height - ROOMY_GRAPH_HEIGHT);
+        let graph_area = Rect { height: spare.max(area.height * 0.4), ..area };
+        area = area.trim(0.0, graph_area.height, 0.0, 0.0);
+        (graph, graph_area)
+    });
     let has_axis = unit != Unit::Keys || !tracks.ticks.is_empty();
     let axis_height = if has_axis && area.height >= 70.0 { AXIS_STRIP } else { 0.0 };
     let rows_area = area.trim(0.0, MARKER_STRIP, 0.0, axis_height);
@@ -51,12 +62,18 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
 
     let names: Vec<_> = visible.iter().map(|index| &tracks.rows[*index].header).collect();
     let name_width = headers::column_width(painter, &names, area.width);
+    let name_width = if graph.is_some() { name_width.max(GRAPH_AXIS_WIDTH) } else { name_width };
     let note_width = if area.width >= 700.0 && unit != Unit::Keys { 104.0 } else { 4.0 };
     let plot = Rect {
         height: row_height * visible.len() as f64,
         ..rows_area.trim(name_width, 0.0, note_width, 0.0)
     };
     let axis = Axis { from: tracks.from, to: tracks.to.max(tracks.from.saturating_add(1)), unit, plot };
+    if let Some((graph, area)) = graph {
+        // The indirect call lets the page download this code only with a system that has a graph.
+        let draw_graph: fn(&mut Painter<'_>, &Graph, &Axis, Rect) = graph::draw;
+        std::hint::black_box(draw_graph)(painter, graph, &axis, area);
+    }
     // Key spaces leave room between their rows for the arrows of a transfer.
     let gap = if unit == Unit::Keys { (row_height * 0.4).min(row_height - 14.0) } else { row_height * 0.16 };
     let bar_height = (row_height - gap).min(MAX_BAR_HEIGHT);

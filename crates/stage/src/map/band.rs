@@ -7,7 +7,7 @@ use super::nodes::{draw_badge, draw_body};
 use crate::geometry::{Rect, point, rect};
 use crate::metrics::{Font, bold, regular};
 use crate::painter::{Align, Painter, tone_color};
-use crate::picture::NodePlace;
+use crate::picture::{NodePlace, Ports};
 use crate::shape::Color;
 use crate::snapshot::{Actor, Snapshot};
 
@@ -106,6 +106,7 @@ impl<'a> Band<'a> {
             body: Self::body(*cell),
             is_round: true,
             cell: *cell,
+            ports: Ports::Any,
         })
     }
 

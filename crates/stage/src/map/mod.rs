@@ -2,41 +2,58 @@
 //!
 //! `plan` chooses a level of detail and a grid for each group, `place` turns that plan into positions, and the
 //! other modules draw. Positions depend only on the groups and on the kinds of their nodes, so nodes stay where
-//! they are while their states change.
+//! they are while their states change. A scene with machines has a layout of its own, in `machines`.
 
 mod band;
 mod boxes;
 mod density;
 mod lines;
+mod machines;
 mod nodes;
 mod outlines;
 mod partition;
 mod place;
 mod plan;
 
+use std::hint::black_box;
+
 use crate::geometry::{Rect, point};
 use crate::painter::Painter;
-use crate::picture::{Options, Picture};
+use crate::picture::{NodePlace, Options, Picture};
 use crate::snapshot::Snapshot;
 
 /// Returns how many steps of detail the map has to give up to fit into `area`.
 pub(crate) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
+    if !snapshot.scene.machines.is_empty() {
+        // Indirect calls let the page download `machines` with the first system that needs it.
+        return black_box::<fn(&Snapshot, Rect) -> f64>(machines::lost_detail)(snapshot, area);
+    }
     plan::choose(snapshot, band::split(snapshot, area).1).lost_detail
 }
 
-/// Draws the map into `picture.map_area`, and records the positions of its parts in the picture.
-pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
-    let (snapshot, area) = (painter.snapshot, picture.map_area);
-    let (band_area, body_area) = band::split(snapshot, area);
-    let plan = plan::choose(snapshot, body_area);
-    let mut layout = place::place(snapshot, &plan, body_area);
+/// Puts the nodes that the user has moved in their new places.
+fn move_nodes(nodes: &mut [NodePlace], options: &Options, area: Rect) {
     for (id, fraction) in &options.moved_nodes {
-        if let Some(node) = layout.nodes.iter_mut().find(|node| node.id == *id) {
+        if let Some(node) = nodes.iter_mut().find(|node| node.id == *id) {
             let center = point(area.x + fraction.x * area.width, area.y + fraction.y * area.height);
             let (dx, dy) = (center.x - node.body.center().x, center.y - node.body.center().y);
             (node.body, node.cell) = (node.body.trim(dx, dy, -dx, -dy), node.cell.trim(dx, dy, -dx, -dy));
         }
     }
+}
+
+/// Draws the map into `picture.map_area`, and records the positions of its parts in the picture.
+pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
+    let (snapshot, area) = (painter.snapshot, picture.map_area);
+    if !snapshot.scene.machines.is_empty() {
+        return black_box::<fn(&mut Painter<'_>, &Options, &mut Picture)>(machines::draw)(
+            painter, options, picture,
+        );
+    }
+    let (band_area, body_area) = band::split(snapshot, area);
+    let plan = plan::choose(snapshot, body_area);
+    let mut layout = place::place(snapshot, &plan, body_area);
+    move_nodes(&mut layout.nodes, options, area);
     let band = band_area.map(|area| band::Band::new(snapshot, area));
     picture.nodes = layout.nodes.clone();
     picture.nodes.extend(band.iter().flat_map(band::Band::places));

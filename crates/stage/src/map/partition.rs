@@ -13,6 +13,7 @@ use crate::shape::{Color, Figure};
 use crate::snapshot::Partition;
 
 const DIRECTIONS: u32 = 48;
+const TOOTH_HEIGHT: f64 = 7.0;
 const TOOTH_LENGTH: f64 = 8.0;
 /// The Voronoi diagram takes cubic time, so a larger cluster gets no line unless a straight one fits.
 const MAX_VORONOI_NODES: usize = 80;
@@ -51,7 +52,7 @@ pub(super) fn draw(
             None => Vec::new(),
         };
         painter.draw(
-            Figure::Paths(segments.iter().map(zigzag).collect()),
+            Figure::Paths(segments.iter().map(|segment| zigzag(*segment, TOOTH_HEIGHT)).collect()),
             None,
             Some(Color::BAD.stroke(2.0)),
         );
@@ -67,11 +68,12 @@ fn longest(segments: &[Segment]) -> Option<Segment> {
     segments.iter().copied().reduce(|a, b| if b[0].distance(b[1]) > a[0].distance(a[1]) { b } else { a })
 }
 
-fn zigzag([from, to]: &Segment) -> Vec<Point> {
-    let teeth = (from.distance(*to) / TOOTH_LENGTH).ceil().max(1.0) as u32;
+pub(super) fn zigzag([from, to]: Segment, tooth_height: f64) -> Vec<Point> {
+    let teeth = (from.distance(to) / TOOTH_LENGTH).ceil().max(1.0) as u32;
     let corner = |index: u32| {
-        let across = if index == 0 || index == teeth { 0.0 } else { f64::from(index % 2) * 7.0 - 3.5 };
-        from.mix(*to, f64::from(index) / f64::from(teeth)).step(from.direction(*to), 0.0, across)
+        let across =
+            if index == 0 || index == teeth { 0.0 } else { (f64::from(index % 2) - 0.5) * tooth_height };
+        from.mix(to, f64::from(index) / f64::from(teeth)).step(from.direction(to), 0.0, across)
     };
     (0..=teeth).map(corner).collect()
 }

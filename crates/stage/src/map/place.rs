@@ -5,7 +5,7 @@ use netsplit_sim::scene::{Group, Stripe};
 use super::density::Density;
 use super::plan::{Block, Content, Form, Plan, grid_sizes, insets};
 use crate::geometry::{Point, Rect, point, rect};
-use crate::picture::NodePlace;
+use crate::picture::{NodePlace, Ports};
 use crate::snapshot::Snapshot;
 
 /// How much a column or a cell may grow beyond its smallest size.
@@ -174,7 +174,8 @@ impl<'a> Placer<'a> {
             let stretch = if self.density.state_height > 0.0 { 1.9 } else { 1.2 };
             Rect::around(cell.center(), area.width.min(min_width * stretch).min(220.0), min_height)
         };
-        self.layout.nodes.push(NodePlace { id, body, is_round, cell: if is_round { cell } else { body } });
+        let cell = if is_round { cell } else { body };
+        self.layout.nodes.push(NodePlace { id, body, is_round, cell, ports: Ports::Any });
     }
 }
 

@@ -38,6 +38,11 @@ impl Renderer {
         !self.picture_stale && self.options.width > 0.0 && self.options.spotlight == *spotlight
     }
 
+    /// Returns whether the page draws the nodes itself. A map with machines has its own form for large clusters.
+    pub fn draws_crowd(&self, frame: &Frame) -> bool {
+        is_crowd(frame) && self.snapshot.scene.machines.is_empty()
+    }
+
     /// Sets what the next picture shows.
     pub fn set_snapshot(&mut self, snapshot: Snapshot) {
         let board_kind = |snapshot: &Snapshot| snapshot.scene.board.as_ref().map(Board::kind);
@@ -91,7 +96,7 @@ impl Renderer {
         options.hides_board = hides_board;
         options.stacks = stacks;
         options.map_share = map_share;
-        options.blank_map = is_crowd(frame);
+        options.blank_map = self.draws_crowd(frame);
         options.moved_nodes = self.moved_nodes.iter().map(|(id, at)| (*id, point(*at))).collect();
         options.drawn_partitions =
             overlay.drawn_lines.iter().map(|(fault, (a, b))| (*fault, [point(*a), point(*b)])).collect();

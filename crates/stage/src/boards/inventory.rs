@@ -1,0 +1,198 @@
+//! Draws lists of items below each other, each row with its totals or its note.
+
+use netsplit_sim::scene::{Board, Chip, Fill, Inventory, InventoryRow, Tone, count};
+use netsplit_sim::text;
+
+use super::{Needs, Remarks, headers, select};
+use crate::geometry::{Rect, point, rect};
+use crate::metrics::{Font, bold, regular};
+use crate::painter::{Align, Painter, tone_color};
+use crate::shape::Color;
+
+const SMALL_FONT: Font = regular(11.0);
+const ITEM_FONT: Font = bold(11.0);
+const MIN_ROW_HEIGHT: f64 = 17.0;
+const ROOMY_ROW_HEIGHT: f64 = 32.0;
+const MAX_ROW_HEIGHT: f64 = 44.0;
+/// The heights of a list's title and of the headings of its totals, in rows.
+const TITLE_ROWS: f64 = 1.2;
+const HEADING_ROWS: f64 = 0.7;
+/// A list asks for the space of at most this many rows.
+const MAX_REQUESTED_ROWS: usize = 5;
+/// Items that would be narrower than this are merged into bars.
+const MIN_ITEM_WIDTH: f64 = 7.0;
+
+/// Returns the height of some lists in rows, if each shows at most `limit`. The first title is the board's.
+fn height_in_rows(lists: &[Inventory], limit: usize) -> f64 {
+    let height = |list: &Inventory| {
+        TITLE_ROWS
+            + list.rows.len().min(limit) as f64
+            + if list.totals.is_empty() { 0.0 } else { HEADING_ROWS }
+    };
+    (lists.iter().map(height).sum::<f64>() - TITLE_ROWS).max(1.0)
+}
+
+pub(super) fn needs(lists: &[Inventory]) -> Needs {
+    Needs {
+        roomy_height: height_in_rows(lists, MAX_REQUESTED_ROWS) * ROOMY_ROW_HEIGHT,
+        min_height: height_in_rows(lists, 3) * (MIN_ROW_HEIGHT + 0.5),
+        width: 470.0,
+    }
+}
+
+pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Remarks {
+    let Board::Inventory(all) = board else { return Remarks::default() };
+    let fits = |lists: &[Inventory], limit| height_in_rows(lists, limit) * MIN_ROW_HEIGHT <= area.height;
+    let lists = &all[..(0..=all.len()).rfind(|length| fits(&all[..*length], 1)).unwrap_or(0)];
+    let longest = lists.iter().map(|list| list.rows.len()).max().unwrap_or(0);
+    let limit = (1..=longest).rfind(|limit| fits(lists, *limit)).unwrap_or(1);
+    let row_height = (area.height / height_in_rows(lists, limit)).min(MAX_ROW_HEIGHT);
+    let names: Vec<_> = lists.iter().flat_map(|list| &list.rows).map(|row| &row.header).collect();
+    let name_width = headers::column_width(painter, &names, area.width.min(600.0));
+
+    let mut remarks =
+        Remarks { scale: None, hidden: all[lists.len()..].iter().map(|list| list.rows.len()).sum() };
+    let mut y = area.y;
+    let mut next_strip = |rows: f64| {
+        y += rows * row_height;
+        rect(area.x, y - rows * row_height, area.width, rows * row_height)
+    };
+    for (index, list) in lists.iter().enumerate() {
+        let is_important = |index: usize| {
+            let row = &list.rows[index];
+            headers::is_subject(painter, &row.header) || is_alarming(row.note.tone)
+        };
+        let visible = select(list.rows.len(), limit, &is_important);
+        let hidden = list.rows.len() - visible.len();
+        if index == 0 {
+            remarks.hidden += hidden;
+        } else {
+            draw_title(painter, list, hidden, next_strip(TITLE_ROWS));
+        }
+        let columns = Columns::new(painter, list, name_width, area.width);
+        if !list.totals.is_empty() {
+            let strip = next_strip(HEADING_ROWS);
+            for (heading, right) in &columns.totals {
+                let at = point(strip.x + right, strip.center().y);
+                painter.text(at, Align::Right, SMALL_FONT, Color::FAINT, heading);
+            }
+        }
+        let rows =
+            visible.iter().map(|index| draw_row(painter, &list.rows[*index], &columns, next_strip(1.0)));
+        if let Some(covered) = rows.reduce(Rect::union) {
+            painter.anchor(&list.id, covered);
+        }
+    }
+    remarks
+}
+
+fn is_alarming(tone: Tone) -> bool {
+    matches!(tone, Tone::Warning | Tone::Bad)
+}
+
+fn draw_title(painter: &mut Painter<'_>, list: &Inventory, hidden: usize, area: Rect) {
+    let y = area.y + area.height * 0.15;
+    painter.line(vec![point(area.x, y), point(area.right(), y)], Color::HAIRLINE.stroke(1.0));
+    let (at, title) = (point(area.x, area.y + area.height * 0.62), painter.translate(&list.title));
+    let font = bold(if area.width >= 560.0 { 13.5 } else { 12.0 });
+    let title = painter.fitted(at, Align::Left, area.width, font, Color::INK, &title);
+    let remark = if hidden > 0 { &text!("scene-more", count = hidden) } else { &list.subtitle };
+    let (x, remark) = (title.map_or(at.x, |title| title.right() + 8.0), painter.translate(remark));
+    painter.fitted(point(x, at.y), Align::Left, area.right() - x, SMALL_FONT, Color::MUTED, &remark);
+}
+
+/// The horizontal layout of a list, measured from its left edge.
+struct Columns {
+    name_width: f64,
+    /// The distance from one item to the next.
+    item_step: f64,
+    /// The translated heading and the right edge of each total that fits.
+    totals: Vec<(String, f64)>,
+}
+
+impl Columns {
+    fn new(painter: &Painter<'_>, list: &Inventory, name_width: f64, width: f64) -> Self {
+        let longest = list.rows.iter().map(|row| row.items.len()).max().unwrap_or(0).max(1) as f64;
+        let chips = list.rows.iter().flat_map(|row| row.items.iter().flatten().rev().take(8));
+        let label_width =
+            chips.map(|chip| ITEM_FONT.width(&painter.translate(&chip.label))).fold(14.0, f64::max);
+        let room = width - name_width;
+        // The first two totals are kept even if the items lose their labels.
+        let spare = room - (longest * (label_width + 8.0)).min(room * 0.62);
+        let (mut totals, mut end_width) = (Vec::new(), 0.0);
+        for heading in list.totals.iter().map(|heading| painter.translate(heading)) {
+            let next = end_width + SMALL_FONT.width(&heading).max(26.0) + width * 0.022;
+            if next > if totals.len() < 2 { room * 0.6 } else { spare } {
+                break;
+            }
+            end_width = next;
+            totals.push((heading, next));
+        }
+        totals.iter_mut().for_each(|(_, right)| *right += width - end_width);
+        if list.totals.is_empty() && list.rows.iter().any(|row| !row.note.text.is_empty()) {
+            end_width = (room * 0.28).min(100.0);
+        }
+        Self { name_width, item_step: ((room - end_width) / longest).min(label_width + 27.0), totals }
+    }
+}
+
+/// Draws a row, and returns the area of its name and its items.
+fn draw_row(painter: &mut Painter<'_>, row: &InventoryRow, columns: &Columns, area: Rect) -> Rect {
+    let Columns { name_width, item_step, .. } = *columns;
+    let y = area.center().y;
+    if painter.is_subject(&row.header.id) {
+        painter.fill(area.trim(-5.0, 0.0, -5.0, 0.0), 6.0, Color::INK.at(0.07));
+    }
+    headers::draw_row(painter, &row.header, Rect { width: name_width, ..area });
+    let height = (area.height * 0.76).min(26.0);
+    let items = rect(area.x + name_width, y - height / 2.0, item_step * row.items.len() as f64, height);
+    if item_step < MIN_ITEM_WIDTH {
+        draw_bars(painter, &row.items, items);
+    } else {
+        for (index, item) in row.items.iter().enumerate() {
+            let width = item_step - (item_step * 0.18).min(8.0);
+            draw_item(painter, item.as_ref(), Rect { x: items.x + item_step * index as f64, width, ..items });
+        }
+    }
+    painter.taken.push(items);
+    for (total, (_, right)) in row.totals.iter().zip(&columns.totals) {
+        let size = if area.height >= 24.0 { 14.0 } else { 12.0 };
+        let (font, color) =
+            if *total == 0 { (regular(size), Color::FAINT) } else { (bold(size), Color::INK) };
+        painter.text(point(area.x + right, y), Align::Right, font, color, &painter.translate(&count(*total)));
+    }
+    if columns.totals.is_empty() {
+        let (color, note) = (tone_color(row.note.tone, Color::FAINT), painter.translate(&row.note.text));
+        let width = area.right() - items.right();
+        painter.fitted(point(area.right(), y), Align::Right, width, regular(11.5), color, &note);
+    }
+    let covered = items.trim(-name_width, 0.0, 0.0, 0.0);
+    painter.anchor(&row.header.id, covered);
+    covered
+}
+
+fn draw_item(painter: &mut Painter<'_>, item: Option<&Chip>, area: Rect) {
+    match item {
+        None => painter.circle(area.center(), 1.3, Some(Color::STRONG_LINE.into()), None),
+        Some(chip) if is_alarming(chip.tone) => {
+            painter.chip(area, ITEM_FONT, &chip.clone().tone(Tone::Normal));
+            let margin = (area.width.min(area.height) * 0.1 - 0.5).clamp(0.0, 2.0);
+            painter.outline(area.grow(margin), 3.0 + margin, painter.color(0, chip.tone).stroke(1.7));
+        }
+        Some(chip) => painter.chip(area, ITEM_FONT, chip),
+    }
+}
+
+/// Draws each run of items with the same style as one bar.
+fn draw_bars(painter: &mut Painter<'_>, items: &[Option<Chip>], area: Rect) {
+    let style = |item: &Option<Chip>| item.as_ref().map(|chip| (chip.hue, chip.tone, chip.fill));
+    let mut x = area.x;
+    for run in items.chunk_by(|a, b| style(a) == style(b)) {
+        let width = area.width * run.len() as f64 / items.len() as f64;
+        if let Some((hue, tone, fill)) = style(&run[0]) {
+            let opacity = if matches!(fill, Fill::Solid | Fill::Tinted) { 0.85 } else { 0.3 };
+            painter.fill(Rect { x, width, ..area }, 0.0, painter.color(hue, tone).at(opacity));
+        }
+        x += width;
+    }
+}

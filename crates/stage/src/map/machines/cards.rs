@@ -1,0 +1,58 @@
+//! Draws the nodes around the machines, as cards with centered text.
+
+use netsplit_sim::scene::Tone;
+
+use crate::geometry::{Rect, point};
+use crate::map::nodes::draw_body;
+use crate::metrics::{Font, bold, regular};
+use crate::painter::{Align, Painter, tone_color};
+use crate::shape::Color;
+use crate::snapshot::{Actor, Snapshot};
+
+pub(super) const STATE_FONT: Font = regular(11.0);
+const LINE_HEIGHT: f64 = 14.0;
+
+/// Returns the kind of a node that is the only one of its kind, and otherwise its name.
+pub(super) fn title<'a>(snapshot: &Snapshot, actor: &'a Actor) -> &'a str {
+    let is_unique = !snapshot.actors.iter().any(|other| other.id != actor.id && other.kind == actor.kind);
+    if is_unique && !actor.kind.is_empty() { &actor.kind } else { &actor.name }
+}
+
+/// Draws a card without its text.
+pub(super) fn draw_frame(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
+    draw_body(painter, actor, body, false);
+    if painter.is_subject(&actor.name) && !matches!(actor.state.tone, Tone::Warning | Tone::Bad) {
+        painter.outline(body, (body.height / 5.0).min(8.0), Color::INK.stroke(1.4));
+    }
+    painter.taken.push(body);
+    painter.anchor(&actor.name, body);
+}
+
+pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
+    draw_frame(painter, actor, body);
+    let width = body.width - 4.0;
+    let Some(max_state_lines) = (((body.height - 2.0) / LINE_HEIGHT) as usize).checked_sub(1) else { return };
+    let state = wrap_state(&actor.state.text, width, max_state_lines);
+    if state.join(" ") != actor.state.text {
+        painter.omitted.push(actor.state.text.clone());
+    }
+    let mut at = point(body.center().x, body.center().y - state.len() as f64 * LINE_HEIGHT / 2.0);
+    let title = title(painter.snapshot, actor);
+    let choices = [(bold(12.5), title), (bold(11.0), title), (bold(11.0), &actor.name)];
+    let fitting = choices.into_iter().find(|(font, text)| font.width(text) + 2.0 <= width);
+    let (font, title) = fitting.unwrap_or((STATE_FONT, &actor.name));
+    painter.fitted(at, Align::Center, width, font, Color::INK, title);
+    for line in &state {
+        at.y += LINE_HEIGHT;
+        painter.text(at, Align::Center, STATE_FONT, tone_color(actor.state.tone, Color::MUTED), line);
+    }
+}
+
+/// Breaks as many leading clauses of a state into lines as fit.
+fn wrap_state<'a>(state: &'a str, width: f64, max_lines: usize) -> Vec<String> {
+    let shorter = |text: &&'a str| STATE_FONT.shorten(text, STATE_FONT.width(text) - 1.0);
+    std::iter::successors(STATE_FONT.shorten(state, f64::MAX), shorter)
+        .map(|text| STATE_FONT.wrap(text, width))
+        .find(|lines| lines.len() <= max_lines && lines.iter().all(|line| STATE_FONT.width(line) <= width))
+        .unwrap_or_default()
+}

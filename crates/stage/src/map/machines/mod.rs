@@ -1,0 +1,80 @@
+//! The map of a system whose machines host processes.
+//!
+//! The control plane is a box of cards at the top. `layout` gives most of the remaining space to the machines,
+//! `grid` divides that among them and their tiles, and the other modules draw.
+
+mod cards;
+mod control;
+mod grid;
+mod layout;
+#[cfg(test)]
+mod tests;
+mod tiles;
+
+use super::{lines, move_nodes, partition};
+use crate::geometry::{Rect, point};
+use crate::painter::Painter;
+use crate::picture::{Options, Picture};
+use crate::shape::{Color, Figure};
+use crate::snapshot::Snapshot;
+
+/// The height of the teeth in the zigzag line around a node that is cut off.
+const TOOTH_HEIGHT: f64 = 4.0;
+
+pub(super) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
+    layout::choose(snapshot, control::split(snapshot, area).1).lost_detail
+}
+
+pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
+    let (snapshot, area) = (painter.snapshot, picture.map_area);
+    let (control_area, body_area) = control::split(snapshot, area);
+    let mut layout = layout::choose(snapshot, body_area);
+    move_nodes(&mut layout.nodes, options, area);
+    let control = control_area.map(|area| control::ControlPlane::new(snapshot, area));
+    picture.nodes.clone_from(&layout.nodes);
+    picture.nodes.extend(control.iter().flat_map(control::ControlPlane::places));
+
+    // Processes are compared with each other, so none is dimmed. The subjects get a stronger outline instead.
+    painter.may_dim = false;
+    picture.boxes.extend(control.iter().map(|control| control.draw_box(painter)));
+    let lines = lines::draw(painter, picture, &[]);
+    let first_foreground_shape = painter.shapes.len();
+    if let Some(control) = &control {
+        control.draw_nodes(painter);
+    }
+    for place in &layout.nodes {
+        let Some(actor) = snapshot.actor(place.id) else { continue };
+        match snapshot.machine(place.id) {
+            Some(machine) => tiles::draw_machine(painter, actor, machine, place.body, &layout.grid),
+            None => cards::draw(painter, actor, place.body),
+        }
+    }
+    if options.drawn_partitions.is_empty() {
+        fence_off_smaller_sides(painter, picture);
+    } else {
+        partition::draw(painter, options, picture, body_area);
+    }
+    lines::draw_labels(painter, &lines, area);
+    let strokes: Vec<_> = lines.iter().map(|line| line.route.points()).collect();
+    let bodies: Vec<Rect> = picture.nodes.iter().map(|node| node.body).collect();
+    painter.back_crossed_text(first_foreground_shape, &strokes, &bodies);
+}
+
+/// Draws a zigzag line around each node that is not on a partition's largest side. The boxes are too close
+/// together for a line across the map.
+fn fence_off_smaller_sides(painter: &mut Painter<'_>, picture: &Picture) {
+    for partition in &painter.snapshot.partitions {
+        let largest = (0..partition.sides.len()).max_by_key(|side| partition.sides[*side].len());
+        for node in &picture.nodes {
+            if partition.side_of(node.id).is_none_or(|side| Some(side) == largest) {
+                continue;
+            }
+            let Rect { x, y, .. } = node.body;
+            let (right, bottom) = (node.body.right(), node.body.bottom());
+            let corners = [point(x, y), point(right, y), point(right, bottom), point(x, bottom), point(x, y)];
+            let edges = corners.windows(2).map(|ends| partition::zigzag([ends[0], ends[1]], TOOTH_HEIGHT));
+            painter.draw(Figure::Paths(edges.collect()), None, Some(Color::BAD.stroke(1.6)));
+            painter.anchor("partition", node.body);
+        }
+    }
+}
