@@ -113,13 +113,26 @@ impl Kind {
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
     values: Vec<(&'static str, Value)>,
+    attachment: Vec<u64>,
 }
 
 impl Settings {
     /// Creates settings in which every parameter has its default value.
     #[must_use]
     pub fn defaults(table: &[Param]) -> Self {
-        Self { values: table.iter().map(|param| (param.id, param.kind.default())).collect() }
+        let values = table.iter().map(|param| (param.id, param.kind.default())).collect();
+        Self { values, attachment: Vec::new() }
+    }
+
+    /// Attaches configuration that no parameter can express, in an encoding that the system defines.
+    pub fn set_attachment(&mut self, attachment: Vec<u64>) {
+        self.attachment = attachment;
+    }
+
+    /// Returns the attached configuration, which is empty unless it was set.
+    #[must_use]
+    pub fn attachment(&self) -> &[u64] {
+        &self.attachment
     }
 
     /// Sets a parameter's value. The type and bounds are not checked.
