@@ -60,6 +60,7 @@ fn draw(
 ) -> Picture {
     let mut picture = Picture { bounds, map_area: split.map, board_area: split.board, ..Picture::default() };
     let mut painter = Painter::new(snapshot, &options.spotlight);
+    painter.taken.extend(options.panel);
     if options.blank_map {
         painter.taken.push(split.map);
     } else {
@@ -89,6 +90,11 @@ fn beside(area: Rect, board_share: f64, max_height: f64) -> Split {
 
 /// Returns the split in which the map and the board together lose the least detail.
 fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
+    if let Some(panel) = options.panel {
+        let has_board = snapshot.scene.board.is_some() && !options.hides_board && panel.y > area.y + GAP;
+        let board = has_board.then(|| rect(panel.x, area.y, panel.width, panel.y - GAP - area.y));
+        return Split { map: area.trim(0.0, 0.0, area.right() - panel.x + GAP * 2.0, 0.0), board };
+    }
     let whole = Split { map: area, board: None };
     let has_room = !options.hides_board && area.height >= MIN_HEIGHT_FOR_BOARD;
     let Some(board) = snapshot.scene.board.as_ref().filter(|_| has_room) else { return whole };

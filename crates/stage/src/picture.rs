@@ -30,6 +30,8 @@ pub struct Options {
     pub map_share: Option<f64>,
     /// Whether the board is always below the map, and never beside it.
     pub stacks: bool,
+    /// An area at the bottom right that the frontend fills itself. The board goes above it, and the map to its left.
+    pub panel: Option<Rect>,
     /// The areas of the map and the board in the previous picture of the same size. They are kept unless others
     /// are clearly better, so that the two do not jump around during playback.
     pub previous_areas: Option<(Rect, Rect)>,
