@@ -78,7 +78,10 @@ impl Record for Scenario {
         visitor.optional("notes", &mut self.notes);
         visitor.with_default("seed", &mut self.seed, &mut Seed::default());
         visitor.with_default("duration", &mut self.duration, &mut { v1::DURATION });
+        let mut monitoring = self.system.take_monitoring();
         crate::design::visit_system(self, visitor);
+        visitor.optional(crate::monitoring::FIELD, &mut monitoring);
+        self.system.put_monitoring(monitoring);
         visitor.optional("topology", &mut self.topology);
         visitor.optional("network", &mut self.network);
         visitor.optional("workload", &mut self.workload);
@@ -173,7 +176,7 @@ pub struct System {
     pub nodes: Option<u32>,
     /// The algorithm's parameters. Omitted ones have their default values.
     pub params: Params,
-    /// Per-node parameter overrides, keyed by node name.
+    /// Per-node parameter overrides, keyed by node name. A reserved key holds [`Scenario::monitoring`].
     pub overrides: BTreeMap<String, Params>,
     /// The time that a server process needs to start after a crash.
     pub restart_time: Duration,
@@ -185,7 +188,11 @@ impl Record for System {
         visitor.required("algorithm", &mut self.algorithm);
         visitor.optional("nodes", &mut self.nodes);
         visitor.optional("params", &mut self.params);
+        let mut manifest = self.manifest().map(str::to_owned);
+        self.set_manifest(None);
         visitor.optional("overrides", &mut self.overrides);
+        visitor.optional(crate::initial_manifest::FIELD, &mut manifest);
+        self.set_manifest(manifest);
         visitor.with_default("restart_time", &mut self.restart_time, &mut { Duration::ZERO });
     }
 }

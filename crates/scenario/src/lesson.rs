@@ -26,6 +26,11 @@ pub const LOCK_PREFIX: &str = "-";
 pub const RUN_FIELDS: [&str; 9] =
     ["seed", "duration", "system", "topology", "network", "workload", "operations", "faults", "actions"];
 
+/// Returns the [`RUN_FIELDS`] and `monitoring`. The constant's length is part of its released type.
+pub fn run_fields() -> Vec<&'static str> {
+    [&RUN_FIELDS[..], &[crate::monitoring::FIELD]].concat()
+}
+
 /// An interactive lesson or challenge.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Lesson {
@@ -196,7 +201,7 @@ pub fn step_document(document: &Map<String, Value>, overrides: &Map<String, Valu
     let mut document = document.clone();
     crate::design::nest_parts(&mut document);
     let inherited = document.iter().filter(|(name, _)| {
-        let is_inherited_run_field = RUN_FIELDS.contains(&name.as_str()) && !overrides.contains_key(*name);
+        let is_inherited_run_field = run_fields().contains(&name.as_str()) && !overrides.contains_key(*name);
         metadata.contains(&name.as_str()) || is_inherited_run_field
     });
     inherited.chain(overrides).map(|(name, value)| (name.clone(), value.clone())).collect()

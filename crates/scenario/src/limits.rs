@@ -14,6 +14,8 @@ pub const DEPTH: usize = 64;
 pub const TEXT_CHARS: usize = 4096;
 /// The length of `notes`, and of any string inside `lesson`, in characters.
 pub const NOTES_CHARS: usize = 16 * 1024;
+/// The length of a Kubernetes manifest, in characters.
+pub const MANIFEST_CHARS: usize = 100_000;
 /// The length of a name, such as that of a zone, branch or key, in characters.
 pub const NAME_CHARS: usize = 128;
 /// The number of nodes in a system.
@@ -86,3 +88,9 @@ pub const BREAKPOINTS: usize = 64;
 pub const BREAKPOINT_THRESHOLD: f64 = 1e15;
 /// The number of problems that validation lists. Further problems are only counted.
 pub const PROBLEMS: usize = 500;
+/// The maximum number of scrapes of one target, and of rule evaluations, in a run.
+pub const SCRAPES: u64 = 10_000;
+/// The maximum number of alerting and recording rules.
+pub const RULES: usize = 20;
+/// The maximum number of buckets in a latency histogram.
+pub const BUCKETS: usize = 30;

@@ -129,7 +129,8 @@ pub fn translate_presentation(scenario: &mut Scenario, translation: &Scenario) {
 }
 
 /// The fields of a replay that change the run.
-pub(crate) const REPLAY_SETTINGS: [&str; 5] = ["algorithm", "nodes", "params", "workload", "network"];
+pub(crate) const REPLAY_SETTINGS: [&str; 6] =
+    ["monitoring", "algorithm", "nodes", "params", "workload", "network"];
 
 /// Builds the replay's document from the story's. A `null` in the replay's `params` removes that parameter.
 /// Returns `None` if there is no replay. Malformed values are passed on for validation to report.
@@ -147,6 +148,7 @@ pub(crate) fn replay_document(story: &Map<String, Value>) -> Option<Map<String, 
     copy(&["moments"], replay, &mut document);
     merge_section(&mut document, replay, "workload");
     merge_section(&mut document, replay, "network");
+    merge_section(&mut document, replay, "monitoring");
 
     let system = document.get_mut("system")?.as_object_mut()?;
     copy(&["algorithm", "nodes"], replay, system);

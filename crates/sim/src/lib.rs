@@ -23,6 +23,7 @@
 //! | configure links and latencies | [`network`], [`distribution`], [`time`] |
 //! | inject faults | [`fault`], [`chaos`] |
 //! | record client operations and check invariants | [`history`], [`lists`], [`watch`] |
+//! | let a monitoring system measure a run | [`telemetry`] |
 //! | describe a system to a frontend | [`declare`], [`view`] |
 //! | keep a protocol deterministic and compact | [`draw`], [`digest`], [`math`], [`small`], [`chunked`] |
 //! | understand the engine | [`cluster`], then [`core`], [`queue`] and [`trace`] |
@@ -65,6 +66,7 @@ mod operation;
 pub mod queue;
 pub mod scene;
 pub mod small;
+pub mod telemetry;
 pub mod time;
 pub mod trace;
 pub mod view;

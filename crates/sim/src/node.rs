@@ -42,6 +42,10 @@ pub trait Message: Clone + 'static {
     fn bytes(&self) -> u32 {
         64
     }
+    /// Returns whether the message is a request or a response that [monitoring](crate::telemetry) should count.
+    fn exchange(&self) -> Option<crate::telemetry::Exchange> {
+        None
+    }
 }
 
 /// The contents of a node's disk, modeled as a state to which writes are applied. Use `()` for a node without

@@ -104,10 +104,7 @@ pub fn switch_algorithm(scenario: &Scenario, pattern: &str, algorithm: &str, def
 pub fn swap_algorithm_in_place(catalog: &Catalogue, scenario: &mut Scenario, algorithm: &str) {
     algorithm.clone_into(&mut scenario.system.algorithm);
     let declared = algorithm_of(catalog, scenario).map_or(&[][..], |algorithm| &algorithm.params);
-    let system = &mut scenario.system;
-    for params in [&mut system.params].into_iter().chain(system.overrides.values_mut()) {
-        params.retain(|id, _| declared.iter().any(|decl| decl.id == *id));
-    }
+    scenario.system.retain_params(&|id| declared.iter().any(|decl| decl.id == id));
 }
 
 /// Formats a value for display, with its unit.

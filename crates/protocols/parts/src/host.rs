@@ -12,6 +12,7 @@ use netsplit_sim::core::NodeMeta;
 use netsplit_sim::digest;
 use netsplit_sim::node::{Action, Context, Message, NodeStatus};
 use netsplit_sim::scene::{NodeLabel, Note, Scene, SceneContext};
+use netsplit_sim::telemetry::Exchange;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
 use netsplit_sim::watch::Watch;
@@ -50,6 +51,12 @@ impl<M: Message> Message for Envelope<M> {
         match self {
             Self::Client(message) => message.digest(),
             Self::Server(message) => message.digest(),
+        }
+    }
+    fn exchange(&self) -> Option<Exchange> {
+        match self {
+            Self::Client(message) => message.exchange(),
+            Self::Server(message) => message.exchange(),
         }
     }
     fn bytes(&self) -> u32 {

@@ -86,7 +86,9 @@ impl Scenario {
     /// Replaces the scenario's system, including any overrides, with `design`.
     #[inline(never)]
     pub fn set_design(&mut self, design: &Design) {
+        let monitoring = self.system.take_monitoring();
         self.system = design_system(to_value(&design.parts));
+        self.system.put_monitoring(monitoring);
     }
 }
 

@@ -9,7 +9,7 @@ use crate::breakpoint::{EVENTS, GRADES};
 use crate::catalogue::{
     ActionDecl, AlgorithmDecl, Catalogue, FaultDecl, NodeUse, ParamDecl, ParamKind, PatternDecl,
 };
-use crate::lesson::RUN_FIELDS;
+use crate::lesson::run_fields;
 use crate::product::ProductNames;
 use crate::story::BOARDS;
 use crate::timeline::{CHAOS, LEADER};
@@ -180,6 +180,10 @@ fn system(pattern: &PatternDecl, algorithm: &AlgorithmDecl, names: &ProductNames
         "restart_time": {"$ref": "#/$defs/duration"},
     });
     let mut schema = object(properties, &[]);
+    if algorithm.accepts_manifest() {
+        schema["properties"][crate::initial_manifest::FIELD] =
+            json!({"type": "string", "maxLength": limits::MANIFEST_CHARS});
+    }
     // The keyword `pattern` constrains only a string, and `properties` only an object.
     schema["type"] = json!(["object", "string"]);
     schema["pattern"] = json!(format!("^({}|{})$", ids.join("|"), pattern.id));
@@ -339,6 +343,7 @@ fn document(catalogue: &Catalogue, schemas: AlgorithmSchemas) -> Value {
             "title": text(limits::TEXT_CHARS), "algorithm": name, "nodes": integer,
             "params": {"type": "object"}, "branch": name,
         }), &[]),
+        "monitoring": monitoring(),
         "board": {"enum": BOARDS},
         "moments": list(moment(), limits::MOMENTS),
         "ending": ending(),
@@ -405,6 +410,20 @@ fn moment() -> Value {
     json!({"anyOf": [with_trigger("at", json!({"$ref": "#/$defs/duration"})), with_trigger("when", breakpoint())]})
 }
 
+fn monitoring() -> Value {
+    let text = |max: usize| json!({"type": "string", "maxLength": max});
+    let (name, query) = (text(limits::NAME_CHARS), text(limits::TEXT_CHARS));
+    let duration = json!({"$ref": "#/$defs/duration"});
+    let rule = object(json!({"alert": name, "record": name, "expr": query, "for": duration}), &["expr"]);
+    let panel = json!({"query": query, "step": duration, "truth": {"enum": crate::monitoring::TRUTHS}});
+    let fields = json!({
+        "scrape_interval": duration, "scrape_timeout": duration, "evaluation_interval": duration,
+        "buckets": list(duration.clone(), limits::BUCKETS), "rules": list(rule, limits::RULES),
+        "group_wait": duration, "group_interval": duration, "panel": object(panel, &[]),
+    });
+    object(fields, &[])
+}
+
 /// The `ending` field. The replay's settings depend on its algorithm, so only validation checks them.
 fn ending() -> Value {
     let text = |max: usize| json!({"type": "string", "maxLength": max});
@@ -412,7 +431,7 @@ fn ending() -> Value {
     let section = json!({"type": "object"});
     let replay = json!({
         "algorithm": name, "nodes": {"type": "integer", "minimum": 0},
-        "params": section, "workload": section, "network": section,
+        "params": section, "workload": section, "network": section, "monitoring": section,
         "moments": list(moment(), limits::MOMENTS), "headline": line, "cause": prose,
     });
     let replay = object(replay, &["moments", "headline", "cause"]);
@@ -433,7 +452,7 @@ fn lesson(faults: &[FaultDecl]) -> Value {
     let solution = json!({
         "faults": {"type": "array"}, "actions": {"type": "array"}, "heal": duration, "system": {"type": ["object", "string"]},
     });
-    let run_fields = RUN_FIELDS.iter().chain([&crate::design::SYSTEMS]);
+    let run_fields = run_fields().into_iter().chain([crate::design::SYSTEMS]);
     let run: Map<String, Value> = run_fields.map(|name| ((*name).to_owned(), json!(true))).collect();
     let goal = json!({
         "text": line,

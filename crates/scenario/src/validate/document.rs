@@ -54,6 +54,9 @@ impl<'a> Validator<'a> {
         {
             self.check_system(system, pattern, algorithm);
         }
+        if let Some(value) = map.get(crate::monitoring::FIELD) {
+            self.check_monitoring(value, run_end);
+        }
         if let Some(value) = map.get("topology") {
             self.check_topology(value);
         }
@@ -164,6 +167,11 @@ impl<'a> Validator<'a> {
             self.scope.nodes.added = added_nodes(document, algorithm);
         }
         self.scope.nodes.ranges.push((CLIENT_PREFIX.to_owned(), client_count(document)));
+        for name in crate::monitoring::NODES {
+            if document.contains_key(crate::monitoring::FIELD) && !self.scope.nodes.contains(name) {
+                self.scope.nodes.added.insert(name);
+            }
+        }
         let zones = document.get("topology").and_then(|topology| topology.get("zones")?.as_array());
         let zone_names = zones.into_iter().flatten().filter_map(|zone| zone.get("name")?.as_str());
         for name in zone_names.take(limits::ZONES) {
@@ -177,9 +185,13 @@ impl<'a> Validator<'a> {
         pattern: Option<&PatternDecl>,
         algorithm: Option<&LazyAlgorithm>,
     ) {
-        let Some(map) = self.check_object("system", value, &with_preset(field_names::<System>())) else {
-            return;
-        };
+        let accepts_manifest = algorithm.is_some_and(|algorithm| algorithm.accepts_manifest());
+        let mut fields = with_preset(field_names::<System>());
+        fields.retain(|name| accepts_manifest || *name != crate::initial_manifest::FIELD);
+        let Some(map) = self.check_object("system", value, &fields) else { return };
+        if let Some(value) = map.get(crate::initial_manifest::FIELD) {
+            self.check_string("system.manifest", value, limits::MANIFEST_CHARS);
+        }
         let patterns: Vec<&str> = self.catalogue.patterns.iter().map(|pattern| pattern.id.as_str()).collect();
         if let Some(value) = map.get("pattern") {
             self.check_one_of("system.pattern", value, "problem-a-pattern", &patterns);

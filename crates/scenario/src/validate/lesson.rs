@@ -12,8 +12,8 @@ use super::format::field_path;
 use super::problem::Problem;
 use super::validator::Validator;
 use crate::lesson::{
-    Answer, BUILTIN_TOOLS, Goal, LOCK_PREFIX, Lesson, Question, RUN_FIELDS, SEARCH_TOOLS, Solution, Step,
-    is_interactive, step_document,
+    Answer, BUILTIN_TOOLS, Goal, LOCK_PREFIX, Lesson, Question, SEARCH_TOOLS, Solution, Step, is_interactive,
+    run_fields, step_document,
 };
 use crate::migrate::v1::DURATION as DEFAULT_DURATION;
 use crate::record::field_names;
@@ -84,7 +84,7 @@ impl Validator<'_> {
         value: &Value,
         document: &Map<String, Value>,
     ) -> Option<Map<String, Value>> {
-        let overrides = self.check_object(path, value, &RUN_FIELDS)?;
+        let overrides = self.check_object(path, value, &run_fields())?;
         let run = step_document(document, overrides);
         let mut nested = Validator::new(self.catalogue);
         // If the document comes from a newer release, unknown names in the run are blamed on that too.

@@ -18,6 +18,7 @@ mod document;
 mod format;
 mod lesson;
 mod message;
+mod monitoring;
 mod params;
 mod problem;
 mod settings;

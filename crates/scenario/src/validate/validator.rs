@@ -272,7 +272,9 @@ impl<'a> Validator<'a> {
         usage: NodeUsage,
     ) -> Option<&'v str> {
         if let Some(design) = self.scope.design.clone() {
-            return self.check_name(path, value).filter(|name| design.check_node(self, path, name, usage));
+            return self.check_name(path, value).filter(|name| {
+                self.scope.nodes.added.contains(name) || design.check_node(self, path, name, usage)
+            });
         }
         let Some(name) = value.as_str() else {
             let accepted = format!("the name of a node: {}", self.scope.nodes.describe());

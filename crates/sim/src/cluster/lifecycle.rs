@@ -60,6 +60,7 @@ impl Engine<'_> {
                 }
                 self.end_process(event.node, Failure::Process);
                 let supervisor_delay = event.aux;
+                self.core.measure(NodeId(event.node), crate::telemetry::Measured::Exited(supervisor_delay));
                 self.restart(event.node, supervisor_delay);
                 true
             }

@@ -33,7 +33,7 @@ use crate::core::{Core, Event, EventKind, NodeMeta};
 use crate::fault::{Entry, Fault};
 use crate::history::Observation;
 use crate::network::Network;
-use crate::node::{Action, Ctx, Node, NodeId};
+use crate::node::{Action, Ctx, Message, Node, NodeId};
 use crate::scene::{Scene, SceneContext};
 use crate::time::Nanos;
 use crate::trace::Kind;
@@ -120,8 +120,17 @@ pub trait Simulation {
     fn members(&self) -> &[Member] {
         &[]
     }
+    /// Returns a [`Cluster`] for downcasting, or `None` for other simulations.
+    fn as_cluster(&self) -> Option<&dyn Any> {
+        None
+    }
     /// Returns a [`Composite`](crate::composite::Composite) for downcasting, or `None` for other simulations.
     fn as_composite(&self) -> Option<&dyn Any> {
+        None
+    }
+    /// Returns the simulation of the monitoring system that observes this one, if there is one. It has the same
+    /// nodes and faults as this one, followed by nodes of its own.
+    fn overlay(&self) -> Option<&dyn Simulation> {
         None
     }
     /// Lets a composite exchange inputs and outputs with a [`Cluster`] whose node type it does not know.
@@ -186,6 +195,10 @@ impl<N: Node> Cluster<N> {
     #[must_use]
     pub fn disk(&self, node: NodeId) -> &N::Disk {
         &self.nodes.disks[node.index()].durable
+    }
+
+    pub(crate) fn recalled_state(&self, node: NodeId) -> Option<N> {
+        self.nodes.recalled_state(node.index())
     }
 
     pub(crate) fn core_mut(&mut self) -> &mut Core {
@@ -265,7 +278,14 @@ impl<N: Node> Cluster<N> {
             return recorded;
         }
         let demand = match &self.nodes.payloads[slot as usize] {
-            Payload::Message(message) => self.nodes.states[node as usize].demand(from, message),
+            Payload::Message(message) => {
+                if self.core.measuring
+                    && let Some(exchange) = message.exchange()
+                {
+                    self.core.measure_arrival(NodeId(node), from, exchange);
+                }
+                self.nodes.states[node as usize].demand(from, message)
+            }
             _ => 0,
         };
         if demand > 0 && self.core.submit_to_workers(slot, NodeId(node), demand) {
@@ -392,6 +412,10 @@ impl<N: Node> Simulation for Cluster<N> {
 
     fn scene(&self, context: &SceneContext<'_>) -> Scene {
         N::scene(&self.nodes.displayed_states(&self.up_flags()), context)
+    }
+
+    fn as_cluster(&self) -> Option<&dyn Any> {
+        Some(self)
     }
 
     fn data(&self) -> StoredData {

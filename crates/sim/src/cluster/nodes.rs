@@ -119,6 +119,11 @@ impl<M, T> Payload<M, T> {
 impl<N: Node> Sink<N::Message, N::Timer, <N::Disk as Storage>::Write> for Outbox<'_, N> {
     #[inline]
     fn send(&mut self, core: &mut Core, from: NodeId, to: NodeId, message: N::Message) -> u32 {
+        if core.measuring
+            && let Some(exchange) = message.exchange()
+        {
+            core.measure_send(from, to, exchange);
+        }
         let slot = core.send(from, to, message.kind(), message.digest(), message.bytes());
         *Payload::entry(self.payloads, slot) = Payload::Message(message);
         slot
@@ -209,7 +214,7 @@ impl<N: Node> Nodes<N> {
     }
 
     /// Returns the state that a crashed node would restore from its disk, or `None` if it persists nothing.
-    fn recalled_state(&self, index: usize) -> Option<N> {
+    pub(super) fn recalled_state(&self, index: usize) -> Option<N> {
         let mut state = self.initial_states[index].clone();
         let disk = &self.disks[index];
         state.recall(disk.with_cache().as_ref().unwrap_or(&disk.durable)).then_some(state)

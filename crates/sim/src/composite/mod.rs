@@ -231,6 +231,11 @@ impl<N: Host> Simulation for Composite<N> {
         self.front.end_fault(index, at);
     }
 
+    /// Members keep the restart times that they were created with.
+    fn set_restart_time(&mut self, node: NodeId, time: Nanos) {
+        self.front.set_restart_time(node, time);
+    }
+
     fn listen(&mut self, listening: bool) {
         self.members.iter_mut().for_each(|member| member.simulation_mut().listen(listening));
         self.front.listen(listening);

@@ -99,6 +99,8 @@ pub struct Core {
     pub(crate) note_label: Option<&'static str>,
     /// See [`Simulation::watch`](crate::Simulation::watch).
     pub(crate) watching: bool,
+    /// See [`telemetry::enable`](crate::telemetry::enable).
+    pub(crate) measuring: bool,
     pub(crate) observations: Vec<Observation>,
     pub(crate) queue: Queue,
     pub(crate) slots: Vec<Event>,
@@ -155,6 +157,7 @@ impl Core {
             listening: false,
             note_label: None,
             watching: false,
+            measuring: false,
             observations: Vec::new(),
             queue: Queue::default(),
             slots: Vec::new(),
@@ -194,6 +197,12 @@ impl Core {
     #[must_use]
     pub fn starts_at(&self, node: NodeId) -> Option<Nanos> {
         self.machines[node.index()].starts_at
+    }
+
+    /// Returns how long a node's process takes to restart.
+    #[must_use]
+    pub fn restart_time(&self, node: NodeId) -> Nanos {
+        self.machines[node.index()].restart_time
     }
 
     /// Returns the key for the draws of a node's current incarnation.

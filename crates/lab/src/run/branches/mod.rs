@@ -585,9 +585,7 @@ pub fn compared_scenario(scenario: &Scenario) -> Result<Scenario, Problems> {
 
     // Drop the parameters and message latencies that the other algorithm does not have.
     let params = new_algorithm.map_or(&[][..], |algorithm| algorithm.params);
-    let is_declared = |id: &String| params.iter().any(|param| param.id == *id);
-    system.params.retain(|id, _| is_declared(id));
-    system.overrides.values_mut().for_each(|node_params| node_params.retain(|id, _| is_declared(id)));
+    system.retain_params(&|id| params.iter().any(|param| param.id == id));
     system.params.extend(compare.params.clone());
     compared.retain_message_latencies(&new_algorithm.map(message_labels).unwrap_or_default());
     Ok(compared)

@@ -1,6 +1,6 @@
 //! Saves a learner's run compactly, as its differences from the run that the lesson opened.
 
-use netsplit_scenario::lesson::{Goal, RUN_FIELDS, Solution, step_document};
+use netsplit_scenario::lesson::{Goal, Solution, run_fields, step_document};
 use netsplit_scenario::record::{FieldVisitor, Record};
 use netsplit_scenario::{Cursor, Fault, Params, Scenario, to_value, validate};
 use serde_json::Value;
@@ -11,7 +11,7 @@ use crate::teach::lesson::run_as_json;
 /// A learner's run at one point in time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SavedRun {
-    /// The [`RUN_FIELDS`] that differ from the lesson's run.
+    /// The [`run_fields`] that differ from the lesson's run.
     changes: Params,
     cursor: Cursor,
 }
@@ -29,7 +29,7 @@ impl SavedRun {
     pub fn new(opening: &Scenario, run: &Scenario) -> Self {
         let (before, after) = (run_as_json(opening), run_as_json(run));
         let mut changes = Params::new();
-        for name in RUN_FIELDS {
+        for name in run_fields() {
             if let Some(value) = after.get(name).filter(|value| before.get(name) != Some(value)) {
                 changes.insert(name.to_owned(), value.clone());
             }
@@ -41,7 +41,7 @@ impl SavedRun {
     #[must_use]
     pub fn restore(&self, opening: &Scenario) -> Option<Scenario> {
         let Value::Object(fields) = to_value(opening) else { return None };
-        let changes = RUN_FIELDS.iter().filter_map(|name| self.changes.get_key_value(*name));
+        let changes = run_fields().into_iter().filter_map(|name| self.changes.get_key_value(name));
         let overrides = changes.map(|(name, value)| (name.clone(), value.clone())).collect();
         let mut run = validate(Value::Object(step_document(&fields, &overrides)), catalog()).ok()?;
         run.view.cursor = Some(Cursor { time: self.cursor.time.min(run.duration), ..self.cursor });

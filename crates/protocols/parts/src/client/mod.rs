@@ -26,6 +26,7 @@ use netsplit_sim::declare::{MessageKind, Role, Shape};
 use netsplit_sim::digest;
 use netsplit_sim::history::{Cause, Function, Operation};
 use netsplit_sim::node::Message;
+use netsplit_sim::telemetry::{Exchange, status_of};
 use netsplit_sim::time::Nanos;
 
 pub use crate::compat::client::*;
@@ -72,6 +73,18 @@ pub enum Answer {
     Once(NodeId),
     /// The server stopped waiting for the result. The operation may have taken effect, or may still do so.
     Unsure(Cause),
+}
+
+impl Answer {
+    /// Returns the HTTP status under which monitoring counts this answer.
+    #[must_use]
+    pub fn status(self) -> u16 {
+        match self {
+            Self::Ok(_) => 200,
+            Self::Redirect(_) | Self::Once(_) => 307,
+            Self::Refused(cause) | Self::Unsure(cause) => status_of(cause),
+        }
+    }
 }
 
 /// A server's reply.
@@ -124,6 +137,17 @@ impl Message for ClientMessage {
             Self::Request(_) => REQUEST_KIND,
             Self::Reply(_) => REPLY_KIND,
             Self::Cancel(..) => CANCEL_KIND,
+        }
+    }
+    #[inline(never)]
+    fn exchange(&self) -> Option<Exchange> {
+        let id = generator::attempt_key;
+        match self {
+            Self::Request(request) => Some(Exchange::Request(id(request.operation.number, request.attempt))),
+            Self::Reply(reply) => {
+                Some(Exchange::Response(id(reply.number, reply.attempt), reply.answer.status()))
+            }
+            Self::Cancel(..) => None,
         }
     }
     // The leading numbers are tags that tell the variants apart. Golden hashes depend on them.

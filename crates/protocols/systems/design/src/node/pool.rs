@@ -9,6 +9,7 @@ use netsplit_sim::composite::JobId;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::history::Cause;
+use netsplit_sim::telemetry::{Exchange, status_of};
 
 use super::{Io, Timer};
 use crate::ledger::Report;
@@ -39,6 +40,12 @@ impl Task {
     }
 
     fn reply(&self, answer: Answer, io: &mut Io<'_, '_>) {
+        let status = match answer {
+            Answer::Failed(cause) => status_of(cause),
+            _ if answer.is_ok() => 200,
+            _ => 500,
+        };
+        io.ctx.count_exchange(Exchange::Response(self.span, status));
         match self.reply_to {
             ReplyTo::Node(node) => io.ctx.send(node, Wire::Answer { ticket: self.order.parent, answer }),
             ReplyTo::Member(job) => io.ctx.finish_job(job, answer.is_ok()),
@@ -108,6 +115,7 @@ impl Pool {
             order,
             reply_to,
         };
+        io.ctx.count_exchange(Exchange::Request(task.span));
         if self.busy() < self.workers {
             self.start(task, io);
         } else if self.has_room() {

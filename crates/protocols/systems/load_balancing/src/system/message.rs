@@ -7,6 +7,7 @@ use netsplit_sim::declare::{MessageKind, Role, Shape};
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::node::Message;
+use netsplit_sim::telemetry::Exchange;
 use netsplit_sim::time::Nanos;
 
 use super::params::Check;
@@ -79,6 +80,13 @@ pub const MESSAGES: &[MessageKind] =
 impl Message for Hop {
     fn kind(&self) -> u8 {
         self.place()
+    }
+    fn exchange(&self) -> Option<Exchange> {
+        match self {
+            Self::Forward(work) => Some(Exchange::Request(work.ticket)),
+            Self::Response(ticket, Some(answer)) => Some(Exchange::Response(*ticket, answer.status())),
+            _ => None,
+        }
     }
     /// Written by hand to keep the trace hashes from before digests were derived.
     fn digest(&self) -> u64 {

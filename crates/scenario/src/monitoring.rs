@@ -1,0 +1,216 @@
+//! The `monitoring` field, which adds a Prometheus server and an Alertmanager to any scenario.
+//!
+//! [`Scenario`] was released with only public fields, so it cannot gain one. The settings are held in
+//! [`System::overrides`] under a reserved key, which never appears in JSON.
+
+use crate::Duration;
+use crate::document::{Params, Scenario, System};
+use crate::record::{FieldVisitor, Record, from_value, to_value};
+
+/// The id of the system that is always monitored.
+pub const SYSTEM: &str = "prometheus";
+/// The names of the nodes that monitoring adds: Prometheus and Alertmanager.
+pub const NODES: [&str; 2] = ["prom1", "am1"];
+/// The ids of the true series that a panel can be drawn over.
+pub const TRUTHS: [&str; 8] = [
+    "request_rate",
+    "error_rate",
+    "error_ratio",
+    "latency_p50",
+    "latency_p99",
+    "latency_mean",
+    "targets_up",
+    "none",
+];
+
+pub(crate) const FIELD: &str = "monitoring";
+const RESERVED_KEY: &str = "$monitoring";
+
+const DEFAULT_INTERVAL: Duration = Duration::from_secs(60);
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
+/// The default buckets of Prometheus's client libraries (ms).
+const DEFAULT_BUCKETS: [u64; 11] = [5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000];
+
+/// The settings of Prometheus, Alertmanager and the dashboard. The defaults are those of the products.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Monitoring {
+    /// The time between two scrapes of a target.
+    pub scrape_interval: Duration,
+    /// The time after which a scrape fails, or `None` for the [default](Self::timeout).
+    pub scrape_timeout: Option<Duration>,
+    /// The time between two evaluations of the rules.
+    pub evaluation_interval: Duration,
+    /// The upper bounds of the latency histogram's buckets, in ascending order.
+    pub buckets: Vec<Duration>,
+    /// The rules, which are evaluated in this order.
+    pub rules: Vec<AlertRule>,
+    /// How long Alertmanager waits before the first notification of a group.
+    pub group_wait: Duration,
+    /// How long it waits before it notifies about changes to that group.
+    pub group_interval: Duration,
+    /// The dashboard's panel. It has no effect on the run.
+    pub panel: Panel,
+}
+
+impl Default for Monitoring {
+    fn default() -> Self {
+        Self {
+            scrape_interval: DEFAULT_INTERVAL,
+            scrape_timeout: None,
+            evaluation_interval: DEFAULT_INTERVAL,
+            buckets: DEFAULT_BUCKETS.map(Duration::from_millis).into(),
+            rules: Vec::new(),
+            group_wait: Duration::from_secs(30),
+            group_interval: Duration::from_secs(300),
+            panel: Panel::default(),
+        }
+    }
+}
+
+impl Monitoring {
+    /// Returns settings with two common alerts, and with intervals that give a run of this length at least 20 scrapes.
+    pub fn for_run(duration: Duration) -> Self {
+        let intervals = [60_000, 15_000, 5_000, 1_000, 500, 250].map(Duration::from_millis);
+        let interval = intervals.into_iter().find(|interval| interval.0 * 20 <= duration.0);
+        let interval = interval.unwrap_or(Duration::from_millis(100));
+        let times = |factor: u64| Duration(interval.0 * factor);
+        let range = times(4);
+        let error_ratio = format!(
+            "sum(rate(http_requests_total{{code=~\"5..\"}}[{range}])) / sum(rate(http_requests_total[{range}])) > 0.05"
+        );
+        Self {
+            scrape_interval: interval,
+            evaluation_interval: interval,
+            rules: vec![
+                AlertRule::new("TargetDown", "up == 0", times(2)),
+                AlertRule::new("HighErrorRate", &error_ratio, times(2)),
+            ],
+            group_wait: Duration(interval.0 / 2),
+            group_interval: times(5),
+            ..Self::default()
+        }
+    }
+
+    /// Returns the scrape timeout, which defaults to 10 s and is never longer than the scrape interval.
+    pub fn timeout(&self) -> Duration {
+        self.scrape_timeout.unwrap_or(DEFAULT_TIMEOUT).min(self.scrape_interval)
+    }
+}
+
+impl Record for Monitoring {
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        let mut default = Self::default();
+        visitor.with_default("scrape_interval", &mut self.scrape_interval, &mut default.scrape_interval);
+        visitor.optional("scrape_timeout", &mut self.scrape_timeout);
+        visitor.with_default(
+            "evaluation_interval",
+            &mut self.evaluation_interval,
+            &mut default.evaluation_interval,
+        );
+        visitor.with_default("buckets", &mut self.buckets, &mut default.buckets);
+        visitor.optional("rules", &mut self.rules);
+        visitor.with_default("group_wait", &mut self.group_wait, &mut default.group_wait);
+        visitor.with_default("group_interval", &mut self.group_interval, &mut default.group_interval);
+        visitor.optional("panel", &mut self.panel);
+    }
+}
+
+/// An alerting rule, or a recording rule if it has `record` instead of `alert`.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct AlertRule {
+    /// The name of the alert.
+    pub alert: String,
+    /// The name of the metric under which the result is stored.
+    pub record: String,
+    /// The PromQL expression.
+    pub expr: String,
+    /// How long the expression must keep returning a series before its alert fires. In JSON, this is `for`.
+    pub pending_for: Duration,
+}
+
+impl AlertRule {
+    /// Creates an alerting rule.
+    pub fn new(alert: &str, expr: &str, pending_for: Duration) -> Self {
+        Self { alert: alert.to_owned(), record: String::new(), expr: expr.to_owned(), pending_for }
+    }
+}
+
+impl Record for AlertRule {
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.optional("alert", &mut self.alert);
+        visitor.optional("record", &mut self.record);
+        visitor.required("expr", &mut self.expr);
+        visitor.with_default("for", &mut self.pending_for, &mut { Duration::ZERO });
+    }
+}
+
+/// A dashboard panel.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Panel {
+    /// The PromQL query, which may use Grafana's `$__rate_interval`.
+    pub query: String,
+    /// The time between two points, or `None` to choose it automatically.
+    pub step: Option<Duration>,
+    /// One of [`TRUTHS`].
+    pub truth: String,
+}
+
+impl Default for Panel {
+    fn default() -> Self {
+        let query = "sum(rate(http_requests_total[$__rate_interval]))".to_owned();
+        Self { query, step: None, truth: TRUTHS[0].to_owned() }
+    }
+}
+
+impl Record for Panel {
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        let mut default = Self::default();
+        visitor.with_default("query", &mut self.query, &mut default.query);
+        visitor.optional("step", &mut self.step);
+        visitor.with_default("truth", &mut self.truth, &mut default.truth);
+    }
+}
+
+impl Scenario {
+    /// Returns whether the run includes Prometheus.
+    pub fn has_monitoring(&self) -> bool {
+        self.system.algorithm == SYSTEM || self.system.overrides.contains_key(RESERVED_KEY)
+    }
+
+    /// Returns the monitoring settings. Without the field, [`SYSTEM`] has those for a one-minute run.
+    pub fn monitoring(&self) -> Option<Monitoring> {
+        match self.system.overrides.get(RESERVED_KEY) {
+            Some(fields) => from_value(&to_value(fields)).ok(),
+            None => self.has_monitoring().then(|| Monitoring::for_run(Duration::from_secs(60))),
+        }
+    }
+
+    /// Sets or removes the `monitoring` field.
+    pub fn set_monitoring(&mut self, monitoring: Option<&Monitoring>) {
+        self.system.take_monitoring();
+        self.system.put_monitoring(monitoring.and_then(|monitoring| from_value(&to_value(monitoring)).ok()));
+    }
+}
+
+impl System {
+    /// Keeps only the parameters that `is_kept` accepts, including those of single nodes.
+    pub fn retain_params(&mut self, is_kept: &dyn Fn(&str) -> bool) {
+        let overrides = self.overrides.iter_mut().filter(|(node, _)| *node != RESERVED_KEY);
+        for params in overrides.map(|(_, params)| params).chain([&mut self.params]) {
+            params.retain(|id, _| is_kept(id));
+        }
+    }
+
+    pub(crate) fn take_monitoring(&mut self) -> Option<Params> {
+        self.overrides.remove(RESERVED_KEY)
+    }
+
+    pub(crate) fn put_monitoring(&mut self, fields: Option<Params>) {
+        if let Some(fields) = fields {
+            self.overrides.insert(RESERVED_KEY.to_owned(), fields);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! The measurements that processes take of themselves, for a monitoring system to collect.
+//!
+//! Nothing is measured until [`enable`] is called. Nodes cannot read measurements and no hash covers them, so
+//! they never change a run.
+//!
+//! A request is measured automatically if its messages implement [`Message::exchange`]. A node that runs several
+//! containers declares each as an *endpoint* with [`Context::expose`], and counts their responses itself.
+
+use crate::Simulation;
+use crate::core::Core;
+use crate::history::{Cause, Observation};
+use crate::node::{Context, Message, NodeId};
+use crate::time::Nanos;
+
+/// The start or the end of a request. The number identifies the request among those of one caller.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Exchange {
+    /// The server received a request.
+    Request(u64),
+    /// The server responded with this HTTP status.
+    Response(u64, u16),
+}
+
+/// The content of a [`Measurement`].
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum Measured {
+    /// A request of this caller started or ended.
+    Exchange(NodeId, Exchange),
+    /// `(endpoint, status, duration)`; see [`Context::count_response`].
+    Response(Option<u64>, u16, Nanos),
+    /// `(endpoint, (job, instance))`; see [`Context::expose`].
+    Exposed(u64, Box<(String, String)>),
+    /// `(endpoint, is_deleted)`; see [`Context::unexpose`].
+    Unexposed(u64, bool),
+    /// The process exited by itself, and its supervisor restarts it after this delay.
+    Exited(Nanos),
+}
+
+/// Something that a process observed about itself.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Measurement {
+    /// The true time.
+    pub time: Nanos,
+    /// The process.
+    pub node: NodeId,
+    /// The content.
+    pub what: Measured,
+}
+
+/// Returns the HTTP status that corresponds to a failure.
+#[must_use]
+pub const fn status_of(cause: Cause) -> u16 {
+    match cause {
+        Cause::Error | Cause::ClientCrash => 500,
+        Cause::Refused => 502,
+        Cause::Unavailable | Cause::Overload => 503,
+        Cause::Timeout => 504,
+    }
+}
+
+/// Starts collecting measurements. The caller must [`take`] them regularly.
+pub fn enable(simulation: &mut dyn Simulation) {
+    if let Some(core) = simulation.core_access() {
+        core.0.measuring = true;
+    }
+}
+
+/// Returns the measurements since the last call, oldest first.
+pub fn take(simulation: &mut dyn Simulation) -> Vec<Measurement> {
+    simulation.core_access().map(|core| std::mem::take(&mut core.0.port.measurements)).unwrap_or_default()
+}
+
+impl Core {
+    #[cold]
+    #[inline(never)]
+    pub(crate) fn measure(&mut self, node: NodeId, what: Measured) {
+        if self.measuring {
+            self.port.measurements.push(Measurement { time: self.now, node, what });
+        }
+    }
+
+    #[cold]
+    #[inline(never)]
+    pub(crate) fn measure_arrival(&mut self, node: NodeId, from: NodeId, exchange: Exchange) {
+        if let Exchange::Request(_) = exchange {
+            self.measure(node, Measured::Exchange(from, exchange));
+        }
+    }
+
+    #[cold]
+    #[inline(never)]
+    pub(crate) fn measure_send(&mut self, node: NodeId, to: NodeId, exchange: Exchange) {
+        if let Exchange::Response(..) = exchange {
+            self.measure(node, Measured::Exchange(to, exchange));
+        }
+    }
+
+    /// Returns the observations after event number `event` that have not been drained yet.
+    #[must_use]
+    pub fn observations_after(&self, event: u64) -> &[Observation] {
+        &self.observations[self.observations.partition_point(|observation| observation.event <= event)..]
+    }
+}
+
+impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
+    /// Declares that an endpoint on this node has started, with its counters at zero. `names` returns its job and
+    /// its instance. From now on, the node's messages are no longer measured automatically.
+    pub fn expose(&mut self, endpoint: u64, names: impl FnOnce() -> (String, String)) {
+        if self.core.measuring {
+            self.core.measure(self.me, Measured::Exposed(endpoint, Box::new(names())));
+        }
+    }
+
+    /// Declares that an endpoint has stopped. Unless it `is_deleted`, monitoring keeps trying to reach it.
+    pub fn unexpose(&mut self, endpoint: u64, is_deleted: bool) {
+        self.core.measure(self.me, Measured::Unexposed(endpoint, is_deleted));
+    }
+
+    /// Counts a response of an endpoint, or of the node itself.
+    pub fn count_response(&mut self, endpoint: Option<u64>, status: u16, duration: Nanos) {
+        if self.core.measuring {
+            self.core.measure(self.me, Measured::Response(endpoint, status, duration));
+        }
+    }
+
+    /// Measures the start or the end of a request that no message stands for.
+    pub fn count_exchange(&mut self, exchange: Exchange) {
+        if self.core.measuring {
+            self.core.measure(self.me, Measured::Exchange(self.me, exchange));
+        }
+    }
+}
