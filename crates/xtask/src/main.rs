@@ -68,6 +68,8 @@ Test:
   soak [SECONDS] [ARGS]         Run random fault schedules for SECONDS per algorithm (default: 60). Then, unless
                                 SECONDS is 0, run the other tests with all seeds, fault matrix cells and lessons
   theory                        Compare results with queueing theory, ten million jobs each (takes minutes)
+  promql DIR [--verbose]        Run the PromQL test files in DIR, such as Prometheus's own. Fails if a case does
+                                --verbose: also list the unsupported cases
   fmt                           Format all Rust code
   renew                         Format, then update the trace hashes, accepted names and generated docs
 
@@ -161,6 +163,7 @@ fn dispatch(command: &str, args: &[String]) -> Result {
         }
         "soak" => soak::run(args),
         "search" => soak::search(args),
+        "promql" => check_promql(flags),
         "theory" => soak::theory(),
         "help" | "--help" | "-h" => {
             print!("{USAGE}");
@@ -189,6 +192,17 @@ fn serve(mut flags: Flags) -> Result {
     });
     netsplit_serve::serve(&listener, netsplit_serve::Folder(page::dist()));
     Ok(())
+}
+
+/// Runs a folder of PromQL test files.
+fn check_promql(mut flags: Flags) -> Result {
+    let verbose = flags.take("--verbose").then_some("--verbose");
+    let [folder] = &flags.0[..] else { return Err(format!("promql requires one folder\n\n{USAGE}")) };
+    // Cargo runs in the workspace root, so it needs an absolute path.
+    let folder = std::path::absolute(folder).map_err(|error| error.to_string())?;
+    let mut command = cargo();
+    command.args(["run", "--quiet", "--package", "netsplit-promql", "--example", "conformance", "--"]);
+    run(command.arg(folder).args(verbose))
 }
 
 /// Runs the benchmarks in `crates/bench`, which has its own workspace.

@@ -1,0 +1,44 @@
+//! A time series store, and PromQL on float samples. All times and durations are in milliseconds.
+//!
+//! ```
+//! use netsplit_promql::{Labels, METRIC_NAME, Options, Query, Store};
+//!
+//! let mut store = Store::default();
+//! let series = store.series_id(&Labels::new([(METRIC_NAME, "requests_total"), ("job", "web")]));
+//! store.append(series, 30_000, 100.0);
+//! store.append(series, 60_000, 160.0);
+//!
+//! let query = Query::parse("increase(requests_total[1m])")?;
+//! let samples = query.instant_vector(&store, 60_000, &Options::default())?;
+//! assert_eq!(samples[0].value, 120.0);
+//! # Ok::<(), netsplit_promql::Error>(())
+//! ```
+//!
+//! The semantics are those of Prometheus 3. Rates follow its `promql/functions.go`, and bucket quantiles its
+//! `promql/quantile.go`. [`conformance`] runs its test files. Transcendental functions come from `libm`, so
+//! results are the same natively and in WebAssembly.
+//!
+//! # Why this crate has its own parser
+//!
+//! The dependencies of `promql-parser` 0.11 support WebAssembly, but it requires `regex` with all of its Unicode
+//! tables: about 31,000 entries of at least 8 bytes. The page can load code on demand but not static data, so
+//! every visitor would download them. Its errors are also plain English strings, which the page cannot translate.
+
+mod ast;
+pub mod conformance;
+mod error;
+mod eval;
+mod functions;
+mod labels;
+mod math;
+mod parse;
+mod query;
+mod store;
+mod value;
+mod window;
+
+pub use error::{Error, ErrorKind};
+pub use labels::{Labels, METRIC_NAME};
+pub use query::{MAX_STEPS, Options, PlantedBug, Query};
+pub use store::{SeriesId, Store};
+pub use value::{Sample, Series, Value, ValueType, format_value};

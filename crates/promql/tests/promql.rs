@@ -1,0 +1,148 @@
+//! Tests of queries, their errors and limits, the store and the test file runner.
+
+use netsplit_promql::conformance::{self, Outcome};
+use netsplit_promql::{Error, ErrorKind, Labels, METRIC_NAME, Options, PlantedBug, Query, Store};
+
+/// Two counters, `a` and `b`, that reset at 2 s and go stale at 3 s.
+fn store() -> Store {
+    let mut store = Store::default();
+    for name in ["a", "b"] {
+        let id = store.series_id(&Labels::new([(METRIC_NAME, name), ("job", "web")]));
+        store.append(id, 1000, 50.0);
+        store.append(id, 2000, 10.0);
+        store.mark_stale(id, 3000);
+    }
+    store
+}
+
+fn values(query: &str, time: i64, options: Options) -> Result<Vec<f64>, Error> {
+    let samples =
+        Query::parse(query)?.instant_vector(&store(), time, &Options { max_cost: 100_000, ..options })?;
+    Ok(samples.iter().map(|sample| sample.value).collect())
+}
+
+fn error(query: &str) -> Error {
+    values(query, 2000, Options::default()).expect_err(query)
+}
+
+#[test]
+fn all_cases_pass() {
+    for script in [include_str!("cases/time.test"), include_str!("cases/vectors.test")] {
+        let reports = conformance::run(script);
+        assert_eq!(reports.len(), script.matches("\neval").count());
+        for report in reports {
+            assert_eq!(report.outcome, Outcome::Passed, "{}", report.command);
+        }
+    }
+}
+
+#[test]
+fn the_runner_tells_wrong_results_from_unsupported_cases() {
+    let outcome = |case: &str| {
+        let data =
+            "load_with_nhcb 10m\na 1\nb 2 {{sum:1 count:2}}x2\nc_bucket{le=\"1\"} 1\nd@st -1mx1\nd 1 2";
+        conformance::run(&format!("{data}\n\neval instant at {case}")).remove(0).outcome
+    };
+    for case in ["0 b\nb 2", "0 sum(c_bucket)\n{} 1", "0 d\nd 1"] {
+        assert_eq!(outcome(case), Outcome::Passed, "{case}");
+    }
+    let misordered = "0 sort({__name__=~'a|b'})\nexpect ordered\nb 2\na 1";
+    for case in ["0 a\na 1.001", "0 a\n{} 1", "0 a", "0 a\nexpect fail", "0 a +", "0 a\na one", misordered] {
+        assert!(matches!(outcome(case), Outcome::Failed(_)), "{case}");
+    }
+    for case in ["10m b", "0 c", "0 rate(d[1h])", "0 info(a)\nexpect fail"] {
+        assert!(matches!(outcome(case), Outcome::Unsupported(_)), "{case}");
+    }
+}
+
+#[test]
+fn errors_have_a_cause_and_a_position() {
+    for (query, kind, position) in [
+        ("", ErrorKind::Incomplete, 0),
+        ("a{x=\"é\"} ?", ErrorKind::Unexpected, 9),
+        ("sum(a", ErrorKind::MissingToken, 5),
+        ("rate(a)", ErrorKind::ExpectedRange, 5),
+        ("a{code=500}", ErrorKind::ExpectedString, 7),
+        ("1 + rat(a[1m])", ErrorKind::UnknownFunction, 4),
+        ("rate(a[5min])", ErrorKind::InvalidDuration, 7),
+        ("rate(sum(a)[5m])", ErrorKind::NeedsSelector, 11),
+        ("a{x=~'a)(b'}", ErrorKind::InvalidRegex, 5),
+        ("{x=~'.*'}", ErrorKind::EmptySelector, 0),
+        ("1 < 2", ErrorKind::NeedsBool, 2),
+        ("a / {job='web'}", ErrorKind::AmbiguousMatch, 2),
+    ] {
+        let error = error(query);
+        assert_eq!(
+            (error.kind, error.position, error.is_unsupported()),
+            (kind, Some(position), false),
+            "{query}"
+        );
+    }
+    assert_eq!(error("topk(a)").to_string(), "Character 1: Wrong number of arguments: topk takes 2.");
+    for query in ["histogram_sum(a)", "a[1m*2]", "a offset -step()", "a[1m] anchored", "a + on (x) fill(0) b"]
+    {
+        assert!(error(query).is_unsupported(), "{query}");
+    }
+}
+
+#[test]
+fn cost_is_bounded() {
+    let doubling = "label_join(".repeat(40) + "a" + &",'job','','job','job')".repeat(40);
+    for (query, kind) in [
+        ("a".repeat(5000), ErrorKind::TooLong),
+        ("abs(".repeat(1000), ErrorKind::TooDeep),
+        ("1+".repeat(1000) + "1", ErrorKind::TooDeep),
+        ("sum_over_time(nothing[200y:1ms])".to_owned(), ErrorKind::TooExpensive),
+        ("a{x=~'(x{999}){999}'}".to_owned(), ErrorKind::InvalidRegex),
+        ("a @ 1e300".to_owned(), ErrorKind::InvalidParameter),
+        (doubling, ErrorKind::LabelTooLong),
+    ] {
+        assert_eq!(error(&query).kind, kind, "{query}");
+    }
+    let range = |step| Query::parse("a").unwrap().range(&store(), 0, 20_000, step, &Options::default());
+    assert_eq!(range(1).unwrap_err().kind, ErrorKind::TooManySteps);
+    assert_eq!(range(0).unwrap_err().kind, ErrorKind::InvalidRange);
+}
+
+#[test]
+fn deleting_any_part_of_a_query_gives_a_result_or_an_error_within_it() {
+    let query =
+        r#"topk by ("é") (1e+1, rate((-a{x!~'\x41ü'} offset 1s)[5s:1s] @ end())) > bool on () group_left b"#;
+    let chars: Vec<char> = query.chars().collect();
+    for (from, to) in (0..chars.len()).flat_map(|from| (from..=chars.len()).map(move |to| (from, to))) {
+        let edited: String = chars[..from].iter().chain(&chars[to..]).collect();
+        if let Err(error) = values(&edited, 2000, Options::default()) {
+            assert!(from < to && error.position <= Some(edited.chars().count()), "{edited}");
+        }
+    }
+}
+
+#[test]
+fn names_are_dropped_immediately_unless_that_is_delayed() {
+    let query = "sum(-{job='web'})";
+    assert_eq!(error(query).kind, ErrorKind::DuplicateSeries);
+    assert_eq!(
+        values(query, 2000, Options { delays_name_removal: true, ..Options::default() }),
+        Ok(vec![-20.0])
+    );
+}
+
+#[test]
+fn planted_bugs_change_results() {
+    let with = |planted_bug| Options { planted_bug, ..Options::default() };
+    assert_eq!(values("rate(a[2s])", 2000, with(None)), Ok(vec![10.0]));
+    assert_eq!(values("rate(a[2s])", 2000, with(Some(PlantedBug::IgnoreCounterResets))), Ok(vec![-40.0]));
+    assert_eq!(values("a", 4000, with(None)), Ok(vec![]));
+    assert_eq!(values("a", 4000, with(Some(PlantedBug::IgnoreStaleMarkers))), Ok(vec![10.0]));
+}
+
+#[test]
+fn a_clone_of_the_store_does_not_see_later_samples() {
+    let mut store = Store::default();
+    let id = store.series_id(&Labels::default());
+    assert!((0..70).all(|time| store.append(id, time, 1.0)));
+    let snapshot = store.clone();
+    assert!(!store.append(id, 69, 2.0) && store.mark_stale(id, 70));
+    assert!(snapshot.samples(id, 31, 100).map(|(time, _)| time).eq(31..70));
+    assert_eq!(store.samples(id, 69, 70).collect::<Vec<_>>(), [(69, Some(1.0)), (70, None)]);
+}

@@ -1,0 +1,33 @@
+# Errors in PromQL queries.
+
+promql-unexpected = „{ $subject }“ ist hier nicht erlaubt.
+promql-incomplete = Die Abfrage ist unvollständig.
+promql-missing-token = Hier fehlt „{ $expected }“.
+promql-invalid-number = „{ $subject }“ ist weder eine Zahl noch eine Dauer.
+promql-invalid-duration = Erwartet wird eine Dauer zwischen 1ms und 292y, etwa 30s oder 5m.
+promql-invalid-escape = Der String enthält eine ungültige Escape-Sequenz. Ein Backslash muss verdoppelt werden.
+promql-invalid-regex = Der reguläre Ausdruck „{ $subject }“ ist ungültig oder zu groß.
+promql-invalid-label = „{ $subject }“ ist kein gültiger Label-Name.
+promql-empty-selector = Ein Selektor braucht einen Metriknamen oder einen Matcher, der leere Werte ausschließt.
+promql-repeated = „{ $subject }“ darf nicht zweimal angegeben werden.
+promql-needs-selector = „{ $subject }“ muss direkt auf einen Selektor folgen.
+promql-unknown-function = Es gibt keine Funktion namens „{ $subject }“.
+promql-argument-count = Falsche Anzahl von Argumenten: { $subject } erwartet { $expected }.
+promql-expected-scalar = Erwartet wird ein Skalar, etwa 0.99.
+promql-expected-vector = Erwartet wird ein Instant-Vektor, etwa up oder rate(http_requests_total[5m]).
+promql-expected-range = Erwartet wird ein Range-Vektor, etwa http_requests_total[5m].
+promql-expected-string = Erwartet wird ein String in Anführungszeichen.
+promql-needs-bool = Ein Vergleich zweier Skalare braucht den Modifikator bool.
+promql-invalid-modifier = „{ $subject }“ ist bei diesem Operator nicht erlaubt.
+promql-invalid-parameter = Der Parameter { $subject } liegt außerhalb des gültigen Bereichs.
+promql-duplicate-series = Das Ergebnis enthält mehrere Zeitreihen mit den Labels { $subject }.
+promql-ambiguous-match = Mehrere Zeitreihen passen zu { $subject }. Aggregiere sie oder gib ihre Seite mit group_left oder group_right an.
+promql-invalid-range = Die Schrittweite muss positiv sein, und das Ende darf nicht vor dem Anfang liegen.
+promql-too-long = Die Abfrage ist länger als { $expected } Zeichen.
+promql-too-deep = Die Abfrage ist mehr als { $expected } Ebenen tief verschachtelt.
+promql-label-too-long = Ein Label-Wert wäre länger als { $expected } Bytes.
+promql-too-many-steps = Die Abfrage hat mehr als { $expected } Schritte. Wähle eine größere Schrittweite.
+promql-too-expensive = Die Abfrage verarbeitet zu viele Messwerte. Wähle weniger Zeitreihen, einen kürzeren Zeitraum oder eine größere Schrittweite.
+promql-unsupported = „{ $subject }“ gibt es in Prometheus, aber netsplit unterstützt es nicht.
+promql-unsupported-duration = Berechnete Zeitspannen werden nicht unterstützt. Gib eine Dauer wie 5m an.
+promql-unsupported-sample = Native Histogramme und Start-Zeitstempel werden nicht unterstützt.

@@ -1,0 +1,33 @@
+# Errors in PromQL queries.
+
+promql-unexpected = Unexpected “{ $subject }”.
+promql-incomplete = The query is incomplete.
+promql-missing-token = Expected “{ $expected }”.
+promql-invalid-number = “{ $subject }” is not a number or a duration.
+promql-invalid-duration = Expected a duration between 1ms and 292y, such as 30s or 5m.
+promql-invalid-escape = The string has an invalid escape sequence. For a backslash, write two.
+promql-invalid-regex = The regular expression “{ $subject }” is invalid or too large.
+promql-invalid-label = “{ $subject }” is not a valid label name.
+promql-empty-selector = A selector needs a metric name, or a matcher that rejects empty values.
+promql-repeated = “{ $subject }” must not be specified twice.
+promql-needs-selector = “{ $subject }” must directly follow a selector.
+promql-unknown-function = There is no function named “{ $subject }”.
+promql-argument-count = Wrong number of arguments: { $subject } takes { $expected }.
+promql-expected-scalar = Expected a scalar, such as 0.99.
+promql-expected-vector = Expected an instant vector, such as up or rate(http_requests_total[5m]).
+promql-expected-range = Expected a range vector, such as http_requests_total[5m].
+promql-expected-string = Expected a string in quotes.
+promql-needs-bool = A comparison of two scalars needs the bool modifier.
+promql-invalid-modifier = “{ $subject }” cannot be used with this operator.
+promql-invalid-parameter = The parameter { $subject } is out of range.
+promql-duplicate-series = The result has several series with the labels { $subject }.
+promql-ambiguous-match = Several series match { $subject }. Aggregate them, or point group_left or group_right to their side.
+promql-invalid-range = The step must be positive, and the end must not be before the start.
+promql-too-long = The query is longer than { $expected } characters.
+promql-too-deep = The query has more than { $expected } levels of nesting.
+promql-label-too-long = A label value would be longer than { $expected } bytes.
+promql-too-many-steps = The query has more than { $expected } steps. Use a larger step.
+promql-too-expensive = The query processes too many samples. Use fewer series, a shorter range or a larger step.
+promql-unsupported = Prometheus has “{ $subject }”, but netsplit does not support it.
+promql-unsupported-duration = Computed durations are not supported. Write a duration such as 5m.
+promql-unsupported-sample = Native histograms and start timestamps are not supported.

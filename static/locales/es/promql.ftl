@@ -1,0 +1,33 @@
+# Errors in PromQL queries.
+
+promql-unexpected = No se esperaba «{ $subject }».
+promql-incomplete = La consulta está incompleta.
+promql-missing-token = Falta «{ $expected }».
+promql-invalid-number = «{ $subject }» no es un número ni una duración.
+promql-invalid-duration = Se esperaba una duración entre 1ms y 292y, como 30s o 5m.
+promql-invalid-escape = La cadena tiene una secuencia de escape no válida. Para una barra invertida, escribe dos.
+promql-invalid-regex = La expresión regular «{ $subject }» no es válida o es demasiado grande.
+promql-invalid-label = «{ $subject }» no es un nombre de etiqueta válido.
+promql-empty-selector = Un selector necesita un nombre de métrica o un filtro que excluya los valores vacíos.
+promql-repeated = «{ $subject }» no se puede indicar dos veces.
+promql-needs-selector = «{ $subject }» debe ir justo después de un selector.
+promql-unknown-function = No existe ninguna función llamada «{ $subject }».
+promql-argument-count = Número de argumentos incorrecto: { $subject } espera { $expected }.
+promql-expected-scalar = Se esperaba un escalar, como 0.99.
+promql-expected-vector = Se esperaba un vector instantáneo, como up o rate(http_requests_total[5m]).
+promql-expected-range = Se esperaba un vector de rango, como http_requests_total[5m].
+promql-expected-string = Se esperaba una cadena entre comillas.
+promql-needs-bool = Una comparación entre dos escalares necesita el modificador bool.
+promql-invalid-modifier = «{ $subject }» no se puede usar con este operador.
+promql-invalid-parameter = El parámetro { $subject } está fuera de rango.
+promql-duplicate-series = El resultado tiene varias series con las etiquetas { $subject }.
+promql-ambiguous-match = Varias series coinciden con { $subject }. Agrégalas o indica su lado con group_left o group_right.
+promql-invalid-range = El paso debe ser positivo y el final no puede ser anterior al inicio.
+promql-too-long = La consulta tiene más de { $expected } caracteres.
+promql-too-deep = La consulta tiene más de { $expected } niveles de anidamiento.
+promql-label-too-long = El valor de una etiqueta superaría los { $expected } bytes.
+promql-too-many-steps = La consulta tiene más de { $expected } pasos. Usa un paso mayor.
+promql-too-expensive = La consulta procesa demasiadas muestras. Usa menos series, un rango más corto o un paso mayor.
+promql-unsupported = «{ $subject }» existe en Prometheus, pero netsplit no lo admite.
+promql-unsupported-duration = No se admiten duraciones calculadas. Escribe una duración como 5m.
+promql-unsupported-sample = No se admiten histogramas nativos ni marcas de tiempo de inicio.
