@@ -198,7 +198,8 @@ impl Scenario {
 impl System {
     /// Keeps only the parameters that `is_kept` accepts, including those of single nodes.
     pub fn retain_params(&mut self, is_kept: &dyn Fn(&str) -> bool) {
-        let overrides = self.overrides.iter_mut().filter(|(node, _)| *node != RESERVED_KEY);
+        // Reserved keys start with `$`, and are not nodes.
+        let overrides = self.overrides.iter_mut().filter(|(node, _)| !node.starts_with('$'));
         for params in overrides.map(|(_, params)| params).chain([&mut self.params]) {
             params.retain(|id, _| is_kept(id));
         }

@@ -20,7 +20,7 @@ impl Validator<'_> {
             }
             ParamKind::Distribution { max } => self.check_distribution(path, value, *max),
             ParamKind::Text { max } => {
-                self.check_string(path, value, (*max as usize).min(limits::TEXT_CHARS));
+                self.check_string(path, value, (*max as usize).min(limits::MANIFEST_CHARS));
             }
             ParamKind::Node => drop(self.check_node(path, value)),
         }
