@@ -35,6 +35,7 @@ pub mod run;
 pub mod teach;
 
 pub use netsplit_protocols::parts::{hashing, keyhash, placement};
+pub use netsplit_protocols::systems::prometheus::monitoring::promql;
 pub use netsplit_scenario as scenario;
 pub use netsplit_sim::{scene, small};
 pub use netsplit_stage as stage;

@@ -48,5 +48,6 @@ systems! {
     dynamodb: netsplit_system_dynamodb,
     membership: netsplit_system_membership,
     ping: netsplit_system_ping,
+    prometheus: netsplit_system_prometheus,
     design: netsplit_system_design,
 }

@@ -10,7 +10,7 @@ use crate::check::design::threat_to_part;
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::setup::system_setup;
-use crate::run::timeline::faults::{FaultBlock, cuts_power};
+use crate::run::timeline::faults::{FaultBlock, cuts_power, hits_only_monitoring};
 use crate::run::timeline::recovery::assumed_timeout;
 
 // A distribution's `sample` maps a uniform `u64` to the corresponding quantile, so a fixed draw selects a
@@ -109,8 +109,10 @@ pub(super) enum Threat {
 }
 
 fn threat(experiment: &Experiment, fault: &FaultBlock) -> Threat {
+    let scripted = experiment.scenario.faults.get(fault.index);
     match &experiment.wiring {
         Some(wiring) => on_demand!(threat_to_part(experiment, wiring, fault.index)),
+        None if scripted.is_some_and(|fault| hits_only_monitoring(experiment, fault)) => Threat::None,
         None => Threat::Safety,
     }
 }

@@ -22,6 +22,8 @@ pub struct Instance {
     settings: Settings,
     promises: Vec<Promise>,
     nodes: Range<u32>,
+    /// Whether monitoring has been added to the system.
+    pub(crate) has_overlay: bool,
     pub(super) history: History,
     checker: OnlineChecker,
     /// `None` if monitors are off, or if the system declares no promise about durability.
@@ -47,6 +49,7 @@ impl Instance {
             settings,
             promises,
             nodes,
+            has_overlay: false,
             history: History::new(),
             checker: OnlineChecker::new(algorithm),
             lost_writes: (is_monitored && declares_durability).then(LostWriteMonitor::default),

@@ -87,7 +87,8 @@ pub(super) fn build_from(scenario: &Scenario, algorithm: &'static Algorithm, set
 
 /// The index of the node with this name.
 pub(crate) fn node_index(simulation: &dyn Simulation, name: &str) -> Option<u32> {
-    simulation.core().meta.iter().position(|meta| meta.name == name).map(|index| index as u32)
+    let core = simulation.overlay().unwrap_or(simulation).core();
+    core.meta.iter().position(|meta| meta.name == name).map(|index| index as u32)
 }
 
 /// The part of a design in a name such as `db.n1`, `db.leader` or `db`.

@@ -10,6 +10,7 @@ use netsplit_lab::Experiment;
 use netsplit_lab::i18n::numbers::{format_duration, format_time};
 use netsplit_lab::present::design::RunReport;
 use netsplit_lab::present::export::history::history_line;
+use netsplit_lab::present::monitoring::MonitoringReport;
 use netsplit_lab::present::report::{Metrics, Verdict};
 use netsplit_lab::scenario::{Duration, Seed};
 
@@ -133,7 +134,7 @@ fn check_expectations(expected_promises: &[String], verdicts: &[Verdict]) -> Res
     if message.is_empty() { Ok(()) } else { Err(Failure::CheckFailed(Some(message.trim_end().to_owned()))) }
 }
 
-fn format_report(RunReport { report, design, .. }: &RunReport) -> String {
+fn format_report(RunReport { report, design, monitoring, .. }: &RunReport) -> String {
     let mut out = String::new();
     let title = if report.title.is_empty() { "untitled" } else { &report.title };
     let _ = writeln!(out, "{title}");
@@ -151,6 +152,9 @@ fn format_report(RunReport { report, design, .. }: &RunReport) -> String {
     write_metrics(&report.metrics, &mut out);
     if let Some(design) = design {
         design::write_parts(design, &mut out);
+    }
+    if let Some(monitoring) = monitoring {
+        write_alerts(monitoring, &mut out);
     }
     for fault in &report.leader_faults {
         let _ =
@@ -196,6 +200,27 @@ fn format_report(RunReport { report, design, .. }: &RunReport) -> String {
         }
     }
     out
+}
+
+fn write_alerts(report: &MonitoringReport, out: &mut String) {
+    let alerts = if report.alerts.is_empty() { "no alerts" } else { "alerts:" };
+    let _ = writeln!(
+        out,
+        "  Prometheus: {} of {} scrapes failed; {alerts}",
+        report.failed_scrapes, report.scrapes
+    );
+    for event in &report.alerts {
+        let _ = writeln!(
+            out,
+            "    {} {}: {}",
+            format_time(event.at_ns),
+            event.alert,
+            event.event.replace('_', " ")
+        );
+    }
+    for warning in &report.warnings {
+        let _ = writeln!(out, "    warning: {warning}");
+    }
 }
 
 /// Says why a run stopped. `ended` is the report's field of that name.

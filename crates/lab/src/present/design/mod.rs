@@ -10,7 +10,9 @@ use serde::Serialize;
 
 use crate::check::promises::Scope;
 use crate::i18n::text::render_text;
+use crate::present::monitoring::{self, MonitoringReport};
 use crate::present::report::{Report, Verdict, verdicts};
+use crate::run::design::on_demand;
 use crate::run::design::{ACKNOWLEDGED_KEPT, Finding, Run};
 use crate::run::experiment::Experiment;
 
@@ -19,7 +21,7 @@ pub use waterfall::{Waterfall, WaterfallSpan};
 /// The most request numbers that a report lists for one guarantee.
 const MAX_LISTED_REQUESTS: usize = 100;
 
-/// A [`Report`] that also has a design's results. For a single system, its JSON is exactly the report's.
+/// A [`Report`] that also has the results of a design and of monitoring. Without those, its JSON is exactly the report's.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct RunReport {
@@ -29,6 +31,9 @@ pub struct RunReport {
     /// `None` for a single system.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub design: Option<DesignReport>,
+    /// `None` without monitoring.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub monitoring: Option<MonitoringReport>,
 }
 
 /// The state of a design at the cursor.
@@ -92,7 +97,8 @@ impl Experiment {
     /// Adds the results of a design at the cursor to one of this experiment's reports.
     #[must_use]
     pub fn extend_report(&self, report: Report) -> RunReport {
-        RunReport { report, design: self.design_report() }
+        let monitoring = self.scenario.has_monitoring().then(|| on_demand!(monitoring::report(self)));
+        RunReport { report, design: self.design_report(), monitoring: monitoring.flatten() }
     }
 
     /// The state of a design at the cursor, or `None` for a single system. It includes the

@@ -1,5 +1,7 @@
 //! Builds a [`Frame`] from the simulation's state at the cursor.
 
+use netsplit_protocols::parts::host::FIRST_SERVER_KIND;
+use netsplit_protocols::systems::prometheus::monitoring;
 use netsplit_scenario::MessageName;
 use netsplit_sim::NodeId;
 use netsplit_sim::core::{Core, InFlight};
@@ -34,7 +36,8 @@ impl Instance {
     #[must_use]
     pub fn legend(&self) -> Vec<LegendEntry> {
         let algorithm = self.algorithm();
-        let entries = algorithm.messages.iter().map(|kind| LegendEntry {
+        let added = if self.has_overlay { monitoring::MESSAGES } else { &[] };
+        let entries = algorithm.messages.iter().chain(added).map(|kind| LegendEntry {
             label: labels::message(algorithm, kind),
             role: kind.role.id().to_owned(),
             shape: kind.shape.id().to_owned(),
@@ -55,10 +58,19 @@ pub struct FrameUpdate {
 fn update_frame(experiment: &Experiment, frame: &mut Frame, update: FrameUpdate) {
     let core = experiment.simulation.core();
     (frame.time, frame.events) = (core.now, core.events);
-    update_messages(experiment, &mut frame.messages, update.message_ids);
+    update_messages(experiment, core, &mut frame.messages, update.message_ids);
+    if let Some(overlay) = experiment.simulation.overlay() {
+        let mut added = Vec::new();
+        update_messages(experiment, overlay.core(), &mut added, update.message_ids);
+        // In the legend, the kinds of monitoring follow the system's.
+        let first_kind = experiment.instance().algorithm().messages.len() as u8;
+        added.iter_mut().for_each(|message| message.kind = message.kind - FIRST_SERVER_KIND + first_kind);
+        frame.messages.append(&mut added);
+    }
     if update.messages_only {
         return;
     }
+    let core = experiment.core_with_overlay();
     let overview = experiment.simulation.overview();
     let detail = if core.nodes.len() > MAX_NODES_WITH_CARDS { Detail::Dot } else { Detail::Card };
     let mut badges = fault_badges(experiment);
@@ -104,8 +116,7 @@ fn arc_frame(arc: &RingArc) -> ArcFrame {
     }
 }
 
-fn update_messages(experiment: &Experiment, messages: &mut Vec<MessageFrame>, with_ids: bool) {
-    let core = experiment.simulation.core();
+fn update_messages(experiment: &Experiment, core: &Core, messages: &mut Vec<MessageFrame>, with_ids: bool) {
     let message_id = |message: &InFlight| {
         let (from, to) = (experiment.node_name(message.from.0), experiment.node_name(message.to.0));
         MessageName { from, to, at: message.sent, nth: message.count, copy: u32::from(message.copy) }
@@ -202,7 +213,7 @@ fn faulty_links(core: &Core) -> Vec<LinkFrame> {
 }
 
 fn partitions(experiment: &Experiment) -> Vec<PartitionFrame> {
-    let core = experiment.simulation.core();
+    let core = experiment.core_with_overlay();
     let mut partitions = Vec::new();
     for (index, fault) in active_faults(core) {
         let FaultKind::Partition(groups) = &fault.kind else { continue };

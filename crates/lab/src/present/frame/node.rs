@@ -23,7 +23,7 @@ const NORMAL_REPLICATION_LAG: u64 = 3;
 
 /// Builds a node's frame in full detail, including its internals.
 pub(super) fn inspect_node(experiment: &Experiment, id: u32) -> NodeFrame {
-    let core = experiment.simulation.core();
+    let core = experiment.core_of(id);
     if id as usize >= core.nodes.len() {
         return NodeFrame::default();
     }
@@ -60,7 +60,7 @@ fn incarnations(experiment: &Experiment, id: u32) -> Vec<Incarnation> {
 
 /// Returns the badges for active faults, as `(kind, amount)` per node.
 pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<(String, String)>> {
-    let core = experiment.simulation.core();
+    let core = experiment.core_with_overlay();
     let mut badges: Map<u32, Vec<(String, String)>> = Map::new();
     for (_, fault) in active_faults(core) {
         let (kind, amount) = match &fault.kind {
@@ -113,7 +113,7 @@ pub(super) fn node_frame(
     detail: Detail,
     badges: Vec<(String, String)>,
 ) -> NodeFrame {
-    let core = experiment.simulation.core();
+    let core = experiment.core_of(id);
     let (meta, state) = (&core.meta[id as usize], &core.nodes[id as usize]);
     let role = experiment.instance().algorithm().roles.get(usize::from(meta.role));
     let view = experiment.simulation.observe(NodeId(id), detail);

@@ -23,7 +23,7 @@ pub(super) fn try_reuse(
     badges: &[(String, String)],
     role_names: &mut Vec<(&'static str, String)>,
 ) -> bool {
-    let core = experiment.simulation.core();
+    let core = experiment.core_of(id);
     let (meta, state) = (&core.meta[id as usize], &core.nodes[id as usize]);
     let is_running = !state.absent && state.up && !state.paused();
     let has_or_had_badges = !badges.is_empty() || !previous.badges.is_empty();

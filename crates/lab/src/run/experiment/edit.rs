@@ -11,6 +11,7 @@ use netsplit_scenario::{Action, Duration, Fault, Operation, Problem, Problems, S
 use netsplit_sim::fault::FAULTS;
 
 use crate::catalog::declarations::{ADD_NODE, catalog};
+use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::resolve::Resolver;
 
@@ -230,7 +231,11 @@ impl Experiment {
 
 /// Validates a scenario by converting it to JSON, so that the same rules apply as to a document.
 pub(super) fn validate(scenario: &Scenario) -> Result<Scenario, Problems> {
-    netsplit_scenario::validate(netsplit_scenario::to_value(scenario), catalog())
+    let scenario = netsplit_scenario::validate(netsplit_scenario::to_value(scenario), catalog())?;
+    if scenario.has_monitoring() {
+        on_demand!(crate::run::monitoring::check_rules(&scenario))?;
+    }
+    Ok(scenario)
 }
 
 /// Makes the paths of the problems under `path` relative to it.

@@ -19,11 +19,13 @@ use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::{Problems, Scenario};
 use netsplit_sim::Simulation;
 use netsplit_sim::composite::Wiring;
+use netsplit_sim::core::Core;
 use netsplit_sim::history::Observation;
 
 use crate::run::breakpoints::StopConditions;
 use crate::run::design::{self, DesignState, on_demand};
 use crate::run::instance::Instance;
+use crate::run::monitoring;
 use crate::run::recording::recorder::Recorder;
 use crate::run::setup::{self, BuiltSystem, find_algorithm};
 use crate::run::time_travel::{Position, TimeTravel};
@@ -135,12 +137,15 @@ impl Experiment {
         algorithm: &'static Algorithm,
         options: Options,
     ) -> Self {
-        let (built, design) = if scenario.is_design() {
+        let (mut built, design) = if scenario.is_design() {
             let (built, design) = on_demand!(design::build(&scenario));
             (built, Some(design))
         } else {
             (setup::build(&scenario, algorithm), None)
         };
+        if scenario.has_monitoring() {
+            built.simulation = on_demand!(monitoring::add_to(built.simulation, &scenario, algorithm));
+        }
         Self::start(scenario, algorithm, built, design, options)
     }
 
@@ -156,7 +161,8 @@ impl Experiment {
         let node_names: Vec<String> = simulation.core().meta.iter().map(|meta| meta.name.clone()).collect();
         let blueprint = design.as_ref().map(|design| &*design.blueprint);
         let promises = blueprint.map_or_else(|| (algorithm.promises)(&settings), |it| it.promises.clone());
-        let instance = Instance::new(algorithm, settings, promises, 0..node_names.len() as u32, options);
+        let mut instance = Instance::new(algorithm, settings, promises, 0..node_names.len() as u32, options);
+        instance.has_overlay = simulation.overlay().is_some();
         let timeline = Timeline::new(&Resolver {
             simulation: simulation.as_ref(),
             algorithm,
@@ -321,6 +327,21 @@ impl Experiment {
     /// The name of the node with this index, or `#` and the index if there is no such node.
     #[must_use]
     pub fn node_name(&self, node: u32) -> String {
-        self.node_names.get(node as usize).cloned().unwrap_or_else(|| format!("#{node}"))
+        let added = || Some(&self.core_with_overlay().meta.get(node as usize)?.name);
+        self.node_names.get(node as usize).or_else(added).cloned().unwrap_or_else(|| format!("#{node}"))
+    }
+
+    /// The engine's state for all nodes and faults, including the nodes that monitoring adds.
+    pub(crate) fn core_with_overlay(&self) -> &Core {
+        self.simulation.overlay().unwrap_or(self.simulation.as_ref()).core()
+    }
+
+    /// The state of the engine that runs this node.
+    pub(crate) fn core_of(&self, node: u32) -> &Core {
+        if (node as usize) < self.node_names.len() {
+            self.simulation.core()
+        } else {
+            self.core_with_overlay()
+        }
     }
 }

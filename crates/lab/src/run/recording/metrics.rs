@@ -180,6 +180,17 @@ impl Bucket {
         (!self.latency.histogram.is_empty()).then(|| self.latency.quantile(quantile))
     }
 
+    /// The latency statistics of several buckets together, or `None` if they are empty.
+    pub(crate) fn combined_latency(buckets: &[Rc<Self>]) -> Option<Latency> {
+        let mut combined = LatencyHistogram::new(BUCKET_DIGITS);
+        for bucket in buckets {
+            combined.histogram.add(&bucket.latency.histogram).ok()?;
+            combined.sum += bucket.latency.sum;
+            combined.max = combined.max.max(bucket.latency.max);
+        }
+        combined.summarize(buckets.iter().map(|bucket| bucket.ok).sum(), &[])
+    }
+
     /// The 99th percentile (ms) after adding the waits of overdue requests (ns).
     pub(crate) fn p99_with(bucket: Option<&Self>, overdue_waits: impl Iterator<Item = u64>) -> f64 {
         let mut histogram =

@@ -56,7 +56,8 @@ pub(crate) fn fault_blocks(experiment: &Experiment) -> Vec<FaultBlock> {
         let mut no_op_entries = experiment.recorder.no_op_entries.iter();
         let found_no_target =
             no_op_entries.any(|(_, entry)| experiment.timeline.origin(*entry) == Some(origin));
-        let no_effect = found_no_target || no_op_reason(scenario, &fault.kind).is_some();
+        let no_effect = found_no_target
+            || (no_op_reason(scenario, &fault.kind).is_some() && !hits_only_monitoring(experiment, fault));
         FaultBlock { index, kind: fault.kind.clone(), label, from, to, no_effect }
     };
     scenario.faults.iter().chain(&experiment.chaos_faults()).enumerate().map(to_block).collect()
@@ -82,6 +83,18 @@ impl Experiment {
     pub(crate) fn chaos_faults(&self) -> Vec<Fault> {
         self.resolver().expand_chaos(&self.timeline.servers)
     }
+}
+
+/// Whether a fault affects nothing but the nodes that monitoring has added to the system.
+pub(crate) fn hits_only_monitoring(experiment: &Experiment, fault: &Fault) -> bool {
+    if !experiment.instance().has_overlay {
+        return false;
+    }
+    let mut target = fault.target.clone();
+    let names = names_mut(&mut target);
+    let added =
+        names.iter().filter(|name| netsplit_scenario::monitoring::NODES.contains(&name.as_str())).count();
+    added > 0 && (added == names.len() || matches!(fault.target, Target::Link(_) | Target::Message(_)))
 }
 
 /// The node names in a fault's target.

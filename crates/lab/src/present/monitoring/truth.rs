@@ -1,0 +1,60 @@
+//! What really happened, as the clients experienced it. It does not depend on what Prometheus could scrape.
+
+use std::rc::Rc;
+
+use super::Dashboard;
+use crate::run::recording::metrics::Bucket;
+
+/// A point covers further buckets until it has this many requests, so that light traffic is not just noise.
+const MIN_REQUESTS: u64 = 50;
+/// A 99th percentile needs more requests than an average does.
+const MIN_REQUESTS_FOR_P99: u64 = 500;
+/// The most buckets that a point covers.
+const MAX_BUCKETS: usize = 5;
+
+impl Dashboard<'_> {
+    /// Returns the time between two points of a true series (ns).
+    #[must_use]
+    pub fn truth_step(&self) -> u64 {
+        self.experiment.recorder.metrics().bucket_width
+    }
+
+    /// Returns one of the [`TRUTHS`](netsplit_scenario::monitoring::TRUTHS) from the time `from` (ns) to the cursor.
+    /// Rates are per second and latencies are in seconds. A ratio or a latency has a gap where no request ended.
+    #[must_use]
+    pub fn truth(&self, id: &str, from: u64) -> Vec<(u64, f64)> {
+        let step = self.truth_step();
+        let indices = from.div_ceil(step).max(1)..=self.experiment.now() / step;
+        indices.filter_map(|index| Some((index * step, self.true_value(id, index as usize)?))).collect()
+    }
+
+    /// Returns the value at the start of the bucket with the index `end`.
+    fn true_value(&self, id: &str, end: usize) -> Option<f64> {
+        let buckets = &self.experiment.recorder.metrics().buckets;
+        let last = |count: usize| &buckets[(end - count).min(buckets.len())..end.min(buckets.len())];
+        let needed = if id == "latency_p99" { MIN_REQUESTS_FOR_P99 } else { MIN_REQUESTS };
+        let max_count = MAX_BUCKETS.min(end);
+        let count = (1..max_count).find(|count| requests(last(*count)) >= needed).unwrap_or(max_count);
+        let window = last(count);
+        let seconds = (count as u64 * self.truth_step()) as f64 / 1e9;
+        let (total, failed) = (requests(window) as f64, failures(window) as f64);
+        match id {
+            "request_rate" => Some(total / seconds),
+            "error_rate" => Some(failed / seconds),
+            "error_ratio" => (total > 0.0).then(|| failed / total),
+            "latency_p50" => Some(Bucket::combined_latency(window)?.p50 / 1e3),
+            "latency_p99" => Some(Bucket::combined_latency(window)?.p99 / 1e3),
+            "latency_mean" => Some(Bucket::combined_latency(window)?.mean / 1e3),
+            "targets_up" => Some(f64::from(self.running_targets(end as u64 * self.truth_step()))),
+            _ => None,
+        }
+    }
+}
+
+fn failures(buckets: &[Rc<Bucket>]) -> u64 {
+    buckets.iter().map(|bucket| bucket.failed + bucket.timed_out).sum()
+}
+
+fn requests(buckets: &[Rc<Bucket>]) -> u64 {
+    failures(buckets) + buckets.iter().map(|bucket| bucket.ok).sum::<u64>()
+}

@@ -1,0 +1,32 @@
+//! Checks the answers of the running server. The journal checks the pending period of alerts.
+
+use netsplit_promql::{Query, Sample};
+use netsplit_sim::view::Text;
+
+use crate::monitoring::metrics::REQUESTS;
+use crate::monitoring::server::Server;
+use crate::monitoring::timestamp;
+
+pub(crate) const COUNTER_RESETS: &str = "prometheus_resets";
+pub(crate) const STALENESS: &str = "prometheus_staleness";
+pub(crate) const PENDING_PERIOD: &str = "prometheus_pending";
+
+fn evaluate(server: &Server, query: &str, time: i64) -> Vec<Sample> {
+    let evaluate = |query: Query| query.instant_vector(&server.store, time, &server.config.query_options());
+    Query::parse(query).and_then(evaluate).unwrap_or_default()
+}
+
+/// Checks that no counter has a negative rate.
+pub(crate) fn check_rates(server: &Server, time: i64) -> Option<Text> {
+    let range = timestamp(server.config.rate_interval(0));
+    let negative = evaluate(server, &format!("rate({REQUESTS}[{range}ms]) < 0"), time);
+    let instance = negative.first()?.labels.get("instance");
+    Some(Text::new("breach-prometheus-resets").with("instance", instance.to_owned()))
+}
+
+/// Checks that queries no longer return the series of an instance whose scrape has failed.
+pub(crate) fn check_staleness(server: &Server, instance: &str, time: i64) -> Option<Text> {
+    let is_returned =
+        evaluate(server, REQUESTS, time).iter().any(|sample| sample.labels.get("instance") == instance);
+    is_returned.then(|| Text::new("breach-prometheus-staleness").with("instance", instance.to_owned()))
+}

@@ -1,0 +1,105 @@
+//! The settings of Prometheus, Alertmanager and the dashboard. They mirror a document's `monitoring` field.
+
+use std::rc::Rc;
+
+use netsplit_promql::{self as promql, Options, Query};
+use netsplit_sim::time::{MILLISECOND, Nanos};
+
+use super::timestamp;
+use crate::PlantedBug;
+
+/// The number of points above which a panel's step is raised.
+const MAX_POINTS: u64 = 300;
+
+/// The settings of a monitored run.
+pub struct Config {
+    /// The time between two scrapes.
+    pub scrape_interval: Nanos,
+    /// The time after which a scrape fails. It must not exceed the interval.
+    pub scrape_timeout: Nanos,
+    /// The time between two evaluations of the rules.
+    pub evaluation_interval: Nanos,
+    /// The ascending upper bounds of the latency histogram's buckets.
+    pub buckets: Rc<[Nanos]>,
+    /// The rules, in the order of their evaluation.
+    pub rules: Vec<Rule>,
+    /// The delay before a group's first notification.
+    pub group_wait: Nanos,
+    /// The delay between its later notifications.
+    pub group_interval: Nanos,
+    /// The panel on the board.
+    pub panel: Panel,
+    pub(crate) bug: PlantedBug,
+}
+
+/// A rule that Prometheus evaluates regularly.
+pub struct Rule {
+    /// The name of the alert, or of the recorded metric.
+    pub name: String,
+    /// The expression.
+    pub query: Query,
+    /// What happens with its result.
+    pub kind: RuleKind,
+}
+
+/// The two kinds of [`Rule`].
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum RuleKind {
+    /// Each series is an alert, which fires after it has been pending for this long.
+    Alerting(Nanos),
+    /// The series are stored.
+    Recording,
+}
+
+/// The graph on the board.
+#[derive(Default)]
+pub struct Panel {
+    /// The PromQL query.
+    pub query: String,
+    /// The time between two points, or `None` to choose it automatically.
+    pub step: Option<Nanos>,
+    /// The id of the true series behind it.
+    pub truth: String,
+    /// The length of the run, or 0 if it is unknown. A short run is shown whole.
+    pub run_length: Nanos,
+}
+
+impl Config {
+    /// Returns settings without rules or buckets, in which every duration is `interval`.
+    #[must_use]
+    pub fn every(interval: Nanos) -> Self {
+        Self {
+            scrape_interval: interval,
+            scrape_timeout: interval,
+            evaluation_interval: interval,
+            buckets: Rc::default(),
+            rules: Vec::new(),
+            group_wait: interval,
+            group_interval: interval,
+            panel: Panel::default(),
+            bug: PlantedBug::None,
+        }
+    }
+
+    /// Returns Grafana's `$__rate_interval` for a step: four scrapes, or one step and one scrape if that is longer.
+    #[must_use]
+    pub fn rate_interval(&self, step: Nanos) -> Nanos {
+        step.saturating_add(self.scrape_interval).max(4 * self.scrape_interval)
+    }
+
+    /// Returns the smallest multiple of the scrape interval that gives a time range a readable number of points.
+    #[must_use]
+    pub fn auto_step(&self, from: Nanos, to: Nanos) -> Nanos {
+        let step = (to.saturating_sub(from) / MAX_POINTS).max(1).next_multiple_of(self.scrape_interval);
+        step.next_multiple_of(MILLISECOND)
+    }
+
+    pub(crate) fn query_options(&self) -> Options {
+        let planted_bug = match self.bug {
+            PlantedBug::IgnoresResets => Some(promql::PlantedBug::IgnoreCounterResets),
+            PlantedBug::IgnoresStaleness => Some(promql::PlantedBug::IgnoreStaleMarkers),
+            PlantedBug::None | PlantedBug::KeepsPending => None,
+        };
+        Options { planted_bug, subquery_step: timestamp(self.evaluation_interval), ..Options::default() }
+    }
+}

@@ -1,0 +1,240 @@
+//! The state that outlives crashes: service discovery, and the history of alerts and notifications.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use netsplit_promql::{Error, Labels};
+use netsplit_sim::NodeId;
+use netsplit_sim::chunked::Chunked;
+use netsplit_sim::core::Core;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::trace::Kind;
+use netsplit_sim::view::{Arg, Text};
+use netsplit_sim::watch::Violation;
+
+use super::process::Process;
+use super::server::{Target, Targets};
+use super::{Config, RuleKind};
+use crate::invariants::{COUNTER_RESETS, PENDING_PERIOD, STALENESS, check_rates, check_staleness};
+use crate::reality::Reality;
+
+/// Further targets are not scraped.
+pub(super) const MAX_TARGETS: usize = 1_000;
+/// Further alerts and notifications are left out of the history.
+const MAX_HISTORY: usize = 10_000;
+
+/// Something that a server did during the current event. An `i64` is a timestamp.
+#[derive(Clone)]
+pub(super) enum Report {
+    Started,
+    ScrapesFinished(i64),
+    TargetLost(Labels, i64),
+    /// An alerting rule returned the series in `is_firing`.
+    Evaluated {
+        rule: u32,
+        clock: Nanos,
+        is_firing: BTreeMap<Labels, bool>,
+    },
+    RuleFailed(u32, Error),
+    Notified {
+        rule: u32,
+        firing: u32,
+        resolved: u32,
+    },
+}
+
+/// A period in which an alert's condition held, in true time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct AlertPeriod {
+    /// The name of the rule.
+    pub name: String,
+    /// The labels, such as `{instance="n1"}`. Empty if there are none.
+    pub labels: String,
+    /// The first evaluation at which the condition held.
+    pub pending_at: Nanos,
+    /// When the alert started firing.
+    pub firing_at: Option<Nanos>,
+    /// When the condition stopped holding, or Prometheus crashed.
+    pub ended_at: Option<Nanos>,
+}
+
+/// A message from Alertmanager to the person on call.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Notification {
+    /// The true time.
+    pub at: Nanos,
+    /// The name of the rule.
+    pub name: String,
+    /// The number of alerts that are firing.
+    pub firing: u32,
+    /// The number of alerts that have resolved since the previous notification.
+    pub resolved: u32,
+}
+
+#[derive(Clone)]
+pub(crate) struct Journal {
+    pub config: Rc<Config>,
+    pub server: NodeId,
+    pub alerts: Rc<Vec<AlertPeriod>>,
+    pub notifications: Rc<Vec<Notification>>,
+    /// `None` if another system is being monitored.
+    pub reality: Option<Reality>,
+    pub(super) targets: Targets,
+    /// The number of targets that were really running, at each time when it changed.
+    pub(super) running: Chunked<(Nanos, u32)>,
+    /// The latest error of each rule that has failed.
+    pub(super) rule_errors: BTreeMap<u32, Error>,
+    /// For each open period, its index in `alerts` and its start on the server's clock.
+    open: BTreeMap<(u32, Labels), (usize, Nanos)>,
+}
+
+impl Journal {
+    pub(super) fn new(config: Rc<Config>, server: NodeId) -> Self {
+        Self {
+            config,
+            server,
+            alerts: Rc::default(),
+            notifications: Rc::default(),
+            reality: None,
+            targets: Targets::default(),
+            running: Chunked::default(),
+            rule_errors: BTreeMap::new(),
+            open: BTreeMap::new(),
+        }
+    }
+
+    pub(crate) fn alertmanager(&self) -> NodeId {
+        NodeId(self.server.0 + 1)
+    }
+
+    pub(super) fn discover(&mut self, node: NodeId, endpoint: Option<u64>, job: &str, instance: &str) {
+        if self.targets.len() < MAX_TARGETS {
+            let labels = Labels::new([("job", job), ("instance", instance)]);
+            Rc::make_mut(&mut self.targets).insert(instance.to_owned(), Target { node, endpoint, labels });
+        }
+    }
+
+    pub(super) fn count_running(&self, nodes: &[Process], core: &Core) -> u32 {
+        let is_running = |target: &&Target| {
+            let state = &core.nodes[target.node.index()];
+            let has_stopped = matches!(&nodes[target.node.index()], Process::Exporter(exporter) if !exporter.endpoints.contains_key(&target.endpoint));
+            state.up && !state.paused() && !has_stopped
+        };
+        self.targets.values().filter(is_running).count() as u32
+    }
+
+    pub(super) fn record_running(&mut self, now: Nanos, count: u32) {
+        if self.running.iter().next_back().is_none_or(|(_, last)| *last != count) {
+            self.running.push((now, count));
+        }
+    }
+
+    pub(super) fn record(&mut self, nodes: &mut [Process], core: &Core) -> Vec<Violation> {
+        // A message cannot start or stop a process.
+        if core.trace.last().is_some_and(|record| record.kind != Kind::Arrive) {
+            self.record_running(core.now, self.count_running(nodes, core));
+        }
+        let index = self.server.index();
+        let [Process::Server(server), Process::Alertmanager(manager), ..] = &mut nodes[index..] else {
+            unreachable!("`add_servers` adds both");
+        };
+        server.targets.clone_from(&self.targets);
+        if let Some(reality) = &mut self.reality {
+            reality.update(core);
+        }
+        if !core.nodes[index].up {
+            self.close_periods(core.now, &|_, _| true);
+        }
+        let mut violations = Vec::new();
+        let mut report =
+            |id, text: Option<Text>| violations.extend(text.map(|text| Violation::new(id, &[index], text)));
+        for event in std::mem::take(&mut server.reports).into_iter().chain(manager.reports.drain(..)) {
+            match event {
+                Report::Started => self.close_periods(core.now, &|_, _| true),
+                // Another system's verdicts do not cover its monitoring.
+                Report::ScrapesFinished(_) | Report::TargetLost(..) if self.reality.is_none() => {}
+                Report::ScrapesFinished(time) => report(COUNTER_RESETS, check_rates(server, time)),
+                Report::TargetLost(target, time) => {
+                    report(STALENESS, check_staleness(server, target.get("instance"), time))
+                }
+                Report::Evaluated { rule, clock, is_firing } => {
+                    self.close_periods(core.now, &|other, labels| {
+                        other == rule && !is_firing.contains_key(labels)
+                    });
+                    for (labels, is_firing) in is_firing {
+                        report(
+                            PENDING_PERIOD,
+                            self.extend_period((rule, labels), is_firing, core.now, clock),
+                        );
+                    }
+                }
+                Report::RuleFailed(rule, error) => drop(self.rule_errors.insert(rule, error)),
+                Report::Notified { .. } if self.notifications.len() >= MAX_HISTORY => {}
+                Report::Notified { rule, firing, resolved } => {
+                    let name = self.config.rules[rule as usize].name.clone();
+                    Rc::make_mut(&mut self.notifications).push(Notification {
+                        at: core.now,
+                        name,
+                        firing,
+                        resolved,
+                    });
+                }
+            }
+        }
+        violations
+    }
+
+    fn close_periods(&mut self, now: Nanos, has_ended: &dyn Fn(u32, &Labels) -> bool) {
+        self.open.retain(|(rule, labels), (index, _)| {
+            let has_ended = has_ended(*rule, labels);
+            if has_ended {
+                Rc::make_mut(&mut self.alerts)[*index].ended_at = Some(now);
+            }
+            !has_ended
+        });
+    }
+
+    /// Records that an alert's condition holds. Returns an explanation if the alert has fired too early.
+    fn extend_period(
+        &mut self,
+        key: (u32, Labels),
+        is_firing: bool,
+        now: Nanos,
+        clock: Nanos,
+    ) -> Option<Text> {
+        let rule = &self.config.rules[key.0 as usize];
+        if !self.open.contains_key(&key) && self.alerts.len() < MAX_HISTORY {
+            self.open.insert(key.clone(), (self.alerts.len(), clock));
+            let labels = if key.1.iter().next().is_some() { key.1.to_string() } else { String::new() };
+            let period = AlertPeriod {
+                name: rule.name.clone(),
+                labels,
+                pending_at: now,
+                firing_at: None,
+                ended_at: None,
+            };
+            Rc::make_mut(&mut self.alerts).push(period);
+        }
+        let (index, since) = *self.open.get(&key)?;
+        if !is_firing || self.alerts[index].firing_at.is_some() {
+            return None;
+        }
+        Rc::make_mut(&mut self.alerts)[index].firing_at = Some(now);
+        let RuleKind::Alerting(required) = rule.kind else { return None };
+        let held = clock.saturating_sub(since);
+        let text = Text::new("breach-prometheus-pending").with("alert", rule.name.clone());
+        (held < required).then(|| text.with("held", Arg::Time(held)).with("required", Arg::Time(required)))
+    }
+
+    /// Returns the numbers of pending and of firing alerts.
+    pub(super) fn active_alerts(&self) -> (usize, usize) {
+        let firing = self.open.values().filter(|(index, _)| self.alerts[*index].firing_at.is_some()).count();
+        (self.open.len() - firing, firing)
+    }
+
+    pub(super) fn heap(&self) -> usize {
+        128 * (self.alerts.len() + self.notifications.len()) + self.reality.as_ref().map_or(0, Reality::heap)
+    }
+}

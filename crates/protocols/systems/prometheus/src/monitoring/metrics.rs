@@ -1,0 +1,75 @@
+//! The counters that a target keeps in memory, as Prometheus's client libraries do.
+
+use std::rc::Rc;
+
+use netsplit_promql::{Labels, METRIC_NAME, format_value};
+use netsplit_sim::time::Nanos;
+
+use super::seconds;
+
+pub(crate) const REQUESTS: &str = "http_requests_total";
+
+/// The contents of a target's `/metrics` page.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Metrics {
+    pub started_at: Nanos,
+    /// The 99th percentile of a target that computes its own, as a summary does.
+    pub p99: Option<Nanos>,
+    /// The number of responses with each HTTP status.
+    responses: Vec<(u16, u64)>,
+    bounds: Rc<[Nanos]>,
+    /// The number of responses in each bucket, not cumulative. The last bucket has no bound.
+    buckets: Vec<u64>,
+    total_latency: Nanos,
+}
+
+impl Metrics {
+    pub(crate) fn new(bounds: &Rc<[Nanos]>) -> Self {
+        Self {
+            started_at: 0,
+            p99: None,
+            // Exposing these from the start makes an error ratio 0 instead of absent.
+            responses: vec![(200, 0), (500, 0)],
+            bounds: Rc::clone(bounds),
+            buckets: vec![0; bounds.len() + 1],
+            total_latency: 0,
+        }
+    }
+
+    pub(crate) fn count(&mut self, status: u16, latency: Option<Nanos>) {
+        match self.responses.iter_mut().find(|(other, _)| *other == status) {
+            Some((_, count)) => *count += 1,
+            None => self.responses.push((status, 1)),
+        }
+        if let Some(latency) = latency {
+            self.buckets[self.bounds.partition_point(|bound| *bound < latency)] += 1;
+            self.total_latency = self.total_latency.saturating_add(latency);
+        }
+    }
+
+    pub(crate) fn requests(&self) -> u64 {
+        self.responses.iter().map(|(_, count)| count).sum()
+    }
+
+    /// Returns each series on the page with its value. `target` has the labels that Prometheus adds.
+    pub(super) fn samples(&self, target: &Labels) -> Vec<(Labels, f64)> {
+        let metric = |name: &str| target.with(METRIC_NAME, name);
+        let mut samples = vec![(metric("process_start_time_seconds"), seconds(self.started_at))];
+        for (status, count) in &self.responses {
+            samples.push((metric(REQUESTS).with("code", &status.to_string()), *count as f64));
+        }
+        let bucket = metric("http_request_duration_seconds_bucket");
+        let bounds = self.bounds.iter().map(|bound| seconds(*bound)).chain([f64::INFINITY]);
+        let mut total = 0.0;
+        for (bound, count) in bounds.zip(&self.buckets) {
+            total += *count as f64;
+            samples.push((bucket.with("le", &format_value(bound)), total));
+        }
+        samples.push((metric("http_request_duration_seconds_count"), total));
+        samples.push((metric("http_request_duration_seconds_sum"), seconds(self.total_latency)));
+        if let Some(p99) = self.p99 {
+            samples.push((metric("http_request_latency_seconds").with("quantile", "0.99"), seconds(p99)));
+        }
+        samples
+    }
+}

@@ -1,0 +1,165 @@
+//! [`Monitor`]: queries on the state of Prometheus and Alertmanager, as Grafana makes them.
+
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
+
+use netsplit_promql::{Error, METRIC_NAME, Query, Store};
+use netsplit_sim::composite::Composite;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::{Simulation, small};
+
+use super::journal::MAX_TARGETS;
+use super::process::Process;
+use super::server::MAX_SAMPLES;
+use super::{AlertPeriod, Config, Notification, nanos, timestamp};
+
+/// One series in the result of a range query.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Line {
+    /// The metric's name and labels.
+    pub name: String,
+    /// The values at multiples of the step. A missing step is a gap.
+    pub points: Vec<(Nanos, f64)>,
+}
+
+/// One scrape of one target.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Scrape {
+    /// Its start, on Prometheus's clock.
+    pub at: Nanos,
+    /// The target's name.
+    pub instance: String,
+    /// Whether it succeeded.
+    pub up: bool,
+}
+
+/// Read access to the monitoring of a simulation. While Prometheus is down, queries read its disk.
+pub struct Monitor<'a> {
+    pub(crate) run: &'a Composite<Process>,
+    recalled_server: OnceCell<Option<Process>>,
+}
+
+impl<'a> Monitor<'a> {
+    /// Returns `None` if the simulation is not monitored.
+    #[must_use]
+    pub fn of(simulation: &'a dyn Simulation) -> Option<Self> {
+        simulation.overlay().unwrap_or(simulation).as_composite()?.downcast_ref().map(Self::new)
+    }
+
+    pub(super) fn new(run: &'a Composite<Process>) -> Self {
+        Self { run, recalled_server: OnceCell::new() }
+    }
+
+    /// Returns the settings.
+    #[must_use]
+    pub fn settings(&self) -> &'a Config {
+        &self.run.journal().config
+    }
+
+    /// Returns whether Prometheus's process is running.
+    #[must_use]
+    pub fn is_server_up(&self) -> bool {
+        self.run.core().nodes[self.run.journal().server.index()].up
+    }
+
+    pub(crate) fn store(&self) -> &Store {
+        let node = self.run.journal().server;
+        let recall = || if self.is_server_up() { None } else { self.run.recalled_state(node) };
+        match self.recalled_server.get_or_init(recall).as_ref().unwrap_or(&self.run.nodes()[node.index()]) {
+            Process::Server(server) => &server.store,
+            _ => unreachable!("the journal names the server"),
+        }
+    }
+
+    /// Evaluates a query at each multiple of `step` from `from` to `to`, but not in the future.
+    ///
+    /// # Errors
+    /// Fails if the query is invalid, unsupported or too expensive.
+    pub fn query_range(&self, query: &str, from: Nanos, to: Nanos, step: Nanos) -> Result<Vec<Line>, Error> {
+        let config = self.settings();
+        let step = nanos(timestamp(step).max(1));
+        let mut query = query.to_owned();
+        let variables = [
+            ("$__rate_interval", config.rate_interval(step)),
+            ("$__interval", step),
+            ("$__range", to.saturating_sub(from)),
+        ];
+        for (variable, value) in variables {
+            // The padding keeps the positions in error messages valid.
+            let duration = format!("{}ms", timestamp(value).max(1));
+            query = query.replace(variable, &format!("{duration:width$}", width = variable.len()));
+        }
+        let query = Query::parse(&query)?;
+        let (start, end) = (timestamp(from.next_multiple_of(step)), timestamp(to.min(self.run.now())));
+        if start > end {
+            return Ok(Vec::new());
+        }
+        let result = query.range(self.store(), start, end, timestamp(step), &config.query_options())?;
+        let lines = result.iter().map(|series| Line {
+            name: series.labels.to_string(),
+            points: series.points.iter().map(|(time, value)| (nanos(*time), *value)).collect(),
+        });
+        Ok(lines.collect())
+    }
+
+    /// Returns the stored scrapes from `from` to `to`, oldest first.
+    #[must_use]
+    pub fn scrapes(&self, from: Nanos, to: Nanos) -> Vec<Scrape> {
+        let (store, mut scrapes) = (self.store(), Vec::new());
+        for (series, labels) in store.series().filter(|(_, labels)| labels.get(METRIC_NAME) == "up") {
+            scrapes.extend(store.samples(series, timestamp(from), timestamp(to)).filter_map(
+                |(time, value)| {
+                    Some(Scrape {
+                        at: nanos(time),
+                        instance: labels.get("instance").to_owned(),
+                        up: value? > 0.0,
+                    })
+                },
+            ));
+        }
+        small::sort_by_key(&mut scrapes, |scrape| scrape.at);
+        scrapes
+    }
+
+    /// Returns the number of targets that were really running at a time, whatever their scrapes said.
+    #[must_use]
+    pub fn running_targets(&self, at: Nanos) -> u32 {
+        self.run.journal().running.iter().rfind(|(since, _)| *since <= at).map_or(0, |(_, count)| *count)
+    }
+
+    /// Returns the names of the stored metrics, in alphabetical order.
+    #[must_use]
+    pub fn metric_names(&self) -> Vec<String> {
+        let names: BTreeSet<&str> =
+            self.store().series().map(|(_, labels)| labels.get(METRIC_NAME)).collect();
+        names.into_iter().map(str::to_owned).collect()
+    }
+
+    /// Returns the alerts so far, oldest first.
+    #[must_use]
+    pub fn alerts(&self) -> Vec<AlertPeriod> {
+        self.run.journal().alerts.to_vec()
+    }
+
+    /// Returns the notifications so far, oldest first.
+    #[must_use]
+    pub fn notifications(&self) -> Vec<Notification> {
+        self.run.journal().notifications.to_vec()
+    }
+
+    /// Iterates over the names of the rules that have failed to evaluate, each with its latest error.
+    pub fn rule_errors(&self) -> impl Iterator<Item = (&str, &Error)> {
+        let errors = self.run.journal().rule_errors.iter();
+        errors.map(|(rule, error)| (self.settings().rules[*rule as usize].name.as_str(), error))
+    }
+
+    /// Returns the maximum numbers of targets and of samples if one of them has been reached, so that data is missing.
+    #[must_use]
+    pub fn reached_limits(&self) -> Option<(usize, usize)> {
+        let is_reached =
+            self.run.journal().targets.len() >= MAX_TARGETS || self.store().sample_count() >= MAX_SAMPLES;
+        is_reached.then_some((MAX_TARGETS, MAX_SAMPLES))
+    }
+}

@@ -1,0 +1,305 @@
+//! Attaches monitoring to another system, without changing that system's run.
+//!
+//! The *overlay* is a second simulation on the same network, with the same faults. It has an [`Exporter`] in place of
+//! each of the system's nodes, followed by Prometheus and Alertmanager. It follows the system's clock, and the only
+//! data that it gets from the system is what each node [measured](netsplit_sim::telemetry) about itself.
+//!
+//! At equal times, the overlay's events run before the system's. Its state therefore does not depend on how a run is
+//! divided into batches.
+
+use std::any::Any;
+use std::rc::Rc;
+
+use netsplit_parts::record::{Algorithm, Setup};
+use netsplit_sim::cluster::Stop;
+use netsplit_sim::composite::{Composite, Member};
+use netsplit_sim::core::{Core, NodeMeta};
+use netsplit_sim::fault::{Entry, Fault, FaultKind, Selector};
+use netsplit_sim::history::{Observation, ObservationKind};
+use netsplit_sim::network::Transport;
+use netsplit_sim::node::Action;
+use netsplit_sim::scene::{Scene, SceneContext};
+use netsplit_sim::small::Set;
+use netsplit_sim::telemetry::{self, Measured, Measurement};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
+use netsplit_sim::{Cluster, NodeId, Simulation};
+
+use super::exporter::Exporter;
+use super::journal::MAX_TARGETS;
+use super::metrics::Metrics;
+use super::process::Process;
+use super::{Config, add_servers, view};
+
+/// Limits the number of measurements that wait for the overlay.
+const EVENTS_PER_BATCH: u64 = 4_096;
+
+struct Monitored {
+    system: Box<dyn Simulation>,
+    algorithm: &'static Algorithm,
+    overlay: Composite<Process>,
+    /// The schedule entries that had no effect on the overlay.
+    no_op_entries: Set<u32>,
+}
+
+/// Adds Prometheus and Alertmanager to a simulation that has not started. They get the next two node indices.
+#[must_use]
+pub fn attach(
+    mut system: Box<dyn Simulation>,
+    algorithm: &'static Algorithm,
+    setup: &Setup,
+    config: Config,
+) -> Box<dyn Simulation> {
+    telemetry::enable(system.as_mut());
+    let core = system.core();
+    let exporter = Process::Exporter(Exporter::new(Metrics::new(&config.buckets)));
+    let stand_in = |meta: &NodeMeta| (NodeMeta { patience: Vec::new(), ..meta.clone() }, exporter.clone());
+    let mut nodes = core.meta.iter().map(stand_in).collect();
+    let journal = add_servers(&mut nodes, setup, config, algorithm.roles.len() as u8);
+    let mut network = setup.network.clone();
+    for profile in &mut network.profiles {
+        // Scrapes use TCP, and the latencies of the system's own kinds of message do not apply to them.
+        profile.transport = Transport::Stream;
+        profile.own.clear();
+    }
+    let mut overlay = Composite::new(Cluster::new(setup.seed, network, nodes), Vec::new(), journal);
+    overlay.listen(true);
+    let node_ids = (0..core.nodes.len() as u32).map(NodeId);
+    node_ids.clone().for_each(|node| overlay.set_restart_time(node, core.restart_time(node)));
+    let mut monitored = Monitored { system, algorithm, overlay, no_op_entries: Set::new() };
+    node_ids.for_each(|node| monitored.discover_server(node));
+    Box::new(monitored)
+}
+
+impl Monitored {
+    fn is_present_server(&self, node: NodeId) -> bool {
+        let core = self.overlay.core();
+        let role = self.algorithm.roles.get(usize::from(core.meta[node.index()].role));
+        role.is_some_and(|role| !role.client) && !core.nodes[node.index()].absent
+    }
+
+    /// Puts Prometheus and Alertmanager on the largest side of a partition that lists every server but them.
+    /// They would otherwise be cut off from all of their targets.
+    fn choose_side(&self, groups: &mut [Vec<Selector>]) {
+        let (journal, core) = (self.overlay.journal(), self.overlay.core());
+        let listed = core.selected(&groups.concat());
+        if groups.len() < 2
+            || (0..journal.server.0)
+                .map(NodeId)
+                .any(|node| self.is_present_server(node) && !listed.contains(&node))
+        {
+            return;
+        }
+        let rank = |group: &&mut Vec<Selector>| {
+            let nodes = core.selected(group);
+            (
+                nodes.contains(&journal.server),
+                nodes.iter().filter(|node| self.is_present_server(**node)).count(),
+            )
+        };
+        if let Some(side) = groups.iter_mut().max_by_key(rank) {
+            let unlisted =
+                [journal.server, journal.alertmanager()].into_iter().filter(|node| !listed.contains(node));
+            side.extend(unlisted.map(Selector::Node));
+        }
+    }
+
+    fn discover_server(&mut self, node: NodeId) {
+        if self.is_present_server(node) {
+            self.discover(node);
+        }
+    }
+
+    /// Makes a node a target. Its job is its part of a design, or else its role.
+    fn discover(&mut self, node: NodeId) {
+        let NodeMeta { name, role, .. } = &self.system.core().meta[node.index()];
+        let targets = &self.overlay.journal().targets;
+        if targets.len() < MAX_TARGETS && !targets.contains_key(name) {
+            let role = self.algorithm.roles.get(usize::from(*role)).map_or("", |role| role.id);
+            let job = name.split_once('.').map_or(role, |(part, _)| part);
+            self.overlay.run_handler(node, |_, journal, _| journal.discover(node, None, job, name));
+            self.publish_targets();
+        }
+    }
+
+    fn publish_targets(&mut self) {
+        let (journal, core) = (self.overlay.journal(), self.overlay.core());
+        let (now, running) = (core.now, journal.count_running(self.overlay.nodes(), core));
+        self.overlay.run_handler(journal.server, |process, journal, _| {
+            journal.record_running(now, running);
+            if let Process::Server(server) = process {
+                server.targets.clone_from(&journal.targets);
+            }
+        });
+    }
+
+    fn advance_overlay(&mut self, until: Nanos) {
+        let mut observations = Vec::new();
+        while self.overlay.run(until, 1) == Stop::Events {
+            self.overlay.drain(&mut observations);
+            for observation in observations.drain(..) {
+                match observation.what {
+                    ObservationKind::Born => self.discover_server(observation.node),
+                    ObservationKind::NoEffect(index) => drop(self.no_op_entries.add(index)),
+                    _ => {}
+                }
+            }
+        }
+    }
+
+    fn apply(&mut self, Measurement { time, node, what, .. }: Measurement) {
+        self.advance_overlay(time);
+        // A client whose library answers its requests is a target too.
+        if matches!(what, Measured::Exchange(caller, _) if caller == node) {
+            self.discover(node);
+        }
+        let changes_targets = matches!(what, Measured::Exposed(..) | Measured::Unexposed(..));
+        self.overlay.run_handler(node, |process, journal, ctx| {
+            let Process::Exporter(exporter) = process else { return };
+            match what {
+                Measured::Exchange(caller, exchange) => {
+                    exporter.count_exchange(caller, exchange, ctx.elapsed())
+                }
+                Measured::Response(endpoint, status, latency) => {
+                    exporter.count(endpoint, status, Some(latency))
+                }
+                Measured::Exposed(endpoint, names) => {
+                    let (job, instance) = *names;
+                    exporter.start_endpoint(Some(endpoint), ctx.clock());
+                    journal.discover(node, Some(endpoint), &job, &instance);
+                }
+                Measured::Unexposed(endpoint, is_deleted) => {
+                    exporter.endpoints.remove(&Some(endpoint));
+                    if is_deleted {
+                        Rc::make_mut(&mut journal.targets)
+                            .retain(|_, target| (target.node, target.endpoint) != (node, Some(endpoint)));
+                    }
+                }
+                Measured::Exited(restart_after) => ctx.exit(restart_after),
+                _ => {}
+            }
+        });
+        if changes_targets {
+            self.publish_targets();
+        }
+    }
+}
+
+impl Simulation for Monitored {
+    fn run(&mut self, until: Nanos, max_events: u64) -> Stop {
+        let mut remaining = max_events;
+        loop {
+            let batch = remaining.min(EVENTS_PER_BATCH);
+            remaining -= batch;
+            let stop = self.system.run(until, batch);
+            telemetry::take(self.system.as_mut()).into_iter().for_each(|measurement| self.apply(measurement));
+            self.advance_overlay(self.system.now());
+            if stop != Stop::Events || remaining == 0 {
+                return stop;
+            }
+        }
+    }
+
+    fn schedule_fault(&mut self, fault: Fault) -> usize {
+        let mut extended = fault.clone();
+        if let FaultKind::Partition(groups) = &mut extended.kind {
+            self.choose_side(groups);
+        }
+        self.overlay.schedule_fault(extended);
+        self.system.schedule_fault(fault)
+    }
+
+    fn schedule_action(&mut self, at: Nanos, mut action: Action) -> usize {
+        self.overlay.schedule_action(at, action.clone());
+        // The two servers are already running, and the system could not look them up.
+        if action.node >= Some(self.overlay.journal().server) {
+            action.id.clear();
+        }
+        self.system.schedule_action(at, action)
+    }
+
+    fn end_fault(&mut self, index: usize, at: Nanos) {
+        self.overlay.end_fault(index, at);
+        self.system.end_fault(index, at);
+    }
+
+    /// A fault that hits only the overlay is not reported as having no effect.
+    fn drain(&mut self, into: &mut Vec<Observation>) {
+        self.system.drain(into);
+        let hit_overlay = |index: u32| {
+            matches!(self.core().entries.get(index as usize), Some(Entry::Fault(_)))
+                && !self.no_op_entries.contains(&index)
+        };
+        into.retain(
+            |observation| !matches!(observation.what, ObservationKind::NoEffect(index) if hit_overlay(index)),
+        );
+    }
+
+    fn observe(&self, node: NodeId, detail: Detail) -> NodeView {
+        if node < self.overlay.journal().server {
+            self.system.observe(node, detail)
+        } else {
+            self.overlay.observe(node, detail)
+        }
+    }
+
+    fn scene(&self, context: &SceneContext<'_>) -> Scene {
+        let mut scene = self.system.scene(context);
+        for label in view::server_labels(&self.overlay) {
+            scene.control.push(label.node);
+            scene.labels.push(label);
+        }
+        scene
+    }
+
+    fn fork(&self) -> Box<dyn Simulation> {
+        Box::new(Self {
+            system: self.system.fork(),
+            algorithm: self.algorithm,
+            overlay: self.overlay.clone(),
+            no_op_entries: self.no_op_entries.clone(),
+        })
+    }
+
+    fn footprint(&self) -> usize {
+        self.system.footprint() + self.overlay.footprint()
+    }
+
+    fn overlay(&self) -> Option<&dyn Simulation> {
+        Some(&self.overlay)
+    }
+
+    fn core(&self) -> &Core {
+        self.system.core()
+    }
+    fn trace_hash(&self) -> u128 {
+        self.system.trace_hash()
+    }
+    fn listen(&mut self, listening: bool) {
+        self.system.listen(listening);
+    }
+    fn watch(&mut self, watching: bool) {
+        self.system.watch(watching);
+    }
+    fn overview(&self) -> ClusterView {
+        self.system.overview()
+    }
+    fn data(&self) -> StoredData {
+        self.system.data()
+    }
+    fn data_covers_disks(&self) -> bool {
+        self.system.data_covers_disks()
+    }
+    fn keeper(&self, key: u64) -> Option<u32> {
+        self.system.keeper(key)
+    }
+    fn find(&self, key: &str) -> Option<KeyLocation> {
+        self.system.find(key)
+    }
+    fn members(&self) -> &[Member] {
+        self.system.members()
+    }
+    fn as_composite(&self) -> Option<&dyn Any> {
+        self.system.as_composite()
+    }
+}

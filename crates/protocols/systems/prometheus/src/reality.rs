@@ -1,0 +1,136 @@
+//! What the application's clients really experienced. The board draws it behind the dashboard's line.
+
+use std::rc::Rc;
+
+use netsplit_sim::chunked::Chunked;
+use netsplit_sim::core::Core;
+use netsplit_sim::history::{ObservationKind, Outcome};
+use netsplit_sim::small::{self, Map};
+use netsplit_sim::time::Nanos;
+
+use crate::monitoring::seconds;
+
+const SLOTS_PER_SCRAPE: u64 = 15;
+/// Shorter slots would mostly show the randomness of arrivals.
+const MIN_SLOT_WIDTH: Nanos = netsplit_sim::time::SECOND;
+
+/// The requests that ended in one time slot.
+#[derive(Clone, Copy)]
+struct Slot {
+    requests: u32,
+    errors: u32,
+    total_latency: Nanos,
+    p50: Option<Nanos>,
+    p99: Option<Nanos>,
+}
+
+/// A period in which an instance was crashed or paused. `to` is `Nanos::MAX` while it lasts.
+#[derive(Clone, Copy)]
+pub(crate) struct Outage {
+    pub node: u32,
+    pub from: Nanos,
+    pub to: Nanos,
+}
+
+#[derive(Clone)]
+pub(crate) struct Reality {
+    slot_width: Nanos,
+    slots: Chunked<Slot>,
+    /// The latencies and the errors of the current slot.
+    latencies: Vec<Nanos>,
+    errors: u32,
+    start_times: Map<(u32, u64), Nanos>,
+    last_event: u64,
+    /// For each instance that is down, its index in `outages`.
+    ongoing: Vec<Option<usize>>,
+    pub outages: Rc<Vec<Outage>>,
+    pub first_error_at: Option<Nanos>,
+}
+
+/// Returns a percentile by the nearest-rank method.
+pub(crate) fn percentile(values: &mut [Nanos], percent: usize) -> Option<Nanos> {
+    small::sort(values);
+    Some(values[(values.len() * percent).div_ceil(100).checked_sub(1)?])
+}
+
+impl Reality {
+    pub(crate) fn new(instances: u32, scrape_interval: Nanos) -> Self {
+        Self {
+            slot_width: (scrape_interval / SLOTS_PER_SCRAPE).max(MIN_SLOT_WIDTH),
+            slots: Chunked::default(),
+            latencies: Vec::new(),
+            errors: 0,
+            start_times: Map::new(),
+            last_event: 0,
+            ongoing: vec![None; instances as usize],
+            outages: Rc::default(),
+            first_error_at: None,
+        }
+    }
+
+    pub(crate) fn update(&mut self, core: &Core) {
+        while (self.slots.len() as u64) < core.now / self.slot_width {
+            self.slots.push(Slot {
+                requests: self.latencies.len() as u32,
+                errors: std::mem::take(&mut self.errors),
+                total_latency: self.latencies.iter().sum(),
+                p50: percentile(&mut self.latencies, 50),
+                p99: percentile(&mut self.latencies, 99),
+            });
+            self.latencies.clear();
+        }
+        for observation in core.observations_after(std::mem::replace(&mut self.last_event, core.events)) {
+            let client = observation.node.0;
+            match observation.what {
+                ObservationKind::Invoke(operation, _) => {
+                    self.start_times.insert((client, operation.number), core.now);
+                }
+                ObservationKind::Complete(number, outcome, _) => {
+                    self.latencies
+                        .extend(self.start_times.remove(&(client, number)).map(|start| core.now - start));
+                    if !matches!(outcome, Outcome::Ok(_)) {
+                        self.errors += 1;
+                        self.first_error_at.get_or_insert(core.now);
+                    }
+                }
+                _ => {}
+            }
+        }
+        for ((node, ongoing), state) in (0..).zip(&mut self.ongoing).zip(&core.nodes) {
+            // At time 0, the instances start one after another.
+            let is_down = core.now > 0 && (!state.up || state.paused());
+            if is_down && ongoing.is_none() {
+                *ongoing = Some(self.outages.len());
+                Rc::make_mut(&mut self.outages).push(Outage { node, from: core.now, to: Nanos::MAX });
+            } else if let Some(index) = ongoing.take_if(|_| !is_down) {
+                Rc::make_mut(&mut self.outages)[index].to = core.now;
+            }
+        }
+    }
+
+    /// Returns the true series with this id since `from`, as the corners of a step function.
+    pub(crate) fn series(&self, id: &str, from: Nanos) -> Vec<(Nanos, f64)> {
+        let width = self.slot_width;
+        let step = |index: u64| {
+            let slot = self.slots.get(index as usize)?;
+            let per_request = |total: f64| (slot.requests > 0).then(|| total / f64::from(slot.requests));
+            let is_down = |outage: &&Outage| (outage.from..outage.to).contains(&(index * width + width / 2));
+            let value = match id {
+                "request_rate" => f64::from(slot.requests) / seconds(width),
+                "error_rate" => f64::from(slot.errors) / seconds(width),
+                "error_ratio" => per_request(f64::from(slot.errors))?,
+                "latency_mean" => per_request(seconds(slot.total_latency))?,
+                "latency_p50" => seconds(slot.p50?),
+                "latency_p99" => seconds(slot.p99?),
+                "targets_up" => (self.ongoing.len() - self.outages.iter().filter(is_down).count()) as f64,
+                _ => return None,
+            };
+            Some([(index * width, value), ((index + 1) * width, value)])
+        };
+        (from / width..self.slots.len() as u64).filter_map(step).flatten().collect()
+    }
+
+    pub(crate) fn heap(&self) -> usize {
+        self.slots.heap() + (self.latencies.len() + 3 * self.start_times.len()) * size_of::<Nanos>()
+    }
+}

@@ -1,0 +1,92 @@
+//! The board's line chart: the result of the panel's query, over the true series.
+
+use netsplit_sim::scene::{Counter, Curve, Graph, Tone, Tracks, decimal};
+use netsplit_sim::{Simulation, text};
+
+use super::SAMPLE_HUE;
+use crate::monitoring::{Monitor, seconds};
+use crate::reality::Reality;
+
+const MAX_LINES: usize = 5;
+/// The dashboard's counter warns if it differs from reality by more than this fraction.
+const TOLERANCE: f64 = 0.25;
+
+/// Formats a value in the unit of the true series `truth`.
+fn format(value: Option<f64>, truth: &str) -> String {
+    let Some(value) = value else { return text!("scene-prometheus-no-data") };
+    let (value, unit) = match truth {
+        "request_rate" | "error_rate" => (value, "/s"),
+        "error_ratio" => ((value * 100.0).round(), "%"),
+        _ if truth.starts_with("latency") => (value * 1000.0, " ms"),
+        _ => (value, ""),
+    };
+    let hundredths = (value.abs() * 100.0).round() as u64;
+    let digits = match hundredths {
+        1..100 if !hundredths.is_multiple_of(10) => 2,
+        _ => u32::from(!(hundredths.saturating_add(5) / 10).is_multiple_of(10)),
+    };
+    format!("{}{}{unit}", if value < 0.0 { "−" } else { "" }, decimal(value.abs(), digits))
+}
+
+/// Returns a round number that is at least `value`, or 0 if `value` is not positive.
+fn round_up(value: f64) -> f64 {
+    let candidates =
+        (0..19).flat_map(|power| [1, 2, 3, 4, 6].map(|digit| (digit * 10u64.pow(power)) as f64 / 1e3));
+    [0.0].into_iter().chain(candidates).find(|round| *round >= value * 0.999).unwrap_or(value)
+}
+
+/// Adds the chart to the board, and returns the latest values of the dashboard and of reality.
+pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) -> [Counter; 2] {
+    let config = monitor.settings();
+    let panel = &config.panel;
+    let format = |value| format(value, &panel.truth);
+    let step = panel.step.unwrap_or_else(|| config.auto_step(board.from, board.to));
+    let mut graph = Graph::default();
+
+    let truth = reality.series(&panel.truth, board.from);
+    let actual = truth.last().map(|(_, value)| *value);
+    if actual.is_some() {
+        let label = text!("scene-prometheus-reality-is", value = format(actual));
+        graph.curves.push(Curve::new("reality", label, vec![truth]).is_area(true));
+    }
+
+    // The page's panel explains an invalid query.
+    let mut lines = monitor.query_range(&panel.query, board.from, board.to, step).unwrap_or_default();
+    lines.iter_mut().for_each(|line| line.points.retain(|(_, value)| value.is_finite()));
+    let latest =
+        lines.iter().filter_map(|line| line.points.last()).filter(|(at, _)| at + step > monitor.run.now());
+    let displayed = latest.map(|(_, value)| *value).next();
+    let segments =
+        lines.iter().take(MAX_LINES).rev().flat_map(|line| line.points.chunk_by(|a, b| b.0 - a.0 <= step));
+    let label = text!("scene-prometheus-dashboard-is", value = format(displayed));
+    graph.curves.push(Curve::new("dashboard", label, segments.map(<[_]>::to_vec).collect()).hue(SAMPLE_HUE));
+
+    let values = || graph.curves.iter().flat_map(|curve| &curve.segments).flatten().map(|(_, value)| *value);
+    let (low, high) = (-round_up(-values().fold(0.0, f64::min)), round_up(values().fold(0.0, f64::max)));
+    let high = if high > 0.0 && panel.truth != "error_ratio" { high } else { high.max(1.0) };
+    let level = |value: f64| (value, format(Some(value)));
+    graph.levels.push(level(low));
+    if panel.query.contains("histogram_quantile") {
+        let bounds = config
+            .buckets
+            .iter()
+            .map(|bound| seconds(*bound))
+            .filter(|bound| (high / 8.0..=high).contains(bound));
+        graph.levels.extend(
+            bounds.map(|bound| (bound, text!("scene-prometheus-bucket", bound = format(Some(bound))))),
+        );
+        graph.levels.push((high, String::new()));
+    } else {
+        graph.levels.push(level(high));
+    }
+    board.graph = Some(Box::new(graph));
+
+    let misleads = displayed
+        .zip(actual)
+        .is_some_and(|(displayed, actual)| (displayed - actual).abs() > TOLERANCE * actual);
+    let tone = if misleads { Tone::Warning } else { Tone::Normal };
+    [
+        Counter::new(text!("scene-prometheus-dashboard"), format(displayed)).tone(tone),
+        Counter::new(text!("scene-prometheus-reality"), format(actual)),
+    ]
+}

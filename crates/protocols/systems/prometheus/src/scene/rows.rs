@@ -1,0 +1,154 @@
+//! The rows below the chart: outages, scraped samples, alerts and notifications.
+
+use netsplit_promql::{Labels, METRIC_NAME};
+use netsplit_sim::scene::{
+    Bracket, Fill, Header, Marker, Note, SceneContext, Span, Tone, Track, Tracks, count, decimal, duration,
+};
+use netsplit_sim::small::{self, Map};
+use netsplit_sim::text;
+use netsplit_sim::time::Nanos;
+
+use super::{MINUTE, SAMPLE_HUE};
+use crate::monitoring::metrics::REQUESTS;
+use crate::monitoring::{Monitor, RuleKind, nanos, timestamp};
+use crate::reality::Reality;
+
+const MAX_INSTANCES: usize = 3;
+/// Only this many of a row's latest samples show their values.
+const LABELED_SAMPLES: usize = 4;
+
+pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, context: &SceneContext<'_>) {
+    let journal = monitor.run.journal();
+    let mut instances: Vec<u32> = (0..journal.server.0).collect();
+    small::sort_by_key(&mut instances, |node| {
+        u64::from(reality.outages.iter().all(|outage| outage.node != *node))
+    });
+    instances.truncate(MAX_INSTANCES);
+    small::sort(&mut instances);
+    for node in instances {
+        add_instance(board, monitor, reality, context, node);
+    }
+    for rule in &journal.config.rules {
+        let mut row = Track::new(Header::new(rule.name.clone()).id(rule.name.clone()));
+        if rule.kind == RuleKind::Recording {
+            row.spans = samples(board, monitor, true, &|labels| labels.get(METRIC_NAME) == rule.name);
+        }
+        let periods = || journal.alerts.iter().filter(|period| period.name == rule.name);
+        for period in periods() {
+            let bar =
+                Span::bar(period.pending_at, period.firing_at.or(period.ended_at).unwrap_or(context.now()));
+            row.push(bar.fill(Fill::Tinted).tone(Tone::Waiting).label(text!("scene-prometheus-pending")));
+        }
+        for (firing_at, ended_at) in periods().filter_map(|period| Some((period.firing_at?, period.ended_at)))
+        {
+            let bar = Span::bar(firing_at, ended_at.unwrap_or(context.now()));
+            row.push(bar.tone(Tone::Bad).label(text!("scene-prometheus-firing")));
+        }
+        row.spans.retain(|span| span.to >= board.from);
+        if row.spans.is_empty() {
+            row.note = text!("scene-prometheus-inactive").into();
+        }
+        board.rows.push(row);
+    }
+    if journal.config.rules.iter().any(|rule| rule.kind != RuleKind::Recording) {
+        add_pager(board, monitor, reality, context.now());
+    }
+}
+
+/// Returns a dot for each sample of the sum of the matching series. A drop, which looks like a counter reset, is orange.
+fn samples(
+    board: &Tracks,
+    monitor: &Monitor<'_>,
+    shows_values: bool,
+    matches: &dyn Fn(&Labels) -> bool,
+) -> Vec<Span> {
+    let (store, mut totals) = (monitor.store(), Map::new());
+    for (series, _) in store.series().filter(|(_, labels)| matches(labels)) {
+        let stored = store.samples(series, timestamp(board.from), timestamp(board.to));
+        for (time, value) in stored.filter_map(|(time, value)| Some((time, value?))) {
+            *totals.get_or_insert_with(time, || 0.0) += value;
+        }
+    }
+    let mut previous = 0.0;
+    let dots = totals.iter().enumerate().map(|(index, (time, total))| {
+        let has_dropped = *total < std::mem::replace(&mut previous, *total);
+        let dot = Span::point(nanos(*time)).hue(SAMPLE_HUE);
+        if !shows_values || index + LABELED_SAMPLES < totals.len() {
+            return dot;
+        }
+        let value = count(*total as u64);
+        if has_dropped {
+            dot.tone(Tone::Warning).label(text!("scene-prometheus-reset", value = value))
+        } else {
+            dot.label(value)
+        }
+    });
+    dots.collect()
+}
+
+fn add_instance(
+    board: &mut Tracks,
+    monitor: &Monitor<'_>,
+    reality: &Reality,
+    context: &SceneContext<'_>,
+    node: u32,
+) {
+    let (name, config, width) = (context.name(node), monitor.settings(), board.to - board.from);
+    let mut row = Track::new(
+        Header::new(text!("scene-prometheus-scrapes-of", node = name)).id(format!("scrapes-{name}")),
+    );
+    for outage in reality.outages.iter().filter(|outage| outage.node == node && outage.to > board.from) {
+        if outage.to - outage.from < width / 100 {
+            let marker = Marker::pointer(outage.from, text!("scene-prometheus-restart", node = name));
+            board.markers.push(marker.id("restart").tone(Tone::Bad));
+            continue;
+        }
+        let to = outage.to.min(context.now());
+        row.push(Span::bar(outage.from, to).id("outage").fill(Fill::Tinted).tone(Tone::Bad));
+        let label = text!("scene-prometheus-outage", node = name, time = length(to - outage.from));
+        board.brackets.push(Bracket::new("outage", outage.from, to, Note::new(label, Tone::Bad)));
+    }
+    let shows_values = config.panel.truth == "request_rate" && width <= 12 * config.scrape_interval;
+    let is_counter = |labels: &Labels| labels.get(METRIC_NAME) == REQUESTS && labels.get("instance") == name;
+    row.spans.extend(samples(board, monitor, shows_values, &is_counter));
+    let failed = monitor
+        .scrapes(board.from, board.to)
+        .into_iter()
+        .filter(|scrape| !scrape.up && scrape.instance == name);
+    row.spans.extend(failed.map(|scrape| Span::point(scrape.at).fill(Fill::Lost)));
+    board.rows.push(row);
+}
+
+fn add_pager(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, now: Nanos) {
+    let notifications = &monitor.run.journal().notifications;
+    let mut row = Track::new(Header::new(text!("scene-prometheus-pager")).id("pager"));
+    if let Some(since) = reality.first_error_at {
+        let until = notifications.first().map_or(now, |first| first.at);
+        // The delay matters only if a page has followed, or if an alert is on its way.
+        if !notifications.is_empty()
+            || monitor.run.journal().alerts.iter().any(|period| period.ended_at.is_none())
+        {
+            let label = text!("scene-prometheus-delay", time = length(until.saturating_sub(since)));
+            row.push(Span::bar(since, until).fill(Fill::Pending).label(label));
+        }
+    }
+    for notification in notifications.iter().filter(|notification| notification.at >= board.from) {
+        let (label, tone) = match notification.firing {
+            0 => (text!("scene-prometheus-resolved"), Tone::Good),
+            _ => (text!("scene-prometheus-paged"), Tone::Bad),
+        };
+        row.push(Span::point(notification.at).label(label).tone(tone));
+    }
+    if row.spans.is_empty() {
+        row.note = text!("scene-prometheus-not-paged").into();
+    }
+    board.rows.push(row);
+}
+
+fn length(time: Nanos) -> String {
+    if time < 2 * MINUTE {
+        duration(time)
+    } else {
+        format!("{} min", decimal(time as f64 / MINUTE as f64, 1))
+    }
+}
