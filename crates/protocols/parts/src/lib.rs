@@ -10,7 +10,7 @@
 //! | --- | --- |
 //! | Describing a system | [`record`], [`declare`], [`operations`], [`aliases`], [`node_roles`], [`common_params`], [`elections`] |
 //! | Clients | [`workload`], [`client`], [`host`], [`names`], [`corpus`] |
-//! | Replicated logs and storage | [`raft`], [`paxos`], [`store`], [`durable`] |
+//! | Replicated logs and storage | [`raft`], [`paxos`], [`etcd`], [`store`], [`durable`] |
 //! | Sharding and anti-entropy | [`hashing`], [`keyhash`], [`placement`], [`maglev`], [`shard_map`], [`merkle`] |
 //! | Time | [`truetime`], [`deadlines`], [`stability`], [`rate`] |
 //! | Collections | [`chunked`], [`slab`]; ordered maps and sets are in [`netsplit_sim::small`] |
@@ -236,6 +236,7 @@ pub mod deadlines;
 pub mod declare;
 pub mod durable;
 pub mod elections;
+pub mod etcd;
 pub mod hashing;
 pub mod host;
 pub mod keyhash;

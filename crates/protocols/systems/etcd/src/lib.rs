@@ -5,20 +5,14 @@
 //! messages are in flight to a follower. As in 3.6, the log is compacted every 100 entries and keeps 5,000 for lagging members
 //! (`DefaultSnapshotCatchUpEntries`); earlier versions compacted it only with each snapshot.
 //!
+//! The server is [`netsplit_parts::etcd`]. This crate adds the clients, the invariants and the display.
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod aliases;
-mod lessor;
 mod member;
-mod message;
-mod params;
+mod promises;
 mod scene;
-mod serve;
-mod server;
 mod session;
-mod startup;
-mod store;
-mod turns;
 mod view;
 mod watch;
 
@@ -26,15 +20,13 @@ use std::sync::Arc;
 
 use netsplit_sim::declare::{ActionKind, NodeRole};
 use netsplit_sim::node::NodeId;
-use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, Simulation};
 
 pub use member::Member;
-pub use message::{Etcd, Talk};
-pub use params::{Broken, Config};
-pub use server::{Deed, Server, Timer};
+pub use netsplit_parts::etcd::{
+    Broken, Config, Deed, Etcd, Event, KeyValue, Kind, LOCK, Server, Store, Talk, Timer, locks,
+};
 pub use session::{Session, Step};
-pub use store::{Event, KeyValue, Kind, LOCK, Store, locks};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -72,12 +64,12 @@ pub static ETCD: Algorithm = Algorithm {
         ActionKind { id: "transfer_leadership", label: "", on_node: false },
         ActionKind { id: "compact", label: "", on_node: false },
     ],
-    promises: params::promises,
+    promises: promises::promises,
     invariants: &[
         Invariant::implied_by("linearizable", "fresh_reads"),
         Invariant::equivalent_to("watch_gapless", "watch_gapless"),
     ],
-    warnings: params::warnings,
+    warnings: promises::warnings,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
     ..Algorithm::DEFAULTS
 };
@@ -92,11 +84,9 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         let name = format!("n{}", me.0 + 1);
         let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
-        meta.workers = 1;
-        meta.sync = config.sync.clone();
-        // `ConnReadTimeout` and `ConnWriteTimeout` (server/etcdserver/api/rafthttp/peer.go, v3.5).
-        meta.patience = vec![(0, 5 * SECOND)];
-        nodes.push((meta, Member::Server(Box::new(Server::new(*me, Arc::new(config), initial)))));
+        let server = Server::new(*me, Arc::new(config), initial);
+        server.configure(&mut meta, 0);
+        nodes.push((meta, Member::Server(Box::new(server))));
     }
     let all = Config::of(&setup.settings);
     let config = Arc::new(session::Config { servers: servers.clone(), ttl: all.ttl, hold: all.hold });

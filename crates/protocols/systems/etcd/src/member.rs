@@ -1,22 +1,16 @@
 //! The node types other than workload clients, and the dispatch of their events.
 
-use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Action, NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData};
 
-use super::lessor::Keep;
-use super::message::{Etcd, Talk};
-use super::serve::Asking;
-use super::server::{EtcdCtx, Server, TICK, Timer, say, within};
 use super::session::Session;
-use super::store::Kind;
-use super::turns::Input;
 use super::view;
 use super::watch::Watch;
-use netsplit_parts::client::{Client, ClientMessage};
+use netsplit_parts::client::Client;
 use netsplit_parts::declare::Role;
+use netsplit_parts::etcd::{Etcd, EtcdCtx, Server, Timer};
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::raft::Disk;
 use netsplit_parts::roles;
@@ -33,115 +27,39 @@ roles! {
 
 impl Role<Member> for Server {
     fn start(&mut self, disk: &Disk, ctx: &mut EtcdCtx<'_>) {
-        self.begin();
-        self.life = ctx.incarnation();
-        // Start a new number range, so that a ReadIndex reply from before the restart cannot match a new
-        // request.
-        self.reads.number_from(u64::from(self.life) << 32);
-        within(ctx, |ctx| self.replica.start(disk, ctx));
-        if self.life > 0 {
-            self.dial_peers(ctx);
-        }
-        self.settle(ctx);
-        ctx.set_timer(TICK, Timer::Tick);
+        self.start(disk, ctx);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
-        self.replica.recall(disk);
-        true
+        self.recall(disk)
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Etcd>, ctx: &mut EtcdCtx<'_>) {
-        self.begin();
-        match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
-            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
-            Envelope::Server(Etcd::Raft(message)) => {
-                self.hand(Input::Message(from, message), ctx);
-            }
-            Envelope::Server(Etcd::Propose(command)) => {
-                // Drop the proposal if there is no leader to pass it to, as etcd's Raft does.
-                if self.leader().is_some_and(|leader| leader != from) {
-                    self.propose(command, ctx);
-                }
-            }
-            Envelope::Server(Etcd::ReadIndex(number)) => {
-                if self.leads() {
-                    self.confirm(Asking::Index(from, number), ctx);
-                }
-            }
-            Envelope::Server(Etcd::ReadIndexed(number, index)) => self.reads.indexed(number, index),
-            Envelope::Server(Etcd::Renew(client, lease, None)) => {
-                self.keep_alive(Keep { client, via: from, lease }, ctx);
-            }
-            Envelope::Server(Etcd::Renew(client, lease, Some(ttl))) => {
-                say(client, Etcd::Talk(Talk::Alive(lease, ttl)), ctx);
-            }
-            Envelope::Server(Etcd::Talk(talk)) => self.talk(from, talk, ctx),
-            Envelope::Server(Etcd::Dial(is_reply)) => self.peer_connected(from, is_reply, ctx),
-        }
-        self.settle(ctx);
+        self.receive(from, message, ctx);
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut EtcdCtx<'_>) {
-        self.begin();
-        match timer {
-            Timer::Raft(timer) => self.log_timer(timer, ctx),
-            Timer::Tick => {
-                self.look_at_leases(ctx);
-                self.look_at_history(ctx);
-                self.read_again(ctx);
-                self.give_up(ctx);
-                self.schedule_timeouts(ctx);
-                ctx.set_timer(TICK, Timer::Tick);
-            }
-            Timer::RequestTimeout => {
-                self.time_out_reads(ctx);
-                self.give_up(ctx);
-            }
-            Timer::CheckPeers => self.check_peers(ctx),
-            Timer::Session(_) => {}
-        }
-        self.settle(ctx);
+        self.timer(timer, ctx);
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut EtcdCtx<'_>) {
-        self.begin();
-        self.saved(ticket, ctx);
-        self.settle(ctx);
+        self.synced(ticket, ctx);
     }
 
     fn act(&mut self, action: &Action, ctx: &mut EtcdCtx<'_>) -> bool {
-        self.begin();
-        let done = match action.id.as_str() {
-            "transfer_leadership" if self.leads() => self.hand_over(ctx),
-            "compact" if self.leads() && self.store.revision > self.store.compacted => {
-                self.propose(self.own(Kind::Compact, self.store.revision), ctx);
-                true
-            }
-            _ => false,
-        };
-        self.settle(ctx);
-        done
+        self.act(action, ctx)
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Etcd>) -> Nanos {
-        self.config.service
+        self.demand()
     }
 
     fn heap(&self) -> usize {
-        // The log is in memory and on disk.
-        let maps = 120 * (self.waiting.len() + self.watchers.len());
-        size_of::<Self>() + 2 * self.replica.log.heap() + self.store.heap() + maps
+        self.heap()
     }
 
     fn digest(&self) -> u64 {
-        Digest::new()
-            .add(self.replica.digest())
-            .add(self.store.digest())
-            .all(self.lessor.expiry.iter().flat_map(|(lease, until)| [*lease, *until]))
-            .add(self.waiting.len() as u64)
-            .end()
+        self.digest()
     }
 
     fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {

@@ -22,10 +22,10 @@ use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
-use super::message::{Etcd, Talk};
-use super::server::{EtcdCtx, Timer as Any, say};
-use super::store::{Done, Event, Kind, LOCK};
 use netsplit_parts::client::lock::{Lock, LockState};
+use netsplit_parts::etcd::{
+    Done, Etcd, EtcdCtx, Event, Kind, LOCK, SessionTimer as Timer, Talk, Timer as Any, say,
+};
 
 /// The interval between progress requests. After `SILENCE` without a reply, the client tries another member.
 const PING: Nanos = SECOND;
@@ -44,21 +44,6 @@ pub struct Config {
     pub ttl: Nanos,
     /// How long to hold the lock (ns), or 0 to hold it until the lease is lost.
     pub hold: Nanos,
-}
-
-/// A client's timers.
-#[derive(Clone, Copy, Debug)]
-pub enum Timer {
-    /// Checks that the member is still responding.
-    Ping,
-    /// Connects to the next member, unless this connection attempt has been superseded.
-    Connect(u32),
-    /// Checks whether this lease needs a keep-alive.
-    KeepAlive(u64),
-    /// Gives up this lease unless it has been renewed.
-    Deadline(u64),
-    /// Ends a period of holding the lock or resting. The counter identifies stale timers.
-    Hold(u64),
 }
 
 /// A client's state in the lock protocol.

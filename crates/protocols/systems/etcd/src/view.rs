@@ -6,10 +6,9 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, StoredData};
 
 use super::Member;
-use super::server::Server;
 use super::session::{Session, Step};
-use super::store::{Kind, LOCK, locks};
 use netsplit_parts::declare::{gauge, total};
+use netsplit_parts::etcd::{Kind, LOCK, Server, locks};
 use netsplit_parts::measures;
 use netsplit_parts::names;
 use netsplit_parts::raft::{Entry, Payload, Replica, views};
@@ -103,8 +102,8 @@ pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> Node
     let numbers = [
         ("etcd-compacted-to", store.compacted),
         ("etcd-applied", server.applied),
-        ("etcd-watchers", server.watchers.len() as u64),
-        ("etcd-reads-waiting", server.reads.len() as u64),
+        ("etcd-watchers", server.watch_count() as u64),
+        ("etcd-reads-waiting", server.pending_reads() as u64),
     ];
     for (label, number) in numbers {
         fact(&mut view, label, number.to_string());

@@ -17,10 +17,9 @@ use netsplit_sim::watch;
 use netsplit_sim::watch::Violation;
 
 use super::Member;
-use super::server::{Deed, Server};
 use super::session::Session;
-use super::store::{Event, KeyValue, place};
 use netsplit_parts::chunked::Chunked;
+use netsplit_parts::etcd::{Deed, Event, KeyValue, Server, place};
 use netsplit_parts::host::AsServer;
 
 /// How many recent reads are remembered per client.

@@ -97,7 +97,7 @@ fn member_note(node: u32, server: &Server, nodes: &Nodes<'_>, context: &SceneCon
     let is_cut_off = nodes.newest.is_some_and(|newest| !context.can_reach(newest.replica.me().0, node));
     if is_blocked(node, server, context) {
         Note::new(text!("scene-etcd-fsync"), Tone::Bad)
-    } else if (server.replica.leader.is_none() || is_cut_off) && server.reads.len() > 0 {
+    } else if (server.replica.leader.is_none() || is_cut_off) && server.pending_reads() > 0 {
         Note::new(text!("scene-etcd-read-waits"), Tone::Waiting)
     } else if is_behind && is_cut_off {
         Note::new(text!("scene-etcd-stale"), Tone::Warning)

@@ -1,17 +1,13 @@
-//! etcd's parameters, and the guarantees that depend on them.
+//! etcd's parameters.
 
-use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::view::{Arg, Text};
 
-use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
-use netsplit_parts::declare::{count, duration, switch};
-use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
-use netsplit_parts::raft;
-use netsplit_parts::raft::RaftConfig;
-use netsplit_parts::record::Setup;
-use netsplit_parts::{choices, parameters};
+use crate::common_params::{SERVICE_TIME, SYNC_TIME};
+use crate::declare::{count, duration, switch};
+use crate::raft;
+use crate::raft::RaftConfig;
+use crate::{choices, parameters};
 
 /// The number of applied entries between log compactions (`memorySnapshotCount` in
 /// `server/etcdserver/server.go`).
@@ -100,40 +96,4 @@ impl Config {
     pub(super) fn least_ttl(&self) -> Nanos {
         (self.election * 3 / 2).next_multiple_of(SECOND)
     }
-}
-
-/// Returns the guarantees. A planted bug does not change them.
-pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
-    let linearizable = match Config::of(settings).reads {
-        Consistency::Linearizable => LINEARIZABLE,
-        Consistency::Serializable => {
-            Promise { promised: false, sentence: "linearizable-serializable", ..LINEARIZABLE }
-        }
-    };
-    vec![
-        linearizable,
-        Promise {
-            id: "watch_gapless",
-            aspect: Aspect::Consistency,
-            promised: true,
-            assuming: &[Condition::NoDiskLost],
-            sentence: "",
-        },
-        Promise {
-            id: "one_holder",
-            aspect: Aspect::Consistency,
-            promised: false,
-            assuming: &[],
-            sentence: "",
-        },
-        DURABLE,
-        LIVE,
-    ]
-}
-
-/// Settings with which etcd refuses to start (`Config.Validate` in `server/embed/config.go`).
-pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
-    let Config { heartbeat, election, .. } = Config::of(&setup.settings);
-    let text = Text::new("etcd-warning-heartbeat").with("election", Arg::Time(election));
-    Vec::from_iter((election < 5 * heartbeat).then(|| text.with("heartbeat", Arg::Time(heartbeat))))
 }

@@ -8,8 +8,8 @@ use netsplit_sim::node::{Message, NodeId};
 use netsplit_sim::time::Nanos;
 
 use super::store::{Done, Event, Kind};
-use netsplit_parts::messages;
-use netsplit_parts::raft::{Command, Entry, Payload, Raft};
+use crate::messages;
+use crate::raft::{Command, Entry, Payload, Raft};
 
 /// A message between a member and a watch or lock client.
 #[derive(Clone, Debug)]

@@ -13,7 +13,7 @@ use super::params::Broken;
 use super::serve::Asking;
 use super::server::{EtcdCtx, Server, within};
 use super::store::Kind;
-use netsplit_parts::raft::{self, Command, Raft};
+use crate::raft::{self, Command, Raft};
 
 /// An input to the Raft loop.
 #[derive(Clone, Debug)]

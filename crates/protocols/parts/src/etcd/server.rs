@@ -13,6 +13,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::NodeId;
+use netsplit_sim::core::NodeMeta;
 use netsplit_sim::history::{Cause, Function, Operation};
 use netsplit_sim::node::Context;
 use netsplit_sim::small::Map;
@@ -23,14 +24,13 @@ use super::lessor::{Keep, Lessor};
 use super::message::{Etcd, Talk};
 use super::params::{Broken, Config};
 use super::serve::{Reads, Watcher};
-use super::session;
 use super::startup::ActivePeers;
 use super::store::{Event, Kind, LOCK, Store};
 use super::turns::{Input, Turns};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
-use netsplit_parts::host::Envelope;
-use netsplit_parts::raft::scene::RecentAccesses;
-use netsplit_parts::raft::{self, Command, Members, Payload, RaftCtx, Replica, Role, Write};
+use crate::client::{Answer, ClientMessage, Reply, Request};
+use crate::host::Envelope;
+use crate::raft::scene::RecentAccesses;
+use crate::raft::{self, Command, Members, Payload, RaftCtx, Replica, Role, Write};
 
 /// How often a member checks leases, unanswered reads and timeouts. etcd's lessor interval and
 /// `readIndexRetryTime` are both 500 ms.
@@ -47,11 +47,26 @@ pub enum Timer {
     /// A member's periodic housekeeping.
     Tick,
     /// A timer of a watch or lock client.
-    Session(session::Timer),
+    Session(SessionTimer),
     /// A request reaches the request timeout.
     RequestTimeout,
     /// A restarted member counts its connected peers.
     CheckPeers,
+}
+
+/// The timers of a watch or lock client.
+#[derive(Clone, Copy, Debug)]
+pub enum SessionTimer {
+    /// Checks that the member is still responding.
+    Ping,
+    /// Connects to the next member, unless this connection attempt has been superseded.
+    Connect(u32),
+    /// Checks whether this lease needs a keep-alive.
+    KeepAlive(u64),
+    /// Gives up this lease unless it has been renewed.
+    Deadline(u64),
+    /// Ends a period of holding the lock or resting. The counter identifies stale timers.
+    Hold(u64),
 }
 
 /// Something that a member did during the current event, recorded for the invariant checker.
@@ -93,7 +108,8 @@ pub struct Server {
     pub(super) active_peers: ActivePeers,
     pub(super) turns: Turns,
     pub(super) reads: Reads,
-    pub(super) accesses: RecentAccesses,
+    /// Recent reads and writes, for display.
+    pub accesses: RecentAccesses,
     pub(super) watchers: Vec<Watcher>,
     /// The revision up to which watchers have been notified.
     pub(super) notified: u64,
@@ -114,7 +130,8 @@ pub(super) fn within<R>(ctx: &mut EtcdCtx<'_>, run: impl FnOnce(&mut RaftCtx<'_>
     ctx.scoped(0, &|message| Envelope::Server(Etcd::Raft(message)), &Timer::Raft, &|write| write, run)
 }
 
-pub(super) fn say(to: NodeId, message: Etcd, ctx: &mut EtcdCtx<'_>) {
+/// Sends a message to a member, or to a watch or lock client.
+pub fn say(to: NodeId, message: Etcd, ctx: &mut EtcdCtx<'_>) {
     ctx.send(to, Envelope::Server(message));
 }
 
@@ -149,6 +166,26 @@ impl Server {
         }
     }
 
+    /// Configures the member's machine. `role` is the index of the members' node role.
+    pub fn configure(&self, meta: &mut NodeMeta, role: u8) {
+        meta.workers = 1;
+        meta.sync = self.config.sync.clone();
+        // `ConnReadTimeout` and `ConnWriteTimeout` (server/etcdserver/api/rafthttp/peer.go, v3.5).
+        meta.patience = vec![(role, 5 * SECOND)];
+    }
+
+    /// Returns the number of open watches.
+    #[must_use]
+    pub fn watch_count(&self) -> usize {
+        self.watchers.len()
+    }
+
+    /// Returns the number of linearizable reads that have not been answered yet.
+    #[must_use]
+    pub fn pending_reads(&self) -> usize {
+        self.reads.len()
+    }
+
     /// Returns the leader to send proposals to. There is none during a leadership transfer.
     pub(super) fn leader(&self) -> Option<NodeId> {
         self.replica.leader.filter(|_| self.replica.transfer_target().is_none())
@@ -179,9 +216,9 @@ impl Server {
         }
     }
 
-    fn begin_request(
+    pub(super) fn begin_request(
         &mut self,
-        kind: Kind,
+        kind: u8,
         client: NodeId,
         operation: Operation,
         asker: Asker,
@@ -192,7 +229,7 @@ impl Server {
         let place = u64::from(self.replica.me().0) << 20 | u64::from(ctx.incarnation() & 0xf_ffff);
         let id = place << 32 | self.requests;
         self.waiting.insert(id, (ctx.elapsed(), asker));
-        self.propose(Command { client, operation, tag: id << 8 | kind as u64 }, ctx);
+        self.propose(Command { client, operation, tag: id << 8 | u64::from(kind) }, ctx);
     }
 
     pub(super) fn request(&mut self, request: Request, ctx: &mut EtcdCtx<'_>) {
@@ -200,7 +237,13 @@ impl Server {
         match operation.function {
             Function::Read => self.get(request, ctx),
             Function::Write | Function::Cas => {
-                self.begin_request(Kind::Client, request.client, operation, Asker::Client(request), ctx);
+                self.begin_request(
+                    Kind::Client as u8,
+                    request.client,
+                    operation,
+                    Asker::Client(request),
+                    ctx,
+                );
             }
             _ => reply(&request, Answer::Refused(Cause::Error), ctx),
         }
@@ -214,7 +257,7 @@ impl Server {
             _ => (about, 0, 0),
         };
         let operation = Operation { number, function: Function::Write, key, value, expected };
-        self.begin_request(kind, client, operation, Asker::Session(client, number), ctx);
+        self.begin_request(kind as u8, client, operation, Asker::Session(client, number), ctx);
     }
 
     pub(super) fn talk(&mut self, from: NodeId, talk: Talk, ctx: &mut EtcdCtx<'_>) {

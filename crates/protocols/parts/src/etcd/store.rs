@@ -10,8 +10,8 @@ use netsplit_sim::history::Function;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 
-use netsplit_parts::chunked::Chunked;
-use netsplit_parts::raft::Command;
+use crate::chunked::Chunked;
+use crate::raft::Command;
 
 /// The `lock/` prefix. A lock key is this bit combined with a lease id, which puts it above the workload's
 /// keys and below all named keys.
@@ -87,6 +87,12 @@ pub enum Kind {
 
 const KINDS: [Kind; 7] =
     [Kind::Client, Kind::Acquire, Kind::Release, Kind::Grant, Kind::Revoke, Kind::Expire, Kind::Compact];
+
+/// Marks a [`Kind::Client`] command as a Txn that compares the key's mod revision with `expected`. It then puts
+/// `value`, or deletes the key if that is 0.
+pub(super) const REVISION_TXN: u8 = KINDS.len() as u8;
+/// The `expected` revision of a [`REVISION_TXN`] without a comparison.
+pub(super) const ANY_REVISION: u64 = u64::MAX;
 
 impl Kind {
     /// The kind of a command.
@@ -186,6 +192,15 @@ impl Store {
         let (key, value, expected) = (operation.key, operation.value, operation.expected);
         let held = self.keys.get(&key).copied().unwrap_or_default();
         let ok = match kind {
+            Kind::Client if command.tag as u8 == REVISION_TXN => {
+                let is_current = expected == ANY_REVISION || held.mod_revision == expected;
+                if is_current && value != 0 {
+                    self.put(key, value, 0);
+                } else if is_current && held.version > 0 {
+                    self.delete(&[key]);
+                }
+                is_current
+            }
             Kind::Client if operation.function == Function::Cas => {
                 let same = unchecked || held.value == expected;
                 if same {
@@ -273,7 +288,7 @@ impl Store {
 }
 
 /// Returns the length of the prefix of `list` that satisfies `such`, by binary search.
-pub(super) fn place(list: &Chunked<Event>, such: impl Fn(&Event) -> bool) -> usize {
+pub fn place(list: &Chunked<Event>, such: impl Fn(&Event) -> bool) -> usize {
     let (mut from, mut until) = (0, list.len());
     while from < until {
         let middle = usize::midpoint(from, until);

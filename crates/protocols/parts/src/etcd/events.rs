@@ -1,0 +1,141 @@
+//! Dispatches a member's messages, timers and disk syncs.
+
+use netsplit_sim::digest::Digest;
+use netsplit_sim::node::{Action, NodeId};
+use netsplit_sim::time::Nanos;
+
+use super::lessor::Keep;
+use super::message::{Etcd, Talk};
+use super::serve::Asking;
+use super::server::{EtcdCtx, Server, TICK, Timer, say, within};
+use super::store::Kind;
+use super::turns::Input;
+use crate::client::ClientMessage;
+use crate::host::Envelope;
+use crate::raft::Disk;
+
+impl Server {
+    /// Starts or restarts the member.
+    pub fn start(&mut self, disk: &Disk, ctx: &mut EtcdCtx<'_>) {
+        self.begin();
+        self.life = ctx.incarnation();
+        // Start a new number range, so that a ReadIndex reply from before the restart cannot match a new
+        // request.
+        self.reads.number_from(u64::from(self.life) << 32);
+        within(ctx, |ctx| self.replica.start(disk, ctx));
+        if self.life > 0 {
+            self.dial_peers(ctx);
+        }
+        self.settle(ctx);
+        ctx.set_timer(TICK, Timer::Tick);
+    }
+
+    /// Loads the log from disk, to display a member that is down.
+    pub fn recall(&mut self, disk: &Disk) -> bool {
+        self.replica.recall(disk);
+        true
+    }
+
+    /// Handles a message.
+    pub fn receive(&mut self, from: NodeId, message: Envelope<Etcd>, ctx: &mut EtcdCtx<'_>) {
+        self.begin();
+        match message {
+            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Server(Etcd::Raft(message)) => {
+                self.hand(Input::Message(from, message), ctx);
+            }
+            Envelope::Server(Etcd::Propose(command)) => {
+                // Drop the proposal if there is no leader to pass it to, as etcd's Raft does.
+                if self.leader().is_some_and(|leader| leader != from) {
+                    self.propose(command, ctx);
+                }
+            }
+            Envelope::Server(Etcd::ReadIndex(number)) => {
+                if self.leads() {
+                    self.confirm(Asking::Index(from, number), ctx);
+                }
+            }
+            Envelope::Server(Etcd::ReadIndexed(number, index)) => self.reads.indexed(number, index),
+            Envelope::Server(Etcd::Renew(client, lease, None)) => {
+                self.keep_alive(Keep { client, via: from, lease }, ctx);
+            }
+            Envelope::Server(Etcd::Renew(client, lease, Some(ttl))) => {
+                say(client, Etcd::Talk(Talk::Alive(lease, ttl)), ctx);
+            }
+            Envelope::Server(Etcd::Talk(talk)) => self.talk(from, talk, ctx),
+            Envelope::Server(Etcd::Dial(is_reply)) => self.peer_connected(from, is_reply, ctx),
+        }
+        self.settle(ctx);
+    }
+
+    /// Handles a timer.
+    pub fn timer(&mut self, timer: Timer, ctx: &mut EtcdCtx<'_>) {
+        self.begin();
+        match timer {
+            Timer::Raft(timer) => self.log_timer(timer, ctx),
+            Timer::Tick => {
+                self.look_at_leases(ctx);
+                self.look_at_history(ctx);
+                self.read_again(ctx);
+                self.give_up(ctx);
+                self.schedule_timeouts(ctx);
+                ctx.set_timer(TICK, Timer::Tick);
+            }
+            Timer::RequestTimeout => {
+                self.time_out_reads(ctx);
+                self.give_up(ctx);
+            }
+            Timer::CheckPeers => self.check_peers(ctx),
+            Timer::Session(_) => {}
+        }
+        self.settle(ctx);
+    }
+
+    /// Handles a completed disk sync.
+    pub fn synced(&mut self, ticket: u64, ctx: &mut EtcdCtx<'_>) {
+        self.begin();
+        self.saved(ticket, ctx);
+        self.settle(ctx);
+    }
+
+    /// Handles an action by the user, and returns whether it applied.
+    pub fn act(&mut self, action: &Action, ctx: &mut EtcdCtx<'_>) -> bool {
+        self.begin();
+        let done = match action.id.as_str() {
+            "transfer_leadership" if self.leads() => self.hand_over(ctx),
+            "compact" if self.leads() && self.store.revision > self.store.compacted => {
+                self.propose(self.own(Kind::Compact, self.store.revision), ctx);
+                true
+            }
+            _ => false,
+        };
+        self.settle(ctx);
+        done
+    }
+
+    /// Returns the CPU time that a message needs.
+    #[must_use]
+    pub fn demand(&self) -> Nanos {
+        self.config.service
+    }
+
+    /// Estimates the heap bytes that a clone allocates.
+    #[must_use]
+    pub fn heap(&self) -> usize {
+        // The log is in memory and on disk.
+        let maps = 120 * (self.waiting.len() + self.watchers.len());
+        size_of::<Self>() + 2 * self.replica.log.heap() + self.store.heap() + maps
+    }
+
+    /// Hashes the member's state.
+    #[must_use]
+    pub fn digest(&self) -> u64 {
+        Digest::new()
+            .add(self.replica.digest())
+            .add(self.store.digest())
+            .all(self.lessor.expiry.iter().flat_map(|(lease, until)| [*lease, *until]))
+            .add(self.waiting.len() as u64)
+            .end()
+    }
+}
