@@ -23,6 +23,7 @@
 //! | `playback`, `timeline` | Playing, seeking, and the lanes under the stage |
 //! | `stage`, `faults` | The cluster drawing and the fault injection tools |
 //! | `build` | The Build page: the map, the editor and the request traces of a design with several systems |
+//! | `monitoring`, `dashboard` | The Grafana-style panel and alerts, and the calls into them |
 //! | `setup` | The parameter panel |
 //! | `verdict`, `sheets` | The checker's results, and explanations of violations and partitions |
 //! | `charts`, `inspector`, `event_log`, `spacetime` | The four tabs of the side panel |
@@ -53,6 +54,7 @@ mod browser;
 mod build;
 mod charts;
 mod compare;
+mod dashboard;
 mod embed;
 mod event_log;
 mod faults;
@@ -60,6 +62,7 @@ mod inspector;
 mod language;
 mod lesson;
 mod loading;
+mod monitoring;
 mod navigation;
 mod open_file;
 mod pages;

@@ -94,6 +94,7 @@ embed-open = In netsplit öffnen
 side-last = Letzte { $time }
 side-whole = Ganzer Lauf
 side-window = Zeitraum
+side-add-prometheus = Was hätte das Dashboard gezeigt?
 side-shaded = Schattiert: aktive Störung
 
 ## Dialogs and keyboard shortcuts

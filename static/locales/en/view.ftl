@@ -97,6 +97,7 @@ embed-open = Open in netsplit
 side-last = Last { $time }
 side-whole = Whole run
 side-window = Time range
+side-add-prometheus = What would your dashboard have shown?
 side-shaded = Shading marks active faults
 
 ## Dialogs and keyboard shortcuts

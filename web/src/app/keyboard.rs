@@ -14,6 +14,7 @@ use crate::breakpoints::model::BreakpointMsg;
 use crate::browser;
 use crate::build::model::BuildMsg;
 use crate::compare::model::CompareMsg;
+use crate::dashboard::DashboardMsg;
 use crate::faults::tool::PALETTE;
 use crate::playback::model::{Direction, PlaybackMsg};
 use crate::run::actions::RunMsg;
@@ -123,6 +124,10 @@ impl App {
                 "ArrowUp" | "ArrowDown" => focus_neighbor(target.as_ref(), &key, "button"),
                 _ => None,
             };
+        }
+        let in_query = || target.as_ref().is_some_and(|element| browser::is_inside(element, ".query-text"));
+        if key == "Enter" && !event.shift_key() && !event.is_composing() && in_query() {
+            return Some(KeyAction::Send(DashboardMsg::RunQuery.into()));
         }
         if key == "Escape" {
             return Some(KeyAction::Send(self.escape_msg()));

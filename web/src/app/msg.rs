@@ -10,6 +10,7 @@ use crate::breakpoints::model::BreakpointMsg;
 use crate::build::model::BuildMsg;
 use crate::charts::model::ChartMsg;
 use crate::compare::model::CompareMsg;
+use crate::dashboard::DashboardMsg;
 use crate::event_log::model::EventLogMsg;
 use crate::lesson::model::LessonMsg;
 use crate::open_file::model::ChosenFile;
@@ -57,6 +58,7 @@ pub enum Msg {
     Search(SearchMsg),
     /// An action on the Build page.
     Build(BuildMsg),
+    Dashboard(DashboardMsg),
     Lesson(LessonMsg),
     Story(StoryMsg),
     /// Opens the gallery scenario with this id.
@@ -115,6 +117,7 @@ impl_from_feature_msg! {
     Sweep: SweepMsg,
     Search: SearchMsg,
     Build: BuildMsg,
+    Dashboard: DashboardMsg,
     Lesson: LessonMsg,
     Story: StoryMsg,
     Shell: ShellMsg,

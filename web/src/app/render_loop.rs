@@ -199,6 +199,7 @@ impl App {
             });
         }
         self.refresh_build();
+        self.refresh_dashboard();
         if self.host.is_some() {
             out_of_line(|| self.notify_host());
         }

@@ -30,6 +30,7 @@ pub struct Refs {
     pub sheet: NodeRef,
     /// The space for the cards and wires of a design.
     pub design_map: NodeRef,
+    pub dashboard_chart: NodeRef,
     /// The lower canvas of the second run's stage.
     pub second_stage_lower: NodeRef,
     pub second_stage_upper: NodeRef,
@@ -92,11 +93,12 @@ pub struct Surfaces {
     pub second_stage_size: (f64, f64),
     pub clock_size: (f64, f64),
     pub map_size: (f64, f64),
+    pub dashboard_chart_size: (f64, f64),
     /// The number of buttons and dividers on the stages at the last render.
     control_count: usize,
     resize_watcher: ResizeWatcher,
-    /// The timeline, the second stage, the sheet's drawing and a design's map. A render can replace these elements.
-    watched: [Option<Element>; 4],
+    /// The measured elements that a render can replace.
+    watched: [Option<Element>; 5],
 }
 
 impl Default for Surfaces {
@@ -112,6 +114,7 @@ impl Default for Surfaces {
             second_stage_size: (0.0, 0.0),
             clock_size: (0.0, 0.0),
             map_size: (0.0, 0.0),
+            dashboard_chart_size: (0.0, 0.0),
             control_count: 0,
             resize_watcher: ResizeWatcher::new(),
             watched: Default::default(),
@@ -130,8 +133,9 @@ impl App {
     /// Picks up the elements and the stage controls that a render has replaced.
     pub(super) fn sync_surfaces(&mut self) {
         let Self { refs, surfaces, .. } = self;
-        let elements = [&refs.timeline, &refs.second_stage_lower, &refs.sheet, &refs.design_map]
-            .map(NodeRef::cast::<Element>);
+        let elements =
+            [&refs.timeline, &refs.second_stage_lower, &refs.sheet, &refs.design_map, &refs.dashboard_chart]
+                .map(NodeRef::cast::<Element>);
         for (current, watched) in elements.into_iter().zip(&mut surfaces.watched) {
             if current != *watched {
                 current.iter().for_each(|element| surfaces.resize_watcher.watch(element));
@@ -156,6 +160,7 @@ impl App {
             self.surfaces.clock_size = size(&self.refs.clock);
             self.surfaces.second_stage_size = size(&self.refs.second_stage_lower);
             self.surfaces.map_size = size(&self.refs.design_map);
+            self.surfaces.dashboard_chart_size = size(&self.refs.dashboard_chart);
             self.ui.timeline_size = size(&self.refs.timeline);
             if self.refs.sheet.get().is_some() {
                 self.sheets.drawing_size = size(&self.refs.sheet);

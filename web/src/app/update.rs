@@ -105,6 +105,7 @@ impl App {
             Msg::Sweep(msg) => self.update_sweep(msg),
             Msg::Search(msg) => self.update_search(msg),
             Msg::Build(msg) => self.update_build(msg),
+            Msg::Dashboard(msg) => self.update_dashboard(msg),
             Msg::Lesson(msg) => self.update_lesson(&msg),
             Msg::Story(msg) => self.update_story(msg),
             Msg::OpenGalleryScenario(id) => {

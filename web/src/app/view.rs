@@ -17,6 +17,7 @@ use crate::compare::results::{self, ResultsLocation, comparison_results};
 use crate::compare::view::{
     RESULTS_BELOW_STAGES_QUERY, first_run_header, second_run_pane, shows_results_in_panel, shows_two_runs,
 };
+use crate::dashboard::{Slot, add_prometheus_button};
 use crate::embed::view::embed_header;
 use crate::event_log::view::event_log_panel;
 use crate::faults::menu::context_menu;
@@ -115,9 +116,14 @@ impl App {
             .child(body)
             .child(ui.dialog.is_some().then(|| {
                 out_of_line(|| {
-                    dialogs::dialog_view(run, ui, self.search.as_deref(), dispatch, &|kind| {
-                        self.island_props(kind)
-                    })
+                    dialogs::dialog_view(
+                        run,
+                        ui,
+                        self.search.as_deref(),
+                        self.view_dashboard_dialog(),
+                        dispatch,
+                        &|kind| self.island_props(kind),
+                    )
                 })
             }))
             .child(
@@ -179,7 +185,7 @@ impl App {
         let first_pane = el("div")
             .class("half")
             .child(two_runs.then(|| out_of_line(|| first_run_header(run, ui, dispatch))).flatten())
-            .child(stage_view(run, ui, stage_state, refs, dispatch))
+            .child(stage_view(run, ui, stage_state, refs, dispatch).child(self.view_dashboard(Slot::Stage)))
             .child(self.view_build(Region::Map(0)))
             .child(
                 has_board_bar
@@ -213,6 +219,7 @@ impl App {
             .child(narrates.then(|| out_of_line(|| narration(run, snapshot, dispatch))))
             .child(has_tools.then(|| out_of_line(|| fault_palette(run, ui, stage_state, dispatch))))
             .child(stages)
+            .child(self.view_dashboard(Slot::BelowStage))
             .child((!welcome).then(|| out_of_line(|| stage_toolbar(run, ui, stage_state, dispatch))))
             .child(
                 results_below
@@ -255,7 +262,10 @@ impl App {
             Tab::Events => event_log_panel(run, &self.event_log, refs, dispatch),
             Tab::SpaceTime => causes_panel(run, &self.diagram, dispatch),
         };
+        let can_add = ui.options.editable && ui.lesson.is_none() && !run.frame.nodes.is_empty();
         side_panel(run, ui, dispatch, body)
+            .child(self.view_dashboard(Slot::Side))
+            .child(add_prometheus_button(&run.scenario, dispatch).filter(|_| can_add))
     }
 
     /// Returns the properties for an island, a component that renders only when they change.

@@ -13,6 +13,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::browser;
 use crate::build::entry::{DESIGN_PART, member_systems, mentions_design};
+use crate::dashboard::MONITORING_PARTS;
 
 #[wasm_bindgen]
 extern "C" {
@@ -50,6 +51,12 @@ pub fn for_algorithm(pattern: &str, algorithm: &str) -> Vec<&'static str> {
 
 /// Returns the systems that a scenario needs, including the one for an active comparison.
 pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
+    let mut systems = simulated_systems(scenario);
+    systems.extend(scenario.has_monitoring().then_some(MONITORING_PARTS).into_iter().flatten());
+    systems
+}
+
+fn simulated_systems(scenario: &Scenario) -> Vec<&'static str> {
     if scenario.is_design() {
         return [vec![DESIGN_PART], member_systems(scenario)].concat();
     }

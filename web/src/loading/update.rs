@@ -11,6 +11,7 @@ use crate::browser;
 use crate::build::entry::DESIGN_PART;
 use crate::compare::difference::{self, Difference};
 use crate::compare::model::CompareMsg;
+use crate::dashboard::MONITORING_PARTS;
 use crate::embed::protocol::{self, HostCommand};
 use crate::lesson::model::{ActiveLesson, LessonMsg};
 use crate::lesson::update::resume_lesson;
@@ -91,6 +92,7 @@ impl App {
                 let scenario = self.run.session.as_ref().and_then(|session| msg.scenario(session));
                 scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
             }
+            Msg::Dashboard(_) => MONITORING_PARTS.to_vec(),
             Msg::Search(_) => vec![SEARCH_PART],
             Msg::Compare(msg) => self.systems_for_comparison(msg),
             _ => Vec::new(),

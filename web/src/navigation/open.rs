@@ -78,6 +78,7 @@ impl App {
         let selection =
             selection.map(|name| Selection::from_link_name(&name, &session.frame())).unwrap_or_default();
         self.run.session = Some(session);
+        self.run.dashboard.iter_mut().for_each(|dashboard| dashboard.is_new_run = true);
         // Guided steps appear in the inspector tab.
         if starts_guided_steps && self.ui.mode == Mode::Workbench {
             self.ui.tab = Tab::Inspector;

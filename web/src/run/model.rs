@@ -13,6 +13,7 @@ use super::session::panels::Panels;
 use super::undo::{HistoryStep, UndoHistory};
 use crate::breakpoints::model::Breakpoints;
 use crate::faults::tool::{self, action_as_tool};
+use crate::monitoring::model::DashboardState;
 use crate::navigation::request;
 use crate::search::watch::SuspendedRun;
 use crate::setup::params;
@@ -38,6 +39,8 @@ pub struct Run {
     pub scenario: Shared<Scenario>,
     /// The reason why the last attempt to open a scenario failed.
     pub open_error: Option<Problems>,
+    /// The dashboard, which exists while the run is monitored.
+    pub dashboard: Option<Box<DashboardState>>,
     /// The nodes, links and messages at the cursor.
     pub frame: Frame,
     /// The snapshot for the panels, refreshed a few times per second.
@@ -75,6 +78,7 @@ impl Default for Run {
             session: None,
             scenario: request::fallback_scenario().into(),
             open_error: None,
+            dashboard: None,
             frame: Frame::default(),
             panels: Panels::default().into(),
             trace_hash: String::new(),

@@ -59,6 +59,7 @@ impl App {
             self.set_dialog(None);
         }
         self.sheets.invalidate();
+        self.run.dashboard.iter_mut().for_each(|dashboard| dashboard.is_stale = true);
         self.diagram.invalidate();
         self.event_log.invalidate();
         (self.run.last_change, self.run.selected_event) = (None, None);

@@ -25,6 +25,7 @@ pub fn dialog_view(
     run: &Run,
     ui: &Ui,
     search: Option<&SearchSheet>,
+    dashboard: Option<El>,
     dispatch: &Callback<Msg>,
     island_props: &dyn Fn(IslandKind) -> IslandProps,
 ) -> El {
@@ -68,6 +69,12 @@ pub fn dialog_view(
             let title = raw_message(if sheet.is_simplifying { "find-simplify" } else { "find-title" });
             ("dlg find", "dialog", title, search_body(sheet, dispatch))
         }
+        Dialog::Dashboard => (
+            "dlg wide dashboard-dialog",
+            "dialog",
+            raw_message("dashboard-title"),
+            fragment().child(dashboard),
+        ),
         Dialog::BadLink(link) => {
             ("dlg msg mid", "alertdialog", "", bad_link_body(run, dispatch, link, autofocus))
         }

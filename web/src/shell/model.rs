@@ -98,6 +98,8 @@ pub enum Dialog {
     Faults,
     /// "Try to break it" or "Simplify this run".
     Search,
+    /// The dashboard, with the settings of Prometheus.
+    Dashboard,
     /// The error for a link that cannot be opened.
     BadLink(Rc<BadLink>),
     /// The error for a file that cannot be opened.

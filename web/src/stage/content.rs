@@ -36,6 +36,12 @@ impl App {
         if let Some(position) = frame.sought {
             mark_key(&mut snapshot, position, &self.charts.lookup_key);
         }
+        // The dashboard's chart has the same data as the board's graph.
+        if let (Some(Board::Clocks(tracks)), Some(dashboard)) =
+            (&mut snapshot.scene.board, &self.run.dashboard)
+        {
+            tracks.graph.take_if(|_| dashboard.placement.has_chart && !self.run.is_comparing());
+        }
         self.stage.renderer.set_snapshot(snapshot);
         if let Some(second_run) = session.second_run() {
             let frame = &self.comparison.frame;

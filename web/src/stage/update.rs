@@ -133,6 +133,10 @@ impl App {
     /// With Ctrl or Cmd held, it always zooms. Otherwise it scrolls the host page in an embed, and also when
     /// the full app is in an iframe that the user has not clicked yet.
     pub fn captures_wheel(&self, event: &Event) -> bool {
+        let target = event.target().and_then(|target| target.dyn_into().ok());
+        if target.is_some_and(|target| browser::is_inside(&target, ".dashboard")) {
+            return false;
+        }
         let owns_wheel = self.ui.mode != Mode::Embed && !iframe::host_owns_wheel();
         owns_wheel || event.dyn_ref::<WheelEvent>().is_some_and(|event| event.ctrl_key() || event.meta_key())
     }
@@ -232,7 +236,9 @@ impl App {
 
     /// Copies the UI state that affects drawing into the overlay.
     fn update_overlay(&mut self, wall_ms: f64) {
-        self.stage.overlay.framing.hides_board = self.hides_board();
+        let dashboard = self.run.dashboard.as_ref().map(|dashboard| dashboard.placement).unwrap_or_default();
+        self.stage.overlay.framing.panel = dashboard.area;
+        self.stage.overlay.framing.hides_board = self.hides_board() || dashboard.replaces_board;
         let overlay = &mut self.stage.overlay;
         overlay.wall_ms = wall_ms;
         let board = &self.stage.board;

@@ -13,6 +13,7 @@ use super::impact::impact_summary;
 use super::update::StoryMsg;
 use super::view::session_and_lookahead;
 use crate::app::msg::Msg;
+use crate::dashboard::add_prometheus_button;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
 use crate::search::watch::return_button;
@@ -62,6 +63,7 @@ pub fn ending_card(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> Option<El> {
         .child(back)
         .child(return_button(run, "btn line", dispatch))
         .child(button("btn line", PlaybackMsg::TogglePlay.into(), "i-restart", "ending-again"))
+        .child(add_prometheus_button(&run.scenario, dispatch).filter(|_| can_leave))
         .child(can_leave.then(|| next_story_button(run, dispatch)).flatten());
     // The text may scroll, so it must be reachable by keyboard.
     let body = el("div").class("endcard-text").attr("tabindex", "0").child(body);

@@ -17,6 +17,7 @@ use super::lookahead::Lookahead;
 use super::view::session_and_lookahead;
 use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
+use crate::dashboard::{AlertArea, alert_lane, alert_rows};
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
 use crate::shell::mode::Mode;
@@ -34,6 +35,9 @@ const CENTER_Y: f64 = 18.0;
 /// The height of the timeline with labels, and without them in a narrow window or an embed (px).
 const HEIGHT: f64 = 64.0;
 const NARROW_HEIGHT: f64 = 36.0;
+/// The height that each row of alerts adds in those two cases (px).
+const ALERT_HEIGHT: f64 = 18.0;
+const NARROW_ALERT_HEIGHT: f64 = 6.0;
 /// The thickness of the bar in normal, slow and slowest segments (px).
 const NORMAL_THICKNESS: f64 = 4.0;
 const SLOW_THICKNESS: f64 = 12.0;
@@ -116,11 +120,15 @@ pub fn story_timeline(run: &Run, ui: &Ui, refs: &Refs, dispatch: &Callback<Msg>)
             .child(svg_text("", px(x), px(CENTER_Y + 4.0)).child((index + 1).to_string()))
             .child(caption)
     };
-    let height = if is_narrow { NARROW_HEIGHT } else { HEIGHT };
+    let (top, row_height) =
+        if is_narrow { (NARROW_HEIGHT, NARROW_ALERT_HEIGHT) } else { (HEIGHT, ALERT_HEIGHT) };
+    let alerts = AlertArea { x: &x, top, height: row_height * alert_rows(run) as f64 };
+    let height = top + alerts.height;
     let slider = story_slider(run, dispatch, session.duration())
         .attr("viewBox", format!("0 0 {width:.0} {height:.0}"))
         .attr("preserveAspectRatio", "none")
         .children(segments)
+        .child(alert_lane(run, &alerts))
         .children(lookahead.moments().map(moment_marker));
 
     // Scrubbing maps a fraction of the width to a time, and snaps to a nearby moment.

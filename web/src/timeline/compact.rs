@@ -12,6 +12,7 @@ use super::violations;
 use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
 use crate::breakpoints::view::breakpoint_markers;
+use crate::dashboard::{AlertArea, alert_lane, alert_rows};
 use crate::run::model::Run;
 use crate::shell::model::Ui;
 use crate::widgets::dom::{El, el, fragment};
@@ -32,7 +33,11 @@ pub fn compact_timeline(
     let Some(session) = run.session.as_ref() else { return fragment() };
     let axis = Axis::new(run, ui);
     let hues_are_shards = hues_are_shards(&run.scenario);
-    let lane_height = (HEIGHT - FAULT_LANE_HEIGHT - 2.0) / session.lanes.len().max(1) as f64;
+    let lane_height =
+        (HEIGHT - FAULT_LANE_HEIGHT - 2.0) / (session.lanes.len() + alert_rows(run)).max(1) as f64;
+    let alerts_height = lane_height * alert_rows(run) as f64;
+    let alerts =
+        AlertArea { x: &|time| axis.x(time), top: HEIGHT - 1.0 - alerts_height, height: alerts_height };
     let lane = |(index, (id, _label)): (usize, &(String, String))| {
         let area =
             LaneArea { top: FAULT_LANE_HEIGHT + 1.0 + lane_height * index as f64, height: lane_height - 1.0 };
@@ -51,6 +56,7 @@ pub fn compact_timeline(
         .child(simulated_shading)
         .children(run.panels.faults.iter().map(fault_block))
         .children(session.lanes.iter().enumerate().map(lane))
+        .child(alert_lane(run, &alerts))
         .child(violations::compact_markers(run, &axis, (FAULT_LANE_HEIGHT + HEIGHT) / 2.0))
         .child((!run.breakpoints.list.is_empty()).then(|| breakpoint_markers(run, &axis, HEIGHT)));
     let strip = attach_scrubbing(el("div"), run, ui, refs, dispatch)

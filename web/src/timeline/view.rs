@@ -24,6 +24,7 @@ use crate::app::surfaces::Refs;
 use crate::branches::lane::{branch_buttons, branch_lane, branch_lane_height};
 use crate::breakpoints::view::breakpoint_markers;
 use crate::compare::model::Comparison;
+use crate::dashboard::{AlertArea, alert_lane, alert_rows};
 use crate::run::model::Run;
 use crate::shell::model::Ui;
 use crate::story::timeline::moment_markers;
@@ -83,8 +84,10 @@ pub fn timeline_view(
         });
     }
 
-    // Lane 0 is the fault lane.
-    let first_lane_a = 1;
+    // Lane 0 is the fault lane, and any alerts follow it.
+    let first_lane_a = 1 + alert_rows(run);
+    let top = axis.lane_top(1);
+    let alerts = AlertArea { x: &|time| axis.x(time), top, height: axis.lane_top(first_lane_a) - top };
     let first_lane_b = first_lane_a + lanes_a.count();
     let first_violation_lane = first_lane_b + lanes_b.as_ref().map_or(0, SystemLanes::count);
     let branch_lane_index = first_violation_lane + findings.len();
@@ -108,6 +111,11 @@ pub fn timeline_view(
         .children(ticks.into_iter().map(|tick| ruler_tick(&axis, tick, panels.now, bottom)))
         .child(lane_label(&axis, raw_message("label-faults"), 0))
         .children((0..panels.faults.len()).map(|position| fault_block(&axis, position, &panels.faults)))
+        .child(
+            (first_lane_a > 1)
+                .then(|| lane_label(&axis, &role.prefix_label(raw_message("dashboard-alerts")), 1)),
+        )
+        .child(alert_lane(run, &alerts))
         .child(lanes_a.draw(&axis, first_lane_a, lanes_b.as_ref(), hues_are_shards))
         .child(
             lanes_b

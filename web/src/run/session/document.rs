@@ -5,6 +5,7 @@ use netsplit_lab::scenario::{Duration, Problems, Scenario, limits};
 
 use super::Session;
 use crate::compare::difference;
+use crate::dashboard::store_panel;
 
 /// The point in the run at which a link opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,9 +56,12 @@ impl Session {
         self.prepare_for_export(scenario)
     }
 
-    /// Records whether the comparison is on, and removes a story's ending if the user's edits have made it false.
+    /// Records the comparison and the panel, and removes a story's ending if the user's edits have made it false.
     fn prepare_for_export(&self, mut scenario: Scenario) -> Scenario {
         scenario.view.compare = self.comparing;
+        if let Some(panel) = &self.edited_panel {
+            store_panel(&mut scenario, panel);
+        }
         if !self.has_original_timeline(&scenario) {
             scenario.remove_ending();
         }

@@ -31,6 +31,7 @@ mod tests;
 use netsplit_lab::present::frame::FrameUpdate;
 use netsplit_lab::present::node_diff::{NodeDiff, last_node_diff};
 use netsplit_lab::run::breakpoints::{self, Breakpoint};
+use netsplit_lab::scenario::monitoring::Panel;
 use netsplit_lab::scenario::{Fault, Problems, Scenario, limits};
 use netsplit_lab::{
     Branches, CapAnalysis, CheckResult, Experiment, Finding, Frame, LegendEntry, LogEntry, WitnessContext,
@@ -67,6 +68,8 @@ pub struct Session {
     new_branch_name: Option<String>,
     /// The scenario as it was opened, including changes to the setup.
     pub scenario: Scenario,
+    /// The dashboard's panel, once the user has changed it. It applies to all branches.
+    pub edited_panel: Option<Panel>,
     pub playback: Playback,
     /// A copy of the run that simulates ahead of the cursor, created on demand.
     pub lookahead: Option<Lookahead>,
@@ -130,6 +133,7 @@ impl Session {
             second_run: None,
             comparing: scenario.view.compare && scenario.compare.is_some(),
             chosen_difference: None,
+            edited_panel: None,
             viewed_until: experiment.frontier(),
             fault_being_edited: None,
             new_branch_name: None,

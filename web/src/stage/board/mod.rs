@@ -44,7 +44,10 @@ impl BoardState {
 
     /// Returns the y coordinate of the divider, if there is one.
     pub fn divider_y(&self, picture: &Picture) -> Option<f64> {
-        picture.board_area.filter(|_| self.is_adjustable).map(|board| board.y - DIVIDER_OFFSET)
+        picture
+            .board_area
+            .filter(|board| self.is_adjustable && board.y > picture.map_area.y)
+            .map(|board| board.y - DIVIDER_OFFSET)
     }
 
     pub fn is_on_divider(&self, picture: &Picture, y: f64) -> bool {

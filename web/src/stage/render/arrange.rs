@@ -2,7 +2,7 @@
 
 use netsplit_lab::Frame;
 use netsplit_lab::scene::Board;
-use netsplit_lab::stage::{Options, Picture, Point, Snapshot, Spotlight};
+use netsplit_lab::stage::{Options, Picture, Point, Rect, Snapshot, Spotlight};
 
 use super::legibility::Foreground;
 use super::{Overlay, Renderer, is_crowd};
@@ -18,6 +18,8 @@ pub struct Framing {
     pub hides_board: bool,
     /// Whether the board is always below the map.
     pub stacks: bool,
+    /// The area that the dashboard covers.
+    pub panel: Option<Rect>,
     /// The map's fraction of the height, if the user has moved the divider.
     pub map_share: Option<f64>,
     /// Whether the map and the board keep their areas while their contents change.
@@ -95,6 +97,7 @@ impl Renderer {
         options.spotlight = spotlight;
         options.hides_board = hides_board;
         options.stacks = stacks;
+        options.panel = overlay.framing.panel;
         options.map_share = map_share;
         options.blank_map = self.draws_crowd(frame);
         options.moved_nodes = self.moved_nodes.iter().map(|(id, at)| (*id, point(*at))).collect();
@@ -105,7 +108,9 @@ impl Renderer {
 
     /// Lays out the picture if its snapshot or its options have changed. Returns whether it looks different.
     fn update_picture(&mut self, mut options: Options, framing: &Framing) -> bool {
-        let space = |options: &Options| (options.width, options.height, options.stacks, options.map_share);
+        let space = |options: &Options| {
+            (options.width, options.height, options.stacks, options.map_share, options.panel)
+        };
         let keeps_split =
             framing.keeps_split && !self.needs_new_split && space(&options) == space(&self.options);
         // The previous areas alone are no reason for a new picture.

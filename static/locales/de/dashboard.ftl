@@ -1,0 +1,72 @@
+# The dashboard: its panel, its settings, and alerts on the timeline.
+
+dashboard-title = Dashboard
+dashboard-source = Prometheus, Scrape alle { $interval }
+dashboard-server-down = Prometheus ist ausgefallen
+dashboard-fold = Diagramm anzeigen
+dashboard-open = Abfrage, Alarmregeln und Einstellungen
+dashboard-added = Prometheus überwacht jetzt diesen Lauf.
+dashboard-removed = Prometheus wurde entfernt.
+dashboard-applied = Der Lauf verwendet jetzt die neuen Monitoring-Einstellungen.
+
+dashboard-query = PromQL-Abfrage
+dashboard-run = Ausführen
+dashboard-error-at = Bei Zeichen { $position }: { $reason }
+dashboard-too-long = Eine Abfrage darf höchstens { $limit } Zeichen haben.
+dashboard-examples = Beispiele
+dashboard-example-current = Eigene Abfrage
+dashboard-example-original = Abfrage dieses Szenarios
+dashboard-example-by-instance = Anfragerate pro Instanz
+dashboard-example-down = Ausgefallene Targets
+dashboard-example-counters = Rohwerte der Anfragezähler
+dashboard-example-alerts = Aktive Alarme
+dashboard-step = Schritt
+dashboard-step-auto = Auto
+dashboard-rate-interval = Die Abfrage wird einmal pro Schritt ausgewertet. $__rate_interval ist der Schritt plus ein Scrape-Intervall, mindestens aber vier Scrape-Intervalle.
+dashboard-compare = Vergleichen mit
+dashboard-truth-request-rate = Anfragerate
+dashboard-truth-error-rate = Fehler pro Sekunde
+dashboard-truth-error-ratio = Fehlerquote
+dashboard-truth-latency-p50 = Median der Latenz
+dashboard-truth-latency-p99 = p99-Latenz
+dashboard-truth-latency-mean = Mittlere Latenz
+dashboard-truth-targets-up = Laufende Targets
+dashboard-truth-none = Nichts
+
+dashboard-shows = Was das Dashboard zeigt
+dashboard-really = Was wirklich geschah
+dashboard-really-short = Tatsächlich
+dashboard-no-data = Keine Daten
+dashboard-now = jetzt
+dashboard-percent = { $value } %
+dashboard-series = { $total } Zeitreihen
+dashboard-series-limited = { $shown } von { $total } Zeitreihen angezeigt
+dashboard-values = Letzte Werte als Tabelle
+dashboard-time = Zeit
+
+dashboard-alerts = Alarme
+dashboard-history = Alarmverlauf
+dashboard-state = Zustand
+dashboard-pending = ausstehend
+dashboard-grouping = ausgelöst, Gruppierung
+dashboard-notified = ausgelöst, gemeldet
+dashboard-resolved = aufgehoben
+dashboard-inactive = inaktiv
+dashboard-sent-firing = Benachrichtigung gesendet
+dashboard-sent-resolved = Entwarnung gesendet
+
+dashboard-settings = Prometheus und Alertmanager
+dashboard-scrape-interval = Scrape-Intervall
+dashboard-evaluation-interval = Auswertungsintervall
+dashboard-group-wait = Wartezeit der Gruppe
+dashboard-group-interval = Gruppenintervall
+dashboard-buckets = Buckets des Latenzhistogramms
+dashboard-rules = Alarmregeln
+dashboard-rules-hint = Ein Alarm wird ausgelöst, wenn sein Ausdruck während der gesamten Mindestdauer ein Ergebnis liefert. Alertmanager sendet die erste Benachrichtigung nach der Wartezeit der Gruppe.
+dashboard-rule-name = Alarmname
+dashboard-rule-expression = Ausdruck
+dashboard-rule-for = Mindestdauer
+dashboard-rule-add = Regel hinzufügen
+dashboard-rule-remove = Diese Regel entfernen
+dashboard-apply = Übernehmen
+dashboard-remove = Prometheus entfernen

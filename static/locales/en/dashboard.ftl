@@ -1,0 +1,72 @@
+# The dashboard: its panel, its settings, and alerts on the timeline.
+
+dashboard-title = Dashboard
+dashboard-source = Prometheus, scraped every { $interval }
+dashboard-server-down = Prometheus is down
+dashboard-fold = Show the chart
+dashboard-open = Query, alert rules and settings
+dashboard-added = Prometheus now monitors this run.
+dashboard-removed = Prometheus was removed.
+dashboard-applied = The run now uses the new monitoring settings.
+
+dashboard-query = PromQL query
+dashboard-run = Run query
+dashboard-error-at = At character { $position }: { $reason }
+dashboard-too-long = A query can have at most { $limit } characters.
+dashboard-examples = Examples
+dashboard-example-current = Your query
+dashboard-example-original = This scenario's query
+dashboard-example-by-instance = Request rate by instance
+dashboard-example-down = Targets that are down
+dashboard-example-counters = Raw request counters
+dashboard-example-alerts = Active alerts
+dashboard-step = Step
+dashboard-step-auto = Auto
+dashboard-rate-interval = The query is evaluated once per step. $__rate_interval is the step plus one scrape interval, but at least four scrape intervals.
+dashboard-compare = Compare with
+dashboard-truth-request-rate = Request rate
+dashboard-truth-error-rate = Errors per second
+dashboard-truth-error-ratio = Error rate
+dashboard-truth-latency-p50 = Median latency
+dashboard-truth-latency-p99 = p99 latency
+dashboard-truth-latency-mean = Mean latency
+dashboard-truth-targets-up = Targets up
+dashboard-truth-none = Nothing
+
+dashboard-shows = What your dashboard shows
+dashboard-really = What really happened
+dashboard-really-short = Actual
+dashboard-no-data = No data
+dashboard-now = now
+dashboard-percent = { $value }%
+dashboard-series = { $total } series
+dashboard-series-limited = Showing { $shown } of { $total } series
+dashboard-values = Latest values as a table
+dashboard-time = Time
+
+dashboard-alerts = Alerts
+dashboard-history = Alert history
+dashboard-state = State
+dashboard-pending = pending
+dashboard-grouping = firing, grouping delay
+dashboard-notified = firing, notified
+dashboard-resolved = resolved
+dashboard-inactive = inactive
+dashboard-sent-firing = notification sent
+dashboard-sent-resolved = resolved notification sent
+
+dashboard-settings = Prometheus and Alertmanager
+dashboard-scrape-interval = Scrape interval
+dashboard-evaluation-interval = Evaluation interval
+dashboard-group-wait = Group wait
+dashboard-group-interval = Group interval
+dashboard-buckets = Latency histogram buckets
+dashboard-rules = Alert rules
+dashboard-rules-hint = An alert fires once its expression has returned a result for the whole pending period. Alertmanager sends the first notification after the group wait.
+dashboard-rule-name = Alert name
+dashboard-rule-expression = Expression
+dashboard-rule-for = Pending period
+dashboard-rule-add = Add a rule
+dashboard-rule-remove = Remove this rule
+dashboard-apply = Apply settings
+dashboard-remove = Remove Prometheus

@@ -1,0 +1,72 @@
+# The dashboard: its panel, its settings, and alerts on the timeline.
+
+dashboard-title = Dashboard
+dashboard-source = Prometheus, scrape cada { $interval }
+dashboard-server-down = Prometheus está caído
+dashboard-fold = Mostrar la gráfica
+dashboard-open = Consulta, reglas de alerta y ajustes
+dashboard-added = Prometheus monitoriza ahora esta ejecución.
+dashboard-removed = Se ha quitado Prometheus.
+dashboard-applied = La ejecución usa ahora los nuevos ajustes de monitorización.
+
+dashboard-query = Consulta PromQL
+dashboard-run = Ejecutar
+dashboard-error-at = En el carácter { $position }: { $reason }
+dashboard-too-long = Una consulta puede tener como máximo { $limit } caracteres.
+dashboard-examples = Ejemplos
+dashboard-example-current = Consulta propia
+dashboard-example-original = Consulta de este escenario
+dashboard-example-by-instance = Tasa de peticiones por instancia
+dashboard-example-down = Targets caídos
+dashboard-example-counters = Contadores de peticiones sin procesar
+dashboard-example-alerts = Alertas activas
+dashboard-step = Paso
+dashboard-step-auto = Auto
+dashboard-rate-interval = La consulta se evalúa una vez por paso. $__rate_interval es el paso más un intervalo de scrape, con un mínimo de cuatro intervalos de scrape.
+dashboard-compare = Comparar con
+dashboard-truth-request-rate = Tasa de peticiones
+dashboard-truth-error-rate = Errores por segundo
+dashboard-truth-error-ratio = Tasa de errores
+dashboard-truth-latency-p50 = Latencia mediana
+dashboard-truth-latency-p99 = Latencia p99
+dashboard-truth-latency-mean = Latencia media
+dashboard-truth-targets-up = Targets activos
+dashboard-truth-none = Nada
+
+dashboard-shows = Lo que muestra el dashboard
+dashboard-really = Lo que pasó en realidad
+dashboard-really-short = Real
+dashboard-no-data = Sin datos
+dashboard-now = ahora
+dashboard-percent = { $value } %
+dashboard-series = { $total } series temporales
+dashboard-series-limited = Se muestran { $shown } de { $total } series
+dashboard-values = Últimos valores en una tabla
+dashboard-time = Tiempo
+
+dashboard-alerts = Alertas
+dashboard-history = Historial de alertas
+dashboard-state = Estado
+dashboard-pending = pendiente
+dashboard-grouping = disparada, agrupando
+dashboard-notified = disparada, notificada
+dashboard-resolved = resuelta
+dashboard-inactive = inactiva
+dashboard-sent-firing = notificación enviada
+dashboard-sent-resolved = notificación de resolución enviada
+
+dashboard-settings = Prometheus y Alertmanager
+dashboard-scrape-interval = Intervalo de scrape
+dashboard-evaluation-interval = Intervalo de evaluación
+dashboard-group-wait = Espera del grupo
+dashboard-group-interval = Intervalo del grupo
+dashboard-buckets = Buckets del histograma de latencia
+dashboard-rules = Reglas de alerta
+dashboard-rules-hint = Una alerta se dispara cuando su expresión devuelve un resultado durante toda la duración mínima. Alertmanager envía la primera notificación tras la espera del grupo.
+dashboard-rule-name = Nombre
+dashboard-rule-expression = Expresión
+dashboard-rule-for = Duración mínima
+dashboard-rule-add = Añadir una regla
+dashboard-rule-remove = Quitar esta regla
+dashboard-apply = Aplicar ajustes
+dashboard-remove = Quitar Prometheus

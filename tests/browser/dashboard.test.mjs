@@ -1,0 +1,51 @@
+// The dashboard: adding Prometheus to a run, editing the query and the rules, and removing it again.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { axe } from './axe.mjs';
+import { linkTo } from './links.mjs';
+import { suite } from './support.mjs';
+
+const site = suite();
+const CRASH = linkTo({
+  version: 1,
+  duration: '20s',
+  system: { pattern: 'leader_election', algorithm: 'raft', nodes: 3 },
+  faults: [{ at: '3s', kind: 'crash', node: 'n1' }],
+  view: { cursor: { time: '10s', events: 0 } },
+});
+
+test('Prometheus loads on demand, and its query and rules survive mistakes and a reload', async () => {
+  const { page, errors } = await site.open(CRASH);
+  const button = (name) => page.getByRole('button', { name });
+  const query = page.getByRole('textbox', { name: 'PromQL query' });
+  const twoTargets = page.getByRole('img', { name: /What your dashboard shows: 2(\. |$)/ });
+  assert.equal(await page.evaluate(() => globalThis.netsplitParts.ready('monitoring')), false);
+  await button('What would your dashboard have shown?').click();
+  await page.locator('.alert-lane .alert-notified').first().waitFor();
+
+  await query.fill('sum(up');
+  await query.press('Enter');
+  await page.locator('#query-error').waitFor();
+  await query.press(')');
+  await button('Run query').click();
+  await twoTargets.waitFor();
+  assert.deepEqual(await axe(page, { within: '.dashboard' }), []);
+
+  await button('alert rules and settings').click();
+  const expression = page.getByRole('textbox', { name: 'Expression' }).first();
+  await page.getByRole('textbox', { name: 'Alert name' }).first().fill('NodeLost');
+  await expression.fill('up ==');
+  await button('Apply settings').click();
+  await expression.and(page.locator('[aria-invalid=true]')).fill('sum(up) < 3');
+  await button('Apply settings').click();
+  await twoTargets.waitFor();
+
+  await page.reload();
+  await page.locator('.alert-badge', { hasText: 'NodeLost' }).waitFor();
+  assert.equal(await query.inputValue(), 'sum(up)');
+  await button('alert rules and settings').click();
+  await button('Remove Prometheus').click();
+  await button('What would your dashboard have shown?').waitFor();
+  errors.none();
+});

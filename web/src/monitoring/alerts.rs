@@ -1,0 +1,118 @@
+//! Summarizes all alerts of a rule as one sequence of phases.
+
+use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::present::monitoring::Dashboard;
+use netsplit_lab::scenario::monitoring::AlertRule;
+
+/// The state of an alert. A rule is in the most advanced phase of any of its alerts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    Pending,
+    /// Firing, but Alertmanager has not sent a notification yet.
+    Grouping,
+    Notified,
+}
+
+impl Phase {
+    const ALL: [Self; 3] = [Self::Pending, Self::Grouping, Self::Notified];
+
+    pub fn class(self) -> &'static str {
+        ["alert-pending", "alert-grouping", "alert-notified"][self as usize]
+    }
+
+    pub fn label(self) -> &'static str {
+        raw_message(["dashboard-pending", "dashboard-grouping", "dashboard-notified"][self as usize])
+    }
+}
+
+/// A phase with its start and end (ns).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Span {
+    pub phase: Phase,
+    pub from: u64,
+    pub to: u64,
+}
+
+/// What a rule's alerts have done up to the cursor.
+pub struct AlertHistory {
+    pub name: String,
+    pub spans: Vec<Span>,
+    /// The time of each notification, and whether it reported a firing alert.
+    pub notifications: Vec<(u64, bool)>,
+    /// The phase at the cursor, unless the rule is inactive.
+    pub current: Option<Phase>,
+}
+
+impl AlertHistory {
+    /// Iterates over the spans after which the rule became inactive.
+    pub fn final_spans(&self) -> impl Iterator<Item = &Span> {
+        let episodes = self.spans.chunk_by(|earlier, later| earlier.to == later.from);
+        episodes.rev().skip(usize::from(self.current.is_some())).filter_map(<[Span]>::last)
+    }
+
+    /// Returns every change with its time and description, oldest first.
+    pub fn events(&self) -> Vec<(u64, &'static str)> {
+        let mut events: Vec<_> = self.spans.iter().map(|span| (span.from, span.phase.label())).collect();
+        events.extend(self.final_spans().map(|span| {
+            let id = if span.phase == Phase::Pending { "dashboard-inactive" } else { "dashboard-resolved" };
+            (span.to, raw_message(id))
+        }));
+        events.sort_by_key(|(time, _)| *time);
+        events
+    }
+}
+
+pub fn histories(source: &Dashboard<'_>, rules: &[AlertRule], now: u64) -> Vec<AlertHistory> {
+    let (periods, notifications) = (source.alerts(), source.notifications());
+    let history = |rule: &AlertRule| {
+        let sent = notifications.iter().filter(|notification| notification.name == rule.alert);
+        let notifications: Vec<_> = sent.map(|sent| (sent.at, sent.firing > 0)).collect();
+        let mut spans = Vec::new();
+        for period in periods.iter().filter(|period| period.name == rule.alert) {
+            // An active alert includes the instant of the cursor.
+            let to = period.ended_at.unwrap_or(now + 1);
+            let firing_at = period.firing_at.unwrap_or(to);
+            let notification = notifications.iter().find(|(at, is_firing)| *is_firing && *at >= firing_at);
+            let starts = [period.pending_at, firing_at, notification.map_or(to, |(at, _)| *at)];
+            spans.extend(Phase::ALL.into_iter().zip(starts).map(|(phase, from)| Span { phase, from, to }));
+        }
+        let spans = flatten(&spans);
+        let current = spans.last().filter(|span| span.to > now).map(|span| span.phase);
+        AlertHistory { name: rule.alert.clone(), spans, notifications, current }
+    };
+    rules.iter().map(history).collect()
+}
+
+/// Turns overlapping spans into consecutive ones, keeping the most advanced phase at each time.
+fn flatten(spans: &[Span]) -> Vec<Span> {
+    let spans = spans.iter().filter(|span| span.from < span.to);
+    let mut edges: Vec<_> =
+        spans.flat_map(|span| [(span.from, span.phase, 1), (span.to, span.phase, -1)]).collect();
+    edges.sort_by_key(|(time, ..)| *time);
+    let mut active = [0_i32; Phase::ALL.len()];
+    let mut flat: Vec<Span> = Vec::new();
+    for (&(from, phase, change), &(to, ..)) in edges.iter().zip(edges.iter().skip(1)) {
+        active[phase as usize] += change;
+        let highest = Phase::ALL.into_iter().rfind(|phase| active[*phase as usize] > 0);
+        let Some(phase) = highest.filter(|_| from < to) else { continue };
+        match flat.last_mut() {
+            Some(last) if last.phase == phase && last.to == from => last.to = to,
+            _ => flat.push(Span { phase, from, to }),
+        }
+    }
+    flat
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Phase::{Grouping, Notified, Pending};
+    use super::*;
+
+    #[test]
+    fn overlapping_alerts_show_their_most_advanced_phase() {
+        let span = |(phase, from, to)| Span { phase, from, to };
+        let alerts = [(Pending, 0, 6), (Grouping, 2, 6), (Notified, 3, 6), (Pending, 4, 7), (Notified, 9, 7)];
+        let expected = [(Pending, 0, 2), (Grouping, 2, 3), (Notified, 3, 6), (Pending, 6, 7)];
+        assert_eq!(flatten(&alerts.map(span)), expected.map(span));
+    }
+}

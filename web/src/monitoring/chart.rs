@@ -1,0 +1,200 @@
+//! The chart: the query's series over the true series, each labeled with its current value.
+
+use netsplit_lab::i18n::text::{raw_message, translate};
+
+use super::plot::{Plot, Sampling};
+use super::view::Page;
+use crate::util::{format, scale};
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::svg::{estimate_text_width, path, px, svg_text};
+
+/// The most series that the chart and its table show.
+pub const MAX_SERIES: usize = 20;
+const SERIES_CLASSES: [&str; 6] = ["series-0", "series-1", "series-2", "series-3", "series-4", "series-5"];
+const LABEL_HEIGHT: f64 = 15.0;
+/// The space above the highest tick, which a label may use (px).
+const TOP: f64 = 20.0;
+/// Points that are closer together get no dots (px).
+const MIN_DOT_SPACING: f64 = 12.0;
+
+/// The chart's coordinate system.
+struct Axes {
+    from: u64,
+    to: u64,
+    /// The values of the horizontal grid lines, in ascending order. There are at least two.
+    ticks: Vec<f64>,
+    left: f64,
+    right: f64,
+    bottom: f64,
+}
+
+impl Axes {
+    fn new(plot: &Plot, now: u64, (width, height): (f64, f64)) -> Self {
+        let points = plot.lines.iter().take(MAX_SERIES).flat_map(|line| &line.points).chain(&plot.truth);
+        let (min, max) =
+            points.fold((0.0_f64, 0.0_f64), |(min, max), (_, value)| (min.min(*value), max.max(*value)));
+        let ticks = value_ticks(min, max, (height / 42.0).clamp(2.0, 6.0) as usize);
+        let label_width =
+            ticks.iter().map(|tick| estimate_text_width(&plot.unit.format(*tick))).fold(18.0, f64::max);
+        let from = plot.query_sampling.from;
+        Self {
+            from,
+            to: now.max(from + 1_000_000_000),
+            ticks,
+            left: label_width + 12.0,
+            right: width - 4.0,
+            bottom: height - 18.0,
+        }
+    }
+
+    fn x(&self, time: u64) -> f64 {
+        self.left
+            + (self.right - self.left) * time.saturating_sub(self.from) as f64 / (self.to - self.from) as f64
+    }
+
+    fn y(&self, value: f64) -> f64 {
+        let (min, max) = (self.ticks[0], self.ticks[self.ticks.len() - 1]);
+        self.bottom - (self.bottom - TOP) * ((value - min) / (max - min)).clamp(0.0, 1.0)
+    }
+
+    /// Returns the path data of a line through `points`. A single point becomes a dot.
+    fn line(&self, points: &[(u64, f64)]) -> String {
+        let pairs: Vec<String> = points
+            .iter()
+            .map(|(time, value)| format!("{:.1} {:.1}", self.x(*time), self.y(*value)))
+            .collect();
+        format!("M{}h0", pairs.join("L"))
+    }
+}
+
+/// Returns round values that enclose `min` and `max`, which in turn enclose zero.
+fn value_ticks(min: f64, max: f64, max_steps: usize) -> Vec<f64> {
+    // A query can return any number, and the range must neither overflow nor vanish.
+    let (min, max) = if max - min < 1e-9 { (0.0, 1.0) } else { (min.max(-1e300), max.min(1e300)) };
+    let step = scale::round_step(max - min, max_steps);
+    let (first, last) = ((min / step).floor() as i32, (max / step - 1e-9).ceil() as i32);
+    (first..=last.max(first + 1)).map(|index| f64::from(index) * step).collect()
+}
+
+struct Label {
+    class: &'static str,
+    text: String,
+    y: f64,
+}
+
+pub fn chart(page: &Page<'_>) -> El {
+    let plot = &page.state.plot;
+    let (width, height) = (page.chart_size.0.max(120.0), page.chart_size.1.max(60.0));
+    let axes = Axes::new(plot, page.run.panels.now, (width, height));
+    let labels = labels(plot, &axes);
+    let description: Vec<&str> = labels.iter().map(|label| label.text.as_str()).collect();
+    let lines = plot.lines.iter().take(MAX_SERIES).zip(SERIES_CLASSES.iter().cycle());
+    let label = |label: &Label| svg_text(label.class, px(axes.right - 2.0), px(label.y)).child(&label.text);
+    let drawing = el("svg")
+        .attr("viewBox", format!("0 0 {width:.0} {height:.0}"))
+        .attr("role", "img")
+        .attr("aria-label", description.join(". "))
+        .child(grid(plot, &axes))
+        .child(truth(plot, &axes))
+        .children(lines.map(|(line, class)| {
+            series(&line.points, plot.query_sampling, &axes)
+                .class(*class)
+                .child(el("title").child(&line.name))
+        }))
+        .child(el("g").class("series-labels").children(labels.iter().map(label)));
+    el("div").class("dashboard-chart").node_ref(&page.refs.dashboard_chart).child(drawing)
+}
+
+fn grid(plot: &Plot, axes: &Axes) -> El {
+    let text = |x, y, anchor: &'static str, text: String| {
+        svg_text("ax", px(x), px(y)).attr("text-anchor", anchor).child(text)
+    };
+    let value_tick = |tick: &f64| {
+        fragment()
+            .child(path("gridl", format!("M{:.0} {:.0}H{:.0}", axes.left, axes.y(*tick), axes.right)))
+            .child(text(axes.left - 7.0, axes.y(*tick) + 4.0, "end", plot.unit.format(*tick)))
+    };
+    let times = scale::time_ticks(axes.from, axes.to, ((axes.right - axes.left) / 64.0) as usize);
+    let times = times.into_iter().filter(|time| axes.x(*time) < axes.right - 52.0);
+    let baseline = axes.bottom + 15.0;
+    fragment()
+        .children(axes.ticks.iter().map(value_tick))
+        .children(times.map(|time| text(axes.x(time), baseline, "middle", format::duration(time))))
+        .child(text(axes.right, baseline, "end", raw_message("dashboard-now").to_owned()))
+}
+
+fn truth(plot: &Plot, axes: &Axes) -> El {
+    let (mut outline, mut area) = (String::new(), String::new());
+    for segment in plot.truth_sampling.segments(&plot.truth) {
+        let line = axes.line(segment);
+        area += &format!("{line}V{:.1}H{:.1}z", axes.y(0.0), axes.x(segment[0].0));
+        outline += &line;
+    }
+    el("g").class("series-truth").child(path("series-area", area)).child(path("series-line", outline))
+}
+
+fn series(points: &[(u64, f64)], sampling: Sampling, axes: &Axes) -> El {
+    let is_sparse = axes.x(axes.from + sampling.step) - axes.left >= MIN_DOT_SPACING;
+    let dotted = sampling.segments(points).filter(|segment| is_sparse || segment.len() == 1).flatten();
+    el("g")
+        .child(path("series-line", sampling.segments(points).map(|segment| axes.line(segment)).collect()))
+        .child(path("series-dots", dotted.map(|point| axes.line(&[*point])).collect()))
+}
+
+/// Returns a label above the end of each series, for as many series as there is room.
+fn labels(plot: &Plot, axes: &Axes) -> Vec<Label> {
+    let label = |class, name: &str, value: String, points: &[(u64, f64)]| {
+        let y = axes.y(points.last().map_or(0.0, |(_, value)| *value)) - 7.0;
+        Label { class, text: format!("{name}: {value}"), y }
+    };
+    let mut labels = Vec::new();
+    if let Some(value) = plot.truth_value() {
+        labels.push(label("series-truth", raw_message("dashboard-really"), value, &plot.truth));
+    }
+    let room = ((axes.bottom / LABEL_HEIGHT) as usize).saturating_sub(2).clamp(1, SERIES_CLASSES.len());
+    for (line, class) in plot.lines.iter().zip(SERIES_CLASSES).take(room) {
+        let value = plot.format(plot.query_sampling.latest(&line.points));
+        labels.push(label(class, &plot.short_name(line), value, &line.points));
+    }
+    let count = plot.lines.len();
+    if count == 0 {
+        labels.push(label(SERIES_CLASSES[0], raw_message("dashboard-shows"), plot.format(None), &[]));
+    } else if count > room {
+        let id = if count > MAX_SERIES { "dashboard-series-limited" } else { "dashboard-series" };
+        let text = translate(id, &[("total", count.to_string()), ("shown", MAX_SERIES.to_string())]);
+        labels.push(Label { class: "series-count", text, y: axes.bottom });
+    }
+    spread(&mut labels, axes.bottom - 6.0);
+    labels
+}
+
+/// Moves labels apart, keeping their order and keeping them above `lowest`.
+fn spread(labels: &mut [Label], mut lowest: f64) {
+    labels.sort_by(|a, b| a.y.total_cmp(&b.y));
+    let mut highest = 0.0;
+    for label in labels.iter_mut() {
+        if label.y < highest {
+            // Go below the line instead of onto it.
+            label.y = highest.max(label.y + LABEL_HEIGHT + 8.0);
+        }
+        highest = label.y + LABEL_HEIGHT;
+    }
+    for label in labels.iter_mut().rev() {
+        label.y = label.y.min(lowest);
+        lowest = label.y - LABEL_HEIGHT;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_axis_has_a_few_finite_ticks_for_any_result() {
+        assert_eq!(value_ticks(-3.0, 4.0, 4), [-4.0, -2.0, 0.0, 2.0, 4.0]);
+        for (min, max) in [(0.0, 0.0), (0.0, 5e-324), (f64::MIN, f64::MAX), (-1.0, 0.0)] {
+            let ticks = value_ticks(min, max, 4);
+            assert!((2..8).contains(&ticks.len()) && ticks.iter().all(|tick| tick.is_finite()), "{ticks:?}");
+        }
+    }
+}

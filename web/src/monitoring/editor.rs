@@ -1,0 +1,155 @@
+//! The query editor, with syntax highlighting, examples and the query's options.
+
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::scenario::monitoring::TRUTHS;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use super::examples::{EXAMPLES, truth_message};
+use super::view::Page;
+use crate::dashboard::DashboardMsg;
+use crate::util::format;
+use crate::widgets::controls::{dropdown, option};
+use crate::widgets::dom::{El, el, fragment};
+
+/// The steps to choose from (ms).
+const STEPS_MS: [u64; 10] = [100, 500, 1000, 2000, 5000, 15_000, 30_000, 60_000, 120_000, 300_000];
+
+/// Renders a transparent text area over a highlighted copy of its text. `app::keyboard` handles Enter.
+pub fn query_editor(page: &Page<'_>) -> El {
+    let state = page.state;
+    let error = state.plot.error.as_ref();
+    let on_input = page.dispatch.reform(|event: InputEvent| {
+        DashboardMsg::EditQuery(event.target_unchecked_into::<HtmlTextAreaElement>().value()).into()
+    });
+    let field = code_field(el("textarea"))
+        .attr("rows", "1")
+        .attr("enterkeyhint", "go")
+        .attr("aria-label", raw_message("dashboard-query"))
+        .attr("aria-invalid", error.is_some())
+        .optional_attr("aria-describedby", error.map(|_| "query-error"))
+        .value(&state.draft)
+        .on_input(on_input);
+    let spans =
+        tokens(&state.draft).into_iter().map(|(class, text)| el("span").class(class).child(text.to_owned()));
+    let text = el("div").child(el("pre").attr("aria-hidden", true).children(spans)).child(field);
+    let run_class = if state.draft == state.panel.query { "btn sm line" } else { "btn sm solid" };
+    let editor = el("div")
+        .class("query-editor")
+        .child(el("div").class("query-text").child(text))
+        .child(examples(page))
+        .child(page.button(run_class, "dashboard-run", DashboardMsg::RunQuery));
+    fragment()
+        .child(editor)
+        .child(error.map(|error| error_line("query-error", error)))
+        .children(state.warnings.iter().map(|text| el("p").class("dashboard-error").child(text)))
+}
+
+/// Turns off the typing aids that would corrupt code.
+pub fn code_field(field: El) -> El {
+    field
+        .attr("spellcheck", false)
+        .attr("autocapitalize", "off")
+        .attr("autocomplete", "off")
+        .attr("autocorrect", "off")
+}
+
+pub fn error_line(id: &'static str, message: &String) -> El {
+    el("p").class("dashboard-error").attr("id", id).attr("role", "alert").child(message)
+}
+
+/// Renders a transparent list over its label, so that it looks like a button whichever example is selected.
+fn examples(page: &Page<'_>) -> El {
+    let state = page.state;
+    let entry =
+        |name: &str, query: &str| option(query.to_owned(), name.to_owned(), query == state.panel.query);
+    let is_example =
+        |query: &String| EXAMPLES.iter().any(|(_, text)| text == query) || state.metric_names.contains(query);
+    let (original, current) = (&state.config.panel.query, &state.panel.query);
+    let metrics = state.metric_names.iter().map(|name| entry(name, name));
+    let list = el("select")
+        .attr("aria-label", raw_message("dashboard-examples"))
+        .emit_on_change(page.dispatch, DashboardMsg::ChooseExample)
+        .child(
+            (current != original && !is_example(current))
+                .then(|| entry(raw_message("dashboard-example-current"), current)),
+        )
+        .child((!is_example(original)).then(|| entry(raw_message("dashboard-example-original"), original)))
+        .children(EXAMPLES.map(|(id, query)| entry(raw_message(id), query)))
+        .child(el("optgroup").attr("label", raw_message("label-metrics")).children(metrics));
+    let label = el("span").attr("aria-hidden", true).child(raw_message("dashboard-examples"));
+    el("span").class("btn sm query-examples").child(label).child(list)
+}
+
+/// Renders the step, the resulting `$__rate_interval`, and the choice of the true series.
+pub fn query_options(page: &Page<'_>) -> El {
+    let (panel, plot) = (&page.state.panel, &page.state.plot);
+    let chosen = panel.step.map(|step| step.nanos());
+    let steps = STEPS_MS.iter().map(|ms| ms * 1_000_000);
+    let mut steps: Vec<u64> = steps.filter(|step| *step < page.run.panels.duration).chain(chosen).collect();
+    steps.sort_unstable();
+    steps.dedup();
+    let mut automatic = raw_message("dashboard-step-auto").to_owned();
+    if chosen.is_none() {
+        automatic += &format!(" ({})", format::duration(plot.query_sampling.step));
+    }
+    let step_list = el("select")
+        .emit_on_change(page.dispatch, |text| DashboardMsg::SetStep(text.parse().ok()))
+        .child(option("auto".to_owned(), automatic, chosen.is_none()))
+        .children(
+            steps
+                .into_iter()
+                .map(|step| option(step.to_string(), format::duration(step), chosen == Some(step))),
+        );
+    let truth_list = el("select").emit_on_change(page.dispatch, DashboardMsg::SetTruth).children(
+        TRUTHS
+            .iter()
+            .map(|id| option((*id).to_owned(), translate(&truth_message(id), &[]), panel.truth == *id)),
+    );
+    let labeled =
+        |id, list: El| el("label").child(raw_message(id)).child(dropdown("pick", list.class("select sm")));
+    let rate_interval = el("code")
+        .attr("title", raw_message("dashboard-rate-interval"))
+        .child(format!("$__rate_interval = {}", format::duration(plot.rate_interval)));
+    el("div")
+        .class("query-options")
+        .child(labeled("dashboard-step", step_list))
+        .child(rate_interval)
+        .child(labeled("dashboard-compare", truth_list).class("query-truth"))
+}
+
+/// Splits a query into pieces with their CSS classes. Unlike the parser, this accepts unfinished text.
+fn tokens(query: &str) -> Vec<(&'static str, &str)> {
+    let is_word = |c: char| c.is_alphanumeric() || c == '_' || c == '$';
+    let mut tokens = Vec::new();
+    let mut rest = query;
+    while let Some(first) = rest.chars().next() {
+        let is_string = matches!(first, '"' | '\'' | '`');
+        let length = match first {
+            _ if is_string => rest[1..].find(first).map(|end| end + 2),
+            _ if is_word(first) => rest.find(|c| !is_word(c)),
+            _ => Some(first.len_utf8()),
+        };
+        let token;
+        (token, rest) = rest.split_at(length.unwrap_or(rest.len()));
+        let is_call = ["(", "by", "without"].iter().any(|next| rest.trim_start().starts_with(next));
+        let class = match first {
+            _ if is_string || first == '$' => "literal",
+            _ if is_word(first) && is_call => "function",
+            _ => "",
+        };
+        tokens.push((class, token));
+    }
+    tokens
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn highlighting_keeps_unfinished_text_intact() {
+        let expected = [("function", "sum"), ("", "("), ("", "größe"), ("", "≠"), ("literal", "\"5(")];
+        assert_eq!(tokens("sum(größe≠\"5("), expected);
+    }
+}

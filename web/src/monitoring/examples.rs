@@ -1,0 +1,69 @@
+//! Example queries, and the true series that corresponds to a query.
+
+/// The message id and the text of each example.
+pub const EXAMPLES: [(&str, &str); 10] = [
+    ("dashboard-truth-request-rate", "sum(rate(http_requests_total[$__rate_interval]))"),
+    ("dashboard-example-by-instance", "sum by (instance) (rate(http_requests_total[$__rate_interval]))"),
+    ("dashboard-truth-error-rate", "sum(rate(http_requests_total{code=~\"5..\"}[$__rate_interval]))"),
+    (
+        "dashboard-truth-error-ratio",
+        "sum(rate(http_requests_total{code=~\"5..\"}[$__rate_interval]))\n  / sum(rate(http_requests_total[$__rate_interval]))",
+    ),
+    (
+        "dashboard-truth-latency-p99",
+        "histogram_quantile(0.99, sum by (le) (rate(\n  http_request_duration_seconds_bucket[$__rate_interval])))",
+    ),
+    (
+        "dashboard-truth-latency-mean",
+        "sum(rate(http_request_duration_seconds_sum[$__rate_interval]))\n  / sum(rate(http_request_duration_seconds_count[$__rate_interval]))",
+    ),
+    ("dashboard-truth-targets-up", "sum(up)"),
+    ("dashboard-example-down", "up == 0"),
+    ("dashboard-example-counters", "sum by (instance) (http_requests_total)"),
+    ("dashboard-example-alerts", "count by (alertname, alertstate) (ALERTS)"),
+];
+
+/// Guesses from a query's text which true series it tries to measure. The user can choose another one.
+pub fn matching_truth(query: &str) -> &'static str {
+    let query: String = query.split_whitespace().collect();
+    let has = |text: &str| query.contains(text);
+    let counts_requests = has("rate(") && has("http_requests_total") && !has("*");
+    let counts_errors = counts_requests && (has("code=~\"5") || has("code=\"5") || has("code!"));
+    let guesses = [
+        (has("histogram_quantile(0.99,"), "latency_p99"),
+        (has("histogram_quantile(0.5,"), "latency_p50"),
+        (has("_seconds_sum") && has("_seconds_count"), "latency_mean"),
+        (counts_errors && has("/"), "error_ratio"),
+        (counts_errors, "error_rate"),
+        (counts_requests && !has("/"), "request_rate"),
+        (query == "sum(up)", "targets_up"),
+    ];
+    guesses.into_iter().find(|(matches, _)| *matches).map_or("none", |(_, truth)| truth)
+}
+
+/// Returns the id of the message that names a true series.
+pub fn truth_message(truth: &str) -> String {
+    format!("dashboard-truth-{}", truth.replace('_', "-"))
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_lab::i18n::text::has_message;
+    use netsplit_lab::scenario::monitoring::{Monitoring, TRUTHS};
+    use netsplit_lab::{Experiment, default_scenario};
+
+    use super::*;
+
+    #[test]
+    fn every_example_runs_and_is_drawn_over_the_series_that_it_is_named_after() {
+        let mut scenario = default_scenario("leader_election", "raft");
+        scenario.set_monitoring(Some(&Monitoring::default()));
+        let experiment = Experiment::open(&scenario).expect("a valid scenario");
+        let source = experiment.monitoring().expect("a monitored run");
+        for (id, query) in EXAMPLES {
+            assert!(source.query_range(query, 0, 0, 1_000_000_000).is_ok(), "{query}");
+            assert!(id.contains("example") || id == truth_message(matching_truth(query)), "{id}");
+        }
+        assert!(TRUTHS.iter().all(|truth| has_message(&truth_message(truth))));
+    }
+}

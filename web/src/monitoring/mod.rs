@@ -1,0 +1,20 @@
+//! The dashboard: a Grafana-style panel that draws a PromQL query over what really happened.
+//!
+//! `model` has the state, and `update` keeps it in step with the run. `placement` decides where `view` puts the
+//! panel, which consists of the query `editor` and the `chart`. `dialog` has a larger panel and the `settings`.
+//! `alerts` turns Prometheus's alerts into phases, which `lane` draws on the timeline.
+//!
+//! This module is downloaded on demand, so the rest of the page calls it only through `crate::dashboard`.
+
+mod alerts;
+mod chart;
+pub mod dialog;
+mod editor;
+mod examples;
+pub mod lane;
+pub mod model;
+pub mod placement;
+mod plot;
+mod settings;
+pub mod update;
+pub mod view;

@@ -1,0 +1,84 @@
+//! The state of the dashboard.
+
+use netsplit_lab::present::monitoring::Dashboard;
+use netsplit_lab::scenario::monitoring::{Monitoring, Panel};
+
+use super::alerts::{self, AlertHistory};
+use super::examples::matching_truth;
+use super::placement::Placement;
+use super::plot::{Plot, Sampling};
+use super::settings::SettingsForm;
+
+/// The most rows of alerts on the timeline. Further rules share them.
+const MAX_ALERT_ROWS: usize = 4;
+
+#[derive(Default)]
+pub struct DashboardState {
+    /// The monitoring settings with which the run was opened.
+    pub(super) config: Monitoring,
+    /// The panel on display, with the user's changes.
+    pub(super) panel: Panel,
+    /// The text in the query editor, which may not have been run yet.
+    pub(super) draft: String,
+    pub(super) plot: Plot,
+    pub(super) alerts: Vec<AlertHistory>,
+    /// The number of rows that the alerts take on the timeline.
+    pub alert_rows: usize,
+    pub(super) metric_names: Vec<String>,
+    pub(super) is_server_up: bool,
+    /// Rules that failed to evaluate, and limits that were reached.
+    pub(super) warnings: Vec<String>,
+    pub(super) form: SettingsForm,
+    pub placement: Placement,
+    /// Whether the user has folded or unfolded the panel.
+    pub(super) prefers_folded: Option<bool>,
+    /// Whether the run has been opened again, possibly with other settings.
+    pub is_new_run: bool,
+    /// Whether the run or the panel has changed since the plot was computed.
+    pub is_stale: bool,
+    /// The wall-clock time before which playback does not run the query again.
+    pub(super) next_query_ms: f64,
+}
+
+impl DashboardState {
+    /// Starts over with a run's settings. A query that is being typed survives if the panel is the same.
+    pub(super) fn adopt(&mut self, config: Monitoring) {
+        if self.panel != config.panel || self.draft.is_empty() {
+            self.draft.clone_from(&config.panel.query);
+        }
+        self.panel = config.panel.clone();
+        self.form = SettingsForm::new(&config);
+        self.alert_rows =
+            config.rules.iter().filter(|rule| rule.record.is_empty()).count().min(MAX_ALERT_ROWS);
+        self.config = config;
+        (self.is_new_run, self.is_stale) = (false, true);
+    }
+
+    /// Makes the draft the panel's query. If it measures something else, the true series changes with it.
+    pub(super) fn commit_draft(&mut self) {
+        let truth = matching_truth(&self.draft);
+        if truth != matching_truth(&self.panel.query) {
+            truth.clone_into(&mut self.panel.truth);
+        }
+        self.panel.query.clone_from(&self.draft);
+    }
+
+    /// Moves to the time `now`. The query runs again only if that adds or removes a point.
+    pub(super) fn follow(&mut self, source: &Dashboard<'_>, now: u64, duration: u64) {
+        let step = self.panel.step.map_or_else(|| source.auto_step(0, duration), |step| step.nanos());
+        let query_sampling = Sampling::new(step, now);
+        if self.is_stale || query_sampling != self.plot.query_sampling {
+            self.plot.run_query(source, &self.panel.query, query_sampling);
+            self.metric_names = source.metric_names();
+        }
+        let truth_sampling =
+            Sampling { from: query_sampling.from, ..Sampling::new(source.truth_step(), now) };
+        if self.is_stale || truth_sampling != self.plot.truth_sampling {
+            self.plot.measure_truth(source, &self.panel.truth, truth_sampling);
+        }
+        self.alerts = alerts::histories(source, &self.config.rules, now);
+        self.is_server_up = source.is_server_up();
+        self.warnings = source.warnings();
+        self.is_stale = false;
+    }
+}

@@ -1,0 +1,168 @@
+//! The data in the chart: the query's result and the true series.
+
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::present::monitoring::{Dashboard, Line, QueryError};
+
+use crate::util::format;
+
+/// The most points per series. With a small step, the chart shows only the end of a long run.
+const MAX_POINTS: u64 = 600;
+
+/// Evenly spaced times (ns). Both ends are multiples of the step, so the points stay put during playback.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Sampling {
+    pub from: u64,
+    pub to: u64,
+    pub step: u64,
+}
+
+impl Sampling {
+    pub fn new(step: u64, now: u64) -> Self {
+        let step = step.max(1);
+        let to = now - now % step;
+        Self { from: to.saturating_sub(step.saturating_mul(MAX_POINTS)), to, step }
+    }
+
+    /// Returns a series' value at the last time, unless it has a gap there.
+    pub fn latest(self, points: &[(u64, f64)]) -> Option<f64> {
+        points.last().filter(|(time, _)| *time == self.to).map(|(_, value)| *value)
+    }
+
+    /// Splits a series at its gaps.
+    pub fn segments(self, points: &[(u64, f64)]) -> impl Iterator<Item = &[(u64, f64)]> {
+        points.chunk_by(move |(earlier, _), (later, _)| later - earlier <= self.step)
+    }
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub enum Unit {
+    #[default]
+    Number,
+    PerSecond,
+    Ratio,
+    Seconds,
+}
+
+impl Unit {
+    fn of_truth(id: &str) -> Self {
+        match id {
+            "error_ratio" => Self::Ratio,
+            _ if id.ends_with("_rate") => Self::PerSecond,
+            _ if id.starts_with("latency") => Self::Seconds,
+            _ => Self::Number,
+        }
+    }
+
+    pub fn format(self, value: f64) -> String {
+        match self {
+            _ if value.abs() >= 1e12 => format::localize_decimal(&format!("{value:.1e}")),
+            Self::Number => format::number(value),
+            Self::PerSecond => format!("{}/s", format::number(value)),
+            Self::Ratio => translate("dashboard-percent", &[("value", format::number(value * 100.0))]),
+            Self::Seconds if value.abs() < 1.0 => format!("{} ms", format::number(value * 1e3)),
+            Self::Seconds => format!("{} s", format::number(value)),
+        }
+    }
+}
+
+#[derive(Default)]
+pub struct Plot {
+    pub query_sampling: Sampling,
+    pub lines: Vec<Line>,
+    /// The translated reason why the query failed.
+    pub error: Option<String>,
+    /// The value of `$__rate_interval` (ns).
+    pub rate_interval: u64,
+    pub truth_sampling: Sampling,
+    pub truth: Vec<(u64, f64)>,
+    pub unit: Unit,
+}
+
+impl Plot {
+    pub fn run_query(&mut self, source: &Dashboard<'_>, query: &str, sampling: Sampling) {
+        self.query_sampling = sampling;
+        self.rate_interval = source.rate_interval(sampling.step);
+        (self.lines, self.error) = match source.query_range(query, sampling.from, sampling.to, sampling.step)
+        {
+            Ok(lines) => (lines, None),
+            Err(error) => (Vec::new(), Some(explain(&error))),
+        };
+        // A division by zero leaves a gap.
+        for line in &mut self.lines {
+            line.points.retain(|(_, value)| value.is_finite());
+        }
+        self.lines.retain(|line| !line.points.is_empty());
+    }
+
+    pub fn measure_truth(&mut self, source: &Dashboard<'_>, id: &str, sampling: Sampling) {
+        self.truth_sampling = sampling;
+        self.truth = source.truth(id, sampling.from);
+        self.unit = Unit::of_truth(id);
+    }
+
+    /// Formats a value, or says that there is none.
+    pub fn format(&self, value: Option<f64>) -> String {
+        value.map_or_else(|| raw_message("dashboard-no-data").to_owned(), |value| self.unit.format(value))
+    }
+
+    /// Returns the query's current value, or the number of series if there are several.
+    pub fn query_value(&self) -> String {
+        match self.lines.as_slice() {
+            [] => self.format(None),
+            [line] => self.format(self.query_sampling.latest(&line.points)),
+            lines => translate("dashboard-series", &[("total", lines.len().to_string())]),
+        }
+    }
+
+    /// Returns the most recent true value, if there is one.
+    pub fn truth_value(&self) -> Option<String> {
+        self.truth.last().map(|(_, value)| self.unit.format(*value))
+    }
+
+    /// Returns a series' name without the parts that all series share, such as `app1` for `up{instance="app1"}`.
+    pub fn short_name(&self, line: &Line) -> String {
+        fn parts(line: &Line) -> impl Iterator<Item = &str> {
+            line.name.split(['{', '}', ',']).map(str::trim)
+        }
+        let is_shared = |part: &str| self.lines.iter().all(|line| parts(line).any(|other| other == part));
+        let distinct: Vec<&str> = parts(line)
+            .filter(|part| !is_shared(part))
+            .map(|part| part.trim_start_matches("instance="))
+            .collect();
+        match distinct.as_slice() {
+            _ if self.lines.len() == 1 => raw_message("dashboard-shows").to_owned(),
+            [] => line.name.clone(),
+            _ => distinct.join(" ").replace('"', ""),
+        }
+    }
+}
+
+fn explain(error: &QueryError) -> String {
+    let args = [("subject", error.subject.clone()), ("expected", error.expected.clone())];
+    let reason = translate(error.message_id(), &args);
+    match error.position {
+        Some(index) => {
+            translate("dashboard-error-at", &[("position", (index + 1).to_string()), ("reason", reason)])
+        }
+        None => reason,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_missing_step_is_a_gap_and_has_no_current_value() {
+        let points = [(10, 1.0), (20, 2.0), (40, 4.0)];
+        let lengths: Vec<usize> = Sampling::new(10, 49).segments(&points).map(<[_]>::len).collect();
+        assert_eq!(lengths, [2, 1]);
+        assert_eq!(Sampling::new(10, 49).latest(&points), Some(4.0));
+        assert_eq!(Sampling::new(10, 50).latest(&points), None);
+    }
+
+    #[test]
+    fn a_small_step_shows_the_end_of_a_long_run() {
+        assert_eq!(Sampling::new(10, 100_005), Sampling { from: 94_000, to: 100_000, step: 10 });
+    }
+}

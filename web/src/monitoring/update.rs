@@ -1,0 +1,163 @@
+//! Handles the dashboard's messages, and keeps it in step with the run.
+
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::scenario::monitoring::{self, Monitoring, Panel};
+use netsplit_lab::scenario::{Duration, Problems, Scenario, limits};
+
+use super::examples::matching_truth;
+use super::model::DashboardState;
+use super::placement::{Layout, Surroundings};
+use crate::app::App;
+use crate::browser;
+use crate::dashboard::DashboardMsg;
+use crate::navigation::history::SEEK_BUDGET_MS;
+use crate::playback::model::PlayState;
+use crate::run::model::error_toast;
+use crate::shell::mode::Mode;
+use crate::shell::model::{Dialog, Drawer, Toast};
+
+/// During playback, the dashboard waits this many times as long as its last update took.
+const REST_FACTOR: f64 = 20.0;
+
+pub fn update(app: &mut App, msg: DashboardMsg) {
+    let Some(state) = app.run.dashboard.as_deref_mut() else {
+        if matches!(msg, DashboardMsg::AddPrometheus) {
+            add_prometheus(app);
+        }
+        return;
+    };
+    let previous_panel = state.panel.clone();
+    match msg {
+        DashboardMsg::AddPrometheus => {}
+        DashboardMsg::RemovePrometheus | DashboardMsg::ApplySettings => {
+            return apply_settings(app, matches!(msg, DashboardMsg::ApplySettings));
+        }
+        DashboardMsg::OpenDialog => return app.set_dialog(Some(Dialog::Dashboard)),
+        DashboardMsg::ToggleFolded => state.prefers_folded = Some(!state.placement.is_folded),
+        DashboardMsg::EditQuery(text) => state.draft = text,
+        // A link with a longer query would not open.
+        DashboardMsg::RunQuery if state.draft.chars().count() > limits::TEXT_CHARS => {
+            let text = translate("dashboard-too-long", &[("limit", limits::TEXT_CHARS.to_string())]);
+            return app.show_toast(Toast::notice(text, 8000.0));
+        }
+        DashboardMsg::RunQuery => state.commit_draft(),
+        DashboardMsg::ChooseExample(query) => {
+            matching_truth(&query).clone_into(&mut state.panel.truth);
+            state.draft = query;
+            state.commit_draft();
+        }
+        DashboardMsg::SetStep(step) => state.panel.step = step.map(Duration),
+        DashboardMsg::SetTruth(truth) => state.panel.truth = truth,
+        DashboardMsg::EditSetting(field, text) => state.form.edit(field, text),
+        DashboardMsg::AddRule => state.form.add_rule(),
+        DashboardMsg::RemoveRule(row) => state.form.remove_rule(row),
+    }
+    if state.panel != previous_panel {
+        state.is_stale = true;
+        // A lesson's run has to stay as its step defines it.
+        if let Some(session) = app.run.session.as_mut().filter(|_| app.ui.lesson.is_none()) {
+            session.edited_panel = Some(state.panel.clone());
+            app.on_run_changed();
+        }
+    }
+}
+
+pub fn store_panel(scenario: &mut Scenario, panel: &Panel) {
+    if let Some(mut config) = scenario.monitoring() {
+        config.panel = panel.clone();
+        scenario.set_monitoring(Some(&config));
+    }
+}
+
+fn add_prometheus(app: &mut App) {
+    let config = Monitoring::for_run(app.run.scenario.duration);
+    if let Err(problems) = rerun(app, Some(&config), "dashboard-added") {
+        return app.show_toast(error_toast(&problems));
+    }
+    if app.ui.mode == Mode::Story {
+        app.set_story_mode(false);
+    }
+    app.ui.drawer = Drawer::Closed;
+}
+
+/// Runs the scenario again with the form's settings, or without Prometheus. On failure, the form says why.
+fn apply_settings(app: &mut App, keeps_prometheus: bool) {
+    let Some(state) = app.run.dashboard.as_deref_mut() else { return };
+    let mut config = state.config.clone();
+    config.panel = state.panel.clone();
+    let result = match state.form.parse(config) {
+        _ if !keeps_prometheus => rerun(app, None, "dashboard-removed"),
+        Ok(config) => rerun(app, Some(&config), "dashboard-applied"),
+        Err(error) => {
+            state.form.error = Some(error);
+            return;
+        }
+    };
+    if let (Err(problems), Some(state)) = (result, app.run.dashboard.as_deref_mut()) {
+        state.form.reject(&problems);
+    }
+}
+
+/// Opens the run with other monitoring settings, and returns to the cursor's time.
+fn rerun(app: &mut App, config: Option<&Monitoring>, toast_id: &str) -> Result<(), Problems> {
+    let Some(session) = app.run.session.as_ref() else { return Ok(()) };
+    let now = session.seek_target.unwrap_or(session.now());
+    let play_state = PlayState::playing_if(session.playback.playing || app.resume_after_dialog);
+    let next = session.reopen_with(&mut |scenario| scenario.set_monitoring(config))?;
+    app.set_dialog(None);
+    app.install_session(next, play_state);
+    if let Some(session) = app.run.session.as_mut() {
+        session.seek_eagerly(now, SEEK_BUDGET_MS, browser::now_ms);
+    }
+    app.show_toast(Toast::undoable(translate(toast_id, &[]), 8000.0));
+    Ok(())
+}
+
+pub fn refresh(app: &mut App) {
+    let previous = app.run.dashboard.take();
+    let Some(session) = app.run.session.as_ref() else { return };
+    let Some(source) = session.experiment().monitoring() else {
+        if app.ui.dialog == Some(Dialog::Dashboard) {
+            app.set_dialog(None);
+        }
+        return;
+    };
+    let is_new_run = previous.as_ref().is_none_or(|state| state.is_new_run);
+    let mut state = previous.unwrap_or_default();
+    if is_new_run {
+        state.adopt(source.config());
+    }
+    let start_ms = browser::now_ms();
+    let is_moving = (session.playback.playing && !session.is_resting()) || session.seek_target.is_some();
+    if state.is_stale || !is_moving || start_ms >= state.next_query_ms {
+        state.follow(&source, session.now(), session.duration());
+        state.next_query_ms = start_ms + (browser::now_ms() - start_ms) * REST_FACTOR;
+    }
+    let placement = surroundings(app, &state, session.finished()).place();
+    app.needs_redraw |= placement != state.placement;
+    state.placement = placement;
+    app.run.dashboard = Some(state);
+}
+
+fn surroundings(app: &App, state: &DashboardState, is_finished: bool) -> Surroundings {
+    let App { run, ui, .. } = app;
+    let is_design = run.scenario.is_design();
+    let board = app.stage.renderer.snapshot().scene.board.as_ref().filter(|_| !is_design);
+    let is_narrated = ui.narrates(run);
+    let has_end_card = is_narrated && is_finished;
+    Surroundings {
+        layout: match ui.mode {
+            _ if ui.lesson.is_some() => Layout::Lesson,
+            Mode::Workbench if !ui.presenting && !ui.fullscreen => Layout::Workbench,
+            _ => Layout::FullWidth,
+        },
+        window: browser::viewport_size(),
+        stage: app.surfaces.stage_size,
+        can_split_stage: !is_design && !run.is_comparing() && !has_end_card && ui.sheet.is_none(),
+        has_board: board.is_some(),
+        has_graph: run.scenario.system.algorithm == monitoring::SYSTEM && !run.is_comparing(),
+        is_narrated,
+        is_edited: state.panel != state.config.panel,
+        prefers_folded: state.prefers_folded,
+    }
+}

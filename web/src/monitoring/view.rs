@@ -1,0 +1,111 @@
+//! The panel: a header, the query editor and the chart.
+
+use netsplit_lab::i18n::text::{raw_message, translate};
+use yew::Callback;
+
+use super::alerts::AlertHistory;
+use super::examples::truth_message;
+use super::model::DashboardState;
+use super::{chart, editor};
+use crate::app::msg::Msg;
+use crate::app::surfaces::Refs;
+use crate::dashboard::{DashboardMsg, Slot};
+use crate::run::model::Run;
+use crate::shell::model::{Dialog, Ui};
+use crate::util::format;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
+
+/// What the dashboard's views read.
+pub struct Page<'a> {
+    pub state: &'a DashboardState,
+    pub run: &'a Run,
+    pub ui: &'a Ui,
+    pub refs: &'a Refs,
+    pub dispatch: &'a Callback<Msg>,
+    /// The measured size of the chart (px).
+    pub chart_size: (f64, f64),
+}
+
+impl Page<'_> {
+    pub(super) fn button(&self, class: &'static str, label_id: &'static str, msg: DashboardMsg) -> El {
+        el("button").class(class).emit_on_click(self.dispatch, msg).child(raw_message(label_id))
+    }
+
+    pub(super) fn icon_button(&self, icon_id: &str, label_id: &'static str, msg: DashboardMsg) -> El {
+        el("button")
+            .class("btn sm sq")
+            .attr("aria-label", raw_message(label_id))
+            .attr("title", raw_message(label_id))
+            .emit_on_click(self.dispatch, msg)
+            .child(icon(icon_id, "i16"))
+    }
+
+    pub(super) fn is_dialog_open(&self) -> bool {
+        self.ui.dialog == Some(Dialog::Dashboard)
+    }
+}
+
+pub fn panel(page: &Page<'_>) -> Option<El> {
+    let placement = page.state.placement;
+    if page.ui.sheet.is_some() || page.ui.shows_diagram() {
+        return None;
+    }
+    let body = || {
+        fragment()
+            .child(editor::query_editor(page))
+            .child(placement.has_chart.then(|| chart::chart(page)))
+            .child(editor::query_options(page))
+    };
+    let css = placement.area.map(|area| format!("width:{}px;height:{}px", area.width, area.height));
+    let panel = el("section")
+        .class(if placement.is_folded { "dashboard folded" } else { "dashboard" })
+        .attr("aria-label", raw_message("dashboard-title"))
+        .bool_attr("data-replaces-board", placement.replaces_board)
+        .optional_attr("data-css", css)
+        .child(header(page))
+        .child((!placement.is_folded && !page.is_dialog_open()).then(body));
+    Some(panel)
+}
+
+fn header(page: &Page<'_>) -> El {
+    let DashboardState { panel, placement, .. } = page.state;
+    let title_id =
+        if panel.truth == "none" { "dashboard-title".to_owned() } else { truth_message(&panel.truth) };
+    let run_name = page.run.is_comparing().then(|| el("span").child("A: "));
+    let fold = (placement.slot != Slot::Stage).then(|| {
+        let icon_id = if placement.is_folded { "i-up" } else { "i-down" };
+        page.icon_button(icon_id, "dashboard-fold", DashboardMsg::ToggleFolded)
+            .attr("aria-expanded", !placement.is_folded)
+    });
+    let open = page.icon_button("i-sliders", "dashboard-open", DashboardMsg::OpenDialog);
+    el("header")
+        .child(el("h2").child(run_name).child(translate(&title_id, &[])))
+        .child(if placement.is_folded { current_values(page.state) } else { source_status(page.state) })
+        .child(most_urgent_alert(&page.state.alerts))
+        .child(open.attr("aria-haspopup", "dialog"))
+        .child(fold)
+}
+
+fn source_status(state: &DashboardState) -> El {
+    if !state.is_server_up {
+        return el("p").child(el("b").class("c-bad").child(raw_message("dashboard-server-down")));
+    }
+    let interval = format::duration(state.config.scrape_interval.nanos());
+    el("p").child(translate("dashboard-source", &[("interval", interval)]))
+}
+
+fn current_values(state: &DashboardState) -> El {
+    let entry =
+        |class: &'static str, id, value| el("b").class(class).child(format!("{}: {value}", raw_message(id)));
+    el("p")
+        .child(entry("series-0", "dashboard-title", state.plot.query_value()))
+        .child(state.plot.truth_value().map(|value| entry("series-truth", "dashboard-really-short", value)))
+}
+
+fn most_urgent_alert(alerts: &[AlertHistory]) -> Option<El> {
+    let active = alerts.iter().filter_map(|history| Some((history.current?, &history.name)));
+    let (phase, name) = active.max_by_key(|(phase, _)| *phase as u8)?;
+    let text = format!("{name}: {}", phase.label());
+    Some(el("span").class(format!("alert-badge {}", phase.class())).attr("title", &text).child(text))
+}
