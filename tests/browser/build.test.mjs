@@ -144,3 +144,20 @@ test('a phone wires by touch, and an embed shows the map without the editor', as
   assert.equal(await embed.page.locator('.build-port').count(), 0);
   embed.errors.none();
 });
+
+test('one click deploys a service on Kubernetes, which is downloaded only then', async () => {
+  const { page, errors } = await site.page(STILL);
+  const parts = new Set();
+  page.on('request', (request) => parts.add(/netsplit-web_(\w+)\.wasm/.exec(request.url())?.[1]));
+  await page.goto(`${site.server.url}${linkTo(SHOP)}`);
+  await ready(page);
+  await card(page, 'shop').click();
+  assert.ok(parts.has('design') && !parts.has('kubernetes'));
+
+  await button(page, 'Deploy on Kubernetes').click();
+  await card(page, 'k8s').waitFor();
+  await page.locator('[data-part=shop] .build-pod.ready').nth(1).waitFor();
+  await button(page, 'Look inside Kubernetes').click();
+  await page.locator('.build-interior [data-name="k8s.worker1"]').waitFor();
+  assert.deepEqual(errors, []);
+});

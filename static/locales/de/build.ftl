@@ -206,3 +206,19 @@ build-found-stale = { $count ->
 build-trace-failed = Fehlschlag verfolgen
 build-trace-slow = Langsame verfolgen
 build-trace-none = Es gibt noch keine solche Anfrage, die sich verfolgen lässt.
+
+## Kubernetes
+
+build-about-cluster = Betreibt einen Dienst in Pods
+build-deploy = Auf Kubernetes deployen
+build-deploy-consumer = Nur ein Dienst, der Aufrufe annimmt, lässt sich auf Kubernetes deployen.
+build-deployed = { $part } läuft jetzt in Pods, und Kubernetes verteilt die Anfragen.
+build-deployed-hint = Diese Einstellungen gelten für jeden Pod.
+build-cluster-role = Verteilt auf Pods
+build-cluster-settings = Replikate, Probes und Rollouts
+build-runs-label = Betriebener Dienst
+build-worker-nodes = Worker-Knoten
+build-pods = { $count ->
+    [one] { $count } Pod
+   *[other] { $count } Pods
+}

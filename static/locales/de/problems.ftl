@@ -132,6 +132,9 @@ problem-design-consumers = der Dienst hat { $size } Instanzen, seine Queue unter
 
 problem-wire-call = { $from } kann { $to } nicht aufrufen; nur ein Dienst, ein Load Balancer, ein CDN oder eine externe API nimmt Aufrufe an
 problem-wire-backends = { $to } ist kein Dienst, daher kann { $from } keine Anfragen auf seine Instanzen verteilen
+problem-wire-pods = { $to } ist kein Dienst und lässt sich deshalb nicht auf { $from } deployen
+problem-wire-deployed = { $to } läuft auf { $cluster }, deshalb kann { $from } den Dienst nicht direkt aufrufen
+problem-design-replicas = { $name } läuft auf { $cluster }; stelle die Anzahl der Pods dort mit „replicas“ ein
 problem-wire-store = { $to } ist keine Datenbank, daher kann { $from } dort weder lesen noch schreiben
 problem-wire-cache = { $to } ist kein Cache, daher kann { $from } dort keine Schlüssel nachschlagen oder invalidieren
 problem-wire-queue = { $to } ist keine Queue, daher kann { $from } dort keine Nachrichten veröffentlichen oder konsumieren

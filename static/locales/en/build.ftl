@@ -206,3 +206,19 @@ build-found-stale = { $count ->
 build-trace-failed = Trace a failed one
 build-trace-slow = Trace a slow one
 build-trace-none = There is no such request to trace yet.
+
+## Kubernetes
+
+build-about-cluster = Runs a service in pods
+build-deploy = Deploy on Kubernetes
+build-deploy-consumer = Only a service that accepts calls can be deployed on Kubernetes.
+build-deployed = { $part } now runs in pods, and Kubernetes balances its requests.
+build-deployed-hint = These settings apply to each pod.
+build-cluster-role = Routes to ready pods
+build-cluster-settings = Replicas, probes and rollouts
+build-runs-label = Deployed service
+build-worker-nodes = Worker nodes
+build-pods = { $count ->
+    [one] { $count } pod
+   *[other] { $count } pods
+}

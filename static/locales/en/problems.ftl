@@ -134,6 +134,9 @@ problem-design-consumers = the service has { $size } instances, but its queue su
 
 problem-wire-call = { $from } can't call { $to }; only a service, a load balancer, a CDN or an external API accepts calls
 problem-wire-backends = { $to } is not a service, so { $from } can't balance requests across its instances
+problem-wire-pods = { $to } is not a service, so it can't be deployed on { $from }
+problem-wire-deployed = { $to } is deployed on { $cluster }, so { $from } can't call it directly
+problem-design-replicas = { $name } is deployed on { $cluster }, so set "replicas" there for the number of its pods
 problem-wire-store = { $to } is not a database, so { $from } can't read from it or write to it
 problem-wire-cache = { $to } is not a cache, so { $from } can't look up or invalidate keys in it
 problem-wire-queue = { $to } is not a queue, so { $from } can't publish to it or consume from it

@@ -206,3 +206,19 @@ build-found-stale = { $count ->
 build-trace-failed = Trazar una fallida
 build-trace-slow = Trazar una lenta
 build-trace-none = Todavía no hay ninguna petición así que trazar.
+
+## Kubernetes
+
+build-about-cluster = Ejecuta un servicio en pods
+build-deploy = Desplegar en Kubernetes
+build-deploy-consumer = Solo se puede desplegar en Kubernetes un servicio que acepte llamadas.
+build-deployed = { $part } se ejecuta ahora en pods, y Kubernetes reparte sus peticiones.
+build-deployed-hint = Estos ajustes se aplican a cada pod.
+build-cluster-role = Reparte entre pods
+build-cluster-settings = Réplicas, sondas y despliegues
+build-runs-label = Servicio desplegado
+build-worker-nodes = Nodos worker
+build-pods = { $count ->
+    [one] { $count } pod
+   *[other] { $count } pods
+}

@@ -132,6 +132,9 @@ problem-design-consumers = el servicio tiene { $size } instancias, pero su cola 
 
 problem-wire-call = { $from } no puede llamar a { $to }; solo un servicio, un balanceador, una CDN o una API externa aceptan llamadas
 problem-wire-backends = { $to } no es un servicio, así que { $from } no puede repartir peticiones entre sus instancias
+problem-wire-pods = { $to } no es un servicio, así que no se puede desplegar en { $from }
+problem-wire-deployed = { $to } se ejecuta en { $cluster }, así que { $from } no puede llamarlo directamente
+problem-design-replicas = { $name } se ejecuta en { $cluster }, así que define allí el número de pods con «replicas»
 problem-wire-store = { $to } no es una base de datos, así que { $from } no puede leer ni escribir ahí
 problem-wire-cache = { $to } no es una caché, así que { $from } no puede buscar ni invalidar claves ahí
 problem-wire-queue = { $to } no es una cola, así que { $from } no puede publicar ni consumir mensajes ahí

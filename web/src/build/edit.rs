@@ -6,6 +6,7 @@ use netsplit_lab::scenario::design::{Category, Design, Part, Step, StepKind};
 use netsplit_lab::scenario::{Scenario, Target, limits};
 use serde_json::Value;
 
+use super::deploy::{deploy, entry_point, is_cluster, undeploy};
 use super::kinds::{self, Offer};
 use super::placement;
 
@@ -15,7 +16,7 @@ pub const WHEN: &str = "when";
 /// A change to a design. Parts are identified by name, and steps by index.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Edit {
-    /// Adds a part, and connects `caller` to it.
+    /// Adds a part, and connects `caller` to it. A service is deployed on a new cluster instead of calling it.
     Add {
         offer: &'static Offer,
         caller: Option<String>,
@@ -60,22 +61,32 @@ impl Edit {
         match self {
             Self::Add { offer, caller } => {
                 let name = add(&mut design, offer)?;
-                if let Some(caller) = caller {
-                    connect(&mut design, caller, &name)?;
+                if let Some(caller) = caller.as_ref().and_then(|caller| design.part(caller)).cloned() {
+                    match (offer.category, kinds::category_of(&caller)) {
+                        (Category::Cluster, Category::Service) => deploy(&mut design, &name, &caller.name)?,
+                        _ => connect(&mut design, &caller.name, &name)?,
+                    }
                 }
             }
             Self::Remove(name) => {
+                undeploy(&mut design, name);
                 remove(&mut design, name);
-                forget_part(scenario, name);
+                forget(scenario, &|node| node.split('.').next() == Some(name));
             }
             Self::Connect { from, to } => connect(&mut design, from, to)?,
             Self::Set { key, value } => {
-                design.set(key, value);
+                let cluster = key.strip_suffix(".calls").filter(|part| is_cluster(&design, part));
+                match (cluster, value.as_str().filter(|service| !service.is_empty())) {
+                    (Some(cluster), Some(service)) => deploy(&mut design, cluster, service)?,
+                    (Some(cluster), None) => drop(undeploy(&mut design, cluster)),
+                    (None, _) => drop(design.set(key, value)),
+                }
                 match_outbox_queues(&mut design);
             }
             Self::Place { node, zone } => placement::place(scenario, &design, node, zone),
             Self::AddStep { part, to } => {
-                design.connect(designs(), part, to).map_err(|reason| problem_sentence(&reason))?;
+                let to = entry_point(&design, to);
+                design.connect(designs(), part, &to).map_err(|reason| problem_sentence(&reason))?;
             }
             Self::RemoveStep { part, index } => {
                 if let Some(part) = design.part_mut(part).filter(|part| *index < part.steps.len()) {
@@ -89,6 +100,7 @@ impl Edit {
                 }
             }
         }
+        forget_replaced_nodes(scenario, &design);
         placement::tidy_zones(scenario, &design);
         if !matches!(self, Self::Set { .. } | Self::Place { .. }) {
             // A comparison refers to parts by name and to steps by number.
@@ -126,6 +138,10 @@ fn add(design: &mut Design, offer: &Offer) -> Result<String, String> {
 
 /// Connects two parts. A service's first connection to a cache or a store serves both reads and writes.
 pub fn connect(design: &mut Design, from: &str, to: &str) -> Result<(), String> {
+    if is_cluster(design, from) {
+        return deploy(design, from, to);
+    }
+    let to = &*entry_point(design, to);
     let before = design.part(from).map(|part| part.steps.clone()).unwrap_or_default();
     design.connect(designs(), from, to).map_err(|reason| problem_sentence(&reason))?;
     let Some(target) = design.part(to).map(kinds::category_of) else { return Ok(()) };
@@ -206,19 +222,27 @@ fn release_misses(steps: &mut [Step]) {
     }
 }
 
-/// Removes what refers to a part outside of the design. The story and the branches were about the old design.
-fn forget_part(scenario: &mut Scenario, part: &str) {
-    let is_in_part = |node: &String| node.split('.').next() == Some(part);
+/// Removes what refers to the instances and load balancers that a cluster has replaced in `new`.
+fn forget_replaced_nodes(scenario: &mut Scenario, new: &Design) {
+    let old = scenario.design().unwrap_or_default();
+    if old.parts.iter().any(|part| entry_point(&old, &part.name) != entry_point(new, &part.name)) {
+        let (old, new) = (old.nodes(designs()), new.nodes(designs()));
+        forget(scenario, &|name| !old.expand(name).is_empty() && new.expand(name).is_empty());
+    }
+}
+
+/// Removes what refers to names that are gone. The story and the branches were about the old design.
+fn forget(scenario: &mut Scenario, is_gone: &dyn Fn(&String) -> bool) {
     scenario.faults.retain(|fault| match &fault.target {
-        Target::Node(node) => !is_in_part(node),
-        Target::Nodes(nodes) => !nodes.iter().any(is_in_part),
-        Target::Groups(groups) => !groups.iter().flatten().any(is_in_part),
-        Target::Link(link) => !is_in_part(&link.from) && !is_in_part(&link.to),
+        Target::Node(node) => !is_gone(node),
+        Target::Nodes(nodes) => !nodes.iter().any(is_gone),
+        Target::Groups(groups) => !groups.iter().flatten().any(is_gone),
+        Target::Link(link) => !is_gone(&link.from) && !is_gone(&link.to),
         Target::Message(_) => false,
         _ => true,
     });
-    scenario.actions.retain(|action| !action.node.as_ref().is_some_and(is_in_part));
-    scenario.expect.retain(|guarantee| !is_in_part(guarantee));
+    scenario.actions.retain(|action| !action.node.as_ref().is_some_and(is_gone));
+    scenario.expect.retain(|guarantee| !is_gone(guarantee));
     scenario.moments.clear();
     scenario.branches.clear();
     (scenario.view.branch, scenario.compare) = (None, None);

@@ -31,6 +31,7 @@ pub fn next_step(design: &Design) -> Option<Suggestion> {
     let calls_api = edges.iter().any(|edge| category_of(&design.parts[edge.to]) == Category::Api);
     let category = match (find(Category::Users), find(Category::Service)) {
         (None, _) => Category::Users,
+        (_, None) if find(Category::Cluster).is_some() => Category::Service,
         (_, None) if find(Category::Balancer).is_none() && !calls_api => Category::Balancer,
         (_, None) if !calls_api || find(Category::Balancer).is_some() => Category::Service,
         _ if find(Category::Store).is_some() => return None,
@@ -48,7 +49,7 @@ pub fn next_step(design: &Design) -> Option<Suggestion> {
 
 /// Finds a part that nothing calls or that has nothing to call, and its most likely partner.
 fn missing_connection<'a>(design: &'a Design, edges: &[Edge]) -> Option<(&'a Part, &'a Part)> {
-    use Category::{Api, Balancer, Cache, Cdn, Queue, Service, Store, Users};
+    use Category::{Api, Balancer, Cache, Cdn, Cluster, Queue, Service, Store, Users};
     let parts = |category: Category| {
         design.parts.iter().enumerate().filter(move |(_, part)| category_of(part) == category)
     };
@@ -60,6 +61,9 @@ fn missing_connection<'a>(design: &'a Design, edges: &[Edge]) -> Option<(&'a Par
         (Cdn, Balancer),
         (Users, Balancer),
         (Balancer, Service),
+        (Cdn, Cluster),
+        (Users, Cluster),
+        (Cluster, Service),
         (Cdn, Service),
         (Users, Service),
         (Service, Cache),
@@ -74,6 +78,7 @@ fn missing_connection<'a>(design: &'a Design, edges: &[Edge]) -> Option<(&'a Par
     });
     let mut missing = candidates.filter(|(source, (from, _), (to, target))| match source {
         Service if category_of(target) == Service => has_caller(*from) && !is_connected(*to, edges),
+        Cluster => !has_callee(*from),
         Service => !has_caller(*to),
         _ => !has_callee(*from) && !has_caller(*to),
     });

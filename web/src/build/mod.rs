@@ -2,6 +2,7 @@
 //!
 //! - `model` holds the editor's state, and `update` handles its messages.
 //! - `edit` changes a design, `guide` suggests the next change, and `kinds` lists the parts on offer.
+//! - `deploy` moves a service onto Kubernetes.
 //! - `graph` and `layout` arrange the cards and wires, `status` reads the run, and `map` draws them.
 //! - `palette` and `inspector` are the two side panels, and `verdict` is the strip under the map.
 //! - `placement` handles zones and machines, `faults` finds the faults to mark, and `workers` draws a worker pool.
@@ -9,6 +10,7 @@
 //!
 //! The rest of the app goes through `entry`, so that the other modules can be downloaded on demand.
 
+mod deploy;
 mod drag;
 mod edit;
 pub mod entry;

@@ -7,6 +7,7 @@ use netsplit_lab::i18n::text::{render_text, translate_count};
 use netsplit_lab::run::design::{Effect, Finding, PartStats, Run, Span, SpanKind};
 use netsplit_lab::scenario::design::{Category, Design, StepKind};
 use netsplit_lab::scenario::document::System;
+use netsplit_lab::scene::Process;
 
 use super::faults::{is_faulty, node_faults};
 use super::graph::{Edge, edges};
@@ -45,6 +46,8 @@ pub struct NodeState {
     pub is_leader: bool,
     /// The faults that affect it while it runs, as `(kind, amount)`, such as `("slow", "×8")`.
     pub faults: Vec<(String, String)>,
+    /// Its pods, if it is a Kubernetes worker node.
+    pub pods: Option<Vec<Process>>,
 }
 
 impl NodeState {
@@ -65,6 +68,8 @@ pub struct Status {
     pub parts: Vec<PartStats>,
     /// The processes of each part.
     pub nodes: Vec<Vec<NodeState>>,
+    /// The number of running pods of each service on Kubernetes.
+    pub running_pods: Vec<Option<u32>>,
     /// For each edge, whether a network fault affects it.
     pub wire_faults: Vec<bool>,
     /// For each part, the most notable data that it holds, and whether that is a problem.
@@ -101,6 +106,7 @@ impl Status {
         let frame = experiment.frame();
         let names = self.design.nodes(designs());
         let nodes_of = |index: usize| {
+            let machines = run.machines(index).unwrap_or_default();
             let state = |(id, is_running): (u32, bool)| {
                 // A deposed leader that has not noticed yet keeps its crown.
                 let is_leader = is_running
@@ -109,11 +115,25 @@ impl Status {
                     });
                 let name = experiment.node_name(id);
                 let zone = zone_of(scenario, &names, &name).to_owned();
-                NodeState { id, is_running, is_leader, name, faults: node_faults(&frame, &run, id), zone }
+                let pods = machines
+                    .iter()
+                    .find(|machine| machine.node == id)
+                    .map(|machine| machine.processes.clone());
+                NodeState {
+                    id,
+                    is_running,
+                    is_leader,
+                    name,
+                    faults: node_faults(&frame, &run, id),
+                    zone,
+                    pods,
+                }
             };
             run.present_nodes(index).map(state).collect()
         };
         self.nodes = (0..self.design.parts.len()).map(nodes_of).collect();
+        let running_pods = |part| run.design().cluster_of(part).map(|_| run.workers(part).instances);
+        self.running_pods = (0..self.parts.len()).map(running_pods).collect();
         self.wire_faults = self.edges.iter().map(|edge| is_faulty(&frame, &run, edge)).collect();
         self.holdings = (0..self.parts.len()).map(|part| holding(&run, part, &self.parts[part])).collect();
         self.findings = self.locate_findings(experiment, &run);
@@ -166,9 +186,11 @@ impl Status {
             if self.dots.iter().any(|dot| dot.edge == index && dot.age_ms < DOT_SPACING_MS) {
                 continue;
             }
-            // Load balancers and queues record no calls of their own, but their targets do.
-            let is_passive =
-                matches!(category_of(&self.design.parts[edge.from]), Category::Balancer | Category::Queue);
+            // Load balancers, clusters and queues record no calls of their own, but their targets do.
+            let is_passive = matches!(
+                category_of(&self.design.parts[edge.from]),
+                Category::Balancer | Category::Cluster | Category::Queue
+            );
             let is_on_edge = |span: &&Span| match span.kind {
                 SpanKind::Serve => is_passive && usize::from(span.part) == edge.to,
                 SpanKind::Attempt => {

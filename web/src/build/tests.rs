@@ -113,3 +113,26 @@ fn removing_a_part_removes_its_faults() {
     Edit::Remove("db".to_owned()).apply(&mut scenario).expect("it exists");
     assert_eq!(run_for(&scenario, 0).faults().len(), 1);
 }
+
+#[test]
+fn deploying_a_service_and_removing_its_cluster_keep_its_callers_connected() {
+    let mut scenario = open(
+        r#"{"version": 1, "systems": [{"name": "users", "system": "users", "calls": "lb"},
+            {"name": "lb", "system": "haproxy", "calls": "shop"}, {"name": "shop", "system": "service", "nodes": 4}],
+            "faults": [{"at": "5s", "kind": "crash", "node": "shop.n1"}, {"at": "5s", "kind": "crash", "node": "lb"},
+                       {"at": "5s", "kind": "crash", "node": "shop"}]}"#,
+    );
+    let offer = offers(Category::Cluster).next().expect("an offer");
+    Edit::Add { offer, caller: Some("shop".to_owned()) }.apply(&mut scenario).expect("a service");
+    connect(&mut scenario, "users", "shop").expect("the wire goes to the cluster");
+    assert_eq!((member_systems(&scenario), scenario.faults.len()), (vec!["kubernetes"], 1));
+    let mut status = Status::default();
+    status.refresh(&run_for(&scenario, 2), 0.0);
+    assert_eq!(status.running_pods, [None, Some(4), None]);
+    assert_eq!(status.nodes[1].iter().flat_map(|node| &node.pods).flatten().count(), 4);
+    assert_eq!(status.parts[0].errors, Some(0.0));
+
+    Edit::Remove("k8s".to_owned()).apply(&mut scenario).expect("it exists");
+    status.refresh(&run_for(&scenario, 2), 0.0);
+    assert_eq!((status.parts[1].nodes, status.parts[1].errors), (4, Some(0.0)));
+}

@@ -1,8 +1,10 @@
 //! Handles the Build page's messages, and keeps the editor up to date with the run.
 
+use netsplit_lab::catalog::design::designs;
 use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::design::Design;
 
 use super::edit::Edit;
 use super::entry::{EMPTY_DESIGN, member_systems};
@@ -126,6 +128,7 @@ fn apply_edit(app: &mut App, edit: &Edit, msg: &BuildMsg) {
     let selection =
         app.build.as_ref().and_then(|editor| editor.selected_part()).map(|(_, part)| part.label());
     let removed = translate("build-removed", &[("part", selection.unwrap_or_default().to_owned())]);
+    let deployed = app.build.as_ref().and_then(|editor| deployment_notice(editor.design(), &edited));
     app.install_session(next, PlayState::playing_if(was_playing || is_wiring));
     match edit {
         Edit::Add { .. } => {
@@ -151,6 +154,18 @@ fn apply_edit(app: &mut App, edit: &Edit, msg: &BuildMsg) {
         }
         Edit::Set { .. } | Edit::Place { .. } => {}
     }
+    if let Some(notice) = deployed {
+        app.show_toast(Toast::undoable(notice, NOTICE_MS));
+    }
+}
+
+/// Announces the service that an edit has deployed on Kubernetes, if any.
+fn deployment_notice(old: &Design, edited: &Scenario) -> Option<String> {
+    let new = edited.design()?;
+    let is_deployed = |design: &Design, name: &str| design.cluster_of(designs(), name).is_some();
+    let service =
+        new.parts.iter().find(|part| is_deployed(&new, &part.name) && !is_deployed(old, &part.name))?;
+    Some(translate("build-deployed", &[("part", service.label().to_owned())]))
 }
 
 fn refusal(reason: &str) -> Toast {

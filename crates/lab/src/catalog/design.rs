@@ -37,6 +37,8 @@ const BACKEND_PARAMS: &[&str] = &[
 const CONSUMER_PARAMS: &[&str] = &["consumers", "processing", "readers"];
 /// The roles of the nodes that those parameters describe.
 const REPLACED_ROLES: [&str; 4] = ["backend", "database", "consumer", "reader"];
+/// A cluster's parameters that describe its demo application. In a design, the deployed service takes its place.
+const APPLICATION_PARAMS: &[&str] = &["request_time", "database_writes"];
 /// The store that can also serve as a look-aside cache.
 const CACHE_STORE: &str = "redis_cluster";
 
@@ -94,7 +96,8 @@ fn declare_member(algorithm: &'static Algorithm) -> Option<PartDecl> {
     let category = Category::from_id(system::Category::of(algorithm)?.id())?;
     let build = move || {
         let mut decl = declare_algorithm(algorithm);
-        decl.roles.retain(|role| !REPLACED_ROLES.contains(&role.id.as_str()));
+        decl.roles
+            .retain(|role| category == Category::Cluster || !REPLACED_ROLES.contains(&role.id.as_str()));
         // A design has a fixed set of nodes, and a load balancer's actions add and remove backends.
         decl.actions.retain(|action| action.node != NodeUse::New && category != Category::Balancer);
         if category == Category::Balancer {
@@ -107,6 +110,7 @@ fn declare_member(algorithm: &'static Algorithm) -> Option<PartDecl> {
     let controlled = match category {
         Category::Balancer => BACKEND_PARAMS,
         Category::Queue => CONSUMER_PARAMS,
+        Category::Cluster => APPLICATION_PARAMS,
         _ => &[],
     };
     let declared_ids = algorithm.params.iter().map(|param| param.id);

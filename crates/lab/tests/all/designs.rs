@@ -126,7 +126,7 @@ fn every_permitted_system_works_as_a_part() {
             _ => (json!([{"do": "call", "to": "db"}]), Some(json!([]))),
         };
         let mut document = service_with(json!({"system": system}), steps, "21s", json!([]));
-        if category == "balancer" {
+        if matches!(category, "balancer" | "cluster") {
             document["systems"][2]["calls"] = "worker".into();
         }
         let worker = extra_part.map(|steps| json!({"name": "worker", "system": "service", "steps": steps}));

@@ -7,6 +7,7 @@ design-kind-service = Service
 design-kind-cache = Cache
 design-kind-cdn = CDN
 design-kind-api = Externe API
+design-kind-cluster = Kubernetes
 design-kind-balancer = Load Balancer
 design-kind-store = Datenbank
 design-kind-queue = Queue
@@ -172,6 +173,9 @@ design-queueing = { $part } ist der Engpass: Es ist kein Worker mehr frei, und d
 design-breaker = { $part } ist die Ursache: Aufrufe schlugen fehl, und ein offener Circuit Breaker weist sie jetzt sofort ab.
 design-down = { $part } ist die Ursache: { $errors } % der Aufrufe schlagen fehl (ausgefallene Knoten: { $down } von { $nodes }).
 design-stopped = { $part } ist die Ursache: Keiner seiner Knoten läuft.
+design-worker-down = Ausgefallene Worker-Knoten in { $part }: { $down } von { $nodes }. { $errors } % der Aufrufe von { $service } scheitern.
+design-no-pods = Auf { $part } läuft kein Pod von { $service }, deshalb scheitern { $errors } % der Aufrufe.
+design-pods-unreachable = { $errors } % der Aufrufe über { $part } scheitern, weil kein Pod von { $service } sie beantwortet.
 design-failing = { $part } ist die Ursache: { $errors } % der Aufrufe schlagen fehl.
 
 design-series-calls = Aufrufe zwischen Komponenten

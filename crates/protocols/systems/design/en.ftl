@@ -7,6 +7,7 @@ design-kind-service = Service
 design-kind-cache = Cache
 design-kind-cdn = CDN
 design-kind-api = External API
+design-kind-cluster = Kubernetes
 design-kind-balancer = Load balancer
 design-kind-store = Database
 design-kind-queue = Queue
@@ -172,6 +173,9 @@ design-queueing = { $part } is the bottleneck: it has no free workers, so calls 
 design-breaker = { $part } is the root cause: its calls failed, and an open circuit breaker now rejects them immediately.
 design-down = { $part } is the root cause: it has { $down } of { $nodes } nodes crashed or paused, and { $errors }% of calls to it are failing.
 design-stopped = { $part } is the root cause: all of its nodes are crashed or paused.
+design-worker-down = { $part } has { $down } of { $nodes } worker nodes down, and { $errors }% of calls to { $service } are failing.
+design-no-pods = { $service } has no running pods on { $part }, so { $errors }% of calls are failing.
+design-pods-unreachable = { $errors }% of calls through { $part } are failing because they get no answer from a pod of { $service }.
 design-failing = { $part } is the root cause: { $errors }% of calls to it are failing, even though none of its nodes are down.
 
 design-series-calls = Calls between parts

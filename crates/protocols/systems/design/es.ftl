@@ -7,6 +7,7 @@ design-kind-service = Servicio
 design-kind-cache = Caché
 design-kind-cdn = CDN
 design-kind-api = API externa
+design-kind-cluster = Kubernetes
 design-kind-balancer = Balanceador de carga
 design-kind-store = Base de datos
 design-kind-queue = Cola
@@ -172,6 +173,9 @@ design-queueing = { $part } es el cuello de botella: se ha quedado sin workers y
 design-breaker = { $part } es la causa: sus llamadas fallaron y ahora un circuit breaker abierto las rechaza de inmediato.
 design-down = { $part } es la causa: falla el { $errors } % de sus llamadas (nodos caídos: { $down } de { $nodes }).
 design-stopped = { $part } es la causa: ninguno de sus nodos está en marcha.
+design-worker-down = { $part } tiene { $down } de { $nodes } nodos worker caídos, y falla el { $errors } % de las llamadas a { $service }.
+design-no-pods = { $service } no tiene pods en ejecución en { $part }, así que falla el { $errors } % de las llamadas.
+design-pods-unreachable = El { $errors } % de las llamadas a través de { $part } falla porque ningún pod de { $service } las responde.
 design-failing = { $part } es la causa: falla el { $errors } % de sus llamadas.
 
 design-series-calls = Llamadas entre componentes

@@ -26,6 +26,8 @@ pub enum Category {
     Store,
     /// A message broker.
     Queue,
+    /// A Kubernetes cluster, whose pods run the service that it calls.
+    Cluster,
 }
 
 impl Category {
@@ -40,13 +42,14 @@ impl Category {
             Self::Balancer => "balancer",
             Self::Store => "store",
             Self::Queue => "queue",
+            Self::Cluster => "cluster",
         }
     }
 
     /// Looks up a category by its id.
     pub fn from_id(id: &str) -> Option<Self> {
-        use Category::{Api, Balancer, Cache, Cdn, Queue, Service, Store, Users};
-        [Users, Service, Cache, Cdn, Api, Balancer, Store, Queue]
+        use Category::{Api, Balancer, Cache, Cdn, Cluster, Queue, Service, Store, Users};
+        [Users, Service, Cache, Cdn, Api, Balancer, Store, Queue, Cluster]
             .into_iter()
             .find(|category| category.id() == id)
     }
@@ -55,7 +58,7 @@ impl Category {
     pub fn callees(self) -> &'static [Self] {
         match self {
             Self::Users | Self::Cdn => super::StepKind::Call.targets(),
-            Self::Balancer => &[Self::Service],
+            Self::Balancer | Self::Cluster => &[Self::Service],
             _ => &[],
         }
     }

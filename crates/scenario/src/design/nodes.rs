@@ -1,9 +1,12 @@
 //! The names of a design's processes and machines.
 
-use super::{Category, Design, DesignCatalog};
+use super::{Category, Design, DesignCatalog, Part};
 use crate::{LEADER, limits};
 
-/// The processes of one part.
+/// The prefix of a cluster's worker nodes.
+const WORKER_PREFIX: &str = "worker";
+
+/// The processes of one part. A cluster's worker nodes, such as `k8s.worker1`, belong to the service that it runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PartNodes {
@@ -21,16 +24,28 @@ pub struct PartNodes {
 pub struct DesignNodes(Vec<PartNodes>);
 
 impl Design {
+    /// Returns the Kubernetes cluster on which a service is deployed.
+    pub fn cluster_of(&self, catalog: &DesignCatalog, service: &str) -> Option<&Part> {
+        let mut callers = self.parts.iter().filter(|part| part.calls.as_deref() == Some(service));
+        callers.find(|part| catalog.category(part) == Some(Category::Cluster))
+    }
+
     /// Returns the names of the design's processes and machines.
     #[inline(never)]
     pub fn nodes(&self, catalog: &DesignCatalog) -> DesignNodes {
         let mut all = Vec::new();
         for part in &self.parts {
-            let Some(decl) = catalog.find(&part.system) else { continue };
+            let cluster = self.cluster_of(catalog, &part.name);
+            let owner = cluster.unwrap_or(part);
+            let Some(decl) = catalog.find(&owner.system) else { continue };
+            let runs_service = decl.category == Category::Cluster && owner.calls.is_some();
             let mut nodes = Vec::new();
-            for (prefix, count) in decl.algorithm.node_ranges(part.nodes, &decl.effective_params(part)) {
+            for (prefix, count) in decl.algorithm.node_ranges(owner.nodes, &decl.effective_params(owner)) {
+                if runs_service && (prefix == WORKER_PREFIX) != cluster.is_some() {
+                    continue;
+                }
                 let indices = 1..=count.min(limits::NODES);
-                nodes.extend(indices.map(|index| format!("{}.{prefix}{index}", part.name)));
+                nodes.extend(indices.map(|index| format!("{}.{prefix}{index}", owner.name)));
             }
             let machines = match &part.machines {
                 Some(prefix) => (1..=nodes.len()).map(|index| format!("{prefix}{index}")).collect(),

@@ -37,7 +37,9 @@ impl Design {
                     ..decl
                 });
             };
-            for decl in node_count_param(part, catalog).into_iter().chain(catalog.params(part)) {
+            let nodes =
+                node_count_param(part, catalog).filter(|_| self.cluster_of(catalog, &part.name).is_none());
+            for decl in nodes.into_iter().chain(catalog.params(part)) {
                 add(&part.name, part.label(), decl, &part.params);
             }
             for (number, step) in (1..).zip(&part.steps) {

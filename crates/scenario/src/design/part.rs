@@ -166,7 +166,9 @@ impl StepKind {
         match self {
             Self::Read | Self::Write | Self::Outbox => &[Category::Store],
             Self::LookAside | Self::Invalidate | Self::Mark | Self::CheckMarker => &[Category::Cache],
-            Self::Call => &[Category::Service, Category::Balancer, Category::Cdn, Category::Api],
+            Self::Call => {
+                &[Category::Service, Category::Balancer, Category::Cdn, Category::Api, Category::Cluster]
+            }
             Self::Publish | Self::Consume => &[Category::Queue],
         }
     }

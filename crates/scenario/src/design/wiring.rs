@@ -75,6 +75,18 @@ impl Design {
             if let Some(callee) = &part.calls {
                 problems.extend(wiring.check_calls(&format!("{path}.calls"), part, decl, callee).err());
             }
+            if let Some(cluster) = self.cluster_of(catalog, &part.name)
+                && decl.category == Category::Service
+                && part.nodes.is_some()
+            {
+                let names = [("name", part.label()), ("cluster", cluster.label())];
+                problems.push(conflict(
+                    &format!("{path}.nodes"),
+                    "problem-design-replicas",
+                    &names,
+                    "no \"nodes\" field",
+                ));
+            }
             for index in 0..part.steps.len() {
                 problems.extend(wiring.check_step(&format!("{path}.steps[{index}]"), part, index).err());
             }
@@ -147,12 +159,27 @@ impl<'a> Wiring<'a> {
                 "a part that does not consume",
             ));
         }
+        if let Some(cluster) = self.design.cluster_of(self.catalog, name)
+            && decl.category == Category::Service
+            && cluster.name != from.name
+        {
+            let names = [names[0], names[1], ("cluster", cluster.label())];
+            return Err(conflict(
+                path,
+                "problem-wire-deployed",
+                &names,
+                "a part that is not deployed on a cluster",
+            ));
+        }
         Ok((target, decl))
     }
 
     fn check_calls(&self, path: &str, part: &Part, decl: &PartDecl, callee: &str) -> Result<(), Problem> {
-        let is_balancer = decl.category == Category::Balancer;
-        let message_id = if is_balancer { "problem-wire-backends" } else { "problem-wire-call" };
+        let message_id = match decl.category {
+            Category::Balancer => "problem-wire-backends",
+            Category::Cluster => "problem-wire-pods",
+            _ => "problem-wire-call",
+        };
         self.check_target(path, part, callee, decl.category.callees(), message_id).map(drop)
     }
 
@@ -184,7 +211,11 @@ impl<'a> Wiring<'a> {
             if *name == step.to {
                 return Err(conflict(&path, "problem-wire-same-fallback", &names, "a different part"));
             }
-            let same_category = if categories.len() == 1 { categories } else { &[decl.category] };
+            let same_category = match decl.category {
+                _ if categories.len() == 1 => categories,
+                Category::Service | Category::Cluster => &[Category::Service, Category::Cluster],
+                _ => &[decl.category],
+            };
             self.check_target(&path, part, name, same_category, "problem-wire-fallback")?;
         }
         match (&step.queue, step.kind) {

@@ -29,12 +29,16 @@ pub(super) fn allow(schema: &mut Value, catalog: &DesignCatalog) {
 /// An entry of `actions`. In a design, `node` is required because it says which part the action is for.
 pub(super) fn action(catalog: &DesignCatalog) -> Value {
     let mut kinds: Vec<&str> = Vec::new();
+    let mut fields = json!({"at": {"$ref": "#/$defs/duration"}, "node": {"$ref": "#/$defs/node"}});
     for action in catalog.parts().iter().flat_map(|decl| &decl.algorithm.actions) {
+        for (id, schema) in params(&action.params) {
+            fields[id] = schema;
+        }
         if !kinds.contains(&action.kind.as_str()) {
             kinds.push(&action.kind);
         }
     }
-    let fields = json!({"at": {"$ref": "#/$defs/duration"}, "kind": {"enum": kinds}, "node": {"$ref": "#/$defs/node"}});
+    fields["kind"] = json!({"enum": kinds});
     object(fields, &["at", "kind", "node"])
 }
 

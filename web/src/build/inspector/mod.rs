@@ -10,8 +10,9 @@ use netsplit_lab::scenario::catalogue::{Control, ParamDecl, ParamKind};
 use netsplit_lab::scenario::design::{Category, Part};
 
 pub(super) use self::steps::step_title;
+use super::edit::Edit;
 use super::fields::Form;
-use super::kinds::{category_label, category_of, icon_of};
+use super::kinds::{category_label, category_of, icon_of, offers};
 use super::model::{BuildMsg, can_edit};
 use super::page::Page;
 use super::verdict::part_verdicts;
@@ -85,11 +86,16 @@ fn section(heading: Option<String>) -> El {
 fn basics(page: &Page<'_>, part: &Part, form: &Form<'_>) -> El {
     let count =
         designs().find(&part.system).and_then(|decl| decl.node_count()).filter(|count| count.min < count.max);
-    let nodes = count.map(|count| {
-        let is_service = category_of(part) == Category::Service;
+    let cluster = page.editor.design().cluster_of(designs(), &part.name);
+    let (nodes_label, calls_label) = match category_of(part) {
+        Category::Service => ("build-instances", "build-calls-label"),
+        Category::Cluster => ("build-worker-nodes", "build-runs-label"),
+        _ => ("label-nodes", "build-calls-label"),
+    };
+    let nodes = count.filter(|_| cluster.is_none()).map(|count| {
         let decl = ParamDecl {
             id: "nodes".to_owned(),
-            label: translate(if is_service { "build-instances" } else { "label-nodes" }, &[]),
+            label: translate(nodes_label, &[]),
             help: String::new(),
             unit: String::new(),
             group: String::new(),
@@ -104,7 +110,7 @@ fn basics(page: &Page<'_>, part: &Part, form: &Form<'_>) -> El {
         let options = steps::part_options(page, part, callees, true);
         form.choice(
             "calls",
-            &translate("build-calls-label", &[]),
+            &translate(calls_label, &[]),
             &options,
             part.calls.as_deref().unwrap_or_default(),
         )
@@ -112,7 +118,26 @@ fn basics(page: &Page<'_>, part: &Part, form: &Form<'_>) -> El {
     fragment()
         .child(form.text("title", &translate("build-name-label", &[]), part.label().to_owned()))
         .child(calls)
+        .child((category_of(part) == Category::Service).then(|| deployment(page, part, cluster)))
         .child(nodes)
+}
+
+/// Renders the button that deploys a service on Kubernetes, or that selects the cluster on which it runs.
+fn deployment(page: &Page<'_>, service: &Part, cluster: Option<&Part>) -> El {
+    let button = |msg: BuildMsg, label: &'static str| {
+        page.button("btn sm line build-deploy", msg).child(icon("i-containers", "i16")).child(label)
+    };
+    let hint = |text: &'static str| el("p").class("hint").child(text);
+    match cluster {
+        Some(cluster) => fragment()
+            .child(button(BuildMsg::ClickPart(cluster.name.clone()), raw_message("build-cluster-settings")))
+            .child(hint(raw_message("build-deployed-hint"))),
+        None if service.consume_step().is_some() => hint(raw_message("build-deploy-consumer")),
+        None => fragment().children(offers(Category::Cluster).map(|offer| {
+            let edit = Edit::Add { offer, caller: Some(service.name.clone()) };
+            button(BuildMsg::Edit(edit), raw_message("build-deploy"))
+        })),
+    }
 }
 
 /// Renders the workers of all nodes, with a count of each activity.

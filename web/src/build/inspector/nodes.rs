@@ -3,12 +3,13 @@
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::catalogue::NodeUse;
-use netsplit_lab::scenario::design::Part;
+use netsplit_lab::scenario::design::{Category, Part};
 use netsplit_lab::scenario::{Action, Duration, Fault, Target};
 use netsplit_lab::{FaultType, StringId};
 
 use super::section;
 use crate::build::fields::Form;
+use crate::build::kinds::category_of;
 use crate::build::model::can_edit;
 use crate::build::page::Page;
 use crate::build::placement::zone_picker;
@@ -39,7 +40,9 @@ pub(super) fn node_list(page: &Page<'_>, part: &Part, nodes: &[NodeState]) -> El
         .child(raw_message("build-whole-part"))
         .child(el("span").class("acts").child(fault_button(&part.name, is_running)));
     let declared = designs().find(&part.system).into_iter().flat_map(|decl| &decl.algorithm.actions);
+    // The kubectl bar above the map has the actions of a cluster.
     let actions = declared
+        .filter(|_| category_of(part) != Category::Cluster)
         .filter(|action| action.node != NodeUse::Required && action.node != NodeUse::New)
         .map(|decl| {
             let action =

@@ -88,7 +88,10 @@ pub(super) fn part_options(
     optional: bool,
 ) -> Vec<(String, String)> {
     let fits = |part: &&Part| {
-        part.name != own.name && designs().find(&part.system).is_some_and(|decl| decl.is_any(categories))
+        let cluster = page.editor.design().cluster_of(designs(), &part.name);
+        part.name != own.name
+            && cluster.is_none_or(|cluster| cluster.name == own.name)
+            && designs().find(&part.system).is_some_and(|decl| decl.is_any(categories))
     };
     let parts = page
         .editor

@@ -55,7 +55,11 @@ impl Card<'_> {
         let Some(stats) = status.parts.get(index) else { return fragment() };
         let is_wired = is_connected(index, &status.edges);
         let figures = if is_wired { self.figures(part, stats) } else { Vec::new() };
-        let subtitle = if is_wired { subtitle(part, stats) } else { translate("build-unconnected", &[]) };
+        let subtitle = if is_wired {
+            subtitle(part, stats, status.running_pods[index])
+        } else {
+            translate("build-unconnected", &[])
+        };
         let figure = |figure: &Figure| {
             let value = el("b").class(figure.tone).child(&figure.value);
             el("span").attr("title", figure.label).child(value).child(el("small").child(figure.label))
@@ -97,7 +101,7 @@ impl Card<'_> {
             .attr("data-part", &part.name)
             .attr("data-css", format!("left:{x}px;top:{y}px;width:{width}px;height:{height}px"))
             .child(face)
-            .child(has_chips.then(|| node_chips(page, nodes, category_of(part) != Category::Users)))
+            .child(has_chips.then(|| node_chips(page, nodes, category_of(part))))
             .child(badge(status, index))
             .child(is_closed.then(|| state_badge(page, status, index)).flatten())
             .child(self.open_button(part, is_wired))
@@ -220,7 +224,7 @@ impl Card<'_> {
 }
 
 /// Returns the line under a part's title: its most urgent or most telling fact, and its rate.
-fn subtitle(part: &Part, stats: &PartStats) -> String {
+fn subtitle(part: &Part, stats: &PartStats, running_pods: Option<u32>) -> String {
     if stats.nodes_up < stats.nodes {
         let down = stats.nodes - stats.nodes_up;
         return translate("build-down", &[("count", down.to_string()), ("all", stats.nodes.to_string())]);
@@ -228,6 +232,12 @@ fn subtitle(part: &Part, stats: &PartStats) -> String {
     let per_second = |rate: f64| format::count(rate.round() as u64);
     if category_of(part) == Category::Users {
         return translate_count("build-goodput", stats.goodput.round() as u64);
+    }
+    if let Some(pods) = running_pods {
+        return format!("{}/s · {}", per_second(stats.rate), translate_count("build-pods", pods.into()));
+    }
+    if category_of(part) == Category::Cluster {
+        return translate("build-cluster-role", &[]);
     }
     // A service can stand for anything, such as a database in a published incident.
     if category_of(part) == Category::Service {

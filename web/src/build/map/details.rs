@@ -1,14 +1,16 @@
 //! The details of a card: a chip for each node, and badges for its faults, its queue or the harm that it did.
 
 use netsplit_lab::i18n::text::{translate, translate_count};
+use netsplit_lab::scenario::design::Category;
 
+use super::pods::pod_marks;
 use crate::build::page::Page;
 use crate::build::status::{NodeState, Status};
 use crate::build::trace::Subject;
 use crate::faults::tool::{Hit, fault_icon};
 use crate::stage::model::StageMsg;
 use crate::util::format;
-use crate::widgets::dom::{El, el};
+use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
 /// The number of chips that fit on a card.
@@ -17,13 +19,19 @@ const MAX_CHIPS: usize = 5;
 const MIN_SHOWN_QUEUE: u32 = 5;
 
 /// Renders a part's zones and nodes. While a fault tool is active, a click on one applies the tool to that node alone.
-pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], has_names: bool) -> El {
+pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Category) -> El {
+    let has_names = category != Category::Users;
     let subjects = &page.stage.overlay.framing.spotlight.subjects;
     let is_subject = |node: &NodeState| page.ui.narrates(page.run) && subjects.contains(&node.name);
     let is_notable =
         |node: &NodeState| !node.is_running || node.is_leader || !node.faults.is_empty() || is_subject(node);
     // If they do not all fit, a number shows how many are left out, and notable nodes get the others first.
-    let places = if nodes.len() > MAX_CHIPS { MAX_CHIPS - 2 } else { MAX_CHIPS };
+    let places = match category {
+        // The names of a cluster's nodes are long.
+        Category::Cluster => 2,
+        _ if nodes.len() > MAX_CHIPS => MAX_CHIPS - 2,
+        _ => MAX_CHIPS,
+    };
     let mut spare = places.saturating_sub(nodes.iter().filter(|node| is_notable(node)).count());
     let mut takes_spare = || spare.checked_sub(1).map(|rest| spare = rest).is_some();
     let shown = nodes.iter().filter(|node| is_notable(node) || takes_spare()).take(places);
@@ -41,7 +49,10 @@ pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], has_names: bool) 
             .attr("data-node", &node.name)
             .emit_on_click(page.dispatch, StageMsg::Click(Some(Hit::Node(node.name.clone()))))
             .child(node.is_leader.then(|| icon("i-elect", "")))
-            .child(node.short_name().to_owned())
+            .child(match &node.pods {
+                Some(pods) => pod_marks(pods, nodes.len().min(MAX_CHIPS)),
+                None => fragment().child(node.short_name().to_owned()),
+            })
     };
     let mut zone = "";
     let mut chips = Vec::new();

@@ -4,6 +4,7 @@ use netsplit_lab::i18n::text::{translate, translate_count};
 use netsplit_lab::run::design::Run;
 use netsplit_lab::scenario::design::Category;
 
+use super::pods::pod_list;
 use crate::build::inspector::step_title;
 use crate::build::kinds::category_of;
 use crate::build::page::Page;
@@ -39,7 +40,7 @@ pub(super) fn instances(page: &Page<'_>, status: &Status, part: usize) -> Option
             .attr("data-name", &node.name)
             .child(el("b").child(node.short_name().to_owned()))
             .child(el("small").child(facts.join(" · ")))
-            .child(worker_cells(&workers));
+            .child(node.pods.as_deref().map_or_else(|| worker_cells(&workers), pod_list));
         el("li").child(button)
     };
     let row = |(label, value): (String, String)| {

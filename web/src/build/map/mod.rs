@@ -4,6 +4,7 @@ mod card;
 mod details;
 mod instances;
 pub mod interior;
+mod pods;
 pub mod spotlight;
 mod start;
 mod wires;

@@ -29,7 +29,13 @@ pub(in crate::run) fn build(scenario: &Scenario) -> (BuiltSystem, DesignState) {
     let systems: Vec<_> = document.parts.iter().map(standalone).collect();
     let categories = systems.iter().map(|system| Category::of(system.as_ref()?.0));
     let parts = document.parts.iter().zip(categories);
-    let spec = spec::Design::new(parts.map(|(part, category)| to_part(&document, part, category)).collect());
+    let mut spec =
+        spec::Design::new(parts.map(|(part, category)| to_part(&document, part, category)).collect());
+    for (index, processes) in nodes.parts().iter().enumerate() {
+        if spec.cluster_of(index).is_some() {
+            spec.parts[index].nodes = processes.nodes.len() as u32;
+        }
+    }
 
     let mut members = Vec::new();
     let mut workloads = Vec::new();
@@ -116,7 +122,8 @@ fn apply_needs(member: &mut Scenario, name: &str, needs: &MemberNeeds) {
         let server = process.split_once('.').filter(|(part, _)| *part == name).map(|(_, node)| node);
         let attached =
             needs.attached.iter().filter(|(_, host)| host == process).map(|(node, _)| node.as_str());
-        server.into_iter().chain(attached).map(str::to_owned).collect()
+        // A cluster's worker node is both.
+        server.into_iter().chain(attached.filter(|node| Some(*node) != server)).map(str::to_owned).collect()
     };
     member.topology = rename_nodes(&member.topology, &own_nodes);
 }

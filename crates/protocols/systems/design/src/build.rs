@@ -179,7 +179,9 @@ impl Builder<'_> {
                 nodes.map(|_| Role::Api(Api::new(ApiConfig::of(settings), salt))).collect()
             }
             Category::Service => nodes.map(|node| Role::Service(self.service(index, node))).collect(),
-            Category::Balancer | Category::Store | Category::Queue => nodes.map(|_| Role::StandIn).collect(),
+            Category::Balancer | Category::Store | Category::Queue | Category::Cluster => {
+                nodes.map(|_| Role::StandIn).collect()
+            }
         }
     }
 
@@ -210,6 +212,7 @@ impl Builder<'_> {
         let config = ServiceConfig::of(&part.settings);
         let pool = Pool::new(config.workers, config.queue_limit, config.work);
         let pool = if part.consumes().is_some() { pool.consuming() } else { pool };
+        let pool = if self.layout.design.cluster_of(index).is_some() { pool.in_containers() } else { pool };
         Service::new(part.steps.as_slice().into(), pool, Caller::new(routes), outboxes)
     }
 

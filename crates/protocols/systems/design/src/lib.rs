@@ -45,7 +45,7 @@ pub static DESIGN: Algorithm = Algorithm {
     id: "design",
     pattern: &ARCHITECTURE,
     nodes: (0, 0, 0),
-    // Indexed by `Category`. The last three are for the stand-ins of existing systems' servers.
+    // Indexed by `Category`. The last four are for the stand-ins of existing systems' servers.
     roles: &[
         NodeRole { id: "users", prefix: "c", tier: 0, client: true },
         NodeRole { id: "service", prefix: "n", tier: 3, client: false },
@@ -55,6 +55,7 @@ pub static DESIGN: Algorithm = Algorithm {
         NodeRole { id: "balancer", prefix: "lb", tier: 2, client: false },
         NodeRole { id: "store", prefix: "n", tier: 4, client: false },
         NodeRole { id: "queue", prefix: "n", tier: 4, client: false },
+        NodeRole { id: "cluster", prefix: "n", tier: 2, client: false },
     ],
     operations: &[Object::WORK],
     messages: message::Kind::KINDS,

@@ -15,6 +15,9 @@ const MAX_BACKEND_WORKERS: i64 = 10_000;
 /// time that the caller retries.
 const CLIENT_HEAD_START: Nanos = 10 * MICROSECOND;
 
+/// The prefix of a cluster's worker nodes.
+const WORKER_PREFIX: &str = "worker";
+
 /// The purpose of a part, which determines how it can be wired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -35,6 +38,8 @@ pub enum Category {
     Store,
     /// An existing message broker.
     Queue,
+    /// A Kubernetes cluster, whose pods run the service that it calls.
+    Cluster,
 }
 
 impl Category {
@@ -43,6 +48,7 @@ impl Category {
     pub fn of(algorithm: &Algorithm) -> Option<Self> {
         match algorithm.id {
             "kafka" | "rabbitmq" => Some(Self::Queue),
+            "kubernetes" => Some(Self::Cluster),
             "single_leader"
             | "async_primary_backup"
             | "mongodb"
@@ -67,6 +73,7 @@ impl Category {
             Self::Balancer => "balancer",
             Self::Store => "store",
             Self::Queue => "queue",
+            Self::Cluster => "cluster",
         }
     }
 }
@@ -198,11 +205,12 @@ pub struct Part {
     pub title: String,
     /// Its category.
     pub category: Category,
-    /// The number of its nodes. An existing system has the nodes that it was built with.
+    /// The number of its nodes. An existing system has the nodes that it was built with. A service on a cluster
+    /// has one for each of the cluster's worker nodes.
     pub nodes: u32,
     /// Values for the parameters of its [`PartKind`]. Missing ones have their defaults.
     pub settings: Settings,
-    /// The part to which users, a CDN or a load balancer send their requests.
+    /// The part to which users, a CDN, a load balancer or a cluster send their requests.
     pub calls: Option<usize>,
     /// A service's steps.
     pub steps: Vec<Step>,
@@ -280,11 +288,19 @@ impl Design {
         Self { parts }
     }
 
+    /// Returns the cluster on which a service is deployed.
+    #[must_use]
+    pub fn cluster_of(&self, service: usize) -> Option<usize> {
+        self.parts.iter().position(|part| part.category == Category::Cluster && part.calls == Some(service))
+    }
+
     /// Returns the full names of the nodes of a part that this crate simulates.
     pub(crate) fn node_names(&self, part: usize) -> impl Iterator<Item = String> + Clone {
-        let part = &self.parts[part];
-        let prefix = part.kind().map_or("", |kind| kind.prefix);
-        (1..=part.nodes).map(move |number| format!("{}.{prefix}{number}", part.name))
+        let (owner, prefix) = match self.cluster_of(part) {
+            Some(cluster) => (cluster, WORKER_PREFIX),
+            None => (part, self.parts[part].kind().map_or("", |kind| kind.prefix)),
+        };
+        (1..=self.parts[part].nodes).map(move |number| format!("{}.{prefix}{number}", self.parts[owner].name))
     }
 
     /// Returns the number of keys that users ask for.
@@ -329,6 +345,14 @@ impl Design {
                         .extend([("error_from", Value::Duration(1)), ("error_latency", Value::Duration(0))]);
                 }
                 needs.attached.extend(backends);
+            }
+            Category::Cluster => {
+                if let Some(service) = self.parts[index].calls {
+                    needs.attached.extend(named(WORKER_PREFIX, self.node_names(service).collect()));
+                    // The autoscaler counts the service's own work as CPU time, but not its waits for other parts.
+                    let work = ServiceConfig::of(&self.parts[service].settings).work.mean() as Nanos;
+                    needs.params = vec![("request_time", Value::Duration(work.max(MICROSECOND)))];
+                }
             }
             Category::Queue => {
                 let consumers = named("k", self.consumer_hosts(index, algorithm));

@@ -80,14 +80,15 @@ impl Names {
     /// Returns the names that an action of this kind accepts as its `node`, each with the action's parameters.
     fn action_targets(&self, kind: &str) -> Vec<(String, &'static [ParamDecl])> {
         let mut targets = Vec::new();
-        for ((part, decl), nodes) in self.parts().zip(self.nodes.parts()) {
+        for (part, decl) in self.parts() {
             let Some(action) = decl.algorithm.action(kind) else { continue };
             let mut names = Vec::new();
             if action.node != NodeUse::Required {
                 names.push(part.name.clone());
             }
             if action.node != NodeUse::No {
-                names.extend(nodes.nodes.iter().cloned());
+                let nodes = self.nodes.parts().iter().flat_map(|part| &part.nodes);
+                names.extend(nodes.filter(|node| node.split('.').next() == Some(&part.name)).cloned());
                 let leader = format!("{}.{LEADER}", part.name);
                 names.extend(self.nodes.leader_of(&leader).is_some().then_some(leader));
             }

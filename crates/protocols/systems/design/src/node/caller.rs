@@ -178,6 +178,20 @@ impl Caller {
         }
     }
 
+    /// Forgets the call that the request with this span is waiting for. Its receiver may still process it.
+    pub(crate) fn abandon(&mut self, parent: u64, io: &mut Io<'_, '_>) {
+        let attempts = self.attempts.iter().map(|(span, attempt)| (span, &attempt.call));
+        let is_awaited = |call: &Call| matches!(call.owner, Owner::Parent) && call.order.parent == parent;
+        let Some((&span, _)) = attempts.chain(&self.pausing).find(|(_, call)| is_awaited(call)) else {
+            return;
+        };
+        io.end(span, Ending::Crashed);
+        self.pausing.remove(&span);
+        if let Some(attempt) = self.attempts.remove(&span) {
+            io.ctx.cancel(attempt.deadline);
+        }
+    }
+
     /// Ends an attempt, and then either the call or the wait for its next attempt begins.
     pub(crate) fn answered(&mut self, ticket: u64, answer: Answer, io: &mut Io<'_, '_>) {
         let Some(Attempt { mut call, destination, sent, deadline }) = self.attempts.remove(&ticket) else {

@@ -279,6 +279,14 @@ impl Host for Process {
         });
     }
 
+    fn container_changed(&mut self, key: u64, is_running: bool, ctx: &mut Ctx<'_, Self>) {
+        self.handle(ctx, &mut |role, io| match role {
+            Role::Service(service) if is_running => service.pool.add_container(key),
+            Role::Service(service) => service.container_exited(key, io),
+            _ => {}
+        });
+    }
+
     fn record(ledger: &mut Ledger, nodes: &mut [Self], core: &Core) -> Vec<Violation> {
         for (index, (node, state)) in (0..).zip(nodes.iter_mut().zip(&core.nodes)) {
             ledger.check_incarnation(index, state.incarnation(), core.now);

@@ -1,6 +1,7 @@
 //! A node's workers and their first-in, first-out queue.
 //!
 //! A node cannot tell that a caller has stopped waiting, so it processes every task that it has accepted.
+//! On a Kubernetes worker node, each pod's container has its own workers and queue.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -21,7 +22,7 @@ const WORK: Purpose = Purpose::named("design.work");
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ReplyTo {
     Node(NodeId),
-    /// A load balancer's backend or a queue's consumer.
+    /// A load balancer's backend, a queue's consumer or a cluster's worker node.
     Member(JobId),
 }
 
@@ -39,6 +40,18 @@ impl Task {
         Order { parent: self.span, ..self.order }
     }
 
+    fn container(&self) -> Option<u64> {
+        match self.reply_to {
+            ReplyTo::Node(_) => None,
+            ReplyTo::Member(job) => job.container(),
+        }
+    }
+
+    fn reject(&self, ending: Ending, cause: Cause, io: &mut Io<'_, '_>) {
+        io.end(self.span, ending);
+        self.reply(Answer::Failed(cause), io);
+    }
+
     fn reply(&self, answer: Answer, io: &mut Io<'_, '_>) {
         let status = match answer {
             Answer::Failed(cause) => status_of(cause),
@@ -53,8 +66,18 @@ impl Task {
     }
 }
 
+/// One running copy of the application.
+#[derive(Clone, Debug, Default)]
+struct Instance {
+    /// Its container's key, or `None` if it is the node's own process.
+    container: Option<u64>,
+    busy: u32,
+    queue: VecDeque<Task>,
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Pool {
+    /// The workers of each instance.
     workers: u32,
     /// 0 means no limit.
     queue_limit: u32,
@@ -63,7 +86,7 @@ pub(crate) struct Pool {
     consumes: bool,
     /// The tasks that hold a worker, by span.
     running: BTreeMap<u64, Task>,
-    queue: VecDeque<Task>,
+    instances: Vec<Instance>,
     started: u64,
 }
 
@@ -75,7 +98,7 @@ impl Pool {
             work,
             consumes: false,
             running: BTreeMap::new(),
-            queue: VecDeque::new(),
+            instances: vec![Instance::default()],
             started: 0,
         }
     }
@@ -85,8 +108,38 @@ impl Pool {
         Self { consumes: true, queue_limit: 0, ..self }
     }
 
+    /// Makes this the pool of a Kubernetes worker node, which has no workers until a container starts.
+    pub(crate) fn in_containers(self) -> Self {
+        Self { instances: Vec::new(), ..self }
+    }
+
+    pub(crate) fn add_container(&mut self, key: u64) {
+        self.instances.push(Instance { container: Some(key), ..Instance::default() });
+    }
+
+    /// Fails the tasks of a container that has exited, and returns them.
+    pub(crate) fn remove_container(&mut self, key: u64, io: &mut Io<'_, '_>) -> Vec<Task> {
+        let Some(index) = self.instance_of(Some(key)) else { return Vec::new() };
+        let mut lost: Vec<Task> =
+            self.running.values().filter(|task| task.container() == Some(key)).copied().collect();
+        lost.extend(self.instances.remove(index).queue);
+        for task in &lost {
+            self.running.remove(&task.span);
+            task.reject(Ending::Crashed, Cause::Refused, io);
+        }
+        lost
+    }
+
+    fn instance_of(&self, container: Option<u64>) -> Option<usize> {
+        self.instances.iter().position(|instance| instance.container == container)
+    }
+
+    pub(crate) fn instances(&self) -> u32 {
+        self.instances.len() as u32
+    }
+
     pub(crate) fn workers(&self) -> u32 {
-        self.workers
+        self.workers * self.instances()
     }
 
     pub(crate) fn busy(&self) -> u32 {
@@ -94,15 +147,19 @@ impl Pool {
     }
 
     pub(crate) fn queued(&self) -> u32 {
-        self.queue.len() as u32
+        self.instances.iter().map(|instance| instance.queue.len() as u32).sum()
     }
 
     pub(crate) fn queue_limit(&self) -> u32 {
-        self.queue_limit
+        self.queue_limit * self.instances()
     }
 
     pub(crate) fn has_room(&self) -> bool {
-        self.queue_limit == 0 || self.queued() < self.queue_limit
+        self.instances.iter().any(|instance| self.has_room_in(instance))
+    }
+
+    fn has_room_in(&self, instance: &Instance) -> bool {
+        self.queue_limit == 0 || instance.queue.len() < self.queue_limit as usize
     }
 
     pub(crate) fn admit(&mut self, ask: Ask, order: Order, reply_to: ReplyTo, io: &mut Io<'_, '_>) {
@@ -116,13 +173,16 @@ impl Pool {
             reply_to,
         };
         io.ctx.count_exchange(Exchange::Request(task.span));
-        if self.busy() < self.workers {
+        let Some(index) = self.instance_of(task.container()) else {
+            return task.reject(Ending::Refused, Cause::Refused, io);
+        };
+        if self.instances[index].busy < self.workers {
+            self.instances[index].busy += 1;
             self.start(task, io);
-        } else if self.has_room() {
-            self.queue.push_back(task);
+        } else if self.has_room_in(&self.instances[index]) {
+            self.instances[index].queue.push_back(task);
         } else {
-            io.end(task.span, Ending::Overload);
-            task.reply(Answer::Failed(Cause::Overload), io);
+            task.reject(Ending::Overload, Cause::Overload, io);
         }
     }
 
@@ -144,12 +204,15 @@ impl Pool {
         let Some(task) = self.running.remove(&span) else { return };
         io.end(span, ending);
         task.reply(answer, io);
-        if let Some(next) = self.queue.pop_front() {
-            self.start(next, io);
+        let index = self.instance_of(task.container()).expect("a running task has an instance");
+        match self.instances[index].queue.pop_front() {
+            Some(next) => self.start(next, io),
+            None => self.instances[index].busy -= 1,
         }
     }
 
     pub(crate) fn heap(&self) -> usize {
-        (self.running.len() + self.queue.len()) * size_of::<Task>()
+        (self.busy() + self.queued()) as usize * size_of::<Task>()
+            + self.instances.len() * size_of::<Instance>()
     }
 }

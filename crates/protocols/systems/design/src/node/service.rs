@@ -70,6 +70,18 @@ impl Service {
         self.outboxes.iter().for_each(|outbox| outbox.recover(&mut self.caller, io));
     }
 
+    /// Abandons the requests of a pod that has exited. The outbox relays and the coordinator belong to the worker
+    /// node, so they finish the pod's outbox inserts and abort its transactions.
+    pub(crate) fn container_exited(&mut self, key: u64, io: &mut Io<'_, '_>) {
+        for task in self.pool.remove_container(key, io) {
+            let Some(progress) = self.requests.remove(&task.span) else { continue };
+            if self.steps[progress.step].verb != Verb::Outbox {
+                self.caller.abandon(task.span, io);
+            }
+            self.coordinator.decide(task.span, false, &mut self.caller, io);
+        }
+    }
+
     /// Iterates over the current step of each request that is past its own work.
     pub(crate) fn current_steps(&self) -> impl Iterator<Item = usize> {
         self.requests.values().map(|progress| progress.step)
@@ -161,6 +173,9 @@ impl Service {
     }
 
     fn step_ended(&mut self, ended: &Ended, io: &mut Io<'_, '_>) {
+        if self.steps[ended.call.route].verb == Verb::Outbox {
+            outbox_of(&mut self.outboxes, ended.call.route).inserted(ended, &mut self.caller, io);
+        }
         let Some(mut progress) = self.requests.remove(&ended.call.order.parent) else { return };
         let (index, succeeded) = (progress.step, ended.answer.is_ok());
         let Step { verb, config, .. } = &self.steps[index];
@@ -170,7 +185,6 @@ impl Service {
         progress.had_error = !succeeded;
         match verb {
             Verb::LookAside => self.looked_aside(&mut progress, ended, io),
-            Verb::Outbox => outbox_of(&mut self.outboxes, index).inserted(ended, &mut self.caller, io),
             Verb::CheckMarker => progress.is_marked = matches!(ended.answer, Answer::Hit { .. }),
             Verb::Write if succeeded => {
                 let store = self.caller.routes[index].target(ended.call.use_fallback).part;

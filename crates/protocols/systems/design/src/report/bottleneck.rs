@@ -104,9 +104,26 @@ impl Run<'_> {
                 .with("errors", percent(errors))
                 .with("down", nodes - nodes_up)
                 .with("nodes", nodes),
-            _ => Text::new("design-failing").with("errors", percent(errors)),
+            _ => self.explain_errors(part, &stats).with("errors", percent(errors)),
         };
         Bottleneck { part: Some(part), blocked, sentence: sentence.with("part", title(part)) }
+    }
+
+    /// Returns the sentence for a part whose calls fail although its own nodes are running.
+    fn explain_errors(&self, part: usize, stats: &[PartStats]) -> Text {
+        let spec = &self.design().parts[part];
+        let Some(service) = spec.calls.filter(|_| spec.category == Category::Cluster) else {
+            return Text::new("design-failing");
+        };
+        let PartStats { nodes, nodes_up, .. } = stats[service];
+        let text = if nodes_up < nodes {
+            Text::new("design-worker-down").with("down", nodes - nodes_up).with("nodes", nodes)
+        } else if self.workers(service).instances == 0 {
+            Text::new("design-no-pods")
+        } else {
+            Text::new("design-pods-unreachable")
+        };
+        text.with("service", self.design().parts[service].title.clone())
     }
 
     /// Returns the part that causes the trouble of `part`, and the step in which its workers are stuck, if any.
@@ -122,6 +139,13 @@ impl Run<'_> {
                 || is_failing(&stats[target])
                 || self.has_slowed(target, &stats[target]);
             return (*waiting > working && is_slow).then_some((target, Some(step)));
+        }
+        // A service that fails less often than its cluster does not explain the cluster's errors.
+        if let Some(service) = spec.calls.filter(|_| spec.category == Category::Cluster)
+            && !is_saturated(&stats[service])
+            && percent(stats[service].errors) + percent(Some(FAILING)) < percent(stats[part].errors)
+        {
+            return None;
         }
         let targets = spec.calls.into_iter().chain(spec.steps.iter().flat_map(|step| step.targets()));
         let is_troubled = |target: &PartStats| {

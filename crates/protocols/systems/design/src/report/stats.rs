@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use netsplit_sim::Simulation;
+use netsplit_sim::scene::{Machine, SceneContext};
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::Run;
@@ -42,6 +43,8 @@ pub struct PartStats {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Workers {
+    /// The number of instances that they belong to. For a service on Kubernetes, these are its running pods.
+    pub instances: u32,
     /// The number of workers.
     pub total: u32,
     /// The number that hold a request.
@@ -118,6 +121,7 @@ impl Run<'_> {
             Workers { in_step: vec![0; self.design().parts[part].steps.len()], ..Workers::default() };
         for node in nodes.filter(|node| self.composite.core().nodes[*node as usize].up) {
             let role = &self.composite.nodes()[node as usize].role;
+            workers.instances += role.pool().map_or(0, |pool| pool.instances());
             workers.total += role.pool().map_or(0, |pool| pool.workers());
             workers.busy += role.pool().map_or(0, |pool| pool.busy());
             workers.queued += role.pool().map_or(0, |pool| pool.queued());
@@ -126,6 +130,18 @@ impl Run<'_> {
             }
         }
         workers
+    }
+
+    /// Returns a service's worker nodes with their pods, or `None` if it is not deployed on Kubernetes.
+    #[must_use]
+    pub fn machines(&self, service: usize) -> Option<Vec<Machine>> {
+        let member = self.member(self.design().cluster_of(service)?)?;
+        let cluster = member.simulation();
+        let mut machines = cluster.scene(&SceneContext::new(cluster.core())).machines;
+        for machine in &mut machines {
+            machine.node = member.wiring().hosts[machine.node as usize].0;
+        }
+        Some(machines)
     }
 
     /// Returns the number of a service's instances in which a step's circuit breaker is open.
