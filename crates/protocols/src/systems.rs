@@ -48,6 +48,7 @@ systems! {
     dynamodb: netsplit_system_dynamodb,
     membership: netsplit_system_membership,
     ping: netsplit_system_ping,
+    kubernetes: netsplit_system_kubernetes,
     prometheus: netsplit_system_prometheus,
     design: netsplit_system_design,
 }

@@ -1,0 +1,120 @@
+//! The commands that an operator runs with `kubectl`, and their encoding as the engine's actions.
+
+use netsplit_sim::declare::{ActionKind, Settings};
+use netsplit_sim::node::Action;
+
+use crate::encoding::{decode, encode, encode_enum};
+use crate::spec::Object;
+
+/// An operator's command. An empty `workload` means the cluster's first Deployment or StatefulSet.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Command {
+    /// `kubectl scale`.
+    Scale {
+        /// The Deployment or StatefulSet.
+        workload: String,
+        /// The desired number of pods.
+        replicas: u32,
+    },
+    /// `kubectl set image`, which starts a rollout.
+    SetImage {
+        /// The Deployment or StatefulSet.
+        workload: String,
+        /// The new image, or empty for the [next version](crate::spec::next_image).
+        image: String,
+    },
+    /// `kubectl rollout restart`.
+    RolloutRestart {
+        /// The Deployment or StatefulSet.
+        workload: String,
+    },
+    /// `kubectl rollout undo`, which returns to the previous revision.
+    RolloutUndo {
+        /// The Deployment or StatefulSet.
+        workload: String,
+    },
+    /// `kubectl delete pod`.
+    DeletePod {
+        /// The pod's name, or empty for the first pod that is not terminating.
+        pod: String,
+        /// Whether to remove the object without waiting for the kubelet (`--force`).
+        force: bool,
+    },
+    /// `kubectl apply`, which creates objects or replaces those of the same kind and name.
+    Apply(Vec<Object>),
+    /// `kubectl drain`, which cordons the named node and evicts its pods.
+    Drain(String),
+    /// `kubectl cordon`, which keeps new pods off the named node.
+    Cordon(String),
+    /// `kubectl uncordon`, which lets the named node take new pods again.
+    Uncordon(String),
+    /// `kubectl delete node`.
+    DeleteNode(String),
+    /// `kubectl taint` with `node.kubernetes.io/out-of-service`, which declares that a node is shut down.
+    OutOfService {
+        /// The node's name.
+        node: String,
+        /// Whether to remove the taint instead of adding it.
+        remove: bool,
+    },
+}
+
+encode_enum!(Command {
+    0 => Scale { workload, replicas },
+    1 => SetImage { workload, image },
+    2 => RolloutRestart { workload },
+    3 => RolloutUndo { workload },
+    4 => DeletePod { pod, force },
+    5 => Apply(objects),
+    6 => Drain(node),
+    7 => Cordon(node),
+    8 => Uncordon(node),
+    9 => DeleteNode(node),
+    10 => OutOfService { node, remove },
+});
+
+const fn kind(id: &'static str, on_node: bool) -> ActionKind {
+    ActionKind { id, label: "", on_node }
+}
+
+/// The kind of action for each [`Command`], indexed by the tag of its encoding.
+pub const ACTIONS: &[ActionKind] = &[
+    kind("scale", false),
+    kind("set_image", false),
+    kind("rollout_restart", false),
+    kind("rollout_undo", false),
+    kind("delete_pod", false),
+    kind("apply", false),
+    kind("drain_node", true),
+    kind("cordon", true),
+    kind("uncordon", true),
+    kind("delete_node", true),
+    kind("out_of_service", true),
+];
+
+impl Command {
+    /// Encodes the command. The action has no target even if the command names a node, because the operator
+    /// runs it, and that node may be down.
+    #[must_use]
+    pub fn to_action(&self) -> Action {
+        let args = encode(self);
+        Action { id: ACTIONS[args[0] as usize].id.to_owned(), node: None, args }
+    }
+
+    /// Decodes the result of [`Command::to_action`]. Returns `None` for any other action.
+    #[must_use]
+    pub fn from_action(action: &Action) -> Option<Self> {
+        ACTIONS.iter().any(|kind| kind.id == action.id).then(|| decode(&action.args))?
+    }
+}
+
+/// Makes the cluster start with these objects.
+pub fn set_initial_objects(settings: &mut Settings, objects: Vec<Object>) {
+    settings.set_attachment(encode(&objects));
+}
+
+/// Returns the objects that the cluster starts with, or `None` if its parameters describe them.
+#[must_use]
+pub fn initial_objects(settings: &Settings) -> Option<Vec<Object>> {
+    decode(settings.attachment())
+}

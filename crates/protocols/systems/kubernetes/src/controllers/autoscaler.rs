@@ -1,0 +1,92 @@
+//! The horizontal pod autoscaler, which collects CPU usage from the kubelets and applies [`crate::rules`] to it.
+
+use netsplit_parts::host::Envelope;
+use netsplit_sim::small::Map;
+use netsplit_sim::time::{Nanos, SECOND};
+
+use super::{ControllerManager, Task};
+use crate::member::{Context, Timer};
+use crate::message::Message;
+use crate::objects::{Autoscaler, Key};
+use crate::rules::{AUTOSCALER_PERIOD, PodMetric, Stabilizer, recommend};
+
+/// How long the kubelets have to report. The pods of a slower one have no metric.
+const METRICS_TIMEOUT: Nanos = SECOND;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Autoscaling {
+    /// The CPU usage in millicores, by pod UID.
+    pub usage: Map<u64, u32>,
+    stabilizers: Map<Key, Stabilizer>,
+    /// Each autoscaler's decision that has not been stored yet, as `(current, desired)` replicas.
+    decisions: Map<Key, (u32, u32)>,
+}
+
+impl ControllerManager {
+    pub(super) fn collect_metrics(&mut self, ctx: &mut Context<'_>) {
+        ctx.set_timer(AUTOSCALER_PERIOD, Timer::CollectMetrics);
+        if self.client.cache.autoscalers.is_empty() {
+            return;
+        }
+        self.autoscaling.usage.clear();
+        for node in self.client.cache.nodes.values() {
+            ctx.send_within(node.id, Envelope::Server(Message::MetricsRequest), METRICS_TIMEOUT);
+        }
+        ctx.set_timer(METRICS_TIMEOUT, Timer::Autoscale);
+    }
+
+    pub(super) fn autoscale(&mut self, ctx: &mut Context<'_>) {
+        for (key, autoscaler) in self.client.cache.autoscalers.clone() {
+            let (cache, spec, task) = (&self.client.cache, &autoscaler.spec, Task::Sync(key));
+            // Scaling a workload to zero switches its autoscaler off.
+            let workload = cache.workload(&spec.workload).filter(|workload| workload.replicas > 0);
+            let Some(workload) = workload.filter(|_| !self.client.is_awaiting(task)) else { continue };
+            let metrics: Vec<PodMetric> = cache
+                .pods_of(workload.meta.key)
+                .filter(|pod| pod.is_active())
+                .map(|pod| PodMetric {
+                    request: pod.template.cpu_request,
+                    usage: self.autoscaling.usage.get(&pod.meta.uid).copied(),
+                    is_ready: pod.status.is_ready,
+                })
+                .collect();
+            let current = workload.replicas;
+            let recommendation = recommend(current, spec.target_utilization, &metrics);
+            let recommended =
+                recommendation.as_ref().map_or(current, |recommendation| recommendation.replicas);
+            let utilization = recommendation.map(|recommendation| recommendation.utilization);
+            let stabilizer = self.autoscaling.stabilizers.get_or_insert_with(key, Stabilizer::default);
+            let desired = stabilizer.next(ctx.elapsed(), current, recommended, spec);
+            if desired != current {
+                let text = |id| workload.meta.text(id).with("from", current).with("to", desired);
+                ctx.notable(|| {
+                    match utilization.filter(|_| (spec.min_replicas..=spec.max_replicas).contains(&current)) {
+                        Some(usage) => text("kubernetes-autoscales")
+                            .with("usage", usage)
+                            .with("target", spec.target_utilization),
+                        None => text("kubernetes-autoscales-to-limit"),
+                    }
+                });
+                self.autoscaling.decisions.insert(key, (current, desired));
+                self.queue.add(task);
+            }
+            if utilization != autoscaler.utilization {
+                self.update(task, Autoscaler { utilization, ..Autoscaler::clone(&autoscaler) }, ctx);
+            }
+        }
+    }
+
+    /// Stores an autoscaler's decision. This is repeated after a conflict, unless the replicas have changed.
+    pub(super) fn apply_recommendation(&mut self, autoscaler: &Autoscaler, ctx: &mut Context<'_>) {
+        let key = autoscaler.meta.key;
+        let Some(&(current, desired)) = self.autoscaling.decisions.get(&key) else { return };
+        match self.client.cache.workload(&autoscaler.spec.workload) {
+            Some(workload) if workload.replicas == current => {
+                self.update(Task::Sync(key), workload.scaled(desired), ctx)
+            }
+            _ => {
+                self.autoscaling.decisions.remove(&key);
+            }
+        }
+    }
+}

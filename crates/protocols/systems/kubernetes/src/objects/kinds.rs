@@ -1,0 +1,350 @@
+//! The spec and status of each kind of object.
+
+use std::sync::Arc;
+
+use netsplit_sim::NodeId;
+use netsplit_sim::time::Nanos;
+
+use super::{Key, Kind, Meta, Object, Objects};
+use crate::rules::Bounds;
+use crate::spec::{self, Labels, PodTemplate, Strategy};
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Node {
+    pub meta: Meta,
+    pub id: NodeId,
+    pub zone: u16,
+    /// The allocatable CPU in millicores.
+    pub cpu: u32,
+    /// The allocatable memory in MiB.
+    pub memory: u32,
+    /// False if the `Ready` condition is `Unknown`.
+    pub is_ready: bool,
+    pub is_cordoned: bool,
+    /// Whether it has the `node.kubernetes.io/unreachable:NoExecute` taint.
+    pub is_tainted: bool,
+    pub is_out_of_service: bool,
+}
+
+impl Node {
+    pub fn is_schedulable(&self) -> bool {
+        self.is_ready && !self.is_cordoned && !self.is_tainted && !self.is_out_of_service
+    }
+}
+
+/// The heartbeat of a kubelet or of the API server.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Lease {
+    pub meta: Meta,
+    /// The number of the request that last renewed it.
+    pub renewal: u64,
+}
+
+/// A Deployment or a StatefulSet.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Workload {
+    pub meta: Meta,
+    pub replicas: u32,
+    pub template: Arc<PodTemplate>,
+    /// The template that a rollback returns to.
+    pub previous_template: Option<Arc<PodTemplate>>,
+    /// The number of rollouts, counting the initial one.
+    pub revision: u32,
+    pub policy: Policy,
+    pub status: WorkloadStatus,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Policy {
+    Deployment { strategy: Strategy, min_ready: Nanos, progress_deadline: Nanos },
+    StatefulSet { is_parallel: bool },
+}
+
+/// A controller's report on a workload. No count includes terminating pods.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct WorkloadStatus {
+    pub observed_generation: u64,
+    pub observed_revision: u32,
+    pub pods: u32,
+    pub updated: u32,
+    pub ready: u32,
+    pub available: u32,
+    /// Whether exactly the desired pods exist, and all are up to date and available.
+    pub is_settled: bool,
+    pub rollout: Rollout,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) enum Rollout {
+    #[default]
+    Progressing,
+    Complete,
+    DeadlineExceeded,
+}
+
+impl Workload {
+    pub fn is_stateful(&self) -> bool {
+        matches!(self.policy, Policy::StatefulSet { .. })
+    }
+
+    /// Returns the limits of a rolling update, or `None` for any other kind of rollout.
+    pub fn bounds(&self) -> Option<Bounds> {
+        match self.policy {
+            Policy::Deployment {
+                strategy: Strategy::RollingUpdate { max_surge, max_unavailable }, ..
+            } => Some(Bounds::new(max_surge, max_unavailable, self.replicas)),
+            _ => None,
+        }
+    }
+
+    pub fn scaled(&self, replicas: u32) -> Self {
+        self.with_spec(replicas, &self.template, self.policy)
+    }
+
+    /// Returns a copy with this spec. A different template starts a rollout.
+    pub fn with_spec(&self, replicas: u32, template: &PodTemplate, policy: Policy) -> Self {
+        let mut next = Self { replicas, policy, ..self.clone() };
+        if *template != *self.template {
+            next.previous_template = Some(std::mem::replace(&mut next.template, Arc::new(template.clone())));
+            next.revision += 1;
+        }
+        next.meta.generation += u64::from(next != *self);
+        next
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct ReplicaSet {
+    pub meta: Meta,
+    pub workload: Key,
+    /// Its position among the Deployment's ReplicaSets, from 1.
+    pub number: u32,
+    pub replicas: u32,
+    pub template: Arc<PodTemplate>,
+    pub status: ReplicaSetStatus,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct ReplicaSetStatus {
+    pub pods: u32,
+    pub ready: u32,
+    /// The highest number in a pod's name so far. Real pods have a random suffix instead.
+    pub last_pod_number: u32,
+}
+
+impl ReplicaSet {
+    /// Creates a ReplicaSet for a Deployment's current template. They are named `web-a`, `web-b` and so on.
+    pub fn new(deployment: &Workload, number: u32, replicas: u32) -> Self {
+        let letter = char::from(b'a' + ((number - 1) % 26) as u8);
+        let suffix = letter.to_string().repeat(number.div_ceil(26) as usize);
+        Self {
+            meta: Meta::new(Kind::ReplicaSet, &format!("{}-{suffix}", deployment.meta.name)),
+            workload: deployment.meta.key,
+            number,
+            replicas,
+            template: Arc::clone(&deployment.template),
+            status: ReplicaSetStatus::default(),
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Pod {
+    pub meta: Meta,
+    /// Its ReplicaSet or StatefulSet.
+    pub owner: Key,
+    /// Its Deployment or StatefulSet.
+    pub workload: Key,
+    /// The number at the end of its name. In a StatefulSet, this is the ordinal.
+    pub number: u32,
+    /// The number of its ReplicaSet, or the revision of its StatefulSet.
+    pub revision: u32,
+    pub template: Arc<PodTemplate>,
+    pub node: Option<NodeId>,
+    /// Why the pod is terminating, if it is.
+    pub deletion: Option<DeletionCause>,
+    pub status: PodStatus,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum DeletionCause {
+    /// Its owner is scaling down or rolling out.
+    Controller,
+    NodeLost,
+    Drain,
+    Operator,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct PodStatus {
+    pub phase: Phase,
+    pub is_ready: bool,
+    pub restarts: u32,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) enum Phase {
+    #[default]
+    Pending,
+    ImagePullBackOff,
+    Running,
+    CrashLoopBackOff,
+    /// The container has exited and will not be restarted.
+    Completed,
+}
+
+impl Phase {
+    /// Returns the status that `kubectl get pods` prints.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Pending => "Pending",
+            Self::ImagePullBackOff => "ImagePullBackOff",
+            Self::Running => "Running",
+            Self::CrashLoopBackOff => "CrashLoopBackOff",
+            Self::Completed => "Completed",
+        }
+    }
+}
+
+impl Pod {
+    pub fn of_replica_set(set: &ReplicaSet, number: u32) -> Self {
+        let name = format!("{}{number}", set.meta.name);
+        Self { workload: set.workload, ..Self::new(&name, set.meta.key, number, set.number, &set.template) }
+    }
+
+    pub fn of_stateful_set(set: &Workload, ordinal: u32) -> Self {
+        Self::new(&format!("{}-{ordinal}", set.meta.name), set.meta.key, ordinal, set.revision, &set.template)
+    }
+
+    fn new(name: &str, owner: Key, number: u32, revision: u32, template: &Arc<PodTemplate>) -> Self {
+        Self {
+            meta: Meta::new(Kind::Pod, name),
+            owner,
+            workload: owner,
+            number,
+            revision,
+            template: Arc::clone(template),
+            node: None,
+            deletion: None,
+            status: PodStatus::default(),
+        }
+    }
+
+    pub fn is_stateful(&self) -> bool {
+        self.owner == self.workload
+    }
+
+    pub fn workload_name(&self) -> &str {
+        self.meta.name.rsplit_once('-').map_or(&self.meta.name, |(workload, _)| workload)
+    }
+
+    /// Whether the pod counts toward its owner's replicas.
+    pub fn is_active(&self) -> bool {
+        self.deletion.is_none()
+    }
+
+    /// Whether the pod is ready and not terminating.
+    pub fn is_healthy(&self) -> bool {
+        self.is_active() && self.status.is_ready
+    }
+
+    pub fn matches(&self, selector: &Labels) -> bool {
+        spec::selects(selector, &self.template.labels)
+    }
+}
+
+/// A Service together with its EndpointSlices.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Service {
+    pub meta: Meta,
+    pub selector: Labels,
+    /// The ready pods, oldest first.
+    pub endpoints: Arc<[Endpoint]>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Endpoint {
+    /// The pod's UID, which stands in for its IP address.
+    pub uid: u64,
+    pub name: Arc<str>,
+    pub node: NodeId,
+    /// See [`Pod::revision`].
+    pub revision: u32,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Autoscaler {
+    pub meta: Meta,
+    pub spec: spec::Autoscaler,
+    /// The latest CPU usage as a percentage of the requests, if it is known.
+    pub utilization: Option<u32>,
+}
+
+/// A PodDisruptionBudget.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Budget {
+    pub meta: Meta,
+    pub spec: spec::DisruptionBudget,
+    pub status: BudgetStatus,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct BudgetStatus {
+    pub healthy: u32,
+    pub desired_healthy: u32,
+    pub disruptions_allowed: u32,
+    /// The UIDs of pods whose eviction has been granted, but that are not terminating yet.
+    pub disrupted: Vec<u64>,
+}
+
+impl Objects {
+    /// Returns the object that results from applying a manifest to these objects.
+    pub fn merged(&self, manifest: &spec::Object) -> Object {
+        let meta = |kind| {
+            let fresh = Meta::new(kind, manifest.name());
+            self.get(fresh.key).map_or(fresh, |existing| existing.meta().clone())
+        };
+        let workload = |replicas: Option<u32>, template: &PodTemplate, policy| {
+            let meta = meta(Kind::Workload);
+            match self.workloads.get(&meta.key) {
+                Some(existing) => existing.with_spec(replicas.unwrap_or(existing.replicas), template, policy),
+                None => Workload {
+                    meta,
+                    replicas: replicas.unwrap_or(1),
+                    template: Arc::new(template.clone()),
+                    previous_template: None,
+                    revision: 1,
+                    policy,
+                    status: WorkloadStatus::default(),
+                },
+            }
+        };
+        match manifest {
+            spec::Object::Deployment(deployment) => {
+                let spec::Deployment { strategy, min_ready, progress_deadline, .. } = *deployment;
+                let policy = Policy::Deployment { strategy, min_ready, progress_deadline };
+                workload(deployment.replicas, &deployment.template, policy).into()
+            }
+            spec::Object::StatefulSet(set) => {
+                workload(set.replicas, &set.template, Policy::StatefulSet { is_parallel: set.is_parallel })
+                    .into()
+            }
+            spec::Object::Service(service) => {
+                let meta = meta(Kind::Service);
+                let endpoints =
+                    self.services.get(&meta.key).map(|old| Arc::clone(&old.endpoints)).unwrap_or_default();
+                Service { meta, selector: service.selector.clone(), endpoints }.into()
+            }
+            spec::Object::Autoscaler(spec) => {
+                Autoscaler { meta: meta(Kind::Autoscaler), spec: spec.clone(), utilization: None }.into()
+            }
+            spec::Object::DisruptionBudget(spec) => {
+                // Nothing can be evicted until the controller has seen the new limit.
+                let meta = meta(Kind::Budget);
+                let status = self.budgets.get(&meta.key).map(|old| old.status.clone()).unwrap_or_default();
+                Budget { meta, spec: spec.clone(), status: BudgetStatus { disruptions_allowed: 0, ..status } }
+                    .into()
+            }
+        }
+    }
+}

@@ -1,0 +1,260 @@
+//! The objects that the API server stores, and the collection in which every component caches them.
+
+mod kinds;
+
+use std::hash::{Hash, Hasher};
+use std::sync::Arc;
+
+use netsplit_sim::small::{Map, Set};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::Text;
+use netsplit_sim::{NodeId, draw};
+
+pub(crate) use kinds::*;
+
+/// An object's key in etcd: its kind, followed by a hash of its name or by the id of its node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct Key(pub u64);
+
+impl Key {
+    /// The bits below the kind. Together they stay clear of the prefixes that etcd reserves.
+    const NAME_BITS: u32 = 48;
+
+    pub fn named(kind: Kind, name: &str) -> Self {
+        let hash = draw::mix(draw::hash_bytes(name.as_bytes()));
+        Self((kind as u64) << Self::NAME_BITS | hash >> (64 - Self::NAME_BITS))
+    }
+
+    /// Returns the key of a Node or a Lease.
+    pub fn of_node(kind: Kind, node: NodeId) -> Self {
+        Self((kind as u64) << Self::NAME_BITS | u64::from(node.0))
+    }
+
+    /// Returns the node of a key from [`Key::of_node`].
+    pub fn node(self) -> NodeId {
+        NodeId(self.0 as u32)
+    }
+
+    pub fn kind(self) -> Kind {
+        Kind::ALL[(self.0 >> Self::NAME_BITS) as usize]
+    }
+}
+
+/// The metadata that every object has.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Meta {
+    pub key: Key,
+    pub name: Arc<str>,
+    /// The revision that created the object. It distinguishes objects that had the same name.
+    pub uid: u64,
+    /// The `resourceVersion`: the revision that last changed the object.
+    pub version: u64,
+    /// The number of changes to the spec of a workload or a ReplicaSet.
+    pub generation: u64,
+    /// The API server's wall clock at creation.
+    pub created_at: Nanos,
+}
+
+impl Meta {
+    pub fn new(kind: Kind, name: &str) -> Self {
+        Self::with_key(Key::named(kind, name), name)
+    }
+
+    pub fn with_key(key: Key, name: &str) -> Self {
+        Self { key, name: name.into(), uid: 0, version: 0, generation: 0, created_at: 0 }
+    }
+
+    /// Starts a sentence that refers to this object as `$name`.
+    pub fn text(&self, id: &'static str) -> Text {
+        Text::new(id).with("name", &*self.name)
+    }
+}
+
+/// The new state of a key. `object` is `None` if it was removed.
+#[derive(Clone, Debug)]
+pub(crate) struct Change {
+    pub key: Key,
+    pub object: Option<Object>,
+}
+
+impl Hash for Change {
+    // The version identifies the contents, which were hashed when they were written.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.key, self.object.as_ref().map(|object| object.meta().version)).hash(state);
+    }
+}
+
+impl From<Object> for Change {
+    fn from(object: Object) -> Self {
+        Self { key: object.meta().key, object: Some(object) }
+    }
+}
+
+/// The objects that a watch covers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Scope {
+    Everything,
+    WithoutLeases,
+    /// Pods and nodes.
+    Scheduling,
+    Services,
+    /// A node, its pods, and all Services.
+    Worker(NodeId),
+}
+
+impl Scope {
+    pub fn covers(self, object: &Object) -> bool {
+        match (self, object) {
+            (Self::Everything, _)
+            | (Self::Scheduling, Object::Pod(_) | Object::Node(_))
+            | (Self::Services | Self::Worker(_), Object::Service(_)) => true,
+            (Self::WithoutLeases, _) => !matches!(object, Object::Lease(_)),
+            (Self::Worker(id), Object::Pod(pod)) => pod.node == Some(id),
+            (Self::Worker(id), Object::Node(node)) => node.id == id,
+            _ => false,
+        }
+    }
+}
+
+/// Declares `Kind`, `Object` and `Objects` from one list of `field: Type`.
+macro_rules! objects {
+    ($($field:ident: $kind:ident),* $(,)?) => {
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub(crate) enum Kind { $($kind),* }
+
+        impl Kind {
+            const ALL: &[Self] = &[$(Self::$kind),*];
+        }
+
+        /// An object of any kind. Cloning it is cheap.
+        #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+        pub(crate) enum Object { $($kind(Arc<$kind>)),* }
+
+        $(impl From<$kind> for Object {
+            fn from(object: $kind) -> Self {
+                Self::$kind(Arc::new(object))
+            }
+        })*
+
+        impl Object {
+            pub fn meta(&self) -> &Meta {
+                match self { $(Self::$kind(object) => &object.meta),* }
+            }
+
+            pub fn meta_mut(&mut self) -> &mut Meta {
+                match self { $(Self::$kind(object) => &mut Arc::make_mut(object).meta),* }
+            }
+        }
+
+        /// The objects as of one revision. Nodes and leases are ordered by node, and all others arbitrarily.
+        #[derive(Clone, Debug, Default)]
+        pub(crate) struct Objects {
+            pub revision: u64,
+            $(pub $field: Map<Key, Arc<$kind>>),*
+        }
+
+        impl Objects {
+            pub fn get(&self, key: Key) -> Option<Object> {
+                match key.kind() { $(Kind::$kind => self.$field.get(&key).cloned().map(Object::$kind)),* }
+            }
+
+            /// Applies a change, and returns the object that it replaced.
+            pub fn apply(&mut self, change: &Change) -> Option<Object> {
+                match (&change.object, change.key.kind()) {
+                    $((Some(Object::$kind(object)), _) => {
+                        self.$field.insert(change.key, Arc::clone(object)).map(Object::$kind)
+                    })*
+                    $((None, Kind::$kind) => self.$field.remove(&change.key).map(Object::$kind),)*
+                }
+            }
+
+            pub fn all(&self) -> Vec<Object> {
+                let mut all = Vec::new();
+                $(all.extend(self.$field.values().cloned().map(Object::$kind));)*
+                all
+            }
+
+            pub fn heap(&self) -> usize {
+                0 $(+ self.$field.len() * size_of::<(Key, Arc<$kind>)>())*
+            }
+        }
+    };
+}
+
+objects! {
+    nodes: Node,
+    leases: Lease,
+    replica_sets: ReplicaSet,
+    workloads: Workload,
+    pods: Pod,
+    services: Service,
+    autoscalers: Autoscaler,
+    budgets: Budget,
+}
+
+impl Object {
+    /// Returns the `kind` that a manifest would give.
+    pub fn kind_name(&self) -> &'static str {
+        match self {
+            Self::Node(_) => "Node",
+            Self::Lease(_) => "Lease",
+            Self::ReplicaSet(_) => "ReplicaSet",
+            Self::Workload(workload) if workload.is_stateful() => "StatefulSet",
+            Self::Workload(_) => "Deployment",
+            Self::Pod(_) => "Pod",
+            Self::Service(_) => "Service",
+            Self::Autoscaler(_) => "HorizontalPodAutoscaler",
+            Self::Budget(_) => "PodDisruptionBudget",
+        }
+    }
+
+    /// Records the revision at which etcd stored the object.
+    pub fn stored_at(mut self, revision: u64) -> Self {
+        let meta = self.meta_mut();
+        meta.version = revision;
+        if meta.uid == 0 {
+            meta.uid = revision;
+        }
+        self
+    }
+}
+
+impl Objects {
+    pub fn list(&self, scope: Scope) -> Vec<Change> {
+        self.all().into_iter().filter(|object| scope.covers(object)).map(Change::from).collect()
+    }
+
+    /// Returns the changes that turn these objects into the listed ones.
+    pub fn differences(&self, list: &[Change]) -> Vec<Change> {
+        let listed: Set<Key> = list.iter().map(|change| (change.key, ())).collect();
+        let removed =
+            self.all().into_iter().map(|object| object.meta().key).filter(|key| !listed.contains(key));
+        let changed = list.iter().filter(|change| self.get(change.key) != change.object).cloned();
+        removed.map(|key| Change { key, object: None }).chain(changed).collect()
+    }
+
+    /// Returns the Service that users call, which is the oldest.
+    pub fn entry_service(&self) -> Option<&Arc<Service>> {
+        self.services.values().min_by_key(|service| service.meta.uid)
+    }
+
+    /// Returns the workload with this name, or the oldest one if the name is empty.
+    pub fn workload(&self, name: &str) -> Option<&Arc<Workload>> {
+        let matching =
+            self.workloads.values().filter(|workload| name.is_empty() || *workload.meta.name == *name);
+        matching.min_by_key(|workload| workload.meta.uid)
+    }
+
+    /// Returns the pods of a workload or a ReplicaSet, including terminating ones.
+    pub fn pods_of(&self, owner: Key) -> impl Iterator<Item = &Arc<Pod>> + Clone {
+        self.pods.values().filter(move |pod| pod.owner == owner || pod.workload == owner)
+    }
+
+    /// Returns a Deployment's ReplicaSets, oldest first.
+    pub fn replica_sets_of(&self, workload: Key) -> Vec<Arc<ReplicaSet>> {
+        let mut sets: Vec<_> =
+            self.replica_sets.values().filter(|set| set.workload == workload).cloned().collect();
+        netsplit_sim::small::sort_by_key(&mut sets, |set| set.meta.uid);
+        sets
+    }
+}

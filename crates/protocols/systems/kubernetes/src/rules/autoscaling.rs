@@ -1,0 +1,158 @@
+//! Chooses a number of replicas from CPU use, following `pkg/controller/podautoscaler/replica_calculator.go`.
+
+use netsplit_sim::time::{Nanos, SECOND};
+
+use crate::spec::Autoscaler;
+
+/// The time between two decisions of an autoscaler.
+pub const AUTOSCALER_PERIOD: Nanos = 15 * SECOND;
+/// How far the utilization may deviate from its target without causing a change.
+const TOLERANCE_PERCENT: u64 = 10;
+
+/// What the autoscaler knows about a pod that has not failed and is not terminating.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PodMetric {
+    /// The requested CPU in millicores.
+    pub request: u32,
+    /// The used CPU in millicores, or `None` if the metric is missing.
+    pub usage: Option<u32>,
+    /// Whether the pod is ready.
+    pub is_ready: bool,
+}
+
+/// The result of [`recommend`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Recommendation {
+    /// The number of replicas that would meet the target.
+    pub replicas: u32,
+    /// The CPU use of the ready pods, as a percentage of their requests.
+    pub utilization: u32,
+}
+
+/// Returns the utilization in whole percent, and the number of pods that `usage` has a value for.
+fn utilization(pods: &[PodMetric], usage: impl Fn(&PodMetric) -> Option<u64>) -> Option<(u64, u64)> {
+    let (mut used, mut requested, mut count) = (0, 0, 0);
+    for pod in pods {
+        let Some(usage) = usage(pod) else { continue };
+        used += usage;
+        requested += u64::from(pod.request);
+        count += 1;
+    }
+    Some(((100 * used).checked_div(requested)?, count))
+}
+
+/// Recommends a number of replicas for a `target` utilization in percent.
+///
+/// Returns `None` if no ready pod has a metric, or if a pod requests no CPU.
+#[must_use]
+pub fn recommend(current: u32, target: u32, pods: &[PodMetric]) -> Option<Recommendation> {
+    if target == 0 || pods.iter().any(|pod| pod.request == 0) {
+        return None;
+    }
+    let target = u64::from(target);
+    let measured_usage = |pod: &PodMetric| pod.usage.filter(|_| pod.is_ready).map(u64::from);
+    let (measured, measured_pods) = utilization(pods, measured_usage)?;
+    let direction = measured.cmp(&target);
+
+    // The other pods count against the change: as idle when scaling up, and as busy when scaling down.
+    let assumed_usage = |pod: &PodMetric| match direction.is_gt() {
+        true => Some(0),
+        false => pod.is_ready.then(|| u64::from(pod.request) * target.max(100) / 100),
+    };
+    let (adjusted, counted_pods) = utilization(pods, |pod| measured_usage(pod).or(assumed_usage(pod)))?;
+    let replicas = u32::try_from((adjusted * counted_pods).div_ceil(target)).unwrap_or(u32::MAX);
+
+    let is_tolerated = 100 * adjusted.abs_diff(target) <= TOLERANCE_PERCENT * target;
+    let is_reversed = counted_pods > measured_pods
+        && (adjusted.cmp(&target) != direction || replicas.cmp(&current) != direction);
+    Some(Recommendation {
+        replicas: if is_tolerated || is_reversed { current } else { replicas },
+        utilization: u32::try_from(measured).unwrap_or(u32::MAX),
+    })
+}
+
+/// An autoscaler's recent recommendations, which delay scaling down.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Stabilizer {
+    recent: Vec<(Nanos, u32)>,
+}
+
+impl Stabilizer {
+    /// Records a recommendation and returns the number of replicas to set.
+    ///
+    /// That is the highest recommendation in the window, but at most twice the current number (or 4), and
+    /// within the autoscaler's limits.
+    pub fn next(&mut self, now: Nanos, current: u32, recommended: u32, spec: &Autoscaler) -> u32 {
+        // Scaling a workload to zero by hand turns its autoscaler off.
+        if current == 0 {
+            return 0;
+        }
+        // Without a history, the current size must also outlast one window.
+        if self.recent.is_empty() {
+            self.recent.push((now, current));
+        }
+        self.recent.retain(|(at, _)| now.saturating_sub(*at) < spec.scale_down_window);
+        let highest = self.recent.iter().map(|(_, replicas)| *replicas).fold(recommended, u32::max);
+        self.recent.push((now, recommended));
+        highest.min((2 * current).max(4)).max(spec.min_replicas).min(spec.max_replicas)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Parses the usage of pods that request 1,000 millicores. `u` marks an unready pod, and `-` a missing metric.
+    fn pods(usage: &str) -> Vec<PodMetric> {
+        let pod = |text: &str| PodMetric {
+            request: 1_000,
+            usage: text.trim_end_matches('u').parse().ok(),
+            is_ready: !text.ends_with('u'),
+        };
+        usage.split(' ').map(pod).collect()
+    }
+
+    #[test]
+    fn recommendations_match_kubernetes() {
+        for (usage, target, from, to) in [
+            ("300 500 700", 30, 3, 5),
+            ("300u 500 700", 30, 3, 4),
+            ("400 500u 700u", 30, 3, 3),
+            ("500 700", 30, 2, 4),
+            ("100u 2000 -", 50, 3, 4),
+            ("4000 9500 3000 7000", 100, 4, 24),
+            ("100 300 500 250 250", 50, 5, 3),
+            ("100 300 500 250u 250u", 50, 5, 2),
+            ("400 95 - -", 100, 4, 3),
+            ("1000 -", 100, 2, 2),
+            ("1900 -", 100, 2, 2),
+            ("600 -", 100, 2, 2),
+            ("100u 450 -", 50, 3, 3),
+            ("100u 100 100 -", 50, 4, 3),
+        ] {
+            assert_eq!(recommend(from, target, &pods(usage)).unwrap().replicas, to, "{usage}");
+        }
+    }
+
+    #[test]
+    fn a_small_deviation_changes_nothing() {
+        let mut pods = pods("1010 1030 1020");
+        (pods[0].request, pods[2].request) = (900, 1_100);
+        assert_eq!(recommend(3, 100, &pods), Some(Recommendation { replicas: 3, utilization: 102 }));
+    }
+
+    #[test]
+    fn there_is_no_recommendation_without_metrics() {
+        assert_eq!(recommend(2, 50, &pods("- 900u")), None);
+    }
+
+    #[test]
+    fn scaling_up_doubles_and_scaling_down_waits_five_minutes() {
+        let (spec, mut stabilizer) = (Autoscaler::new("web", 10), Stabilizer::default());
+        for (seconds, current, recommended, expected) in
+            [(0, 1, 24, 4), (15, 4, 24, 8), (30, 8, 24, 10), (315, 10, 2, 10), (330, 10, 2, 2)]
+        {
+            assert_eq!(stabilizer.next(seconds * SECOND, current, recommended, &spec), expected);
+        }
+    }
+}

@@ -1,0 +1,7 @@
+//! The arithmetic of rolling updates and autoscaling, independent of the controllers that use it.
+
+mod autoscaling;
+mod rolling_update;
+
+pub use autoscaling::{AUTOSCALER_PERIOD, PodMetric, Recommendation, Stabilizer, recommend};
+pub use rolling_update::{Bounds, SetSize};

@@ -1,0 +1,204 @@
+//! The board: the API server's objects, and then each proxy's endpoints or the database's latest writes.
+
+use netsplit_sim::scene::{Chip, Fill, Header, Inventory, InventoryRow, Note, Tone};
+use netsplit_sim::small::{Map, sort_by_key};
+use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::{NodeId, text};
+
+use super::{Cluster, hue_of};
+use crate::database::RecordedWrite;
+use crate::objects::{Autoscaler, Budget, Endpoint, Key, Kind, Pod};
+use crate::params::{DatabaseWrites, Entry};
+use crate::spec::split_image;
+
+/// A larger cluster lists only this many proxies, and prefers those that are out of date.
+const MAX_PROXIES: usize = 6;
+const MAX_WRITES: usize = 12;
+/// A pod counts as writing for this long after its last write.
+const RECENT_WRITE_AGE: Nanos = 2 * SECOND;
+
+impl Cluster<'_> {
+    pub(super) fn lists(&self) -> Vec<Inventory> {
+        let mut lists = vec![self.replicas()];
+        lists.extend(self.objects.autoscalers.values().next().map(|autoscaler| self.autoscaler(autoscaler)));
+        lists.extend(self.objects.budgets.values().next().map(|budget| self.budget(budget)));
+        lists.push(if self.has_writers() { self.writes() } else { self.endpoints() });
+        lists
+    }
+
+    /// Returns the chips of the matching pods, as the API server sees them.
+    fn pod_items(&self, matches: &dyn Fn(&Pod) -> bool) -> Vec<Option<Chip>> {
+        let mut pods: Vec<&Pod> =
+            self.objects.pods.values().map(|pod| &**pod).filter(|pod| matches(pod)).collect();
+        sort_by_key(&mut pods, |pod| u64::from(pod.number));
+        let item = |pod: &Pod| {
+            let chip = self.pod_chip(&pod.meta.name, pod.revision);
+            Some(match pod.node {
+                _ if !pod.is_active() => chip.fill(Fill::Hatched),
+                _ if !pod.status.is_ready => chip.fill(Fill::Pending),
+                Some(node) if self.can_serve(node, pod.meta.uid) => chip,
+                _ => chip.tone(Tone::Bad),
+            })
+        };
+        pods.into_iter().map(item).collect()
+    }
+
+    fn replica_row(&self, header: Header, owner: Key, desired: u32) -> InventoryRow {
+        let items = self.pod_items(&|pod| pod.owner == owner);
+        let count = |fill| items.iter().flatten().filter(|chip| chip.fill == fill).count() as u64;
+        let totals = [desired.into(), count(Fill::Tinted), count(Fill::Pending), count(Fill::Hatched)];
+        InventoryRow::new(header, items).totals(totals)
+    }
+
+    fn replicas(&self) -> Inventory {
+        let is_single = self.objects.workloads.len() == 1;
+        let mut rows = Vec::new();
+        for workload in self.objects.workloads.values() {
+            let name = |kind: &str| if is_single { kind.to_owned() } else { workload.meta.name.to_string() };
+            if workload.is_stateful() {
+                let header = Header::new(name("StatefulSet")).id(&*workload.meta.name);
+                rows.push(self.replica_row(header, workload.meta.key, workload.replicas));
+            }
+            for set in self.objects.replica_sets_of(workload.meta.key) {
+                let is_recent = set.template == workload.template
+                    || workload.previous_template.as_ref() == Some(&set.template);
+                if is_recent || self.objects.pods_of(set.meta.key).next().is_some() {
+                    let version = split_image(&set.template.image).1.split('-').next().unwrap_or_default();
+                    let header = Header::new(format!("{} {version}", name("ReplicaSet"))).id(&*set.meta.name);
+                    rows.push(self.replica_row(header, set.meta.key, set.replicas));
+                }
+            }
+        }
+        let rollout = self.objects.workload("").filter(|workload| is_single && workload.revision > 1);
+        let subtitle = match rollout.and_then(|workload| workload.bounds()) {
+            Some(bounds) => {
+                text!("scene-kubernetes-bounds", max = bounds.max_pods(), min = bounds.min_available())
+            }
+            None => text!("scene-kubernetes-as-recorded"),
+        };
+        Inventory::new("replicas", text!("scene-kubernetes-desired-and-actual"), rows)
+            .subtitle(subtitle)
+            .totals([
+                text!("scene-kubernetes-desired"),
+                text!("scene-kubernetes-ready"),
+                text!("scene-kubernetes-not-ready"),
+                text!("scene-kubernetes-terminating"),
+            ])
+    }
+
+    fn autoscaler(&self, Autoscaler { spec, utilization, .. }: &Autoscaler) -> Inventory {
+        let percent =
+            |percent: u32| Chip::new(text!("scene-kubernetes-percent", percent = percent)).fill(Fill::Solid);
+        let tone = if *utilization > Some(spec.target_utilization) { Tone::Warning } else { Tone::Normal };
+        let measured = utilization.map(|value| percent(value).tone(tone));
+        let replicas = self.objects.workload(&spec.workload).map_or(0, |workload| workload.replicas);
+        let row = InventoryRow::new(Header::new(text!("scene-kubernetes-cpu")), vec![measured])
+            .totals([replicas, spec.min_replicas, spec.max_replicas].map(u64::from));
+        Inventory::new("autoscaler", text!("scene-kubernetes-autoscaler"), vec![row])
+            .subtitle(text!("scene-kubernetes-target", percent = spec.target_utilization))
+            .totals([
+                text!("scene-kubernetes-desired"),
+                text!("scene-kubernetes-minimum"),
+                text!("scene-kubernetes-maximum"),
+            ])
+    }
+
+    fn budget(&self, Budget { spec, status, .. }: &Budget) -> Inventory {
+        let items = self.pod_items(&|pod| pod.is_healthy() && pod.matches(&spec.selector));
+        let row = InventoryRow::new(Header::new(text!("scene-kubernetes-ready")), items)
+            .totals([status.desired_healthy, status.disruptions_allowed].map(u64::from));
+        Inventory::new("budget", text!("scene-kubernetes-budget"), vec![row])
+            .totals([text!("scene-kubernetes-required"), text!("scene-kubernetes-may-evict")])
+    }
+
+    fn endpoints(&self) -> Inventory {
+        let latest: &[Endpoint] = self.objects.entry_service().map_or(&[], |service| &service.endpoints);
+        let is_current =
+            |endpoints: &[Endpoint]| endpoints.iter().map(|e| e.uid).eq(latest.iter().map(|e| e.uid));
+        let mut proxies: Vec<(NodeId, &[Endpoint])> =
+            self.workers().map(|(node, worker)| (node, &*worker.proxy.endpoints)).collect();
+        let hidden = proxies.len().saturating_sub(MAX_PROXIES);
+        if hidden > 0 {
+            let (current, outdated): (Vec<_>, Vec<_>) =
+                proxies.iter().partition(|(_, endpoints)| is_current(endpoints));
+            proxies = outdated.into_iter().chain(current).take(MAX_PROXIES).collect();
+        }
+        let service = self.components.topology.service;
+        if self.config.entry == Entry::Ingress {
+            proxies.insert(0, (service, &self.components.service.proxy.endpoints));
+        }
+        let mut columns: Map<u64, Chip> = Map::new();
+        for endpoint in latest.iter().chain(proxies.iter().flat_map(|(_, endpoints)| *endpoints)) {
+            columns.get_or_insert_with(endpoint.uid, || self.endpoint_chip(endpoint));
+        }
+        let row = |(node, endpoints): (NodeId, &[Endpoint])| {
+            let is_listed = |uid: &u64| endpoints.binary_search_by_key(uid, |endpoint| endpoint.uid).is_ok();
+            let items = columns.iter().map(|(uid, chip)| is_listed(uid).then(|| chip.clone()));
+            let note = match (self.are_connected(node, self.components.topology.api), is_current(endpoints)) {
+                _ if !self.context.is_up(node.0) => Note::new(text!("scene-crashed"), Tone::Bad),
+                (false, _) => Note::new(text!("scene-kubernetes-no-updates"), Tone::Warning),
+                (true, false) => Note::new(text!("scene-kubernetes-out-of-date"), Tone::Warning),
+                (true, true) => text!("scene-kubernetes-up-to-date").into(),
+            };
+            let name = if node == service { "Service" } else { self.context.name(node.0) };
+            InventoryRow::new(Header::node(node.0).label(name), items.collect()).note(note)
+        };
+        let list = Inventory::new(
+            "endpoints",
+            text!("scene-kubernetes-endpoints"),
+            proxies.into_iter().map(row).collect(),
+        );
+        if hidden > 0 { list.subtitle(text!("scene-more", count = hidden)) } else { list }
+    }
+
+    fn endpoint_chip(&self, endpoint: &Endpoint) -> Chip {
+        let chip = self.pod_chip(&endpoint.name, endpoint.revision);
+        match self.container(endpoint.node, endpoint.uid) {
+            _ if !self.can_serve(endpoint.node, endpoint.uid) => chip.tone(Tone::Bad),
+            Some(container) if container.is_stopping => chip.fill(Fill::Hatched),
+            _ => chip,
+        }
+    }
+
+    /// Returns the writes of the last few seconds, oldest first.
+    pub(super) fn recent_writes(&self) -> impl DoubleEndedIterator<Item = &RecordedWrite> {
+        let now = self.context.status(self.components.topology.database.0).clock;
+        self.components.database.recent.iter().filter(move |write| write.at + RECENT_WRITE_AGE >= now)
+    }
+
+    /// Lists the latest writes from left to right, with one row for each pod.
+    fn writes(&self) -> Inventory {
+        let all = &self.components.database.recent;
+        let shown = || all.iter().skip(all.len().saturating_sub(MAX_WRITES));
+        let mut last_by_token: Map<u64, &RecordedWrite> = Map::new();
+        for write in shown() {
+            last_by_token.insert(write.token, write);
+        }
+        let row = |last: &&RecordedWrite| {
+            let revision =
+                self.objects.pods.get(&Key::named(Kind::Pod, &last.pod)).map_or(1, |pod| pod.revision);
+            let chip = |write: &RecordedWrite| match Chip::new("").hue(hue_of(revision)) {
+                chip if !write.is_accepted => chip.fill(Fill::Lost),
+                chip if write.is_stale => chip.tone(Tone::Bad),
+                chip => chip,
+            };
+            let items = shown().map(|write| (write.token == last.token).then(|| chip(write)));
+            let note = match self.config.database_writes {
+                _ if !last.is_accepted => {
+                    Note::new(text!("scene-kubernetes-rejected", token = last.token), Tone::Bad)
+                }
+                _ if last.is_stale => Note::new(text!("scene-kubernetes-stale"), Tone::Bad),
+                DatabaseWrites::Fenced => text!("scene-kubernetes-token", token = last.token).into(),
+                _ => Note::default(),
+            };
+            let name =
+                format!("{}, {}", self.pod_chip(&last.pod, revision).label, self.context.name(last.node.0));
+            InventoryRow::new(Header::new(name), items.collect()).note(note)
+        };
+        Inventory::new(
+            "writes",
+            text!("scene-kubernetes-latest-writes"),
+            last_by_token.values().map(row).collect(),
+        )
+    }
+}

@@ -1,0 +1,67 @@
+//! The headline numbers.
+
+use netsplit_sim::scene::{Counter, Tone};
+use netsplit_sim::text;
+
+use super::{Cluster, Routes};
+
+fn percentage(label: String, percent: u64) -> Counter {
+    Counter::new(label, text!("scene-kubernetes-percent", percent = percent))
+}
+
+impl Cluster<'_> {
+    pub(super) fn counters(&self, routes: &Routes) -> Vec<Counter> {
+        let desired: u64 = self.objects.workloads.values().map(|workload| u64::from(workload.replicas)).sum();
+        if self.has_writers() {
+            let database = self.components.database;
+            let running = self.containers().filter(|(_, container)| container.is_running()).count() as u64;
+            return vec![
+                Counter::part(text!("scene-kubernetes-pods-running"), running, desired),
+                Counter::problem(text!("scene-kubernetes-stale-writes"), database.stale_writes, Tone::Bad),
+                Counter::count(text!("scene-kubernetes-rejected-writes"), database.rejected_writes),
+            ];
+        }
+        let ready =
+            self.containers().filter(|(_, container)| container.status.is_ready && !container.is_stopping);
+        let serving =
+            ready.filter(|(node, container)| self.can_serve(*node, container.pod.meta.uid)).count() as u64;
+        let tone = if serving >= desired { Tone::Good } else { Tone::Warning };
+        vec![
+            Counter::part(text!("scene-kubernetes-pods-serving"), serving, desired).tone(tone),
+            Counter::problem(text!("scene-requests-failed"), self.components.service.failed, Tone::Bad),
+            self.utilization().or_else(|| self.restarts()).unwrap_or_else(|| self.failing_share(routes)),
+        ]
+    }
+
+    fn utilization(&self) -> Option<Counter> {
+        let (autoscaler, label) = (self.objects.autoscalers.values().next()?, text!("scene-kubernetes-cpu"));
+        let Some(percent) = autoscaler.utilization else {
+            return Some(Counter::new(label, "–".to_owned()));
+        };
+        let tone = if percent > autoscaler.spec.target_utilization { Tone::Warning } else { Tone::Good };
+        Some(percentage(label, percent.into()).tone(tone))
+    }
+
+    fn restarts(&self) -> Option<Counter> {
+        let restarts = self.containers().map(|(_, container)| u64::from(container.status.restarts)).sum();
+        self.components
+            .topology
+            .has_database
+            .then(|| Counter::problem(text!("scene-kubernetes-restarts"), restarts, Tone::Bad))
+    }
+
+    /// Returns whether requests to a broken endpoint can succeed on a second attempt.
+    pub(super) fn hides_failures(&self, routes: &Routes) -> bool {
+        self.config.retry_after > 0 && routes.broken_percent() < 100
+    }
+
+    fn failing_share(&self, routes: &Routes) -> Counter {
+        let (label, tone) = if self.hides_failures(routes) {
+            (text!("scene-kubernetes-retried-now"), Tone::Warning)
+        } else {
+            (text!("scene-kubernetes-failing-now"), Tone::Bad)
+        };
+        let percent = routes.broken_percent();
+        percentage(label, percent).tone(if percent == 0 { Tone::Good } else { tone })
+    }
+}

@@ -1,0 +1,146 @@
+//! The picture of a cluster.
+//!
+//! The map shows what is really running on each worker. The board shows what the API server and the proxies
+//! believe, and rings the pods that they are wrong about.
+
+mod board;
+mod counters;
+mod flows;
+mod labels;
+mod pods;
+
+use netsplit_sim::NodeId;
+use netsplit_sim::scene::{Board, Chip, Fill, Group, Scene, SceneContext, Tone};
+use netsplit_sim::text;
+
+use crate::member::Components;
+use crate::objects::{Endpoint, Objects};
+use crate::params::{Config, DatabaseWrites, Entry};
+use crate::worker::{Container, Worker};
+
+/// The hues of consecutive revisions. Those that resemble a warning come last.
+const REVISION_HUES: [u32; 5] = [5, 4, 2, 3, 1];
+
+/// The state that the scene is built from.
+struct Cluster<'a> {
+    components: &'a Components<'a>,
+    objects: &'a Objects,
+    config: &'a Config,
+    context: &'a SceneContext<'a>,
+}
+
+pub(crate) fn scene(components: &Components<'_>, clients: &[u32], context: &SceneContext<'_>) -> Scene {
+    let (topology, objects) = (components.topology, components.objects());
+    let cluster = Cluster { components, objects: &objects, config: &topology.config, context };
+    let routes = cluster.routes();
+    let mut scene = Scene::default();
+    scene.control.extend(topology.etcd.iter().map(|node| node.0));
+    scene.control.extend([topology.api.0, topology.scheduler.0, topology.controller.0]);
+    scene.columns = vec![
+        Group::default().nodes([topology.service.0]),
+        Group::default().nodes(topology.workers().map(|node| node.0)),
+        Group::default().nodes([topology.admin.0]),
+        Group::default().nodes([topology.database.0]).column(),
+    ];
+    scene.machines = cluster.machines();
+    scene.labels = cluster.labels(clients, &routes);
+    scene.flows = cluster.flows(clients, &routes);
+    scene.board = Some(Board::Inventory(cluster.lists()));
+    scene.counters = cluster.counters(&routes);
+    scene.legend = cluster.legend();
+    scene
+}
+
+fn hue_of(revision: u32) -> u32 {
+    REVISION_HUES[revision.saturating_sub(1) as usize % REVISION_HUES.len()]
+}
+
+/// The endpoints that users' requests are spread over, counted by worker.
+struct Routes {
+    all: Vec<u64>,
+    /// Those that cannot answer.
+    broken: Vec<u64>,
+}
+
+impl Routes {
+    /// Returns the percentage of requests that go to `count` of the endpoints, or 100 if there are none.
+    fn percent(&self, count: u64) -> u64 {
+        let total: u64 = self.all.iter().sum();
+        (count * 100 + total / 2).checked_div(total).unwrap_or(100)
+    }
+
+    fn broken_percent(&self) -> u64 {
+        self.percent(self.broken.iter().sum())
+    }
+}
+
+impl Cluster<'_> {
+    fn workers(&self) -> impl Iterator<Item = (NodeId, &Worker)> {
+        self.components.topology.workers().zip(self.components.workers.iter().copied())
+    }
+
+    fn containers(&self) -> impl Iterator<Item = (NodeId, &Container)> {
+        self.workers()
+            .flat_map(|(node, worker)| worker.containers.values().map(move |container| (node, container)))
+    }
+
+    fn container(&self, node: NodeId, uid: u64) -> Option<&Container> {
+        self.components.workers.get(node.0 as usize)?.containers.get(&uid)
+    }
+
+    fn are_connected(&self, a: NodeId, b: NodeId) -> bool {
+        self.context.can_reach(a.0, b.0) && self.context.can_reach(b.0, a.0)
+    }
+
+    /// Returns whether a pod would answer a user's request.
+    fn can_serve(&self, node: NodeId, uid: u64) -> bool {
+        self.container(node, uid).is_some_and(|container| container.is_listening)
+            && self.are_connected(self.components.topology.service, node)
+    }
+
+    fn routes(&self) -> Routes {
+        let zeros = vec![0; self.components.workers.len()];
+        let mut routes = Routes { all: zeros.clone(), broken: zeros };
+        let mut add = |endpoints: &[Endpoint]| {
+            for Endpoint { node, uid, .. } in endpoints {
+                routes.all[node.0 as usize] += 1;
+                routes.broken[node.0 as usize] += u64::from(!self.can_serve(*node, *uid));
+            }
+        };
+        match self.config.entry {
+            Entry::Ingress => add(&self.components.service.proxy.endpoints),
+            Entry::NodePort => self
+                .workers()
+                .filter(|(node, _)| self.are_connected(self.components.topology.service, *node))
+                .for_each(|(_, worker)| add(&worker.proxy.endpoints)),
+        }
+        routes
+    }
+
+    fn has_writers(&self) -> bool {
+        self.config.database_writes != DatabaseWrites::Off
+    }
+
+    /// Returns a pod's chip. If there is only one Deployment, `web-a1` is shortened to `a1`.
+    fn pod_chip(&self, name: &str, revision: u32) -> Chip {
+        let is_clear =
+            |suffix: &&str| self.objects.workloads.len() == 1 && suffix.starts_with(char::is_alphabetic);
+        Chip::new(name.rsplit('-').next().filter(is_clear).unwrap_or(name))
+            .hue(hue_of(revision))
+            .fill(Fill::Tinted)
+    }
+
+    fn legend(&self) -> Vec<Chip> {
+        let sample = |label: String, fill| Chip::new(label).hue(hue_of(1)).fill(fill);
+        let mut legend = vec![
+            sample(text!("scene-kubernetes-ready"), Fill::Tinted),
+            sample(text!("scene-kubernetes-not-ready"), Fill::Pending),
+            sample(text!("scene-kubernetes-terminating"), Fill::Hatched),
+            sample(text!("scene-kubernetes-cannot-answer"), Fill::Tinted).tone(Tone::Bad),
+        ];
+        if self.has_writers() {
+            legend.push(sample(text!("scene-kubernetes-write"), Fill::Solid));
+        }
+        legend
+    }
+}

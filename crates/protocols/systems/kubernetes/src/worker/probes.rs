@@ -1,0 +1,146 @@
+//! Startup, liveness and readiness probes.
+//!
+//! The other two probes wait until the startup probe has passed. A failed startup or liveness probe restarts the
+//! container, whereas a failed readiness probe only takes the pod out of its Services.
+
+use netsplit_parts::host::Envelope;
+use netsplit_sim::draw::Purpose;
+
+use super::container::{Container, ContainerTimer, RunId};
+use crate::member::Context;
+use crate::message::Message;
+use crate::params::PlantedBug;
+use crate::spec::Probe;
+
+const PROBE_OFFSET: Purpose = Purpose::named("probe offset");
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum ProbeKind {
+    Startup,
+    Liveness,
+    Readiness,
+}
+
+/// Identifies one check of one probe.
+#[derive(Clone, Copy, Debug, Hash)]
+pub(crate) struct ProbeId {
+    pub run: RunId,
+    pub kind: ProbeKind,
+    pub check: u32,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct ProbeState {
+    /// The number of consecutive failures.
+    pub failures: u32,
+    successes: u32,
+    checks: u32,
+    is_waiting: bool,
+    /// Whether the probe has reached its success threshold since the container started.
+    pub has_passed: bool,
+}
+
+impl Container {
+    fn probe_of(&mut self, kind: ProbeKind) -> Option<(Probe, &mut ProbeState)> {
+        let template = &self.pod.template;
+        Some(match kind {
+            ProbeKind::Startup => (template.startup_probe?, &mut self.startup),
+            ProbeKind::Liveness => (template.liveness_probe?, &mut self.liveness),
+            ProbeKind::Readiness => (template.readiness_probe?, &mut self.readiness),
+        })
+    }
+
+    /// Schedules the probes of a container that has been ready since before the run.
+    pub(super) fn resume_probes(&mut self, ctx: &mut Context<'_>) {
+        let offset = ctx.draw(PROBE_OFFSET, self.run.pod);
+        for kind in [ProbeKind::Liveness, ProbeKind::Readiness] {
+            if let Some((probe, state)) = self.probe_of(kind) {
+                state.has_passed = true;
+                self.set_timer(offset % probe.period, ContainerTimer::Probe(kind), ctx);
+            }
+        }
+    }
+
+    pub(super) fn start_probes(&mut self, ctx: &mut Context<'_>) {
+        [self.startup, self.liveness, self.readiness] = Default::default();
+        if !self.schedule_first_check(ProbeKind::Startup, ctx) {
+            self.finish_startup(ctx);
+        }
+    }
+
+    fn finish_startup(&mut self, ctx: &mut Context<'_>) {
+        self.schedule_first_check(ProbeKind::Liveness, ctx);
+        let has_probe = self.schedule_first_check(ProbeKind::Readiness, ctx);
+        self.status.is_ready = !has_probe || self.config.broken == PlantedBug::ReadyBeforeProbe;
+    }
+
+    /// Returns false if the pod has no such probe. Only readiness is checked without waiting for a period.
+    fn schedule_first_check(&mut self, kind: ProbeKind, ctx: &mut Context<'_>) -> bool {
+        let Some((probe, _)) = self.probe_of(kind) else { return false };
+        let delay = probe.initial_delay.saturating_sub(ctx.elapsed() - self.starts_at);
+        let delay = if kind == ProbeKind::Readiness { delay } else { delay.max(probe.period) };
+        self.set_timer(delay, ContainerTimer::Probe(kind), ctx);
+        true
+    }
+
+    pub(super) fn probe(&mut self, kind: ProbeKind, ctx: &mut Context<'_>) {
+        let Some((probe, state)) = self.probe_of(kind) else { return };
+        if kind == ProbeKind::Startup && state.has_passed {
+            return;
+        }
+        // Checks never overlap, even if the timeout is longer than the period.
+        if !std::mem::replace(&mut state.is_waiting, true) {
+            state.checks += 1;
+            let check = state.checks;
+            if self.is_listening && probe.checks_database && self.topology.has_database {
+                let query = Message::Query(ProbeId { run: self.run, kind, check });
+                ctx.send_within(self.topology.database, Envelope::Server(query), probe.timeout);
+                self.set_timer(probe.timeout, ContainerTimer::ProbeTimeout(kind, check), ctx);
+            } else {
+                self.finish_probe(kind, check, self.is_listening, ctx);
+            }
+        }
+        self.set_timer(probe.period, ContainerTimer::Probe(kind), ctx);
+    }
+
+    pub(super) fn finish_probe(
+        &mut self,
+        kind: ProbeKind,
+        check: u32,
+        succeeded: bool,
+        ctx: &mut Context<'_>,
+    ) {
+        let Some((probe, state)) = self.probe_of(kind) else { return };
+        if state.checks != check || !std::mem::take(&mut state.is_waiting) {
+            return;
+        }
+        (state.successes, state.failures) =
+            if succeeded { (state.successes + 1, 0) } else { (0, state.failures + 1) };
+        let failures = state.failures;
+        let passes = state.successes >= probe.success_threshold;
+        let fails = failures >= probe.failure_threshold;
+        state.has_passed |= passes;
+        match kind {
+            _ if self.is_stopping => {}
+            ProbeKind::Startup if passes => self.finish_startup(ctx),
+            ProbeKind::Startup | ProbeKind::Liveness if fails => {
+                let id = if kind == ProbeKind::Startup {
+                    "kubernetes-startup-failed"
+                } else {
+                    "kubernetes-liveness-failed"
+                };
+                ctx.notable(|| self.text(id).with("count", failures));
+                self.stop(ctx);
+            }
+            ProbeKind::Readiness if passes && !self.status.is_ready => {
+                ctx.note(|| self.text("kubernetes-pod-ready"));
+                self.status.is_ready = true;
+            }
+            ProbeKind::Readiness if fails && self.status.is_ready => {
+                ctx.notable(|| self.text("kubernetes-readiness-failed").with("count", failures));
+                self.status.is_ready = false;
+            }
+            _ => {}
+        }
+    }
+}

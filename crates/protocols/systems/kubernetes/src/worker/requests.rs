@@ -1,0 +1,104 @@
+//! The application in a container, which serves one request at a time and so uses at most one core.
+//!
+//! In a design, the container hands each request to the design's service instead.
+
+use std::collections::VecDeque;
+
+use netsplit_parts::client::Answer;
+use netsplit_sim::history::Cause;
+use netsplit_sim::time::Nanos;
+
+use super::container::{Container, ContainerTimer};
+use crate::member::{Context, Timer};
+use crate::message::{Call, Message, send};
+
+pub(super) const CONNECTION_REFUSED: Answer = Answer::Refused(Cause::Refused);
+/// A container rejects requests once this many are open.
+const MAX_OPEN_REQUESTS: usize = 128;
+const MILLICORES_PER_CORE: u64 = 1000;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Requests {
+    /// The id and arrival time of each open request, oldest first.
+    open: VecDeque<(u64, Nanos)>,
+    /// The CPU time used since `sampled_at`.
+    cpu_time: Nanos,
+    sampled_at: Nanos,
+    work_started_at: Nanos,
+}
+
+impl Requests {
+    pub fn starting_at(now: Nanos) -> Self {
+        Self { sampled_at: now, ..Self::default() }
+    }
+
+    pub fn heap(&self) -> usize {
+        self.open.len() * size_of::<(u64, Nanos)>()
+    }
+}
+
+impl Container {
+    pub(super) fn accept(&mut self, call: Call, ctx: &mut Context<'_>) {
+        if !ctx.is_attached() && self.requests.open.len() >= MAX_OPEN_REQUESTS {
+            ctx.count_response(Some(self.run.pod), 503, 0);
+            return self.answer(call.id, Answer::Refused(Cause::Overload), ctx);
+        }
+        self.requests.open.push_back((call.id, ctx.elapsed()));
+        if ctx.is_attached() {
+            ctx.delegate_to(
+                self.run.pod,
+                call.operation.key,
+                Timer::Container(self.run, ContainerTimer::Served(call.id)),
+            );
+        } else if self.requests.open.len() == 1 {
+            self.serve_next(ctx);
+        }
+    }
+
+    fn serve_next(&mut self, ctx: &mut Context<'_>) {
+        if let Some(&(call, _)) = self.requests.open.front() {
+            self.requests.work_started_at = ctx.elapsed();
+            ctx.start_work(
+                self.config.request_time,
+                Timer::Container(self.run, ContainerTimer::Served(call)),
+            );
+        }
+    }
+
+    pub(super) fn respond(&mut self, call: u64, ctx: &mut Context<'_>) {
+        let position = self.requests.open.iter().position(|(id, _)| *id == call);
+        let Some((_, arrived_at)) = position.and_then(|position| self.requests.open.remove(position)) else {
+            return;
+        };
+        let has_failed = ctx.finished_job().is_some_and(|job| !job.succeeded);
+        let (code, answer) =
+            if has_failed { (500, Answer::Refused(Cause::Error)) } else { (200, Answer::Ok(None)) };
+        ctx.count_response(Some(self.run.pod), code, ctx.elapsed() - arrived_at);
+        self.answer(call, answer, ctx);
+        if ctx.is_attached() {
+            self.requests.cpu_time += self.config.request_time;
+        } else {
+            self.requests.cpu_time += ctx.elapsed() - self.requests.work_started_at;
+            self.serve_next(ctx);
+        }
+    }
+
+    /// Resets the connections of an application that has exited.
+    pub(super) fn drop_requests(&mut self, ctx: &mut Context<'_>) {
+        for (call, _) in std::mem::take(&mut self.requests.open) {
+            self.answer(call, Answer::Unsure(Cause::Refused), ctx);
+        }
+    }
+
+    fn answer(&self, call: u64, answer: Answer, ctx: &mut Context<'_>) {
+        send(self.topology.service, Message::Served { call, answer }, ctx);
+    }
+
+    /// Returns the average CPU usage in millicores since the previous sample.
+    pub(super) fn sample_cpu(&mut self, now: Nanos) -> Option<u32> {
+        let window = now - std::mem::replace(&mut self.requests.sampled_at, now);
+        let usage =
+            (std::mem::take(&mut self.requests.cpu_time) * MILLICORES_PER_CORE).checked_div(window)?;
+        self.is_listening.then_some(usage as u32)
+    }
+}

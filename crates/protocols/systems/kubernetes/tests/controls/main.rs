@@ -1,0 +1,4 @@
+//! Tests of manifests and `kubectl` commands.
+
+mod kubectl;
+mod manifests;
