@@ -59,6 +59,7 @@ mod embed;
 mod event_log;
 mod faults;
 mod inspector;
+mod kubernetes;
 mod language;
 mod lesson;
 mod loading;

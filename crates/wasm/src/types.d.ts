@@ -19,6 +19,8 @@ export interface Scenario {
     nodes?: number;
     params?: Record<string, unknown>;
     overrides?: Record<string, Record<string, unknown>>;
+    /** The YAML that a Kubernetes cluster starts from. */
+    manifest?: string;
     restart_time?: string;
   };
   topology?: object;

@@ -16,6 +16,7 @@ use crate::build::model::BuildMsg;
 use crate::compare::model::CompareMsg;
 use crate::dashboard::DashboardMsg;
 use crate::faults::tool::PALETTE;
+use crate::kubernetes::model::KubectlMsg;
 use crate::playback::model::{Direction, PlaybackMsg};
 use crate::run::actions::RunMsg;
 use crate::search::model::SearchMsg;
@@ -179,6 +180,8 @@ impl App {
             ShellMsg::ToggleDrawer(Drawer::Closed).into()
         } else if self.ui.sheet.is_some() {
             SheetMsg::Open(None).into()
+        } else if let Some(panel) = self.kubectl.panel.filter(|_| browser::element_exists(".kubectl")) {
+            KubectlMsg::Toggle(panel).into()
         } else if self.ui.selection == Selection::None && self.build.is_some() {
             BuildMsg::Cancel.into()
         } else {
@@ -284,7 +287,9 @@ impl App {
 fn trap_focus_in_dialog(backward: bool) -> Option<KeyAction> {
     let document = browser::document();
     let controls = document
-        .query_selector_all(".dlg button, .dlg input, .dlg select, .dlg a, .dlg textarea, .find-result")
+        .query_selector_all(
+            ".dlg button:enabled, .dlg input, .dlg select, .dlg a, .dlg textarea, .find-result",
+        )
         .ok()?;
     let last = controls.length().checked_sub(1)?;
     let (edge, opposite_edge) = if backward { (0, last) } else { (last, 0) };

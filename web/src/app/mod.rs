@@ -43,6 +43,7 @@ use crate::compare::model::Comparison;
 use crate::embed::update::HostConnection;
 use crate::event_log::model::EventLog;
 use crate::event_log::update::LogScroller;
+use crate::kubernetes::model::KubectlState;
 use crate::navigation::request::OpenRequest;
 use crate::navigation::startup::{initial_request, initial_scenario};
 use crate::playback::model::PlayState;
@@ -85,6 +86,7 @@ pub struct App {
     pub search: Option<Box<SearchSheet>>,
     /// The Build page, which exists while a design is open.
     pub build: Option<Box<Editor>>,
+    pub kubectl: KubectlState,
 
     /// The DOM elements that are accessed outside the virtual DOM.
     pub refs: Refs,
@@ -147,6 +149,7 @@ impl Component for App {
             diagram: Diagram::default(),
             sweep: None,
             search: None,
+            kubectl: KubectlState::default(),
             build: None,
             refs: Refs::default(),
             surfaces: Surfaces::default(),

@@ -12,6 +12,7 @@ use crate::charts::model::ChartMsg;
 use crate::compare::model::CompareMsg;
 use crate::dashboard::DashboardMsg;
 use crate::event_log::model::EventLogMsg;
+use crate::kubernetes::model::{KubectlMsg, ManifestMsg};
 use crate::lesson::model::LessonMsg;
 use crate::open_file::model::ChosenFile;
 use crate::playback::model::PlaybackMsg;
@@ -59,6 +60,8 @@ pub enum Msg {
     /// An action on the Build page.
     Build(BuildMsg),
     Dashboard(DashboardMsg),
+    Kubectl(KubectlMsg),
+    Manifest(ManifestMsg),
     Lesson(LessonMsg),
     Story(StoryMsg),
     /// Opens the gallery scenario with this id.
@@ -118,6 +121,8 @@ impl_from_feature_msg! {
     Search: SearchMsg,
     Build: BuildMsg,
     Dashboard: DashboardMsg,
+    Kubectl: KubectlMsg,
+    Manifest: ManifestMsg,
     Lesson: LessonMsg,
     Story: StoryMsg,
     Shell: ShellMsg,

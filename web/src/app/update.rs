@@ -93,6 +93,8 @@ impl App {
                 }
             }
             Msg::Run(msg) => self.update_run(msg, None),
+            Msg::Kubectl(msg) => self.update_kubectl(msg),
+            Msg::Manifest(msg) => self.update_manifest(msg),
             Msg::Setup(msg) => self.update_setup(msg),
             Msg::Branch(msg) => self.update_branches(&msg),
             Msg::Compare(msg) => self.update_comparison(&msg),

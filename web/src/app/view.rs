@@ -120,6 +120,7 @@ impl App {
                         run,
                         ui,
                         self.search.as_deref(),
+                        &|| self.view_manifest(),
                         self.view_dashboard_dialog(),
                         dispatch,
                         &|kind| self.island_props(kind),
@@ -218,6 +219,7 @@ impl App {
             )
             .child(narrates.then(|| out_of_line(|| narration(run, snapshot, dispatch))))
             .child(has_tools.then(|| out_of_line(|| fault_palette(run, ui, stage_state, dispatch))))
+            .child((!welcome && !story_mode).then(|| self.view_kubectl()).flatten())
             .child(stages)
             .child(self.view_dashboard(Slot::BelowStage))
             .child((!welcome).then(|| out_of_line(|| stage_toolbar(run, ui, stage_state, dispatch))))

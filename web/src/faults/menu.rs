@@ -1,5 +1,6 @@
 //! The context menu of a node, box, link or message on the stage.
 
+use netsplit_lab::catalog::action_params::accepts_node;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::scenario::catalogue::{ActionDecl, FaultDecl, NodeUse, TargetKind};
@@ -41,7 +42,7 @@ pub fn context_menu(run: &Run, stage_state: &StageState, dispatch: &Callback<Msg
         .collect();
     let mut action_items = Vec::new();
     if let Hit::Node(name) = &menu.target {
-        for decl in node_actions(run) {
+        for decl in node_actions(run).filter(|decl| accepts_node(&decl.kind, name)) {
             let action = Action { kind: decl.kind.clone(), node: Some(name.clone()), ..Action::default() };
             action_items.push(item("i-minus", decl.label.clone(), RunMsg::PerformAction(action).into()));
         }

@@ -1,6 +1,7 @@
 //! The toolbar of fault tools above the stage.
 
 use netsplit_lab::NodeFrame;
+use netsplit_lab::catalog::action_params::is_kubectl_kind;
 use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::Action;
@@ -174,7 +175,8 @@ impl Palette<'_> {
             "search" => ("i-search", translate("find-title", &[]), SearchMsg::Open.into()),
             "simplify" => ("i-shrink", translate("find-simplify", &[]), SearchMsg::Simplify.into()),
             _ => {
-                let decl = self.run.find_tool(kind).filter(|_| !has_own_button(kind))?;
+                let decl =
+                    self.run.find_tool(kind).filter(|_| !has_own_button(kind) && !is_kubectl_kind(kind))?;
                 (fault_icon(kind), decl.label, Msg::from(StageMsg::SelectTool(Some(kind.to_owned()))))
             }
         };

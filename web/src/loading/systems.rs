@@ -14,6 +14,7 @@ use wasm_bindgen::prelude::*;
 use crate::browser;
 use crate::build::entry::{DESIGN_PART, member_systems, mentions_design};
 use crate::dashboard::MONITORING_PARTS;
+use crate::kubernetes::entry::MANIFEST_PART;
 
 #[wasm_bindgen]
 extern "C" {
@@ -52,6 +53,7 @@ pub fn for_algorithm(pattern: &str, algorithm: &str) -> Vec<&'static str> {
 /// Returns the systems that a scenario needs, including the one for an active comparison.
 pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
     let mut systems = simulated_systems(scenario);
+    systems.extend(scenario.has_manifest().then_some(MANIFEST_PART));
     systems.extend(scenario.has_monitoring().then_some(MONITORING_PARTS).into_iter().flatten());
     systems
 }

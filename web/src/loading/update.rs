@@ -13,6 +13,7 @@ use crate::compare::difference::{self, Difference};
 use crate::compare::model::CompareMsg;
 use crate::dashboard::MONITORING_PARTS;
 use crate::embed::protocol::{self, HostCommand};
+use crate::kubernetes::entry::MANIFEST_PART;
 use crate::lesson::model::{ActiveLesson, LessonMsg};
 use crate::lesson::update::resume_lesson;
 use crate::navigation::request::{self, OpenRequest};
@@ -93,6 +94,7 @@ impl App {
                 scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
             }
             Msg::Dashboard(_) => MONITORING_PARTS.to_vec(),
+            Msg::Manifest(_) => vec![MANIFEST_PART],
             Msg::Search(_) => vec![SEARCH_PART],
             Msg::Compare(msg) => self.systems_for_comparison(msg),
             _ => Vec::new(),

@@ -14,6 +14,8 @@ pub enum SetupMsg {
     ChooseAlgorithm { pattern: String, algorithm: String },
     /// Sets the parameter with this id.
     SetParam { section: Section, id: String, value: Value },
+    /// Starts a Kubernetes cluster from this YAML.
+    SetManifest(String),
     /// Sets the size of the cluster.
     SetNodeCount(u32),
     /// Sets how long a process takes to start after a crash.
@@ -46,7 +48,15 @@ impl SetupMsg {
             }
             Self::SetNodeCount(count) => scenario.system.nodes = Some(*count),
             Self::SetRestartTime(time) => scenario.system.restart_time = *time,
+            Self::SetManifest(text) => {
+                scenario.system.set_manifest(Some(text.clone()));
+                // The commands and the narration refer to the old cluster's workloads and pods.
+                scenario.actions.clear();
+                scenario.branches.iter_mut().for_each(|branch| branch.actions.clear());
+                scenario.moments.clear();
+            }
             Self::ResetParams => {
+                scenario.system.set_manifest(None);
                 scenario.system.restart_time = Duration::ZERO;
                 scenario.system.params.clear();
                 scenario.system.nodes = None;

@@ -287,6 +287,13 @@ impl SetupPanel<'_> {
             .class("sec")
             .attr("aria-label", raw_message("rail-cluster"))
             .child(el("h2").child(raw_message("rail-cluster")).child(reset))
+            .child(
+                self.props
+                    .scenario
+                    .system
+                    .manifest()
+                    .map(|_| el("p").class("hint").child(raw_message("manifest-in-use"))),
+            )
             .child((!algorithm.presets.is_empty()).then(|| self.preset_picker(algorithm)))
             .child(is_resizable.then(|| self.node_count_control(algorithm)))
             .child(is_resizable.then(membership_hint))

@@ -25,6 +25,7 @@ pub fn dialog_view(
     run: &Run,
     ui: &Ui,
     search: Option<&SearchSheet>,
+    manifest_sheet: &dyn Fn() -> El,
     dashboard: Option<El>,
     dispatch: &Callback<Msg>,
     island_props: &dyn Fn(IslandKind) -> IslandProps,
@@ -75,6 +76,7 @@ pub fn dialog_view(
             raw_message("dashboard-title"),
             fragment().child(dashboard),
         ),
+        Dialog::Manifest => ("dlg wide manifest", "dialog", raw_message("manifest-title"), manifest_sheet()),
         Dialog::BadLink(link) => {
             ("dlg msg mid", "alertdialog", "", bad_link_body(run, dispatch, link, autofocus))
         }
@@ -94,7 +96,8 @@ pub fn dialog_view(
         el("header")
             .child(el("h2").attr("id", "dialog-title").child(title))
             .child(subtitle)
-            .child(autofocus(close))
+            // The YAML sheet focuses its editor instead.
+            .child(if *dialog == Dialog::Manifest { close.build() } else { autofocus(close) })
     };
     let section = el("section")
         .class(class)

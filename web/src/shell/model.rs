@@ -100,6 +100,8 @@ pub enum Dialog {
     Search,
     /// The dashboard, with the settings of Prometheus.
     Dashboard,
+    /// The sheet for pasting Kubernetes YAML.
+    Manifest,
     /// The error for a link that cannot be opened.
     BadLink(Rc<BadLink>),
     /// The error for a file that cannot be opened.

@@ -123,7 +123,7 @@ pub(super) fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
                     (_, true) => NodeUse::Required,
                     (_, false) => NodeUse::No,
                 },
-                params: Vec::new(),
+                params: super::action_params::declare(algorithm.id, action.id),
             })
             .collect(),
         operations: manual_operations(algorithm),

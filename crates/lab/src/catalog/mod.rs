@@ -5,12 +5,14 @@
 //! faults that are unlikely to do what the user wants. [`ids`] maps the string ids in frames and reports to
 //! enums, and [`design`] lists the parts that a design can have.
 
+pub mod action_params;
 pub mod advice;
 pub mod declarations;
 pub mod defaults;
 pub mod design;
 pub mod gallery;
 pub mod ids;
+pub mod manifest;
 pub mod no_op_faults;
 pub mod params;
 mod promises;

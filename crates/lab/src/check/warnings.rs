@@ -7,6 +7,7 @@ use crate::check::design::part_warnings;
 use crate::i18n::text;
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
+use crate::run::kubernetes;
 use crate::run::setup::system_setup;
 
 /// Warnings about an experiment's scenario. Returned by [`Experiment::diagnostics`].
@@ -30,6 +31,9 @@ impl Diagnostics<'_> {
     pub fn document_warnings(&self) -> Vec<String> {
         let mut warnings = self.setting_warnings();
         warnings.extend(late_entry_warnings(&self.experiment.scenario));
+        if self.experiment.scenario.has_manifest() {
+            warnings.extend(on_demand!(kubernetes::manifest_warnings(&self.experiment.scenario)));
+        }
         if self.experiment.instance().algorithm().leader == Leader::None && self.experiment.design.is_none() {
             warnings.extend(leader_fault_warnings(&self.experiment.scenario));
         }

@@ -14,6 +14,7 @@ pub mod design;
 pub mod event_log;
 pub mod export;
 pub mod frame;
+pub mod kubernetes;
 pub mod monitoring;
 pub mod node_diff;
 pub mod report;

@@ -11,6 +11,7 @@ pub mod checker;
 pub mod design;
 pub mod experiment;
 pub mod instance;
+pub(crate) mod kubernetes;
 pub(crate) mod monitoring;
 pub mod monitors;
 pub mod recording;

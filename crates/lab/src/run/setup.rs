@@ -14,6 +14,8 @@ use netsplit_sim::{NodeId, Simulation};
 
 use crate::catalog::defaults::default_transport;
 use crate::catalog::params::{resolve_settings, to_sim_distribution};
+use crate::run::design::on_demand;
+use crate::run::kubernetes;
 
 /// A simulation at time 0, and the resolved parameters of its algorithm.
 pub(crate) struct BuiltSystem {
@@ -63,7 +65,11 @@ pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -
 
 /// Builds the simulation for a validated scenario.
 pub(crate) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> BuiltSystem {
-    build_from(scenario, algorithm, system_setup(scenario, algorithm))
+    let mut setup = system_setup(scenario, algorithm);
+    if let Some(text) = scenario.system.manifest() {
+        on_demand!(kubernetes::attach_manifest(&mut setup.settings, text));
+    }
+    build_from(scenario, algorithm, setup)
 }
 
 /// Like [`build`], but with a [`system_setup`] that the caller may have changed.

@@ -174,7 +174,13 @@ pub(crate) fn timeline_entry_label(experiment: &Experiment, index: u32) -> Strin
             let declared = algorithm.actions.iter().find(|declaration| declaration.id == action.kind);
             let label = declared
                 .map_or_else(|| action.kind.clone(), |declaration| labels::action(algorithm, declaration));
-            format!("{label} {}", action.node.as_deref().unwrap_or("")).trim_end().to_owned()
+            let mut label = format!("{label} {}", action.node.as_deref().unwrap_or("")).trim_end().to_owned();
+            for (id, value) in
+                action.params.iter().filter(|(id, _)| *id != netsplit_scenario::initial_manifest::FIELD)
+            {
+                label += &format!(" {id}={value}");
+            }
+            label
         }),
         Some(Origin::Operation(position)) => experiment.scenario.operations.get(position).map(|operation| {
             let key = operation.key.as_deref().unwrap_or("k0");

@@ -586,6 +586,9 @@ pub fn compared_scenario(scenario: &Scenario) -> Result<Scenario, Problems> {
     // Drop the parameters and message latencies that the other algorithm does not have.
     let params = new_algorithm.map_or(&[][..], |algorithm| algorithm.params);
     system.retain_params(&|id| params.iter().any(|param| param.id == id));
+    if system.algorithm != crate::catalog::action_params::KUBERNETES {
+        system.set_manifest(None);
+    }
     system.params.extend(compare.params.clone());
     compared.retain_message_latencies(&new_algorithm.map(message_labels).unwrap_or_default());
     Ok(compared)

@@ -10,9 +10,11 @@
 use netsplit_scenario::{Action, Duration, Fault, Operation, Problem, Problems, Scenario};
 use netsplit_sim::fault::FAULTS;
 
+use crate::catalog::action_params::uses_kubectl;
 use crate::catalog::declarations::{ADD_NODE, catalog};
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
+use crate::run::kubernetes;
 use crate::run::timeline::resolve::Resolver;
 
 impl Experiment {
@@ -232,6 +234,9 @@ impl Experiment {
 /// Validates a scenario by converting it to JSON, so that the same rules apply as to a document.
 pub(super) fn validate(scenario: &Scenario) -> Result<Scenario, Problems> {
     let scenario = netsplit_scenario::validate(netsplit_scenario::to_value(scenario), catalog())?;
+    if uses_kubectl(&scenario) {
+        on_demand!(kubernetes::check(&scenario))?;
+    }
     if scenario.has_monitoring() {
         on_demand!(crate::run::monitoring::check_rules(&scenario))?;
     }

@@ -14,10 +14,12 @@ use netsplit_sim::node::{self, NodeId};
 use netsplit_sim::{Simulation, small};
 use serde_json::Value;
 
+use crate::catalog::action_params::is_kubectl_kind;
 use crate::catalog::declarations::catalog;
 use crate::catalog::params::resolve_settings;
 use crate::run::design::{Blueprint, on_demand};
 use crate::run::experiment::Experiment;
+use crate::run::kubernetes;
 use crate::run::setup::node_index;
 use crate::run::timeline::entry::{Entry, EntryKind, Origin};
 use crate::run::timeline::leader::leader_names;
@@ -223,7 +225,13 @@ impl Resolver<'_> {
 
     pub(crate) fn action(&self, spec: &Action, origin: Origin) -> Entry {
         let node = spec.node.as_deref().and_then(|name| self.node(name));
-        let action = node::Action { id: spec.kind.clone(), node, args: Vec::new() };
+        let command =
+            is_kubectl_kind(&spec.kind).then(|| on_demand!(kubernetes::engine_action(spec, self.simulation)));
+        let action = command.flatten().unwrap_or_else(|| node::Action {
+            id: spec.kind.clone(),
+            node,
+            args: Vec::new(),
+        });
         Entry { at: spec.at.0, origin, kind: EntryKind::Action(action) }
     }
 

@@ -299,6 +299,9 @@ impl Simulation for Monitored {
     fn members(&self) -> &[Member] {
         self.system.members()
     }
+    fn as_cluster(&self) -> Option<&dyn Any> {
+        self.system.as_cluster()
+    }
     fn as_composite(&self) -> Option<&dyn Any> {
         self.system.as_composite()
     }

@@ -1,0 +1,191 @@
+//! The `kubectl` console of a Kubernetes cluster.
+//!
+//! `arguments` splits a command line. `queries` answers commands such as `get` from the API server's state at the
+//! cursor, and `changes` turns commands such as `scale` into actions, which the caller injects into the run.
+
+mod arguments;
+mod changes;
+mod queries;
+
+pub use netsplit_protocols::systems::kubernetes::command::ACTIONS;
+pub use netsplit_protocols::systems::kubernetes::spec;
+pub use netsplit_protocols::systems::kubernetes::status::{Resource, Status, WorkloadStatus};
+use netsplit_scenario::Action;
+use netsplit_scenario::validate::nearest;
+
+use self::arguments::{Arguments, Target};
+use crate::catalog::action_params::KUBERNETES;
+use crate::i18n::text::translate;
+use crate::run::experiment::Experiment;
+
+const VERBS: [&str; 13] = [
+    "get",
+    "describe",
+    "scale",
+    "set",
+    "rollout",
+    "drain",
+    "cordon",
+    "uncordon",
+    "delete",
+    "taint",
+    "autoscale",
+    "apply",
+    "help",
+];
+
+const USAGE: &str = "\
+kubectl get pods|nodes|deployments|rs|sts|services|hpa|pdb|all [NAME] [-l app=web] [-w]
+kubectl describe pod NAME
+kubectl scale deployment/web --replicas=5
+kubectl set image deployment/web web=web:v2
+kubectl rollout status|history|undo|restart deployment/web
+kubectl autoscale deployment/web --min=2 --max=10 --cpu-percent=50
+kubectl drain|cordon|uncordon worker1
+kubectl delete pod NAME [--force]
+kubectl delete node worker1
+kubectl taint node worker1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+kubectl apply -f FILE";
+
+/// The meaning of a command line.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Response {
+    /// Text to print once.
+    Output(String),
+    /// Text that should be refreshed as the run continues.
+    Watch(String),
+    /// Actions to inject. There is at least one.
+    Actions(Vec<Action>),
+    /// A request to apply a manifest, which the user must supply.
+    NeedsManifest,
+}
+
+/// A cluster at the cursor. Returned by [`Experiment::kubectl`].
+pub struct Kubectl<'a> {
+    /// The objects that the API server holds.
+    pub status: Status<'a>,
+    /// The cluster's name in a design, or empty.
+    part: &'a str,
+}
+
+impl Experiment {
+    /// The names of a design's Kubernetes clusters, or one empty name if the system itself is Kubernetes.
+    #[must_use]
+    pub fn kubernetes_clusters(&self) -> Vec<&str> {
+        let members = self.blueprint().into_iter().flat_map(|blueprint| &blueprint.members);
+        let parts =
+            members.filter(|member| member.algorithm.id == KUBERNETES).map(|member| member.name.as_str());
+        parts.chain((self.scenario.system.algorithm == KUBERNETES).then_some("")).collect()
+    }
+
+    /// The console for one of the [`Self::kubernetes_clusters`].
+    #[must_use]
+    pub fn kubectl<'a>(&'a self, part: &'a str) -> Option<Kubectl<'a>> {
+        let simulation = match self.blueprint() {
+            Some(blueprint) => {
+                let index = blueprint.members.iter().position(|member| member.name == part)?;
+                self.simulation.members()[index].simulation()
+            }
+            None => self.simulation.as_ref(),
+        };
+        Some(Kubectl { status: Status::of(simulation)?, part })
+    }
+}
+
+impl Kubectl<'_> {
+    /// Interprets a command line, with or without the leading `kubectl`. This does not change the run.
+    ///
+    /// # Errors
+    /// Returns an explanation in the user's language.
+    pub fn interpret(&self, line: &str) -> Result<Response, String> {
+        let mut args = Arguments::parse(line)?;
+        let verb = args.next_word().unwrap_or("help").to_ascii_lowercase();
+        if verb == "help" || args.switch("help")? {
+            return Ok(Response::Output(USAGE.to_owned()));
+        }
+        if matches!(verb.as_str(), "apply" | "create" | "replace" | "edit") {
+            return Ok(Response::NeedsManifest);
+        }
+        if !VERBS.contains(&verb.as_str()) {
+            return Err(unknown("kubectl-unknown-command", &verb, &VERBS));
+        }
+        if !self.status.is_reachable {
+            return Err(translate("kubectl-api-down", &[]));
+        }
+        let response = match verb.as_str() {
+            "get" => self.get(&mut args)?,
+            "describe" => self.describe(&mut args)?,
+            "rollout" => self.rollout(&mut args)?,
+            _ => Response::Actions(self.change(&verb, &mut args)?),
+        };
+        args.reject_unused_flags()?;
+        Ok(response)
+    }
+
+    fn rollout(&self, args: &mut Arguments<'_>) -> Result<Response, String> {
+        let subcommand = args.next_word();
+        let workload = self.workload("rollout", args)?;
+        let kind = match subcommand {
+            Some("status") => return Ok(queries::rollout_status(&workload, args)),
+            Some("history") => return Ok(queries::rollout_history(&workload)),
+            Some("undo") if workload.revisions.len() < 2 => {
+                return Err(translate("kubectl-no-history", &[("name", workload.name)]));
+            }
+            Some("undo") => "rollout_undo",
+            Some("restart") => "rollout_restart",
+            _ => return Err(usage("rollout")),
+        };
+        Ok(Response::Actions(vec![self.action(kind, &[("workload", workload.name.into())])]))
+    }
+
+    /// Returns the names of the objects that a target selects.
+    fn select(&self, target: &Target<'_>, labels: &spec::Labels) -> Result<Vec<String>, String> {
+        let rows = self.status.rows(target.resource);
+        let known: Vec<&str> = rows.iter().map(|row| row.name.as_str()).collect();
+        let mut names = Vec::new();
+        for name in &target.names {
+            // The stage shows the pod `web-a1` as `a1`.
+            let is_abbreviated =
+                |known: &&&str| target.resource == Resource::Pods && known.ends_with(&format!("-{name}"));
+            names.push(match known.iter().filter(is_abbreviated).collect::<Vec<_>>()[..] {
+                _ if known.contains(name) => *name,
+                [only] => *only,
+                _ => return Err(unknown("kubectl-not-found", name, &known)),
+            });
+        }
+        let is_named = |name: &str| names.is_empty() || names.contains(&name);
+        let selected = rows.iter().filter(|row| is_named(&row.name) && spec::selects(labels, &row.labels));
+        Ok(selected.map(|row| row.name.clone()).collect())
+    }
+
+    /// Reads the name of one Deployment or StatefulSet.
+    fn workload(&self, verb: &str, args: &mut Arguments<'_>) -> Result<WorkloadStatus, String> {
+        let workloads = self.status.workloads();
+        let named = workloads.iter().find(|workload| args.words == [workload.name.as_str()]);
+        let target = args.target(verb, named.map(|workload| workload.resource))?;
+        let names = self.select(&target, &Vec::new())?;
+        let is_selected = |workload: &WorkloadStatus| {
+            workload.resource == target.resource && names == [workload.name.as_str()]
+        };
+        workloads.into_iter().find(is_selected).ok_or_else(|| usage(verb))
+    }
+}
+
+/// Returns an error that shows how to use a command.
+fn usage(verb: &str) -> String {
+    let has_verb =
+        |line: &&str| line.split(' ').nth(1).is_some_and(|verbs| verbs.split('|').any(|other| other == verb));
+    translate("kubectl-usage", &[("usage", USAGE.lines().filter(has_verb).collect::<Vec<_>>().join("\n"))])
+}
+
+/// Returns an error about an unknown name, followed by the closest match or the first alternatives.
+fn unknown(message_id: &str, name: &str, known: &[&str]) -> String {
+    const MAX_LISTED: usize = 15;
+    let error = translate(message_id, &[("name", name.to_owned())]);
+    let hint = match nearest(name, known) {
+        Some(name) => translate("kubectl-suggestion", &[("name", name)]),
+        None if known.is_empty() => return error,
+        None => translate("kubectl-choices", &[("names", known[..known.len().min(MAX_LISTED)].join(", "))]),
+    };
+    format!("{error} {hint}")
+}

@@ -1,0 +1,36 @@
+//! The calls into the Kubernetes controls.
+//!
+//! They go through function pointers, which lets `xtask::split` move the controls out of the main module.
+
+use std::hint::black_box;
+
+use super::model::{KubectlMsg, ManifestMsg};
+use super::{manifest, update, view};
+use crate::app::App;
+use crate::widgets::dom::El;
+
+/// The name of the part with the YAML parser and its sheet.
+pub const MANIFEST_PART: &str = "manifest";
+
+impl App {
+    /// Handles a message from the bar or the console.
+    pub fn update_kubectl(&mut self, msg: KubectlMsg) {
+        black_box::<fn(&mut Self, KubectlMsg)>(update::update)(self, msg);
+    }
+
+    /// Handles a message from the YAML sheet.
+    pub fn update_manifest(&mut self, msg: ManifestMsg) {
+        black_box::<fn(&mut Self, ManifestMsg)>(manifest::update)(self, msg);
+    }
+
+    /// Renders the bar, if the run has a cluster.
+    pub fn view_kubectl(&self) -> Option<El> {
+        self.run.session.as_ref()?.experiment().kubernetes_clusters().first()?;
+        black_box::<fn(&Self) -> Option<El>>(view::bar)(self)
+    }
+
+    /// Renders the contents of the YAML sheet.
+    pub fn view_manifest(&self) -> El {
+        black_box::<fn(&Self) -> El>(manifest::sheet)(self)
+    }
+}

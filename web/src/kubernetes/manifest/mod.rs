@@ -1,0 +1,89 @@
+//! The sheet for pasting YAML. It checks the text after every edit, and keeps it until the browser tab closes.
+
+mod view;
+
+use netsplit_lab::catalog::manifest::Manifest;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlTextAreaElement, Storage};
+
+pub(super) use self::view::sheet;
+use super::model::{KubectlState, ManifestMsg};
+use super::update::{confirm, perform};
+use crate::app::App;
+use crate::browser;
+use crate::setup::model::SetupMsg;
+use crate::shell::model::Dialog;
+
+const EDITOR_SELECTOR: &str = ".manifest textarea";
+const DRAFT_KEY: &str = "netsplit-manifest";
+
+pub(super) fn update(app: &mut App, msg: ManifestMsg) {
+    let text = app.kubectl.manifest_text.clone();
+    app.kubectl.error = None;
+    match msg {
+        ManifestMsg::Open => {
+            let stored = draft_storage().and_then(|storage| storage.get_item(DRAFT_KEY).ok()?);
+            let candidates = [Some(text), stored, manifest_of_run(app)];
+            set_text(
+                &mut app.kubectl,
+                candidates.into_iter().flatten().find(|text| !text.is_empty()).unwrap_or_default(),
+            );
+            app.set_dialog(Some(Dialog::Manifest));
+            app.focus.pending_selector = Some(EDITOR_SELECTOR);
+        }
+        ManifestMsg::Edit(text) => {
+            // If the storage is full or blocked, the text still lasts until the page reloads.
+            let _ = draft_storage().map(|storage| storage.set_item(DRAFT_KEY, &text));
+            set_text(&mut app.kubectl, text);
+            app.focus.pending_selector = Some(EDITOR_SELECTOR);
+        }
+        ManifestMsg::ShowLine(line) => select_line(line),
+        ManifestMsg::Apply => {
+            let Some(action) = app.kubectl.cluster(&app.run).map(|cluster| cluster.apply(&text)) else {
+                return;
+            };
+            app.kubectl.error = perform(app, vec![action]).err();
+            if app.kubectl.error.is_none() {
+                app.set_dialog(None);
+                confirm(app, true);
+            }
+        }
+        ManifestMsg::Restart => {
+            let Some(Ok(manifest)) = &app.kubectl.manifest else { return };
+            app.kubectl.error = manifest.initial_objects().err().map(|error| error.text);
+            if app.kubectl.error.is_none() {
+                app.kubectl.panel = None;
+                app.set_dialog(None);
+                app.dispatch.emit(SetupMsg::SetManifest(text).into());
+            }
+        }
+    }
+}
+
+/// Manifests can contain secrets, so the draft does not go into permanent storage.
+fn draft_storage() -> Option<Storage> {
+    web_sys::window()?.session_storage().ok()?
+}
+
+/// Returns the manifest that the run started from, or else the last one that it applied.
+fn manifest_of_run(app: &App) -> Option<String> {
+    let scenario = app.run.session.as_ref()?.experiment().document();
+    let applied = || scenario.actions.iter().rev().find_map(|action| action.params.get("manifest")?.as_str());
+    scenario.system.manifest().or_else(applied).map(str::to_owned)
+}
+
+fn set_text(state: &mut KubectlState, text: String) {
+    state.manifest = (!text.trim().is_empty()).then(|| Manifest::parse(&text));
+    state.manifest_text = text;
+}
+
+fn select_line(line: usize) {
+    let Ok(Some(editor)) = browser::document().query_selector(EDITOR_SELECTOR) else { return };
+    let editor: HtmlTextAreaElement = editor.unchecked_into();
+    let text = editor.value();
+    let offset = |lines| text.split_inclusive('\n').take(lines).flat_map(str::encode_utf16).count() as u32;
+    let _ = editor.focus();
+    let _ = editor.set_selection_range(offset(line.saturating_sub(1)), offset(line));
+    let position = f64::from(editor.scroll_height()) * line as f64 / text.lines().count().max(1) as f64;
+    editor.set_scroll_top(position as i32 - editor.client_height() / 2);
+}

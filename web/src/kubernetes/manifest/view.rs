@@ -1,0 +1,80 @@
+//! Renders the YAML editor next to a report of what is simulated and what is not.
+
+use netsplit_lab::catalog::manifest::{Manifest, Note};
+use netsplit_lab::i18n::text::{raw_message, translate};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use crate::app::App;
+use crate::kubernetes::model::ManifestMsg;
+use crate::widgets::dom::{El, el, fragment};
+
+const EXAMPLE: &str = include_str!("example.yaml");
+
+pub fn sheet(app: &App) -> El {
+    let (state, dispatch) = (&app.kubectl, &app.dispatch);
+    let on_input = dispatch.reform(|event: InputEvent| {
+        ManifestMsg::Edit(event.target_unchecked_into::<HtmlTextAreaElement>().value()).into()
+    });
+    let editor = el("textarea")
+        .class("field")
+        .attr("aria-label", raw_message("kubectl-param-manifest"))
+        .attr("aria-invalid", matches!(state.manifest, Some(Err(_))))
+        .attr("wrap", "off")
+        .attr("autocapitalize", "off")
+        .attr("autocorrect", "off")
+        .attr("spellcheck", "false")
+        .value(&state.manifest_text)
+        .on_input(on_input);
+    let button = |class: &'static str, label_id, msg: ManifestMsg| {
+        el("button").class(class).emit_on_click(dispatch, msg).child(raw_message(label_id))
+    };
+    let report =
+        match &state.manifest {
+            None => fragment()
+                .child(el("p").class("lead").child(raw_message("manifest-lead")))
+                .child(button("btn line", "manifest-example", ManifestMsg::Edit(EXAMPLE.to_owned()))),
+            Some(Err(error)) => notes(app, "manifest-invalid", "c-bad", std::slice::from_ref(error)),
+            Some(Ok(manifest)) => report(app, manifest),
+        };
+    let report = el("div").class("manifest-report").attr("aria-live", "polite").child(report);
+
+    let is_invalid = !matches!(state.manifest, Some(Ok(_)));
+    let can_restart = !app.run.scenario.is_design() && app.ui.lesson.is_none();
+    let note = match &state.error {
+        Some(error) => el("span").class("grow c-bad").child(error),
+        None => el("span").class("grow").child(raw_message("manifest-shared")),
+    };
+    let footer = el("footer")
+        .child(note.attr("role", "status"))
+        .child(button("btn line", "manifest-apply", ManifestMsg::Apply).bool_attr("disabled", is_invalid))
+        .child(can_restart.then(|| {
+            button("btn solid", "manifest-restart", ManifestMsg::Restart).bool_attr("disabled", is_invalid)
+        }));
+    fragment().child(el("div").class("body").child(editor).child(report)).child(footer)
+}
+
+fn report(app: &App, manifest: &Manifest) -> El {
+    let objects =
+        manifest.objects.iter().map(|object| el("li").child(format!("{} {}", object.kind(), object.name())));
+    fragment()
+        .child(el("h3").child(raw_message("manifest-simulated")))
+        .child(el("ul").children(objects))
+        .child(notes(app, "manifest-warnings", "", &manifest.unmatched()))
+        .child(notes(app, "manifest-ignored", "mono", &manifest.ignored))
+}
+
+/// Lists notes under a heading, each with a button that selects its line.
+fn notes(app: &App, heading_id: &'static str, class: &'static str, notes: &[Note]) -> El {
+    if notes.is_empty() {
+        return fragment();
+    }
+    let item = |note: &Note| {
+        let line = el("button")
+            .class("btn sm")
+            .emit_on_click(&app.dispatch, ManifestMsg::ShowLine(note.line))
+            .child(translate("manifest-line", &[("line", note.line.to_string())]));
+        el("li").child(line).child(el("span").class(class).child(&note.text))
+    };
+    fragment().child(el("h3").child(raw_message(heading_id))).child(el("ul").children(notes.iter().map(item)))
+}

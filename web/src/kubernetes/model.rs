@@ -1,0 +1,85 @@
+//! The state and messages of the Kubernetes controls.
+
+use netsplit_lab::catalog::manifest::{Manifest, Note};
+use netsplit_lab::present::kubernetes::Kubectl;
+
+use crate::run::model::Run;
+
+/// The panel that a button opens below the bar.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Panel {
+    Scale,
+    RollOut,
+    RollBack,
+    Drain,
+    DeletePod,
+    Console,
+}
+
+/// An interaction with the bar or the console.
+#[derive(Clone, Debug)]
+pub enum KubectlMsg {
+    /// Opens a panel, or closes it if it is open.
+    Toggle(Panel),
+    SetCluster(String),
+    /// Chooses the workload, node or pod.
+    SetTarget(String),
+    /// Sets the number of replicas, the image, or the kind of deletion.
+    SetValue(String),
+    SetLine(String),
+    /// Moves this many commands back in the console's history.
+    Recall(isize),
+    Run,
+}
+
+/// An interaction with the YAML sheet.
+#[derive(Clone, Debug)]
+pub enum ManifestMsg {
+    Open,
+    Edit(String),
+    /// Selects a line of the text, counted from 1.
+    ShowLine(usize),
+    /// Applies the manifest at the cursor.
+    Apply,
+    /// Restarts the run from the manifest.
+    Restart,
+}
+
+/// A command in the console, with its output.
+pub struct Exchange {
+    pub line: String,
+    pub output: String,
+    /// Whether the output is refreshed until the next command.
+    pub is_watching: bool,
+}
+
+/// The state of the controls. It outlives the run, so that pasted text survives a restart.
+#[derive(Default)]
+pub struct KubectlState {
+    pub panel: Option<Panel>,
+    /// The chosen cluster of a design that has several.
+    pub cluster: String,
+    /// See [`KubectlMsg::SetTarget`].
+    pub target: String,
+    /// See [`KubectlMsg::SetValue`].
+    pub value: String,
+    /// The command line that Run executes.
+    pub line: String,
+    /// The reason why the last command or manifest was refused.
+    pub error: Option<String>,
+    pub history: Vec<Exchange>,
+    /// How many commands back the arrow keys have gone.
+    pub recalled: usize,
+    pub manifest_text: String,
+    /// The result of parsing `manifest_text`, unless that is blank.
+    pub manifest: Option<Result<Manifest, Note>>,
+}
+
+impl KubectlState {
+    /// Returns the chosen cluster, or else the first.
+    pub(super) fn cluster<'a>(&self, run: &'a Run) -> Option<Kubectl<'a>> {
+        let experiment = run.session.as_ref()?.experiment();
+        let clusters = experiment.kubernetes_clusters();
+        experiment.kubectl(clusters.iter().find(|name| **name == self.cluster).or(clusters.first())?)
+    }
+}
