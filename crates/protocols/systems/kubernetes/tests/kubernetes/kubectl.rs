@@ -1,0 +1,119 @@
+//! Commands in the console and in documents.
+
+use netsplit_lab::Experiment;
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::kubernetes::Response;
+use netsplit_lab::scenario::{Problems, read};
+use netsplit_sim::time::SECOND;
+use serde_json::{Value, json};
+
+use super::manifests::SHOP;
+
+fn open(system: Value, actions: Value) -> Result<Experiment, Problems> {
+    let document = json!({"version": 1, "duration": "5m", "system": system, "workload": {"clients": 0}, "actions": actions});
+    Experiment::open(&read(&document.to_string(), catalog())?)
+}
+
+fn cluster() -> Experiment {
+    open(json!("kubernetes"), json!([])).unwrap()
+}
+
+fn interpret(run: &Experiment, line: &str) -> Result<Response, String> {
+    run.kubectl("").unwrap().interpret(line)
+}
+
+fn perform(run: &mut Experiment, line: &str) {
+    let Response::Actions(actions) = interpret(run, line).unwrap() else { panic!("{line} changes nothing") };
+    for action in actions {
+        run.inject_action(action).unwrap();
+    }
+    run.advance(run.now() + 20 * SECOND, u64::MAX);
+}
+
+#[track_caller]
+fn assert_prints(run: &Experiment, line: &str, expected: &str) {
+    let (Response::Output(text) | Response::Watch(text)) = interpret(run, line).unwrap() else {
+        panic!("{line} prints nothing")
+    };
+    assert!(text.split_whitespace().collect::<Vec<_>>().join(" ").contains(expected), "{text}");
+}
+
+#[test]
+fn commands_change_the_cluster_and_replay_from_the_document() {
+    let mut run = cluster();
+    for (command, query, expected) in [
+        ("scale deploy web --replicas 2", "get deploy", "web 2/2 2 2 web:v1"),
+        ("set image deploy/web web=web:v2-missing", "get pods", "ImagePullBackOff"),
+        ("rollout undo deploy/web", "rollout status deploy/web", "complete"),
+        ("drain worker1 --ignore-daemonsets", "get nodes", "worker1 Ready,SchedulingDisabled 0"),
+        ("delete pods -l app=web", "get pods", "web-a8 1/1"),
+        ("autoscale deploy web --min=3 --max=5", "get all", "/80% 3 5"),
+    ] {
+        perform(&mut run, command);
+        assert_prints(&run, query, expected);
+    }
+    let mut replay = Experiment::open(&read(&run.document().to_json(), catalog()).unwrap()).unwrap();
+    replay.advance(run.now(), u64::MAX);
+    assert_eq!(replay.trace_hash(), run.trace_hash());
+    run.seek(20 * SECOND);
+    assert_prints(&run, "get deploy", "web 2/2");
+}
+
+#[test]
+fn common_spellings_mean_the_same() {
+    let run = cluster();
+    for (canonical, spelling) in [
+        ("scale deployment/web --replicas=5", "$ kubectl -n default scale --replicas 5 deployments.apps web"),
+        ("scale deployment/web --replicas=5", "Kubectl scale web —replicas=\"5\" # more"),
+        ("set image deployment/web web=web:v2", "k set image deploy web '*=web:v2' --record"),
+        ("delete pod web-a1 --force", "delete po/a1 --grace-period=0 --force=true"),
+        ("drain worker2", "drain node/worker2 --force --delete-emptydir-data"),
+        ("get pods", "get po -A -owide -l app=web"),
+    ] {
+        assert_eq!(interpret(&run, spelling), Ok(interpret(&run, canonical).unwrap()), "{spelling}");
+    }
+}
+
+#[test]
+fn mistakes_are_explained_and_do_nothing() {
+    let run = cluster();
+    for (line, expected) in [
+        ("scal deploy/web", "Did you mean “scale”?"),
+        ("scale deploy/web", "--replicas=5"),
+        ("scale deploy/web --replicas=-1", "from 0 to"),
+        ("drain worker-1", "Did you mean “worker1”?"),
+        ("delete pods", "Usage"),
+        ("delete pod web-a1 --dry-run=client", "--dry-run=client is not supported"),
+        ("rollout undo deploy/web", "no earlier revision"),
+        ("get ingress", "not a simulated resource"),
+    ] {
+        let error = interpret(&run, line).unwrap_err();
+        assert!(error.contains(expected), "{line}: {error}");
+    }
+}
+
+#[test]
+fn a_cluster_starts_from_one_manifest_and_applies_another() {
+    let apply = json!([{"at": "1s", "kind": "apply", "manifest": SHOP.replace("shop:1.4", "shop:1.5")}]);
+    let mut run = open(json!({"algorithm": "kubernetes", "manifest": SHOP}), apply).unwrap();
+    assert_eq!(run.document().system.manifest(), Some(SHOP));
+    assert!(run.diagnostics().document_warnings().concat().contains("Line 41: ConfigMap settings"));
+    assert_prints(&run, "get pod db-0", "1/1 Running");
+    run.advance(30 * SECOND, u64::MAX);
+    assert_prints(&run, "get deploy", "shop 3/3 3 3 shop:1.5");
+}
+
+#[test]
+fn invalid_actions_name_their_field() {
+    for (action, expected) in [
+        (json!({"at": "1s", "kind": "scale"}), "actions[0].replicas"),
+        (
+            json!({"at": "1s", "kind": "drain_node", "node": "etcd1"}),
+            "actions[0].node: etcd1 is not a worker",
+        ),
+        (json!({"at": "1s", "kind": "apply", "manifest": "\nspec: {}"}), "actions[0].manifest: Line 2"),
+    ] {
+        let error = open(json!("kubernetes"), json!([action])).err().unwrap().to_string();
+        assert!(error.starts_with(expected), "{error}");
+    }
+}

@@ -1,0 +1,93 @@
+//! Importing YAML.
+
+use netsplit_lab::catalog::manifest::Manifest;
+use netsplit_sim::time::SECOND;
+use netsplit_system_kubernetes::command::Command;
+use netsplit_system_kubernetes::spec::{Amount, Autoscaler, Object, Strategy};
+
+pub const SHOP: &str = include_str!("shop.yaml");
+
+#[test]
+fn a_manifest_sets_the_simulated_fields() {
+    let objects = Manifest::parse(SHOP).unwrap().objects;
+    let [Object::Deployment(shop), _, Object::Autoscaler(autoscaler), _, _] = &objects[..] else {
+        panic!("{objects:?}")
+    };
+    assert_eq!(
+        shop.strategy,
+        Strategy::RollingUpdate { max_surge: Amount::Percent(50), max_unavailable: Amount::Pods(0) }
+    );
+    let pod = &shop.template;
+    assert_eq!((pod.cpu_request, pod.memory_request), (300, 1536));
+    assert_eq!((pod.pre_stop, pod.toleration), (5 * SECOND, Some(20 * SECOND)));
+    let liveness = pod.liveness_probe.unwrap();
+    assert_eq!((liveness.period, liveness.failure_threshold), (2 * SECOND, 5));
+    assert_eq!(*autoscaler, Autoscaler { target_utilization: 60, ..Autoscaler::new("shop", 8) });
+
+    let command = Command::Apply(objects);
+    assert_eq!(Command::from_action(&command.to_action()), Some(command));
+}
+
+#[test]
+fn everything_else_is_listed_with_its_line() {
+    let ignored: Vec<String> =
+        Manifest::parse(SHOP).unwrap().ignored.iter().map(ToString::to_string).collect();
+    let expected = [
+        "Line 6: metadata.namespace",
+        "Line 20: spec.template.spec.tolerations[0]",
+        "Line 37: spec.template.spec.containers[1].image",
+        "Line 39: spec.template.spec.containers[1].resources.limits.cpu",
+        "Line 41: ConfigMap settings",
+        "Line 53: status",
+        "Line 62: spec.metrics[0]",
+    ];
+    assert_eq!(ignored, expected);
+}
+
+#[test]
+fn the_way_that_a_file_was_saved_or_copied_does_not_matter() {
+    for text in [
+        format!("\u{feff}{}", SHOP.replace('\n', "\r\n")),
+        SHOP.replace('\n', "\r"),
+        SHOP.replace("  ", "\u{a0} "),
+        SHOP.replace('\n', "\n    "),
+        SHOP.replace("# A shop with a database.", "```yaml") + "```",
+        SHOP.replace("0.25", ".25").replace("1.5Gi", "1610612736"),
+    ] {
+        assert_eq!(Manifest::parse(&text), Manifest::parse(SHOP), "{text}");
+    }
+}
+
+#[test]
+fn errors_name_their_line_and_cause() {
+    for (from, to, line, cause) in [
+        ("replicas: 3", "replicas: three", 8, "spec.replicas must be a whole number"),
+        ("replicas: 3", "replicas: {{ .Values.replicas }}", 8, "Helm"),
+        ("  namespace", "\tnamespace", 6, "tabs"),
+        ("  namespace", "   namespace", 6, "not valid YAML"),
+        ("*labels", "*label", 17, "anchor"),
+        ("*labels", "{app: other}", 9, "does not match"),
+        ("\"50%\"", "0", 13, "both be 0"),
+        ("1.5Gi", "1.5GB", 26, "quantity"),
+        ("image: shop", "imag: shop", 23, "containers[0].image is missing"),
+        ("---\n", "", 40, "---"),
+        ("{name: db}", "{name: shop}", 70, "twice"),
+    ] {
+        let error = Manifest::parse(&SHOP.replacen(from, to, 1)).unwrap_err();
+        assert!(error.line == line && error.text.contains(cause), "{to}: {error}");
+    }
+}
+
+#[test]
+fn size_depth_and_alias_expansion_are_bounded() {
+    let doubling = (1..60).map(|level| format!("a{level}: &a{level} [*a{0}, *a{0}]\n", level - 1));
+    for (text, cause) in [
+        (format!("a0: &a0 x\n{}", doubling.collect::<String>()), "aliases"),
+        ("a: &a [*a]".to_owned(), "aliases"),
+        ("- ".repeat(10_000), "nested"),
+        ("#".repeat(100_001), "limit"),
+    ] {
+        let error = Manifest::parse(&text).unwrap_err();
+        assert!(error.text.contains(cause), "{error}");
+    }
+}
