@@ -1,9 +1,8 @@
 //! etcd's server: a key-value store on [Raft](crate::raft), with revisions, watches and leases.
 //!
-//! The `etcd` system runs a [`Server`] directly. Systems that keep their own state in etcd use [`kv`].
+//! The `etcd` system adds clients that watch and lock. Kubernetes stores its objects in the same [`Server`].
 
 mod events;
-pub mod kv;
 mod lessor;
 mod message;
 mod params;

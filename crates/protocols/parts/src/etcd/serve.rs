@@ -13,7 +13,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::NodeId;
-use netsplit_sim::history::{Cause, Function};
+use netsplit_sim::history::Cause;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 
@@ -108,13 +108,6 @@ impl Server {
         if self.config.reads == Consistency::Linearizable {
             let (client, number) = (request.client, request.operation.number);
             self.deeds.push(Deed::Answered(client, number, self.store.revision));
-        }
-        if request.operation.function == Function::Poll {
-            // A range over all keys: the revision, then each key with its value and mod revision.
-            let entries =
-                self.store.keys.iter().flat_map(|(key, held)| [*key, held.value, held.mod_revision]);
-            let range: Vec<u64> = std::iter::once(self.store.revision).chain(entries).collect();
-            return reply(request, Answer::Ok(Some(ctx.store_list(&range))), ctx);
         }
         self.accesses.record_read(request, self.applied, ctx.clock());
         reply(request, Answer::Ok(self.store.get(request.operation.key)), ctx);

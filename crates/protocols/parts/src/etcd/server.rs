@@ -216,9 +216,9 @@ impl Server {
         }
     }
 
-    pub(super) fn begin_request(
+    fn begin_request(
         &mut self,
-        kind: u8,
+        kind: Kind,
         client: NodeId,
         operation: Operation,
         asker: Asker,
@@ -229,7 +229,7 @@ impl Server {
         let place = u64::from(self.replica.me().0) << 20 | u64::from(ctx.incarnation() & 0xf_ffff);
         let id = place << 32 | self.requests;
         self.waiting.insert(id, (ctx.elapsed(), asker));
-        self.propose(Command { client, operation, tag: id << 8 | u64::from(kind) }, ctx);
+        self.propose(Command { client, operation, tag: id << 8 | kind as u64 }, ctx);
     }
 
     pub(super) fn request(&mut self, request: Request, ctx: &mut EtcdCtx<'_>) {
@@ -237,13 +237,7 @@ impl Server {
         match operation.function {
             Function::Read => self.get(request, ctx),
             Function::Write | Function::Cas => {
-                self.begin_request(
-                    Kind::Client as u8,
-                    request.client,
-                    operation,
-                    Asker::Client(request),
-                    ctx,
-                );
+                self.begin_request(Kind::Client, request.client, operation, Asker::Client(request), ctx);
             }
             _ => reply(&request, Answer::Refused(Cause::Error), ctx),
         }
@@ -257,7 +251,7 @@ impl Server {
             _ => (about, 0, 0),
         };
         let operation = Operation { number, function: Function::Write, key, value, expected };
-        self.begin_request(kind as u8, client, operation, Asker::Session(client, number), ctx);
+        self.begin_request(kind, client, operation, Asker::Session(client, number), ctx);
     }
 
     pub(super) fn talk(&mut self, from: NodeId, talk: Talk, ctx: &mut EtcdCtx<'_>) {

@@ -88,12 +88,6 @@ pub enum Kind {
 const KINDS: [Kind; 7] =
     [Kind::Client, Kind::Acquire, Kind::Release, Kind::Grant, Kind::Revoke, Kind::Expire, Kind::Compact];
 
-/// Marks a [`Kind::Client`] command as a Txn that compares the key's mod revision with `expected`. It then puts
-/// `value`, or deletes the key if that is 0.
-pub(super) const REVISION_TXN: u8 = KINDS.len() as u8;
-/// The `expected` revision of a [`REVISION_TXN`] without a comparison.
-pub(super) const ANY_REVISION: u64 = u64::MAX;
-
 impl Kind {
     /// The kind of a command.
     #[must_use]
@@ -192,15 +186,6 @@ impl Store {
         let (key, value, expected) = (operation.key, operation.value, operation.expected);
         let held = self.keys.get(&key).copied().unwrap_or_default();
         let ok = match kind {
-            Kind::Client if command.tag as u8 == REVISION_TXN => {
-                let is_current = expected == ANY_REVISION || held.mod_revision == expected;
-                if is_current && value != 0 {
-                    self.put(key, value, 0);
-                } else if is_current && held.version > 0 {
-                    self.delete(&[key]);
-                }
-                is_current
-            }
             Kind::Client if operation.function == Function::Cas => {
                 let same = unchecked || held.value == expected;
                 if same {
