@@ -89,6 +89,10 @@ impl Run<'_> {
 
     /// Returns a part's load and the length of its queues.
     fn load(&self, part: usize) -> (Option<f64>, u32) {
+        // Requests do not pass through a cluster's control plane.
+        if self.design().parts[part].category == Category::Cluster {
+            return (None, 0);
+        }
         if let Some(member) = self.member(part) {
             let core = member.simulation().core();
             let hosts = member.wiring().hosts.iter().enumerate();

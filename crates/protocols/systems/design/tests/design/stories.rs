@@ -224,3 +224,11 @@ fn facebooks_overload_lasts_only_if_errors_delete_the_key() {
     assert!(stats(&keeping, "db").rate < f64::EPSILON);
     assert_eq!(totals(&keeping, "users").failed, 0);
 }
+
+#[test]
+fn a_rollout_abandons_paid_orders_unless_pods_wait_before_they_exit() {
+    let runs = run_both("orders-rollout");
+    assert_eq!(runs.each_ref().map(|run| found(run, Finding::Unshipped)), [19, 0]);
+    assert_eq!(runs.each_ref().map(|run| totals(run, "users").failed), [79, 0]);
+    assert_story_mentions("orders-rollout", "19 customers");
+}
