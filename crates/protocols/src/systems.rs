@@ -49,6 +49,7 @@ systems! {
     membership: netsplit_system_membership,
     ping: netsplit_system_ping,
     kubernetes: netsplit_system_kubernetes,
+    docker: netsplit_system_docker,
     prometheus: netsplit_system_prometheus,
     design: netsplit_system_design,
 }

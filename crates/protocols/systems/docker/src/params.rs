@@ -1,0 +1,128 @@
+//! The settings of the daemon, the Compose file and the application.
+
+use netsplit_parts::aliases::{Alias, alias};
+use netsplit_parts::declare::{count, duration, switch};
+use netsplit_parts::record::Setup;
+use netsplit_parts::{choices, parameters};
+use netsplit_sim::declare::Value;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::view::Text;
+
+use crate::HOST_NAME;
+use crate::container::Service;
+
+const MIN_PERIOD: Nanos = 10 * MILLISECOND;
+const HOUR: Nanos = 3600 * SECOND;
+
+parameters! {
+    /// The restart policy and the health check apply to both `web` and `db`.
+    pub(crate) struct Config {
+        restart: RestartPolicy = RestartPolicy::OPTION,
+        max_retries: u32 = count(0, 0, 1000),
+        depends_on: DependsOn = DependsOn::OPTION,
+        live_restore: bool = switch(false),
+        stop_timeout: Nanos = duration(10 * SECOND, 0, HOUR),
+        health_check: bool = switch(true).in_group("health"),
+        health_interval: Nanos = duration(30 * SECOND, MIN_PERIOD, HOUR).in_group("health"),
+        health_timeout: Nanos = duration(30 * SECOND, MIN_PERIOD, HOUR).in_group("health"),
+        health_retries: u32 = count(3, 1, 100).in_group("health"),
+        health_start_period: Nanos = duration(0, 0, HOUR).in_group("health"),
+        health_start_interval: Nanos = duration(5 * SECOND, MIN_PERIOD, HOUR).in_group("health"),
+        watchdog: bool = switch(false).in_group("health"),
+        already_running: bool = switch(true).in_group("application"),
+        web_startup: Nanos = duration(500 * MILLISECOND, MIN_PERIOD, HOUR).in_group("application"),
+        db_startup: Nanos = duration(4 * SECOND, MIN_PERIOD, HOUR).in_group("application"),
+        migration: Nanos = duration(0, 0, HOUR).in_group("application"),
+        reconnect: bool = switch(false).in_group("application"),
+        response_time: Nanos = duration(10 * MILLISECOND, MILLISECOND, 60 * SECOND).in_group("application"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
+    }
+}
+
+choices! {
+    /// When the daemon starts a container again.
+    pub(crate) enum RestartPolicy {
+        /// Never.
+        No = "no",
+        /// After a nonzero exit code, up to `max_retries` times.
+        OnFailure = "on_failure",
+        /// After any exit. `docker stop` lasts only until the daemon restarts.
+        Always = "always",
+        /// After any exit other than by `docker stop`.
+        UnlessStopped = "unless_stopped",
+    }
+}
+
+choices! {
+    /// What Compose waits for before it starts a service that depends on `db`.
+    pub(crate) enum DependsOn {
+        /// The container has started.
+        Started = "service_started",
+        /// The container has passed its health check.
+        Healthy = "service_healthy",
+    }
+}
+
+choices! {
+    /// A planted bug.
+    pub(crate) enum PlantedBug {
+        /// No bug.
+        None = "none",
+        /// After a reboot, the daemon believes that the containers it saved as running still are.
+        TrustsSavedState = "trusts_saved_state",
+        /// Every start resets the restart delay.
+        ResetsBackoff = "resets_backoff",
+        /// The daemon does not save that a container was stopped by hand.
+        ForgetsStop = "forgets_stop",
+    }
+}
+
+pub(crate) const ALIASES: &[Alias] = &[
+    alias("restart", "restart").values(&[
+        ("on-failure", Value::Choice("on_failure")),
+        ("unless-stopped", Value::Choice("unless_stopped")),
+    ]),
+    alias("live-restore", "live_restore"),
+    alias("stop-timeout", "stop_timeout").unit("s"),
+    alias("stop_grace_period", "stop_timeout"),
+    alias("health-interval", "health_interval"),
+    alias("health-timeout", "health_timeout"),
+    alias("health-retries", "health_retries"),
+    alias("health-start-period", "health_start_period"),
+    alias("health-start-interval", "health_start_interval"),
+];
+
+impl Config {
+    /// Returns the project's services in dependency order.
+    pub fn services(&self) -> &'static [Service] {
+        if self.migration > 0 {
+            &[Service::Db, Service::Migrate, Service::Web]
+        } else {
+            &[Service::Db, Service::Web]
+        }
+    }
+
+    pub fn policy(&self, service: Service) -> RestartPolicy {
+        if service == Service::Migrate { RestartPolicy::No } else { self.restart }
+    }
+
+    pub fn has_health_check(&self, service: Service) -> bool {
+        self.health_check && service != Service::Migrate
+    }
+}
+
+pub(crate) fn warnings(setup: &Setup) -> Vec<Text> {
+    let config = Config::of(setup.settings_of(HOST_NAME));
+    let needs_health = config.depends_on == DependsOn::Healthy || config.watchdog;
+    // The first failure that counts can come right at the end of a start period.
+    let first_failure =
+        if config.health_start_period > 0 { config.health_start_period } else { config.health_interval };
+    let unhealthy_after = first_failure + u64::from(config.health_retries - 1) * config.health_interval;
+    let starts_too_slowly = config.db_startup.max(config.web_startup) > unhealthy_after;
+    let warnings = [
+        (needs_health && !config.health_check, "docker-warning-no-check"),
+        (needs_health && config.health_check && starts_too_slowly, "docker-warning-slow-start"),
+        (config.max_retries > 0 && config.restart != RestartPolicy::OnFailure, "docker-warning-retries"),
+    ];
+    warnings.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| Text::new(id)).collect()
+}

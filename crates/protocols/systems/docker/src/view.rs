@@ -1,0 +1,80 @@
+//! The host in the inspector, and the series in the charts.
+
+use netsplit_parts::client::Client;
+use netsplit_parts::declare::gauge;
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::measures;
+use netsplit_sim::node::NodeStatus;
+use netsplit_sim::scene::{Scene, SceneContext};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, localized};
+
+use crate::container::{Container, Health, State, Status};
+use crate::host::Host;
+
+measures! {
+    /// Totals over the host's containers.
+    pub(crate) struct Metrics {
+        containers_running: gauge(),
+        containers_unhealthy: gauge(),
+        restart_count: gauge(),
+    }
+}
+
+impl Host {
+    fn running_count(&self) -> usize {
+        self.containers.0.iter().filter(|container| container.process.is_some()).count()
+    }
+
+    pub fn restart_count(&self) -> u32 {
+        self.containers.0.iter().map(|container| container.record.restart_count).sum()
+    }
+}
+
+/// Returns the STATUS column of `docker ps`, which Docker does not translate.
+fn ps_status(container: &Container) -> String {
+    let code = container.record.exit_code;
+    match (container.record.state, container.health) {
+        (State::Created, _) => "Created".to_owned(),
+        (State::Running, None) => "Up".to_owned(),
+        (State::Running, Some(Health::Starting)) => "Up (health: starting)".to_owned(),
+        (State::Running, Some(Health::Healthy)) => "Up (healthy)".to_owned(),
+        (State::Running, Some(Health::Unhealthy)) => "Up (unhealthy)".to_owned(),
+        (State::Restarting, _) => format!("Restarting ({code})"),
+        (State::Exited, _) => format!("Exited ({code})"),
+    }
+}
+
+pub(crate) fn host(host: &Host, status: &NodeStatus, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Backend, "role-docker-host");
+    if detail == Detail::Dot {
+        return view;
+    }
+    view.caption = localized("phrase-docker-running", &[("count", &host.running_count())]);
+    view.items.push(Item::Fact("docker-restarts", host.restart_count().to_string()));
+    if detail == Detail::Full {
+        let rows = host
+            .config
+            .services()
+            .iter()
+            .map(|service| (service.name().to_owned(), ps_status(&host.containers[*service]), 0));
+        view.items.push(Item::Table(if status.up { "docker-ps" } else { "docker-saved" }, rows.collect()));
+    }
+    view
+}
+
+impl Overview for Host {
+    fn overview(hosts: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
+        let (_, host) = hosts[0];
+        let unhealthy = host.containers.0.iter().filter(|container| container.status() == Status::Unhealthy);
+        let metrics = Metrics {
+            containers_running: host.running_count() as f64,
+            containers_unhealthy: unhealthy.count() as f64,
+            restart_count: f64::from(host.restart_count()),
+        };
+        ClusterView { values: metrics.values(), remedy: host.remedy(), ..ClusterView::default() }
+    }
+
+    fn scene(hosts: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(hosts[0].1, context)
+    }
+}
