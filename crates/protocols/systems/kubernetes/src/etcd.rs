@@ -171,7 +171,8 @@ impl Role<Member> for EtcdMember {
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
-        let mut view = raft::views::node_view(&self.server.replica, status, detail);
+        // Raft's full view assumes that the members are named n1, n2 and so on.
+        let mut view = raft::views::node_view(&self.server.replica, status, detail.min(Detail::Card));
         if detail == Detail::Full {
             let row = |object: &Object| {
                 (

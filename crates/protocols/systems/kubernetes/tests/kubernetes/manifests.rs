@@ -45,6 +45,14 @@ fn everything_else_is_listed_with_its_line() {
 }
 
 #[test]
+fn other_kinds_are_not_mistaken_for_misspellings() {
+    for kind in ["Secret", "ServiceAccount", "ReplicaSet", "DaemonSet", "Endpoints", "VerticalPodAutoscaler"] {
+        let ignored = Manifest::parse(&SHOP.replace("ConfigMap", kind)).unwrap().ignored;
+        assert!(ignored.iter().any(|note| note.text.starts_with(kind)), "{kind}");
+    }
+}
+
+#[test]
 fn the_way_that_a_file_was_saved_or_copied_does_not_matter() {
     for text in [
         format!("\u{feff}{}", SHOP.replace('\n', "\r\n")),
@@ -68,6 +76,8 @@ fn errors_name_their_line_and_cause() {
         ("*labels", "*label", 17, "anchor"),
         ("*labels", "{app: other}", 9, "does not match"),
         ("\"50%\"", "0", 13, "both be 0"),
+        ("Deployment", "Deploymnet", 3, "Expected: Deployment"),
+        ("replicas: 3", "replicas: 1000.0", 70, "total"),
         ("1.5Gi", "1.5GB", 26, "quantity"),
         ("image: shop", "imag: shop", 23, "containers[0].image is missing"),
         ("---\n", "", 40, "---"),
