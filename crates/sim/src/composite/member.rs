@@ -198,7 +198,8 @@ impl Member {
         for mut measurement in core.port.measurements.drain(..) {
             // Clients and delegates are part of their hosts, which measure their own requests.
             let Wiring { hosts, clients, delegates } = &*self.wiring;
-            if !clients.contains(&measurement.node) && !delegates.contains(&measurement.node) {
+            let is_hosted = clients.contains(&measurement.node) || delegates.contains(&measurement.node);
+            if !is_hosted || !matches!(measurement.what, crate::telemetry::Measured::Exchange(..)) {
                 measurement.node = hosts[measurement.node.index()];
                 front.port.measurements.push(measurement);
             }

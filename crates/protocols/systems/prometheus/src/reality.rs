@@ -8,6 +8,7 @@ use netsplit_sim::history::{ObservationKind, Outcome};
 use netsplit_sim::small::{self, Map};
 use netsplit_sim::time::Nanos;
 
+use crate::monitoring::process::Process;
 use crate::monitoring::seconds;
 
 const SLOTS_PER_SCRAPE: u64 = 15;
@@ -30,6 +31,8 @@ pub(crate) struct Outage {
     pub node: u32,
     pub from: Nanos,
     pub to: Nanos,
+    /// The request counter that a crash destroyed, or 0 for a pause.
+    pub lost_counter: u64,
 }
 
 #[derive(Clone)]
@@ -43,6 +46,8 @@ pub(crate) struct Reality {
     last_event: u64,
     /// For each instance that is down, its index in `outages`.
     ongoing: Vec<Option<usize>>,
+    /// The request counter of each instance after the previous event.
+    counters: Vec<u64>,
     pub outages: Rc<Vec<Outage>>,
     pub first_error_at: Option<Nanos>,
 }
@@ -63,13 +68,14 @@ impl Reality {
             start_times: Map::new(),
             last_event: 0,
             ongoing: vec![None; instances as usize],
+            counters: vec![0; instances as usize],
             outages: Rc::default(),
             first_error_at: None,
         }
     }
 
-    pub(crate) fn update(&mut self, core: &Core) {
-        while (self.slots.len() as u64) < core.now / self.slot_width {
+    pub(crate) fn update(&mut self, apps: &[Process], core: &Core) {
+        while (self.slots.len() as u64) < core.now.saturating_sub(1) / self.slot_width {
             self.slots.push(Slot {
                 requests: self.latencies.len() as u32,
                 errors: std::mem::take(&mut self.errors),
@@ -97,11 +103,20 @@ impl Reality {
             }
         }
         for ((node, ongoing), state) in (0..).zip(&mut self.ongoing).zip(&core.nodes) {
+            let Process::App(app) = &apps[node as usize] else { continue };
+            let counter = app.metrics.requests();
+            let lost_counter =
+                std::mem::replace(&mut self.counters[node as usize], counter).saturating_sub(counter);
             // At time 0, the instances start one after another.
             let is_down = core.now > 0 && (!state.up || state.paused());
             if is_down && ongoing.is_none() {
                 *ongoing = Some(self.outages.len());
-                Rc::make_mut(&mut self.outages).push(Outage { node, from: core.now, to: Nanos::MAX });
+                Rc::make_mut(&mut self.outages).push(Outage {
+                    node,
+                    from: core.now,
+                    to: Nanos::MAX,
+                    lost_counter,
+                });
             } else if let Some(index) = ongoing.take_if(|_| !is_down) {
                 Rc::make_mut(&mut self.outages)[index].to = core.now;
             }

@@ -136,14 +136,15 @@ impl Journal {
         if core.trace.last().is_some_and(|record| record.kind != Kind::Arrive) {
             self.record_running(core.now, self.count_running(nodes, core));
         }
+        if let Some(reality) = &mut self.reality {
+            reality.update(nodes, core);
+        }
         let index = self.server.index();
         let [Process::Server(server), Process::Alertmanager(manager), ..] = &mut nodes[index..] else {
             unreachable!("`add_servers` adds both");
         };
         server.targets.clone_from(&self.targets);
-        if let Some(reality) = &mut self.reality {
-            reality.update(core);
-        }
+
         if !core.nodes[index].up {
             self.close_periods(core.now, &|_, _| true);
         }

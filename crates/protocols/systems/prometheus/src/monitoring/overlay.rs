@@ -122,6 +122,17 @@ impl Monitored {
         }
     }
 
+    /// A node that restarts announces its containers again, except for those that were deleted in the meantime.
+    fn forget_containers(&mut self, node: NodeId) {
+        if self.overlay.core().nodes[node.index()].incarnation() > 0 {
+            self.overlay.run_handler(node, |_, journal, _| {
+                Rc::make_mut(&mut journal.targets)
+                    .retain(|_, target| target.node != node || target.endpoint.is_none());
+            });
+            self.publish_targets();
+        }
+    }
+
     fn publish_targets(&mut self) {
         let (journal, core) = (self.overlay.journal(), self.overlay.core());
         let (now, running) = (core.now, journal.count_running(self.overlay.nodes(), core));
@@ -139,7 +150,10 @@ impl Monitored {
             self.overlay.drain(&mut observations);
             for observation in observations.drain(..) {
                 match observation.what {
-                    ObservationKind::Born => self.discover_server(observation.node),
+                    ObservationKind::Born => {
+                        self.forget_containers(observation.node);
+                        self.discover_server(observation.node);
+                    }
                     ObservationKind::NoEffect(index) => drop(self.no_op_entries.add(index)),
                     _ => {}
                 }
@@ -246,7 +260,8 @@ impl Simulation for Monitored {
     fn scene(&self, context: &SceneContext<'_>) -> Scene {
         let mut scene = self.system.scene(context);
         for label in view::server_labels(&self.overlay) {
-            scene.control.push(label.node);
+            // Beside machines, the band at the top is the orchestrator's own control plane.
+            scene.control.extend(scene.machines.is_empty().then_some(label.node));
             scene.labels.push(label);
         }
         scene

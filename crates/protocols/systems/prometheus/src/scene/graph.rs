@@ -58,7 +58,10 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) 
     let displayed = latest.map(|(_, value)| *value).next();
     let segments =
         lines.iter().take(MAX_LINES).rev().flat_map(|line| line.points.chunk_by(|a, b| b.0 - a.0 <= step));
-    let label = text!("scene-prometheus-dashboard-is", value = format(displayed));
+    let label = match displayed {
+        Some(_) => text!("scene-prometheus-dashboard-is", value = format(displayed)),
+        None => text!("scene-prometheus-dashboard-empty"),
+    };
     graph.curves.push(Curve::new("dashboard", label, segments.map(<[_]>::to_vec).collect()).hue(SAMPLE_HUE));
 
     let values = || graph.curves.iter().flat_map(|curve| &curve.segments).flatten().map(|(_, value)| *value);
@@ -85,8 +88,13 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) 
         .zip(actual)
         .is_some_and(|(displayed, actual)| (displayed - actual).abs() > TOLERANCE * actual);
     let tone = if misleads { Tone::Warning } else { Tone::Normal };
+    let unit = |value: Option<f64>| match panel.truth.as_str() {
+        "targets_up" if value.is_some() => text!("scene-prometheus-unit-up"),
+        "error_ratio" if value.is_some() => text!("scene-prometheus-unit-errors"),
+        _ => String::new(),
+    };
     [
-        Counter::new(text!("scene-prometheus-dashboard"), format(displayed)).tone(tone),
-        Counter::new(text!("scene-prometheus-reality"), format(actual)),
+        Counter::new(text!("scene-prometheus-dashboard"), format(displayed)).unit(unit(displayed)).tone(tone),
+        Counter::new(text!("scene-prometheus-reality"), format(actual)).unit(unit(actual)),
     ]
 }

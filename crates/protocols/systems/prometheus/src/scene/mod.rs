@@ -28,7 +28,12 @@ pub(crate) fn scene(monitor: &Monitor<'_>, context: &SceneContext<'_>) -> Scene 
     let (server, alertmanager) = (journal.server.0, journal.alertmanager().0);
     let panel = &journal.config.panel;
 
-    let apps = Group::boxed("app", text!("scene-prometheus-application")).nodes(0..server);
+    let apps = if server <= MAX_FLOWS {
+        Group::default().column()
+    } else {
+        Group::boxed("app", text!("scene-prometheus-application"))
+    }
+    .nodes(0..server);
     scene.columns.extend([apps, Group::default().nodes([server]), Group::default().nodes([alertmanager])]);
     scene.labels.extend(view::server_labels(monitor.run));
     for (node, process) in (0..).zip(monitor.run.nodes()) {
@@ -52,8 +57,7 @@ pub(crate) fn scene(monitor: &Monitor<'_>, context: &SceneContext<'_>) -> Scene 
     let width =
         if panel.run_length == 0 { longest } else { panel.run_length.max(context.now()).min(longest) };
     let from = context.now().saturating_sub(width);
-    let mut board =
-        Tracks::new(text!("scene-prometheus-board"), from, from + width).subtitle(panel.query.clone());
+    let mut board = Tracks::new(title(&panel.truth), from, from + width).subtitle(panel.query.clone());
     board.ticks = ticks(&board, journal.config.scrape_interval);
     scene.counters.extend(graph::add(&mut board, monitor, reality));
     rows::add(&mut board, monitor, reality, context);
@@ -67,6 +71,17 @@ pub(crate) fn scene(monitor: &Monitor<'_>, context: &SceneContext<'_>) -> Scene 
         Chip::new(text!("scene-prometheus-failed-scrape")).fill(Fill::Lost),
     ];
     scene
+}
+
+fn title(truth: &str) -> String {
+    match truth {
+        "request_rate" => text!("scene-prometheus-request-rate"),
+        "error_rate" | "error_ratio" => text!("scene-prometheus-failures"),
+        "latency_p99" => text!("scene-prometheus-tail-latency"),
+        "latency_p50" | "latency_mean" => text!("prometheus-param-latency"),
+        "targets_up" => text!("scene-prometheus-running"),
+        _ => text!("scene-prometheus-dashboard"),
+    }
 }
 
 fn app_state(app: &App, clock: Nanos, shows_latency: bool) -> Note {

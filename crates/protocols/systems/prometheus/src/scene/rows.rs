@@ -11,7 +11,7 @@ use netsplit_sim::time::Nanos;
 use super::{MINUTE, SAMPLE_HUE};
 use crate::monitoring::metrics::REQUESTS;
 use crate::monitoring::{Monitor, RuleKind, nanos, timestamp};
-use crate::reality::Reality;
+use crate::reality::{Outage, Reality};
 
 const MAX_INSTANCES: usize = 3;
 /// Only this many of a row's latest samples show their values.
@@ -23,7 +23,8 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, 
     small::sort_by_key(&mut instances, |node| {
         u64::from(reality.outages.iter().all(|outage| outage.node != *node))
     });
-    instances.truncate(MAX_INSTANCES);
+    // A large map leaves little room for the board.
+    instances.truncate(if instances.len() > 2 * MAX_INSTANCES { 1 } else { MAX_INSTANCES });
     small::sort(&mut instances);
     for node in instances {
         add_instance(board, monitor, reality, context, node);
@@ -35,9 +36,14 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, 
         }
         let periods = || journal.alerts.iter().filter(|period| period.name == rule.name);
         for period in periods() {
+            let RuleKind::Alerting(pending_for) = rule.kind else { break };
             let bar =
                 Span::bar(period.pending_at, period.firing_at.or(period.ended_at).unwrap_or(context.now()));
-            row.push(bar.fill(Fill::Tinted).tone(Tone::Waiting).label(text!("scene-prometheus-pending")));
+            row.push(
+                bar.fill(Fill::Tinted)
+                    .tone(Tone::Waiting)
+                    .label(text!("scene-prometheus-pending", time = length(pending_for))),
+            );
         }
         for (firing_at, ended_at) in periods().filter_map(|period| Some((period.firing_at?, period.ended_at)))
         {
@@ -97,7 +103,11 @@ fn add_instance(
     let mut row = Track::new(
         Header::new(text!("scene-prometheus-scrapes-of", node = name)).id(format!("scrapes-{name}")),
     );
+    let shows_values = config.panel.truth == "request_rate" && width <= 12 * config.scrape_interval;
     for outage in reality.outages.iter().filter(|outage| outage.node == node && outage.to > board.from) {
+        if shows_values && let Some(bracket) = unscraped_requests(monitor, name, outage) {
+            board.brackets.push(bracket);
+        }
         if outage.to - outage.from < width / 100 {
             let marker = Marker::pointer(outage.from, text!("scene-prometheus-restart", node = name));
             board.markers.push(marker.id("restart").tone(Tone::Bad));
@@ -108,7 +118,7 @@ fn add_instance(
         let label = text!("scene-prometheus-outage", node = name, time = length(to - outage.from));
         board.brackets.push(Bracket::new("outage", outage.from, to, Note::new(label, Tone::Bad)));
     }
-    let shows_values = config.panel.truth == "request_rate" && width <= 12 * config.scrape_interval;
+
     let is_counter = |labels: &Labels| labels.get(METRIC_NAME) == REQUESTS && labels.get("instance") == name;
     row.spans.extend(samples(board, monitor, shows_values, &is_counter));
     let failed = monitor
@@ -117,6 +127,18 @@ fn add_instance(
         .filter(|scrape| !scrape.up && scrape.instance == name);
     row.spans.extend(failed.map(|scrape| Span::point(scrape.at).fill(Fill::Lost)));
     board.rows.push(row);
+}
+
+/// Marks the requests that an instance counted between its last scrape and its crash.
+fn unscraped_requests(monitor: &Monitor<'_>, instance: &str, outage: &Outage) -> Option<Bracket> {
+    let (query, interval) =
+        (format!("sum({REQUESTS}{{instance=\"{instance}\"}})"), monitor.settings().scrape_interval);
+    let lines =
+        monitor.query_range(&query, outage.from.saturating_sub(interval), outage.from, interval).ok()?;
+    let (scraped_at, counter) = *lines.first()?.points.last()?;
+    let missed = outage.lost_counter.checked_sub(counter as u64).filter(|missed| *missed > 0)?;
+    let label = text!("scene-prometheus-unscraped", requests = count(missed));
+    Some(Bracket::new("unscraped", scraped_at, outage.from, Note::new(label, Tone::Bad)))
 }
 
 fn add_pager(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, now: Nanos) {
@@ -149,6 +171,6 @@ fn length(time: Nanos) -> String {
     if time < 2 * MINUTE {
         duration(time)
     } else {
-        format!("{} min", decimal(time as f64 / MINUTE as f64, 1))
+        format!("{} min", decimal(time as f64 / MINUTE as f64, u32::from(!time.is_multiple_of(MINUTE))))
     }
 }

@@ -43,7 +43,7 @@ fn every_system_is_scraped_without_changing_its_run() {
             uncounted.push(id.clone());
         }
     }
-    assert_eq!(uncounted, ["ping"], "only a system without clients serves no requests");
+    assert_eq!(uncounted, ["membership", "ping"], "only a system without clients serves no requests");
 }
 
 #[test]
@@ -95,6 +95,16 @@ fn a_crash_of_prometheus_leaves_a_gap_and_a_power_cut_also_loses_samples() {
 }
 
 #[test]
+fn pods_are_targets_until_they_are_deleted() {
+    let run = documents::run(&json!({
+        "version": 1, "duration": "20s", "system": {"algorithm": "kubernetes", "params": {"replicas": 4}},
+        "actions": [{"at": "5s", "kind": "scale", "replicas": 2}], "monitoring": {"scrape_interval": "1s"},
+    }));
+    assert_eq!([4, 19].map(|second| value(&run, r#"count(up{job="web"})"#, second)), [Some(4.0), Some(2.0)]);
+    assert_eq!(value(&run, r#"count(rate(http_requests_total{job="web"}[3s]) > 0)"#, 4), Some(4.0));
+}
+
+#[test]
 fn rewinding_and_links_reproduce_the_samples() {
     let mut run = documents::run(&raft(&json!([{"at": "2.7s", "for": "4s", "kind": "crash", "node": "n1"}])));
     let samples = |run: &Experiment| {
@@ -105,7 +115,10 @@ fn rewinding_and_links_reproduce_the_samples() {
     assert_eq!(notifications(&run), []);
     while !run.advance(10 * SECOND, 7).done {}
     assert_eq!(samples(&run), expected);
-    let linked = scenario::decode(&scenario::encode(run.document()), catalog()).unwrap();
+    let scenario::Decoded::Scenario(linked) = scenario::decode(&scenario::encode(run.document()), catalog())
+    else {
+        panic!("the link is broken")
+    };
     assert_eq!(samples(&stories::run_to_end(&linked)), expected);
 }
 
