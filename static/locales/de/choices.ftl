@@ -221,6 +221,7 @@ topic-replication-lag = Replikationsrückstand
 topic-reproduce-a-paper = publizierte Ergebnisse
 topic-retries = Retries
 topic-scaling-out = horizontale Skalierung
+topic-containers = Container
 topic-server-failure = Serverausfall
 topic-shopping-cart = Warenkorb
 topic-siblings = Siblings

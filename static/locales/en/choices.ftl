@@ -221,6 +221,7 @@ topic-replication-lag = replication lag
 topic-reproduce-a-paper = published results
 topic-retries = retries
 topic-scaling-out = scaling out
+topic-containers = containers
 topic-server-failure = server failure
 topic-shopping-cart = shopping cart
 topic-siblings = siblings

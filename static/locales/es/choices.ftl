@@ -221,6 +221,7 @@ topic-replication-lag = retraso de replicación
 topic-reproduce-a-paper = resultados publicados
 topic-retries = reintentos
 topic-scaling-out = escalado horizontal
+topic-containers = contenedores
 topic-server-failure = fallo de un servidor
 topic-shopping-cart = carrito de la compra
 topic-siblings = siblings

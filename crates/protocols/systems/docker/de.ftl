@@ -106,7 +106,7 @@ breach-docker-unhealthy = { $container } ist ungesund, läuft aber weiter und er
 
 scene-docker-host = Host
 scene-docker-serving = Container bereit
-scene-docker-restarts = Auto-Neustarts
+scene-docker-restarts = Neustarts von web
 scene-docker-failed = Gescheiterte Anfragen
 scene-docker-board = Container im Zeitverlauf
 scene-docker-site = Website
@@ -130,3 +130,7 @@ scene-docker-no-database = beendet, db war nicht bereit
 scene-docker-killed = abgestürzt, kein Neustart
 scene-docker-checks = Fehlschläge: { $count }
 scene-docker-host-down = Der einzige Host ist ausgefallen
+scene-docker-crash = { $container } stürzt ab
+scene-docker-web = Webserver
+scene-docker-db = Datenbank
+scene-docker-daemon = Daemon

@@ -106,7 +106,7 @@ breach-docker-unhealthy = { $container } is unhealthy, but keeps running and rec
 
 scene-docker-host = Host
 scene-docker-serving = Containers serving
-scene-docker-restarts = Policy restarts
+scene-docker-restarts = Restarts of web
 scene-docker-failed = Failed requests
 scene-docker-board = Containers over time
 scene-docker-site = Website
@@ -130,3 +130,7 @@ scene-docker-no-database = exited, db was not ready
 scene-docker-killed = killed, not restarted
 scene-docker-checks = failed checks: { $count }
 scene-docker-host-down = The only host is down
+scene-docker-crash = { $container } crashes
+scene-docker-web = web server
+scene-docker-db = database
+scene-docker-daemon = daemon

@@ -106,7 +106,7 @@ breach-docker-unhealthy = { $container } no está sano, pero sigue en marcha y r
 
 scene-docker-host = Host
 scene-docker-serving = Contenedores listos
-scene-docker-restarts = Autorreinicios
+scene-docker-restarts = Reinicios de web
 scene-docker-failed = Peticiones fallidas
 scene-docker-board = Historial de contenedores
 scene-docker-site = Sitio web
@@ -130,3 +130,7 @@ scene-docker-no-database = terminó, db no estaba listo
 scene-docker-killed = caído, sin reiniciar
 scene-docker-checks = fallos: { $count }
 scene-docker-host-down = El único host está caído
+scene-docker-crash = { $container } se cae
+scene-docker-web = servidor web
+scene-docker-db = base de datos
+scene-docker-daemon = daemon

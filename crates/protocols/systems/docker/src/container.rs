@@ -124,7 +124,10 @@ pub(crate) enum Status {
     Hung,
     Unhealthy,
     Stopping,
-    BackingOff(Nanos),
+    BackingOff {
+        delay: Nanos,
+        exit_code: u32,
+    },
     Exited(u32),
     Stopped,
     /// Recorded as running, but without a process.
@@ -156,7 +159,9 @@ impl Container {
             (Some(Process::Hung), _) => Status::Hung,
             (None, State::Created) => Status::Created,
             (None, State::Running) => self.unreported_exit.map_or(Status::Gone, Status::Exited),
-            (None, State::Restarting) if self.backoff > 0 => Status::BackingOff(self.backoff),
+            (None, State::Restarting) if self.backoff > 0 => {
+                Status::BackingOff { delay: self.backoff, exit_code: self.record.exit_code }
+            }
             (None, _) if self.record.is_manually_stopped => Status::Stopped,
             (None, _) => Status::Exited(self.record.exit_code),
         }

@@ -25,7 +25,7 @@ impl Host {
         self.containers.0.iter().filter(|container| container.process.is_some()).count()
     }
 
-    pub fn restart_count(&self) -> u32 {
+    fn restart_count(&self) -> u32 {
         self.containers.0.iter().map(|container| container.record.restart_count).sum()
     }
 }

@@ -17,11 +17,11 @@ fn run(params: Value, seconds: u64, script: &[(u64, &str)]) -> Experiment {
             _ => actions.push(json!({"at": at, "kind": kind})),
         }
     }
-    let experiment = stories::seek_to_end(&documents::validate(&json!({
+    let experiment = documents::run(&json!({
         "system": {"pattern": "operations", "algorithm": "docker", "params": params},
         "duration": format!("{seconds}s"), "workload": {"clients": 1, "think": "1s"},
         "actions": actions, "faults": faults,
-    })));
+    }));
     results::assert_no_broken_promise(&experiment);
     experiment
 }

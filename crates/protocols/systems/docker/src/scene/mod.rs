@@ -14,6 +14,7 @@ use crate::host::Host;
 use crate::params::{Config, RestartPolicy};
 
 const DAEMON: &str = "dockerd";
+const CONTAINER_HUE: u32 = 1;
 
 pub(crate) fn build(host: &Host, context: &SceneContext<'_>) -> Scene {
     let mut scene = Scene::default();
@@ -24,9 +25,12 @@ pub(crate) fn build(host: &Host, context: &SceneContext<'_>) -> Scene {
     scene.board = Some(Board::Clocks(timeline::board(host, context)));
     scene.legend = timeline::legend();
     let serving = host.containers.0.iter().filter(|container| container.is_serving()).count();
+    // Docker's own count omits `docker restart`, so count the processes since the host booted.
+    let includes_first_start = !host.config.already_running && host.incarnation == 0;
+    let web_restarts = host.containers[Service::Web].run.saturating_sub(u32::from(includes_first_start));
     scene.counters = vec![
         Counter::part(text!("scene-docker-serving"), serving as u64, 2),
-        Counter::count(text!("scene-docker-restarts"), u64::from(host.restart_count())),
+        Counter::count(text!("scene-docker-restarts"), u64::from(web_restarts)),
         Counter::problem(text!("scene-docker-failed"), context.core.tally.failed, Tone::Bad),
     ];
     scene
@@ -45,14 +49,6 @@ fn policy(config: &Config) -> String {
     }
 }
 
-fn hue(service: Service) -> u32 {
-    match service {
-        Service::Web => 1,
-        Service::Db => 2,
-        Service::Migrate => 3,
-    }
-}
-
 fn appearance(service: Service, status: Status) -> (Fill, Note) {
     let is_job = service == Service::Migrate;
     let (fill, text, tone) = match status {
@@ -62,7 +58,7 @@ fn appearance(service: Service, status: Status) -> (Fill, Note) {
         Status::Hung => (Fill::Tinted, text!("scene-docker-hung"), Tone::Warning),
         Status::Unhealthy => (Fill::Tinted, text!("scene-docker-unhealthy"), Tone::Bad),
         Status::Stopping => (Fill::Hatched, text!("scene-docker-stopping"), Tone::Normal),
-        Status::BackingOff(delay) => {
+        Status::BackingOff { delay, .. } => {
             (Fill::Hatched, text!("scene-docker-backoff", delay = duration(delay)), Tone::Warning)
         }
         Status::Exited(0) if is_job => (Fill::Missing, text!("scene-docker-completed"), Tone::Normal),
@@ -81,7 +77,15 @@ fn container_tile(host: &Host, service: Service) -> Process {
     } else if container.status() == Status::Running && container.health == Some(Health::Healthy) {
         state = Note::new(text!("scene-docker-healthy"), Tone::Good);
     }
-    Process::new(Chip::new(service.name()).id(service.name()).hue(hue(service)).fill(fill), state)
+    let purpose = match service {
+        Service::Web => text!("scene-docker-web"),
+        Service::Db => text!("scene-docker-db"),
+        Service::Migrate => String::new(),
+    };
+    Process::new(
+        Chip::new(service.name()).id(service.name()).detail(purpose).hue(CONTAINER_HUE).fill(fill),
+        state,
+    )
 }
 
 fn daemon_tile(host: &Host, context: &SceneContext<'_>) -> Process {
@@ -93,5 +97,8 @@ fn daemon_tile(host: &Host, context: &SceneContext<'_>) -> Process {
         }
         Daemon::Down => (Fill::Missing, text!("scene-docker-down"), Tone::Bad),
     };
-    Process::new(Chip::new(DAEMON).id(DAEMON).fill(fill), Note::new(text, tone))
+    Process::new(
+        Chip::new(DAEMON).id(DAEMON).detail(text!("scene-docker-daemon")).fill(fill),
+        Note::new(text, tone),
+    )
 }

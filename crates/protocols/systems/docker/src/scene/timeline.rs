@@ -2,12 +2,12 @@
 
 use netsplit_sim::fault::{Entry, FaultKind, Selector};
 use netsplit_sim::scene::{
-    Bracket, Chip, Fill, Header, Note, SceneContext, Span, Tone, Track, Tracks, duration,
+    Bracket, Chip, Fill, Header, Marker, Note, SceneContext, Span, Tone, Track, Tracks, duration,
 };
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
 
-use super::{DAEMON, appearance, hue};
+use super::{CONTAINER_HUE, DAEMON, appearance};
 use crate::HOST;
 use crate::container::{EXIT_ERROR, EXIT_KILLED, Service, Status};
 use crate::host::{Host, JournalEntry};
@@ -48,6 +48,7 @@ pub(super) fn board(host: &Host, context: &SceneContext<'_>) -> Tracks {
                 Note::new(text!("scene-docker-checks", count = container.failing_streak), Tone::Warning);
         }
         board.rows.push(track);
+        board.markers.extend(last_crash(service, &periods));
     }
     board.rows.push(row(DAEMON, DAEMON.to_owned(), &periods, |bar, entry| {
         if entry.is_daemon_running {
@@ -65,8 +66,8 @@ pub(super) fn board(host: &Host, context: &SceneContext<'_>) -> Tracks {
 
 pub(super) fn legend() -> Vec<Chip> {
     vec![
-        Chip::new(text!("scene-docker-running")).hue(hue(Service::Web)).fill(Fill::Tinted),
-        Chip::new(text!("scene-docker-starting")).hue(hue(Service::Web)).fill(Fill::Pending),
+        Chip::new(text!("scene-docker-running")).hue(CONTAINER_HUE).fill(Fill::Tinted),
+        Chip::new(text!("scene-docker-starting")).hue(CONTAINER_HUE).fill(Fill::Pending),
         Chip::new(text!("scene-docker-legend-backoff")).fill(Fill::Hatched).tone(Tone::Warning),
     ]
 }
@@ -83,6 +84,16 @@ fn row(id: &str, name: String, periods: &[Period], style: impl Fn(Span, &Journal
     track
 }
 
+/// Points at the container's latest crash that the daemon answered with a restart.
+fn last_crash(service: Service, periods: &[Period]) -> Option<Marker> {
+    let is_crash = |entry: JournalEntry| {
+        matches!(entry.containers[service], Status::BackingOff { exit_code: EXIT_KILLED, .. })
+    };
+    let crash = periods.iter().rfind(|period| period.entry.is_some_and(is_crash))?;
+    let label = text!("scene-docker-crash", container = service.name());
+    Some(Marker::pointer(crash.from, label).id(service.name()).tone(Tone::Bad))
+}
+
 fn down(bar: Span) -> Span {
     bar.fill(Fill::Tinted).tone(Tone::Bad).label(text!("scene-docker-down"))
 }
@@ -91,13 +102,13 @@ fn container_bar(bar: Span, service: Service, status: Status) -> Span {
     let (fill, note) = appearance(service, status);
     let label = match status {
         Status::Gone => return down(bar),
-        Status::BackingOff(delay) => duration(delay),
+        Status::BackingOff { delay, .. } => duration(delay),
         Status::Unhealthy => text!("scene-docker-left-running"),
         Status::Exited(EXIT_ERROR) => text!("scene-docker-no-database"),
         Status::Exited(EXIT_KILLED) => text!("scene-docker-killed"),
         _ => note.text,
     };
-    bar.hue(hue(service))
+    bar.hue(CONTAINER_HUE)
         .fill(if note.tone == Tone::Bad { Fill::Tinted } else { fill })
         .tone(note.tone)
         .label(label)
