@@ -1,7 +1,9 @@
 //! Tests of the built-in lessons and challenges, and the helpers that they share.
 
 mod claims;
+mod deployments;
 mod designs;
+mod monitoring;
 mod searching;
 mod solutions;
 mod tools;
