@@ -45,6 +45,7 @@ dashboard-values = Letzte Werte als Tabelle
 dashboard-time = Zeit
 
 dashboard-alerts = Alarme
+dashboard-board = Scrapes und Alarme
 dashboard-history = Alarmverlauf
 dashboard-state = Zustand
 dashboard-pending = ausstehend

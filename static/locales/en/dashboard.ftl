@@ -45,6 +45,7 @@ dashboard-values = Latest values as a table
 dashboard-time = Time
 
 dashboard-alerts = Alerts
+dashboard-board = Scrapes and alerts
 dashboard-history = Alert history
 dashboard-state = State
 dashboard-pending = pending

@@ -45,6 +45,7 @@ dashboard-values = Últimos valores en una tabla
 dashboard-time = Tiempo
 
 dashboard-alerts = Alertas
+dashboard-board = Scrapes y alertas
 dashboard-history = Historial de alertas
 dashboard-state = Estado
 dashboard-pending = pendiente

@@ -80,7 +80,7 @@ pub fn histories(source: &Dashboard<'_>, rules: &[AlertRule], now: u64) -> Vec<A
         let current = spans.last().filter(|span| span.to > now).map(|span| span.phase);
         AlertHistory { name: rule.alert.clone(), spans, notifications, current }
     };
-    rules.iter().map(history).collect()
+    rules.iter().filter(|rule| rule.record.is_empty()).map(history).collect()
 }
 
 /// Turns overlapping spans into consecutive ones, keeping the most advanced phase at each time.

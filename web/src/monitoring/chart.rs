@@ -12,6 +12,10 @@ use crate::widgets::svg::{estimate_text_width, path, px, svg_text};
 pub const MAX_SERIES: usize = 20;
 const SERIES_CLASSES: [&str; 6] = ["series-0", "series-1", "series-2", "series-3", "series-4", "series-5"];
 const LABEL_HEIGHT: f64 = 15.0;
+/// How much wider a label is than an axis's text.
+const BOLD_WIDTH: f64 = 1.1;
+/// How far a label moves to avoid one stroke of a line (px).
+const CROSSING_COST: usize = 30;
 /// The space above the highest tick, which a label may use (px).
 const TOP: f64 = 20.0;
 /// Points that are closer together get no dots (px).
@@ -141,7 +145,7 @@ fn series(points: &[(u64, f64)], sampling: Sampling, axes: &Axes) -> El {
         .child(path("series-dots", dotted.map(|point| axes.line(&[*point])).collect()))
 }
 
-/// Returns a label above the end of each series, for as many series as there is room.
+/// Returns a label near the end of each series, for as many series as there is room.
 fn labels(plot: &Plot, axes: &Axes) -> Vec<Label> {
     let label = |class, name: &str, value: String, points: &[(u64, f64)]| {
         let y = axes.y(points.last().map_or(0.0, |(_, value)| *value)) - 7.0;
@@ -164,24 +168,32 @@ fn labels(plot: &Plot, axes: &Axes) -> Vec<Label> {
         let text = translate(id, &[("total", count.to_string()), ("shown", MAX_SERIES.to_string())]);
         labels.push(Label { class: "series-count", text, y: axes.bottom });
     }
-    spread(&mut labels, axes.bottom - 6.0);
+    place(&mut labels, plot, axes);
     labels
 }
 
-/// Moves labels apart, keeping their order and keeping them above `lowest`.
-fn spread(labels: &mut [Label], mut lowest: f64) {
-    labels.sort_by(|a, b| a.y.total_cmp(&b.y));
-    let mut highest = 0.0;
-    for label in labels.iter_mut() {
-        if label.y < highest {
-            // Go below the line instead of onto it.
-            label.y = highest.max(label.y + LABEL_HEIGHT + 8.0);
-        }
-        highest = label.y + LABEL_HEIGHT;
-    }
-    for label in labels.iter_mut().rev() {
-        label.y = label.y.min(lowest);
-        lowest = label.y - LABEL_HEIGHT;
+/// Moves each label to the nearest height at which it covers no other label and as few lines as possible.
+fn place(labels: &mut [Label], plot: &Plot, axes: &Axes) {
+    let series = plot.lines.iter().take(SERIES_CLASSES.len()).map(|line| &line.points).chain([&plot.truth]);
+    let mut taken: Vec<f64> = Vec::new();
+    labels.sort_by(|a, b| b.y.total_cmp(&a.y));
+    for label in labels {
+        let left = axes.right - estimate_text_width(&label.text) * BOLD_WIDTH;
+        let strokes: Vec<(f64, f64)> = series
+            .clone()
+            .flat_map(|points| points.windows(2))
+            .filter(|pair| axes.x(pair[1].0) > left)
+            .map(|pair| (axes.y(pair[0].1), axes.y(pair[1].1)))
+            .collect();
+        let cost = |y: f64| {
+            let crosses = |(a, b): &&(f64, f64)| a.min(*b) < y + 5.0 && a.max(*b) > y - 13.0;
+            let crossings = strokes.iter().filter(crosses).take(4).count();
+            let covers_label = taken.iter().any(|other| (other - y).abs() < LABEL_HEIGHT);
+            (covers_label, crossings * CROSSING_COST + (y - label.y).abs() as usize)
+        };
+        let heights = (12..axes.bottom as u32 - 4).step_by(3).map(f64::from);
+        label.y = heights.min_by_key(|y| cost(*y)).unwrap_or(label.y);
+        taken.push(label.y);
     }
 }
 

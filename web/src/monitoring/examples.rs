@@ -1,5 +1,7 @@
 //! Example queries, and the true series that corresponds to a query.
 
+pub const RATE_BY_JOB: &str = "sum by (job) (rate(http_requests_total[$__rate_interval]))";
+
 /// The message id and the text of each example.
 pub const EXAMPLES: [(&str, &str); 10] = [
     ("dashboard-truth-request-rate", "sum(rate(http_requests_total[$__rate_interval]))"),

@@ -16,7 +16,9 @@ const LABEL_PADDING: f64 = 9.0;
 pub fn draw(state: &DashboardState, area: &AlertArea<'_>) -> El {
     let rows = state.alert_rows.max(1);
     let height = area.height / rows as f64;
-    let histories = state.alerts.iter().filter(|history| !history.spans.is_empty());
+    // If rules have to share rows, those that were never active take none.
+    let histories =
+        state.alerts.iter().filter(|history| state.alerts.len() <= rows || !history.spans.is_empty());
     el("g").class("alert-lane").children(histories.enumerate().map(|(index, history)| {
         row(history, &AlertArea { x: area.x, top: area.top + height * (index % rows) as f64, height })
     }))
@@ -24,7 +26,7 @@ pub fn draw(state: &DashboardState, area: &AlertArea<'_>) -> El {
 
 fn row(history: &AlertHistory, &AlertArea { x, top, height }: &AlertArea<'_>) -> El {
     let middle = top + height / 2.0;
-    let radius = (height * 0.42).min(7.5);
+    let radius = (height * 0.42).min(7.0);
     let label = |left: f64, right: f64, text: &str| {
         let fits = height >= MIN_LABELED_HEIGHT && estimate_text_width(text) + LABEL_PADDING <= right - left;
         fits.then(|| svg_text("", px(left + LABEL_PADDING), px(middle + 3.5)).child(text.to_owned()))
@@ -37,7 +39,10 @@ fn row(history: &AlertHistory, &AlertArea { x, top, height }: &AlertArea<'_>) ->
         )))
     };
     // The rule's name goes before its first bar, or else into every bar that has room for it.
-    let start = history.spans.first().map_or(0.0, |span| x(span.from));
+    let Some(start) = history.spans.first().map(|span| x(span.from)) else {
+        let text = format!("{}: {}", history.name, raw_message("dashboard-inactive"));
+        return el("g").class("alert-inactive").child(label(x(0), x(u64::MAX), &text));
+    };
     let name = label(x(0), start, &history.name)
         .map(|_| svg_text("alert-name", px(start - 6.0), px(middle + 3.5)).child(&history.name));
     let bar = |span: &Span| {
@@ -51,9 +56,13 @@ fn row(history: &AlertHistory, &AlertArea { x, top, height }: &AlertArea<'_>) ->
     let resolution = |span: &Span| {
         let next = history.spans.iter().find(|next| next.from > span.to).map_or(u64::MAX, |next| next.from);
         let text = raw_message("dashboard-resolved");
+        // The label follows any diamond that it would cover.
+        let label_end = x(span.to) + estimate_text_width(text) + 2.0 * LABEL_PADDING;
+        let diamonds = history.notifications.iter().map(|(time, _)| x(*time));
+        let left = diamonds.filter(|center| *center < label_end).fold(x(span.to), f64::max);
         group("alert-resolved", text, span.to)
             .child(rect("", x(span.to), middle - radius, 3.0, px(radius * 2.0)))
-            .child(label(x(span.to), x(next), text))
+            .child(label(left, x(next), text))
     };
     let notification = |&(time, is_firing): &(u64, bool)| {
         let text = raw_message(if is_firing { "dashboard-sent-firing" } else { "dashboard-sent-resolved" });

@@ -36,6 +36,8 @@ pub struct DashboardState {
     pub is_new_run: bool,
     /// Whether the run or the panel has changed since the plot was computed.
     pub is_stale: bool,
+    /// The time and the number of events for which the plot was computed.
+    pub(super) cursor: (u64, u64),
     /// The wall-clock time before which playback does not run the query again.
     pub(super) next_query_ms: f64,
 }
@@ -63,19 +65,14 @@ impl DashboardState {
         self.panel.query.clone_from(&self.draft);
     }
 
-    /// Moves to the time `now`. The query runs again only if that adds or removes a point.
+    /// Runs the query and reads the alerts up to the time `now`.
     pub(super) fn follow(&mut self, source: &Dashboard<'_>, now: u64, duration: u64) {
         let step = self.panel.step.map_or_else(|| source.auto_step(0, duration), |step| step.nanos());
-        let query_sampling = Sampling::new(step, now);
-        if self.is_stale || query_sampling != self.plot.query_sampling {
-            self.plot.run_query(source, &self.panel.query, query_sampling);
-            self.metric_names = source.metric_names();
-        }
-        let truth_sampling =
-            Sampling { from: query_sampling.from, ..Sampling::new(source.truth_step(), now) };
-        if self.is_stale || truth_sampling != self.plot.truth_sampling {
-            self.plot.measure_truth(source, &self.panel.truth, truth_sampling);
-        }
+        let sampling = Sampling::new(step, now);
+        self.plot.run_query(source, &self.panel.query, sampling);
+        let truth_sampling = Sampling { from: sampling.from, ..Sampling::new(source.truth_step(), now) };
+        self.plot.measure_truth(source, &self.panel.truth, truth_sampling);
+        self.metric_names = source.metric_names();
         self.alerts = alerts::histories(source, &self.config.rules, now);
         self.is_server_up = source.is_server_up();
         self.warnings = source.warnings();

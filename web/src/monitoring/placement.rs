@@ -10,7 +10,7 @@ use crate::dashboard::Slot;
 /// The narrowest window in which the workbench always shows its right column (px).
 const SIDE_COLUMN_WIDTH: f64 = 1180.0;
 /// The height of a panel without a chart (px).
-const EDITOR_HEIGHT: f64 = 126.0;
+const EDITOR_HEIGHT: f64 = 112.0;
 /// On a lower stage, the chart also replaces the rows that accompany a graph (px).
 const MIN_SHARED_HEIGHT: f64 = 520.0;
 /// From this window height on, the panel fits below both the map and the board (px).
@@ -31,6 +31,8 @@ pub struct Surroundings {
     pub stage: (f64, f64),
     /// Whether there is a single stage that can give up half of its width.
     pub can_split_stage: bool,
+    /// Whether the open tab, such as the inspector, needs the whole right column.
+    pub needs_side_column: bool,
     pub has_board: bool,
     pub has_graph: bool,
     /// Whether a story's callouts may point at the board.
@@ -59,7 +61,9 @@ impl Surroundings {
             Slot::BelowStage => self.has_board && height < TALL_WINDOW,
         };
         let needs_board = self.is_narrated || (self.layout == Layout::Lesson && !self.has_graph);
-        let starts_folded = (displaces_board && needs_board) || height < 480.0;
+        let starts_folded = (displaces_board && needs_board)
+            || (slot == Slot::Side && self.needs_side_column)
+            || height < 480.0;
         let is_folded = slot != Slot::Stage && self.prefers_folded.unwrap_or(starts_folded);
         let keeps_graph = slot == Slot::Stage && self.has_graph && self.is_narrated && !self.is_edited;
         let has_chart = !is_folded && !keeps_graph;
@@ -85,7 +89,7 @@ impl Surroundings {
 
     fn area(&self, has_chart: bool, is_below_board: bool) -> Rect {
         let (right, bottom) = (self.stage.0 - 12.0, self.stage.1 - 2.0);
-        let width = (right * if self.has_graph { 0.56 } else { 0.46 }).round();
+        let width = (right * if self.has_graph { 0.5 } else { 0.46 }).round();
         let height = match (has_chart, is_below_board) {
             (false, _) => EDITOR_HEIGHT,
             (true, true) => (bottom * if self.has_graph { 0.6 } else { 0.48 }).round(),

@@ -127,7 +127,7 @@ impl Plot {
         let is_shared = |part: &str| self.lines.iter().all(|line| parts(line).any(|other| other == part));
         let distinct: Vec<&str> = parts(line)
             .filter(|part| !is_shared(part))
-            .map(|part| part.trim_start_matches("instance="))
+            .map(|part| part.trim_start_matches("instance=").trim_start_matches("job="))
             .collect();
         match distinct.as_slice() {
             _ if self.lines.len() == 1 => raw_message("dashboard-shows").to_owned(),

@@ -4,7 +4,7 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::monitoring::{self, Monitoring, Panel};
 use netsplit_lab::scenario::{Duration, Problems, Scenario, limits};
 
-use super::examples::matching_truth;
+use super::examples::{RATE_BY_JOB, matching_truth};
 use super::model::DashboardState;
 use super::placement::{Layout, Surroundings};
 use crate::app::App;
@@ -14,7 +14,7 @@ use crate::navigation::history::SEEK_BUDGET_MS;
 use crate::playback::model::PlayState;
 use crate::run::model::error_toast;
 use crate::shell::mode::Mode;
-use crate::shell::model::{Dialog, Drawer, Toast};
+use crate::shell::model::{Dialog, Drawer, Tab, Toast};
 
 /// During playback, the dashboard waits this many times as long as its last update took.
 const REST_FACTOR: f64 = 20.0;
@@ -70,14 +70,18 @@ pub fn store_panel(scenario: &mut Scenario, panel: &Panel) {
 }
 
 fn add_prometheus(app: &mut App) {
-    let config = Monitoring::for_run(app.run.scenario.duration);
+    let mut config = Monitoring::for_run(app.run.scenario.duration);
+    // A request passes through several parts of a design, so their sum would count it several times.
+    if app.run.scenario.is_design() {
+        RATE_BY_JOB.clone_into(&mut config.panel.query);
+    }
     if let Err(problems) = rerun(app, Some(&config), "dashboard-added") {
         return app.show_toast(error_toast(&problems));
     }
     if app.ui.mode == Mode::Story {
         app.set_story_mode(false);
     }
-    app.ui.drawer = Drawer::Closed;
+    (app.ui.drawer, app.ui.tab) = (Drawer::Closed, Tab::Metrics);
 }
 
 /// Runs the scenario again with the form's settings, or without Prometheus. On failure, the form says why.
@@ -129,7 +133,9 @@ pub fn refresh(app: &mut App) {
     }
     let start_ms = browser::now_ms();
     let is_moving = (session.playback.playing && !session.is_resting()) || session.seek_target.is_some();
-    if state.is_stale || !is_moving || start_ms >= state.next_query_ms {
+    let cursor = (session.now(), session.event_count());
+    if state.is_stale || (cursor != state.cursor && (!is_moving || start_ms >= state.next_query_ms)) {
+        state.cursor = cursor;
         state.follow(&source, session.now(), session.duration());
         state.next_query_ms = start_ms + (browser::now_ms() - start_ms) * REST_FACTOR;
     }
@@ -154,7 +160,8 @@ fn surroundings(app: &App, state: &DashboardState, is_finished: bool) -> Surroun
         window: browser::viewport_size(),
         stage: app.surfaces.stage_size,
         can_split_stage: !is_design && !run.is_comparing() && !has_end_card && ui.sheet.is_none(),
-        has_board: board.is_some(),
+        has_board: board.is_some() && (is_narrated || !app.stage.board.is_folded),
+        needs_side_column: ui.tab != Tab::Metrics,
         has_graph: run.scenario.system.algorithm == monitoring::SYSTEM && !run.is_comparing(),
         is_narrated,
         is_edited: state.panel != state.config.panel,

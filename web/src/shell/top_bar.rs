@@ -2,6 +2,7 @@
 
 use netsplit_lab::Frame;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::scenario::monitoring;
 use yew::prelude::*;
 
 use super::mode::Mode;
@@ -40,7 +41,10 @@ pub fn run_title(run: &Run) -> RunTitle {
     let algorithm = params::algorithm_of(&run.catalog, scenario);
     let name =
         algorithm.map_or_else(|| scenario.system.algorithm.clone(), |algorithm| algorithm.label.clone());
-    let mut subtitle = format!("{name}, {}", translate_count("count-nodes", server_count(&run.frame)));
+    // Monitoring does not change the size of the cluster.
+    let monitors = run.frame.nodes.iter().filter(|node| monitoring::NODES.contains(&node.name.as_str()));
+    let servers = server_count(&run.frame).saturating_sub(monitors.count() as u64);
+    let mut subtitle = format!("{name}, {}", translate_count("count-nodes", servers));
     let clients = client_count(&run.frame);
     if clients > 0 && !scenario.is_design() {
         subtitle = format!("{subtitle}, {}", translate_count("count-clients", clients));

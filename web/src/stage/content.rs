@@ -1,6 +1,7 @@
 //! Decides what the stage shows: when a snapshot of the run is taken, with which board and which spotlight.
 
-use netsplit_lab::scene::{Board, Marker};
+use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::scene::{Board, Fill, Marker};
 use netsplit_lab::stage::{Snapshot, Spotlight};
 
 use super::render::is_crowd;
@@ -36,11 +37,10 @@ impl App {
         if let Some(position) = frame.sought {
             mark_key(&mut snapshot, position, &self.charts.lookup_key);
         }
-        // The dashboard's chart has the same data as the board's graph.
-        if let (Some(Board::Clocks(tracks)), Some(dashboard)) =
-            (&mut snapshot.scene.board, &self.run.dashboard)
+        if self.run.dashboard.as_ref().is_some_and(|dashboard| dashboard.placement.has_chart)
+            && !self.run.is_comparing()
         {
-            tracks.graph.take_if(|_| dashboard.placement.has_chart && !self.run.is_comparing());
+            remove_graph(&mut snapshot);
         }
         self.stage.renderer.set_snapshot(snapshot);
         if let Some(second_run) = session.second_run() {
@@ -66,6 +66,20 @@ impl App {
             Spotlight { subjects: selected.map(|node| node.name.clone()).collect(), callout: String::new() };
         let choice = self.stage.board.choice.clone().filter(|_| self.ui.mode == Mode::Workbench);
         (spotlight, choice.or_else(|| session.scenario.board()))
+    }
+}
+
+/// Removes a board's graph with its query, its counters and the legend entry for its shaded area. The
+/// dashboard's chart replaces them, and may have another query.
+fn remove_graph(snapshot: &mut Snapshot) {
+    let scene = &mut snapshot.scene;
+    if let Some(Board::Clocks(tracks)) = &mut scene.board
+        && tracks.graph.take().is_some()
+    {
+        tracks.title = raw_message("dashboard-board").to_owned();
+        tracks.subtitle.clear();
+        scene.counters.clear();
+        scene.legend.retain(|chip| chip.fill != Fill::Faded);
     }
 }
 

@@ -36,7 +36,7 @@ const CENTER_Y: f64 = 18.0;
 const HEIGHT: f64 = 64.0;
 const NARROW_HEIGHT: f64 = 36.0;
 /// The height that each row of alerts adds in those two cases (px).
-const ALERT_HEIGHT: f64 = 18.0;
+const ALERT_HEIGHT: f64 = 20.0;
 const NARROW_ALERT_HEIGHT: f64 = 6.0;
 /// The thickness of the bar in normal, slow and slowest segments (px).
 const NORMAL_THICKNESS: f64 = 4.0;

@@ -6,7 +6,7 @@ use super::Dashboard;
 use crate::run::recording::metrics::Bucket;
 
 /// A point covers further buckets until it has this many requests, so that light traffic is not just noise.
-const MIN_REQUESTS: u64 = 50;
+const MIN_REQUESTS: u64 = 150;
 /// A 99th percentile needs more requests than an average does.
 const MIN_REQUESTS_FOR_P99: u64 = 500;
 /// The most buckets that a point covers.
