@@ -24,7 +24,8 @@ pub(super) struct Requests {
     /// The CPU time used since `sampled_at`.
     cpu_time: Nanos,
     sampled_at: Nanos,
-    work_started_at: Nanos,
+    /// When the container itself last began to serve a request.
+    work_started_at: Option<Nanos>,
 }
 
 impl Requests {
@@ -38,6 +39,13 @@ impl Requests {
 }
 
 impl Container {
+    /// Returns the CPU time that the open requests need. It is 0 if a design's service handles them.
+    pub fn backlog(&self) -> Nanos {
+        self.requests
+            .work_started_at
+            .map_or(0, |_| self.requests.open.len() as u64 * self.config.request_time)
+    }
+
     pub(super) fn accept(&mut self, call: Call, ctx: &mut Context<'_>) {
         if !ctx.is_attached() && self.requests.open.len() >= MAX_OPEN_REQUESTS {
             ctx.count_response(Some(self.run.pod), 503, 0);
@@ -57,7 +65,7 @@ impl Container {
 
     fn serve_next(&mut self, ctx: &mut Context<'_>) {
         if let Some(&(call, _)) = self.requests.open.front() {
-            self.requests.work_started_at = ctx.elapsed();
+            self.requests.work_started_at = Some(ctx.elapsed());
             ctx.start_work(
                 self.config.request_time,
                 Timer::Container(self.run, ContainerTimer::Served(call)),
@@ -75,11 +83,11 @@ impl Container {
             if has_failed { (500, Answer::Refused(Cause::Error)) } else { (200, Answer::Ok(None)) };
         ctx.count_response(Some(self.run.pod), code, ctx.elapsed() - arrived_at);
         self.answer(call, answer, ctx);
-        if ctx.is_attached() {
-            self.requests.cpu_time += self.config.request_time;
-        } else {
-            self.requests.cpu_time += ctx.elapsed() - self.requests.work_started_at;
+        if let Some(started_at) = self.requests.work_started_at {
+            self.requests.cpu_time += ctx.elapsed() - started_at;
             self.serve_next(ctx);
+        } else {
+            self.requests.cpu_time += self.config.request_time;
         }
     }
 
