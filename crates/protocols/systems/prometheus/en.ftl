@@ -35,6 +35,7 @@ role-prometheus = Prometheus
 role-alertmanager = Alertmanager
 role-prometheus-app = Instance
 prometheus-counter = Request counter
+prometheus-last-scrape = Timestamp of the last scrape (ms)
 prometheus-next-scrape = Next scrape
 prometheus-stored-series = Time series
 prometheus-targets = Latest value of up

@@ -50,7 +50,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
         (graph, graph_area)
     });
     let has_axis = unit != Unit::Keys || !tracks.ticks.is_empty();
-    let axis_height = if has_axis && area.height >= 70.0 { AXIS_STRIP } else { 0.0 };
+    let axis_height = if has_axis && (area.height >= 70.0 || graph.is_some()) { AXIS_STRIP } else { 0.0 };
     let rows_area = area.trim(0.0, MARKER_STRIP, 0.0, axis_height);
     let is_subject = |track: &Track| {
         headers::is_subject(painter, &track.header)

@@ -18,7 +18,7 @@ const MODULES: [(&str, &[&str]); 7] = [
     ("boards::queue", &["Board::Queue"]),
     ("boards::dataflow", &["Board::Dataflow"]),
     ("boards::inventory", &["Board::Inventory"]),
-    ("boards::graph", &["Board::Graph"]),
+    ("boards::graph", &["Graph::default"]),
     ("map::machines", &["Machine::new"]),
 ];
 

@@ -133,6 +133,12 @@ impl Node for Process {
         }
     }
 
+    fn synced(&mut self, _ticket: u64, _ctx: &mut Ctx<'_, Self>) {
+        if let Self::Server(server) = self {
+            server.awaits_disk = false;
+        }
+    }
+
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
         match self {
             Self::Client(client) => as_client(ctx, |ctx| client.connection_lost(peer, ctx)),

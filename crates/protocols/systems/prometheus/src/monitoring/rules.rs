@@ -69,18 +69,21 @@ impl Server {
         ctx: &mut Ctx<'_, Process>,
     ) -> Vec<(Labels, f64)> {
         let (now, name) = (ctx.clock(), &self.config.rules[rule as usize].name);
-        let note = |id| Text::new(id).with("alert", name.clone());
+        let note = |id, labels: &Labels| match labels.get("instance") {
+            "" => Text::new(id).with("alert", name.clone()),
+            instance => Text::new(id).with("alert", format!("{name} ({instance})")),
+        };
         let mut is_firing = BTreeMap::new();
         for sample in result {
             let key = (rule, sample.labels.with(METRIC_NAME, ""));
             let mut alert =
                 self.alerts.remove(&key).filter(|alert| alert.resolved_at.is_none()).unwrap_or_else(|| {
-                    ctx.notable(|| note("prometheus-alert-pending"));
+                    ctx.notable(|| note("prometheus-alert-pending", &key.1));
                     ActiveAlert { active_at: now, ..ActiveAlert::default() }
                 });
             if alert.fired_at.is_none() && now >= alert.active_at + pending_for {
                 alert.fired_at = Some(now);
-                ctx.notable(|| note("prometheus-alert-firing"));
+                ctx.notable(|| note("prometheus-alert-firing", &key.1));
             }
             is_firing.insert(key.1.clone(), alert.fired_at.is_some());
             self.alerts.insert(key, alert);
@@ -91,7 +94,7 @@ impl Server {
             (_, Some(resolved_at)) => now <= resolved_at + RESOLVED_RETENTION,
             (_, None) => {
                 (alert.resolved_at, alert.sent_at) = (Some(now), None);
-                ctx.notable(|| note("prometheus-alert-resolved"));
+                ctx.notable(|| note("prometheus-alert-resolved", labels));
                 true
             }
         });

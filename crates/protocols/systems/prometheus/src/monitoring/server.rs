@@ -94,7 +94,9 @@ pub(crate) struct Server {
     in_flight: BTreeMap<u64, Target>,
     last_number: u64,
     /// The start of the scrapes in flight, as a timestamp and on the monotonic clock.
-    scrape_start: (i64, Nanos),
+    pub(super) scrape_start: (i64, Nanos),
+    /// Whether the disk has yet to respond since the last scrape started.
+    pub(super) awaits_disk: bool,
 }
 
 /// Advances `due` to the next tick and sets its timer. Ticks that were missed during a pause are dropped.
@@ -119,6 +121,7 @@ impl Server {
             in_flight: BTreeMap::new(),
             last_number: 0,
             scrape_start: (0, 0),
+            awaits_disk: false,
         }
     }
 
@@ -135,6 +138,11 @@ impl Server {
 
     pub(super) fn scrape(&mut self, ctx: &mut Ctx<'_, Process>) {
         self.fail_scrapes(&|_, _| true, ctx);
+        // A stalled disk blocks appends to the log, and with them the scrape loop.
+        if std::mem::replace(&mut self.awaits_disk, true) {
+            return schedule_tick(&mut self.scrape_due, self.config.scrape_interval, Timer::Scrape, ctx);
+        }
+        ctx.sync_other_file(0);
         let time = timestamp(ctx.clock());
         self.scrape_start = (time, ctx.elapsed());
         let is_removed = |labels: &&Labels| !self.targets.contains_key(labels.get("instance"));

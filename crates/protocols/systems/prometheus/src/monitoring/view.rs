@@ -35,6 +35,7 @@ pub(super) fn observe(process: &Process, status: &NodeStatus, detail: Detail) ->
         Process::Server(server) => {
             view.caption = text!("phrase-prometheus-samples", samples = server.store.sample_count());
             if status.up {
+                view.items.push(Item::Fact("prometheus-last-scrape", server.scrape_start.0.to_string()));
                 let remaining = server.scrape_due.saturating_sub(status.elapsed);
                 view.items.push(Item::Timer(
                     "prometheus-next-scrape",
