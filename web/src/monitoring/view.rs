@@ -1,6 +1,7 @@
 //! The panel: a header, the query editor and the chart.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::scenario::monitoring;
 use yew::Callback;
 
 use super::alerts::AlertHistory;
@@ -79,9 +80,15 @@ fn header(page: &Page<'_>) -> El {
             .attr("aria-expanded", !placement.is_folded)
     });
     let open = page.icon_button("i-sliders", "dashboard-open", DashboardMsg::OpenDialog);
+    let summary = match page.run.scenario.system.algorithm.as_str() {
+        _ if !placement.is_folded => source_status(page.state),
+        // This system's own counters already show the values.
+        monitoring::SYSTEM => el("p").child(el("code").child(&panel.query)),
+        _ => current_values(page.state),
+    };
     el("header")
         .child(el("h2").child(run_name).child(translate(&title_id, &[])))
-        .child(if placement.is_folded { current_values(page.state) } else { source_status(page.state) })
+        .child(summary)
         .child(most_urgent_alert(&page.state.alerts))
         .child(open.attr("aria-haspopup", "dialog"))
         .child(fold)
