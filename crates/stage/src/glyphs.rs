@@ -201,6 +201,16 @@ impl Painter<'_> {
         self.anchor(&chip.id, area);
     }
 
+    /// Draws a chip whose warning or bad tone is a ring around it, unless the chip is solid.
+    pub fn ringed_chip(&mut self, area: Rect, font: Font, chip: &Chip) {
+        if chip.fill == Fill::Solid || !matches!(chip.tone, Tone::Warning | Tone::Bad) {
+            return self.chip(area, font, chip);
+        }
+        self.chip(area, font, &chip.clone().tone(Tone::Normal));
+        let margin = (area.width.min(area.height) * 0.1 - 0.5).clamp(0.0, 2.0);
+        self.outline(area.grow(margin), 3.0 + margin, self.color(0, chip.tone).stroke(1.7));
+    }
+
     /// Draws the symbol for a kind of message.
     pub fn message(&mut self, center: Point, kind: &MessageKind) {
         let color = Color::of_message(kind.role);

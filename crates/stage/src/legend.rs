@@ -1,6 +1,6 @@
 //! The legend: the system's samples for its board, and the symbols that are currently on the map.
 
-use netsplit_sim::scene::{Chip, FlowKind};
+use netsplit_sim::scene::{Board, Chip, FlowKind};
 use netsplit_sim::text;
 use netsplit_sim::view::Mark;
 
@@ -38,10 +38,12 @@ pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
             items.push(LegendItem { swatch: painter.shapes, label: snapshot.text(label) });
         }
     };
+    let has_rings = matches!(snapshot.scene.board, Some(Board::Inventory(_)));
     for chip in &snapshot.scene.legend {
         let sample = Chip::new("").hue(chip.hue).fill(chip.fill).tone(chip.tone);
         add(true, &chip.label, &|painter| {
-            painter.chip(Rect::around(center, 14.0, 14.0), bold(11.0), &sample)
+            let draw = if has_rings { Painter::ringed_chip } else { Painter::chip };
+            draw(painter, Rect::around(center, 14.0, 14.0), bold(11.0), &sample);
         });
     }
     for (mark, id) in
@@ -77,7 +79,7 @@ pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
         painter.line(corners.collect(), Color::BAD.stroke(1.8));
     });
     let has_timer = snapshot.actors.iter().any(|actor| actor.timer.is_some() && actor.status == Status::Up);
-    add(has_timer, &text!("scene-legend-timer"), &|painter| {
+    add(has_timer && snapshot.scene.machines.is_empty(), &text!("scene-legend-timer"), &|painter| {
         painter.line(center.arc(7.0, 0.0, 0.7), Color::STRONG_LINE.stroke(2.0));
     });
     items

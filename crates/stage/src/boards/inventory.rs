@@ -174,12 +174,7 @@ fn draw_row(painter: &mut Painter<'_>, row: &InventoryRow, columns: &Columns, ar
 fn draw_item(painter: &mut Painter<'_>, item: Option<&Chip>, area: Rect) {
     match item {
         None => painter.circle(area.center(), 1.3, Some(Color::STRONG_LINE.into()), None),
-        Some(chip) if is_alarming(chip.tone) => {
-            painter.chip(area, ITEM_FONT, &chip.clone().tone(Tone::Normal));
-            let margin = (area.width.min(area.height) * 0.1 - 0.5).clamp(0.0, 2.0);
-            painter.outline(area.grow(margin), 3.0 + margin, painter.color(0, chip.tone).stroke(1.7));
-        }
-        Some(chip) => painter.chip(area, ITEM_FONT, chip),
+        Some(chip) => painter.ringed_chip(area, ITEM_FONT, chip),
     }
 }
 

@@ -19,6 +19,7 @@ pub(super) struct Line {
     label: String,
     color: Color,
     dimmed: bool,
+    ends_at_machine: bool,
 }
 
 pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_nodes: &[u32]) -> Vec<Line> {
@@ -55,7 +56,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_node
             LinkState::Degraded(name) if !lines.iter().any(|line: &Line| line.label == *name) => name.clone(),
             _ => String::new(),
         };
-        lines.push(Line { route, label, color: Color::BAD, dimmed: false });
+        lines.push(Line { route, label, color: Color::BAD, dimmed: false, ends_at_machine: false });
         picture.lines.push(link.ends);
     }
     for flow in &snapshot.scene.flows {
@@ -71,7 +72,13 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_node
         painter.anchor(&flow.id, Rect::around(route.point_at(0.5), 10.0, 10.0));
         let color =
             tone_color(flow.tone, if flow.kind == FlowKind::Pipe { Color::INK } else { Color::FAINT });
-        lines.push(Line { route, label: painter.translate(&flow.label), color, dimmed: painter.dimmed });
+        lines.push(Line {
+            route,
+            label: painter.translate(&flow.label),
+            color,
+            dimmed: painter.dimmed,
+            ends_at_machine: snapshot.machine(flow.to).is_some(),
+        });
         picture.lines.push((flow.from, flow.to));
     }
     lines
@@ -125,7 +132,10 @@ pub(super) fn draw_labels(painter: &mut Painter<'_>, lines: &[Line], bounds: Rec
                 [(at.offset(11.0, 0.0), Align::Left), (at.offset(-11.0, 0.0), Align::Right)]
             }
         };
-        let places: Vec<_> = [0.35, 0.5, 0.25, 0.65, 0.15, 0.8].into_iter().flat_map(places_near).collect();
+        // Lines fan out toward machines, so their labels are easier to tell apart near that end.
+        let fractions =
+            line.ends_at_machine.then_some(0.78).into_iter().chain([0.35, 0.5, 0.25, 0.65, 0.15, 0.8]);
+        let places: Vec<_> = fractions.flat_map(places_near).collect();
         painter.dimmed = line.dimmed;
         painter.placed(bounds, &places, regular(11.5), line.color, &line.label);
     }

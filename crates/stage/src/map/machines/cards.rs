@@ -1,6 +1,7 @@
 //! Draws the nodes around the machines, as cards with centered text.
 
 use netsplit_sim::scene::Tone;
+use netsplit_sim::view::Mark;
 
 use crate::geometry::{Rect, point};
 use crate::map::nodes::draw_body;
@@ -24,6 +25,14 @@ pub(super) fn draw_frame(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
     if painter.is_subject(&actor.name) && !matches!(actor.state.tone, Tone::Warning | Tone::Bad) {
         painter.outline(body, (body.height / 5.0).min(8.0), Color::INK.stroke(1.4));
     }
+    if actor.has_crown() {
+        painter.crown(
+            point(body.center().x, body.y + 1.0),
+            0.45,
+            Color::MUTED,
+            actor.mark == Mark::LeaderInDoubt,
+        );
+    }
     painter.taken.push(body);
     painter.anchor(&actor.name, body);
 }
@@ -32,12 +41,15 @@ pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
     draw_frame(painter, actor, body);
     let width = body.width - 4.0;
     let Some(max_state_lines) = (((body.height - 2.0) / LINE_HEIGHT) as usize).checked_sub(1) else { return };
+    let title = title(painter.snapshot, actor);
+    if max_state_lines == 0 && draw_on_one_line(painter, title, actor, body) {
+        return;
+    }
     let state = wrap_state(&actor.state.text, width, max_state_lines);
     if state.join(" ") != actor.state.text {
         painter.omitted.push(actor.state.text.clone());
     }
     let mut at = point(body.center().x, body.center().y - state.len() as f64 * LINE_HEIGHT / 2.0);
-    let title = title(painter.snapshot, actor);
     let choices = [(bold(12.5), title), (bold(11.0), title), (bold(11.0), &actor.name)];
     let fitting = choices.into_iter().find(|(font, text)| font.width(text) + 2.0 <= width);
     let (font, title) = fitting.unwrap_or((STATE_FONT, &actor.name));
@@ -46,6 +58,17 @@ pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
         at.y += LINE_HEIGHT;
         painter.text(at, Align::Center, STATE_FONT, tone_color(actor.state.tone, Color::MUTED), line);
     }
+}
+
+/// Draws the title with the state beside it. Returns false if there is no state or no room for it.
+fn draw_on_one_line(painter: &mut Painter<'_>, title: &str, actor: &Actor, body: Rect) -> bool {
+    let (font, color) = (bold(11.5), tone_color(actor.state.tone, Color::MUTED));
+    let indent = font.width(title) + 6.0;
+    let Some(state) = STATE_FONT.shorten(&actor.state.text, body.width - indent - 8.0) else { return false };
+    let at = body.center().offset((indent + STATE_FONT.width(state)) / -2.0, 0.0);
+    painter.text(at, Align::Left, font, Color::INK, title);
+    painter.text(at.offset(indent, 0.0), Align::Left, STATE_FONT, color, state);
+    true
 }
 
 /// Breaks as many leading clauses of a state into lines as fit.

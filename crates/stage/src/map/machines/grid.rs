@@ -8,6 +8,8 @@ const MAX_TILE: (f64, f64) = (150.0, 56.0);
 const MIN_DOT_SIZE: f64 = 5.0;
 /// In a narrower box, the note gets its own line below the name.
 const MIN_WIDTH_FOR_ONE_LINE: f64 = 215.0;
+/// A box does not shrink below this width to fit its tiles.
+const ROOMY_HEADER_WIDTH: f64 = 300.0;
 /// The detail that is lost if lines have to pass behind one machine to reach another.
 const HIDDEN_LINES_COST: f64 = 2.2;
 /// The lines to more machines than this are hard to follow in any arrangement.
@@ -28,10 +30,11 @@ pub(super) enum TileForm {
 }
 
 /// Each form with its smallest width and height, and the detail that it loses.
-const FORMS: [(TileForm, f64, f64, f64); 5] = [
+const FORMS: [(TileForm, f64, f64, f64); 6] = [
     (TileForm::TwoLines, 92.0, 40.0, 0.0),
     (TileForm::TwoLines, 72.0, 29.0, 0.6),
     (TileForm::OneLine, 104.0, 15.0, 1.2),
+    (TileForm::TwoLines, 56.0, 29.0, 2.0),
     (TileForm::Name, 24.0, 14.0, 3.0),
     (TileForm::Dot, 0.0, 0.0, 5.0),
 ];
@@ -105,7 +108,8 @@ impl Grid {
             let hides_lines = if flows_down { boxes.rows > 1 } else { per_row > 1 };
             for tiles_per_row in 1..=slots.max(1) {
                 let mut grid = Self::new(boxes, slots, tiles_per_row);
-                grid.lost_detail += if hides_lines || machines > MAX_IN_ONE_LINE { HIDDEN_LINES_COST } else { 0.0 };
+                grid.lost_detail +=
+                    if hides_lines || machines > MAX_IN_ONE_LINE { HIDDEN_LINES_COST } else { 0.0 };
                 if grid.lost_detail < best.lost_detail {
                     best = grid;
                 }
@@ -131,11 +135,14 @@ impl Grid {
         let fitting = FORMS.into_iter().find(|form| width >= form.1 && height >= form.2);
         let (form, .., form_cost) = fitting.unwrap_or(FORMS[FORMS.len() - 1]);
         grid.form = form;
-        grid.boxes = Cells { height: boxes.height - room.height + grid.tiles.total_size().1, ..boxes };
-        // Among tiles of the same form, the larger ones win.
+        let (tiles_width, tiles_height) = grid.tiles.total_size();
+        let snug_width = (tiles_width + grid.padding * 2.0).max(ROOMY_HEADER_WIDTH);
+        grid.boxes = boxes.at_most((snug_width, boxes.height - room.height + tiles_height));
+        // Among tiles of the same form, the larger ones win, and then those in fewer rows.
         let size = (width / if form == TileForm::Dot { 1.0 } else { 2.6 }).min(height) / MAX_TILE.1;
         grid.lost_detail = form_cost
             + 0.5 * (1.0 - size)
+            + 0.002 * grid.tiles.rows as f64
             + (MIN_DOT_SIZE - width.min(height)).max(0.0) * 2.0
             + if has_name { 0.0 } else { 2.5 }
             + if is_narrow && !has_note_line { 0.8 } else { 0.0 };

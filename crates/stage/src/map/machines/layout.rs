@@ -7,6 +7,7 @@ use crate::geometry::{Rect, rect};
 use crate::picture::{NodePlace, Ports};
 use crate::snapshot::Snapshot;
 
+const MAX_CARD_WIDTH: f64 = 190.0;
 const CARD_GAP: f64 = 6.0;
 /// A narrower map always flows down.
 const MIN_WIDTH_TO_FLOW_RIGHT: f64 = 430.0;
@@ -66,11 +67,12 @@ fn flow_right(tiers: &Tiers, area: Rect) -> Layout {
     let back_count = if tiers.back.is_empty() { 0.0 } else { 1.0 };
     // Each column of cards gets one step, which includes the space for its lines.
     let step = (area.width / (front_count + back_count + 2.8)).min(190.0);
-    let card = (step * 0.66, (area.height * 0.3).clamp(22.0, 62.0));
+    let card = (step * 0.6, (area.height * 0.3).clamp(22.0, 62.0));
     let front = Rect { width: step * front_count, ..area };
 
     let aside_height = if tiers.aside.is_empty() { 0.0 } else { (area.height * 0.2).min(40.0) };
-    let aside = front.trim(0.0, area.height - aside_height, step * 0.15, 0.0);
+    let aside_width = (front.width - step * 0.15).min(MAX_CARD_WIDTH * tiers.aside.len() as f64);
+    let aside = rect(area.x, area.bottom() - aside_height, aside_width, aside_height);
     layout.add_cards(&tiers.aside, aside, (aside.width, aside_height), Ports::Any);
     for (index, nodes) in tiers.front.iter().enumerate() {
         let column = rect(area.x + step * 0.82 * index as f64, area.y, card.0, area.height);
@@ -95,11 +97,16 @@ fn flow_down(tiers: &Tiers, area: Rect) -> Layout {
     let mut x = area.x;
     for nodes in &groups {
         let width = unit * weight(nodes);
-        layout.add_cards(nodes, rect(x, area.y, width - gap, height), (190.0, height), Ports::TopAndBottom);
+        layout.add_cards(
+            nodes,
+            rect(x, area.y, width - gap, height),
+            (MAX_CARD_WIDTH, height),
+            Ports::TopAndBottom,
+        );
         x += width;
     }
     let last_row = area.trim(0.0, area.height - height, 0.0, 0.0);
-    layout.add_cards(&tiers.back, last_row, (190.0, height), Ports::TopAndBottom);
+    layout.add_cards(&tiers.back, last_row, (MAX_CARD_WIDTH, height), Ports::TopAndBottom);
     let [top, bottom] = [groups.len(), tiers.back.len()].map(|count| if count == 0 { 0.0 } else { step });
     layout.add_machines(tiers, area.trim(0.0, top, 0.0, bottom), true);
     layout

@@ -18,11 +18,16 @@ use crate::picture::{Options, Picture};
 use crate::shape::{Color, Figure};
 use crate::snapshot::Snapshot;
 
+/// In a smaller map, the cards around the machines start to lose their states.
+const ROOMY_SIZE: (f64, f64) = (640.0, 260.0);
 /// The height of the teeth in the zigzag line around a node that is cut off.
 const TOOTH_HEIGHT: f64 = 4.0;
 
 pub(super) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
+    let shortfall = |actual: f64, roomy: f64| (1.0 - actual / roomy).max(0.0);
     layout::choose(snapshot, control::split(snapshot, area).1).lost_detail
+        + 2.0 * shortfall(area.width, ROOMY_SIZE.0)
+        + 4.0 * shortfall(area.height, ROOMY_SIZE.1)
 }
 
 pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
