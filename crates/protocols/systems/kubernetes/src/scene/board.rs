@@ -154,6 +154,7 @@ impl Cluster<'_> {
     fn endpoint_chip(&self, endpoint: &Endpoint) -> Chip {
         let chip = self.pod_chip(&endpoint.name, endpoint.revision);
         match self.container(endpoint.node, endpoint.uid) {
+            None if !self.components.service.proxy.endpoints.contains(endpoint) => chip.fill(Fill::Missing),
             _ if !self.can_serve(endpoint.node, endpoint.uid) => chip.tone(Tone::Bad),
             Some(container) if container.is_stopping => chip.fill(Fill::Hatched),
             _ => chip,
@@ -170,9 +171,9 @@ impl Cluster<'_> {
     fn writes(&self) -> Inventory {
         let all = &self.components.database.recent;
         let shown = || all.iter().skip(all.len().saturating_sub(MAX_WRITES));
-        let mut last_by_token: Map<u64, &RecordedWrite> = Map::new();
+        let mut last_by_pod: Map<(&str, u64), &RecordedWrite> = Map::new();
         for write in shown() {
-            last_by_token.insert(write.token, write);
+            last_by_pod.insert((&write.pod, write.token), write);
         }
         let row = |last: &&RecordedWrite| {
             let revision =
@@ -198,7 +199,7 @@ impl Cluster<'_> {
         Inventory::new(
             "writes",
             text!("scene-kubernetes-latest-writes"),
-            last_by_token.values().map(row).collect(),
+            last_by_pod.values().map(row).collect(),
         )
     }
 }

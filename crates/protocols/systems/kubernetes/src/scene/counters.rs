@@ -29,7 +29,10 @@ impl Cluster<'_> {
         vec![
             Counter::part(text!("scene-kubernetes-pods-serving"), serving, desired).tone(tone),
             Counter::problem(text!("scene-requests-failed"), self.components.service.failed, Tone::Bad),
-            self.utilization().or_else(|| self.restarts()).unwrap_or_else(|| self.failing_share(routes)),
+            self.utilization()
+                .or_else(|| self.restarts())
+                .or_else(|| self.evictions())
+                .unwrap_or_else(|| self.failing_share(routes)),
         ]
     }
 
@@ -40,6 +43,12 @@ impl Cluster<'_> {
         };
         let tone = if percent > autoscaler.spec.target_utilization { Tone::Warning } else { Tone::Good };
         Some(percentage(label, percent.into()).tone(tone))
+    }
+
+    fn evictions(&self) -> Option<Counter> {
+        let allowed = self.objects.budgets.values().next()?.status.disruptions_allowed;
+        let tone = if allowed == 0 { Tone::Warning } else { Tone::Good };
+        Some(Counter::count(text!("scene-kubernetes-may-evict"), allowed.into()).tone(tone))
     }
 
     fn restarts(&self) -> Option<Counter> {

@@ -21,7 +21,7 @@ impl Cluster<'_> {
         for (node, worker) in workers.take(MAX_WORKERS_WITH_LINES) {
             if let count @ 1.. = routes.all[node.0 as usize] {
                 let share = text!("scene-kubernetes-percent", percent = routes.percent(count));
-                let tone = if has_errors(node) { Tone::Bad } else { Tone::Normal };
+                let tone = if routes.broken[node.0 as usize] == count { Tone::Bad } else { Tone::Normal };
                 flows.push(Flow::new(topology.service.0, node.0).label(share).tone(tone));
             }
             if self.context.is_subject(HEARTBEATS) {

@@ -2,6 +2,7 @@
 
 use netsplit_sim::scene::{NodeLabel, Note, Tone};
 use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::view::Mark;
 use netsplit_sim::{NodeId, text};
 
 use super::{Cluster, Routes};
@@ -28,13 +29,15 @@ impl Cluster<'_> {
             label(topology.admin, "kubectl".to_owned()).state(self.admin_state()),
             label(topology.database, text!("scene-kubernetes-database")).state(self.database_state()),
         ];
-        labels.extend(topology.etcd.iter().map(|node| label(*node, "etcd".to_owned())));
+        // A single member has nobody to lead.
+        let mark = (topology.etcd.len() == 1).then_some(Mark::None);
+        labels.extend(topology.etcd.iter().map(|node| label(*node, "etcd".to_owned()).mark(mark)));
         for (node, worker) in self.workers() {
             labels.push(label(node, text!("scene-kind-node")).state(self.worker_state(node, worker)));
         }
         for client in clients {
             let state = match routes.broken_percent() {
-                percent @ 1.. if !self.hides_failures(routes) => {
+                percent @ 1.. if !self.hides_failures(routes) && !self.has_writers() => {
                     Note::new(text!("scene-kubernetes-errors", percent = percent), Tone::Bad)
                 }
                 _ => Note::default(),
@@ -47,8 +50,8 @@ impl Cluster<'_> {
     /// Returns how long the node controller has been without a node's heartbeat, if the next one is not coming.
     fn silence(&self, node: NodeId) -> Option<Nanos> {
         let topology = self.components.topology;
-        let health = self.components.controller.monitor.health.get(&node);
-        let silence = self.controller_time().saturating_sub(health.map_or(0, |health| health.heartbeat_at));
+        let health = self.components.controller.monitor.health.get(&node)?;
+        let silence = self.controller_time().saturating_sub(health.heartbeat_at);
         let is_silent =
             silence > self.config.lease_interval + HEARTBEAT_SLACK || !self.are_connected(node, topology.api);
         (is_silent && self.are_connected(topology.controller, topology.api)).then_some(silence)
@@ -63,6 +66,8 @@ impl Cluster<'_> {
             return Note::new(text!("scene-kubernetes-node-deleted"), Tone::Warning);
         };
         let (text, tone) = match self.silence(node).map(|silence| silence / SECOND) {
+            // The stage already says that the node has crashed or is paused.
+            _ if object.is_ready && !self.context.is_running(node.0) => return Note::default(),
             _ if object.is_out_of_service => (text!("scene-kubernetes-out-of-service"), Tone::Bad),
             Some(seconds) if object.is_ready => {
                 (text!("scene-kubernetes-silent", seconds = seconds), Tone::Bad)

@@ -140,6 +140,8 @@ impl Cluster<'_> {
         ];
         if self.has_writers() {
             legend.push(sample(text!("scene-kubernetes-write"), Fill::Solid));
+            legend.push(sample(text!("scene-kubernetes-stale-writes"), Fill::Solid).tone(Tone::Bad));
+            legend.push(sample(text!("scene-kubernetes-rejected-writes"), Fill::Lost));
         }
         legend
     }

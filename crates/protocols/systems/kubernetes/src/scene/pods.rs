@@ -5,6 +5,8 @@ use netsplit_sim::small::Map;
 use netsplit_sim::{NodeId, text};
 
 use super::Cluster;
+use crate::admin::Outcome;
+use crate::command::Command;
 use crate::objects::{Phase, Pod};
 use crate::spec::split_image;
 use crate::worker::Container;
@@ -34,7 +36,9 @@ impl Cluster<'_> {
         for pod in self.objects.pods.values() {
             let Some(node) = pod.node else { continue };
             tiles[node.0 as usize].get_or_insert_with(pod.meta.uid, || {
-                let look = if pod.is_active() && pod.status.phase == Phase::Pending {
+                let look = if !pod.is_active() {
+                    (Fill::Hatched, text!("scene-kubernetes-terminating"), Tone::Normal)
+                } else if pod.status.phase == Phase::Pending {
                     (Fill::Pending, text!("scene-kubernetes-pending"), Tone::Normal)
                 } else {
                     (Fill::Missing, text!("scene-kubernetes-stopped"), Tone::Normal)
@@ -74,6 +78,12 @@ impl Cluster<'_> {
             {
                 (Fill::Tinted, text!("scene-kubernetes-unreachable"), Tone::Bad)
             }
+            _ if self.is_drain_blocked(node) => {
+                (Fill::Tinted, text!("scene-kubernetes-not-evictable"), Tone::Warning)
+            }
+            _ if container.backlog() >= self.components.topology.request_timeout => {
+                (Fill::Tinted, text!("scene-kubernetes-overloaded"), Tone::Bad)
+            }
             _ if status.is_ready && failures > 0 => {
                 (Fill::Tinted, text!("scene-kubernetes-probe-failed", count = failures), Tone::Warning)
             }
@@ -86,6 +96,11 @@ impl Cluster<'_> {
             }
             _ => (Fill::Pending, text!("scene-kubernetes-starting"), Tone::Normal),
         }
+    }
+
+    fn is_drain_blocked(&self, node: NodeId) -> bool {
+        let name = self.context.name(node.0);
+        matches!(&self.components.admin.last, Some((Command::Drain(target), Outcome::Blocked)) if target == name)
     }
 
     /// Returns whether this container and another one are running with the same StatefulSet identity.

@@ -7,4 +7,5 @@ mod probes;
 mod random_schedules;
 mod rollouts;
 mod scaling;
+mod stories;
 mod support;

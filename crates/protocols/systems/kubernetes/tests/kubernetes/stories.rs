@@ -1,0 +1,129 @@
+//! The stories' pictures show what their captions claim, and their fixes work.
+
+use netsplit_lab::stage::describe_board;
+use netsplit_lab::teach::story::{Still, stills};
+use netsplit_testkit::stories::{run_to_end, story};
+
+/// Returns the counters, the nodes' states, the board and the pods as text.
+fn describe(Still { snapshot, .. }: &Still) -> String {
+    let counters = snapshot.scene.counters.iter();
+    let counters =
+        counters.map(|counter| [&counter.label, &counter.value].map(|text| snapshot.text(text)).join(" "));
+    let nodes = snapshot.actors.iter().map(|actor| format!("{}: {}", actor.name, actor.state.text));
+    counters.chain(nodes).chain(describe_board(snapshot)).collect::<Vec<_>>().join("\n")
+}
+
+/// Checks that each text is in the picture of its moment, counted from 1, and that nothing fails with the fix.
+fn check(name: &str, facts: &[(usize, &str)]) {
+    let scenario = story(&format!("kubernetes-{name}"));
+    let pictures = stills(&scenario).expect("a valid story");
+    for (moment, fact) in facts {
+        let picture = describe(&pictures[moment - 1]);
+        assert!(picture.contains(fact), "moment {moment} lacks \"{fact}\":\n{picture}");
+    }
+    if let Some(fixed) = scenario.with_fix() {
+        let end = describe(&Still::new(&run_to_end(&fixed), None));
+        assert!(end.contains("Requests failed 0") || end.contains("Stale writes 0"), "{end}");
+    }
+}
+
+#[test]
+fn the_introduction_replaces_and_restores_pods() {
+    check(
+        "introduction",
+        &[(2, "Desired 6; Ready 3"), (4, "a7, v1, Starting"), (5, "Failing now 33%"), (6, "Pods serving 6")],
+    );
+}
+
+#[test]
+fn a_silent_node_gets_requests_for_50_seconds_and_keeps_its_pods_for_350() {
+    check(
+        "silent-node",
+        &[
+            (2, "Failing now 33%"),
+            (3, "a6, v1, Terminating"),
+            (4, "32 of 50 s"),
+            (4, "Failing now 40%"),
+            (5, "Failing now 0%"),
+            (6, "a4, v1, Still running; b1, v2, Pending"),
+            (7, "b7, v2, Starting"),
+        ],
+    );
+}
+
+#[test]
+fn a_dead_node_costs_a_fifth_of_the_requests_while_the_control_plane_is_down() {
+    check(
+        "control-plane-down",
+        &[(1, "Pods serving 10"), (3, "Failing now 20%"), (3, "a10, Stopped"), (5, "8 endpoints")],
+    );
+}
+
+#[test]
+fn a_stateful_pod_runs_twice_only_after_forced_deletion() {
+    check(
+        "forced-deletion",
+        &[(3, "Pods running 3"), (3, "web-0, Terminating"), (5, "Ready 3"), (5, "web-0, v1, Runs twice")],
+    );
+}
+
+#[test]
+fn one_replica_has_two_writers_after_the_eviction() {
+    check("singleton", &[(2, "worker1: NotReady"), (3, "a1, v1, Still running"), (4, "db1: Two writers")]);
+}
+
+#[test]
+fn a_bad_image_stalls_at_13_pods_with_8_available() {
+    check(
+        "bad-image",
+        &[
+            (2, "Desired 8; Ready 8"),
+            (2, "Desired 5; Ready 0"),
+            (3, "b1, v2-broken, Crash loop"),
+            (4, "Stalled"),
+            (5, "Pods serving 10"),
+            (5, "Requests failed 0"),
+        ],
+    );
+}
+
+#[test]
+fn a_rollout_without_pre_stop_refuses_about_2000_requests() {
+    check(
+        "pre-stop",
+        &[
+            (2, "Failing now 30%"),
+            (2, "a10, Stopped"),
+            (3, "Requests failed 606"),
+            (4, "Requests failed 2,048"),
+        ],
+    );
+}
+
+#[test]
+fn a_slow_database_restarts_every_container() {
+    check(
+        "liveness",
+        &[(2, "Requests failed 0"), (3, "Container restarts 6"), (4, "Pods serving 0"), (5, "6 endpoints")],
+    );
+}
+
+#[test]
+fn a_budget_blocks_a_drain_but_not_a_deletion() {
+    check("budget", &[(3, "a3, v1, Eviction refused"), (3, "May be evicted 0"), (4, "Pods serving 2")]);
+}
+
+#[test]
+fn the_autoscaler_scales_up_late_and_down_after_five_minutes() {
+    check(
+        "autoscaler",
+        &[
+            (2, "a1, v1, Overloaded"),
+            (3, "CPU utilization 88%"),
+            (3, "Desired 4; Ready 2"),
+            (5, "Pods serving 7"),
+            (6, "Pods serving 2"),
+            (6, "Requests failed 414"),
+        ],
+    );
+}
