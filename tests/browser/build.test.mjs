@@ -156,8 +156,10 @@ test('one click deploys a service on Kubernetes, which is downloaded only then',
 
   await button(page, 'Deploy on Kubernetes').click();
   await card(page, 'k8s').waitFor();
-  await page.locator('[data-part=shop] .build-pod.ready').nth(1).waitFor();
+  await page.locator('[data-part=shop] [data-pod=ready]').nth(1).waitFor();
   await button(page, 'Look inside Kubernetes').click();
   await page.locator('.build-interior [data-name="k8s.worker1"]').waitFor();
-  assert.deepEqual(errors, []);
+  await button(page, 'Crash: k8s.worker1').click();
+  await page.getByText('Kubernetes has 1 of 3 worker nodes down').first().waitFor();
+  errors.none();
 });

@@ -67,6 +67,7 @@ pub fn inspector(page: &Page<'_>) -> Option<El> {
         .child((category_of(part) == Category::Service).then(|| {
             section(Some(translate("build-steps", &[]))).child(steps::step_list(page, part, is_editable))
         }))
+        .child(nodes::worker_list(page, part))
         .child(nodes::node_list(page, part, page.editor.runs[0].nodes.get(index)?))
         .child(is_product.then(|| section(Some(translate("build-settings", &[]))).child(editable(params()))))
         .child(

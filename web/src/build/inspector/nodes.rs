@@ -52,10 +52,18 @@ pub(super) fn node_list(page: &Page<'_>, part: &Part, nodes: &[NodeState]) -> El
                 .child(&decl.label)
         });
     let list = el("ul").class("build-nodes").children(nodes.iter().map(row));
-    section(Some(translate("label-nodes", &[])))
+    let are_workers = page.editor.design().cluster_of(designs(), &part.name).is_some();
+    section(Some(translate(if are_workers { "build-worker-nodes" } else { "label-nodes" }, &[])))
         .child(list.child((nodes.len() > 1).then_some(whole)))
         .child(el("div").class("acts").children(actions))
         .child(placement(page, part, nodes))
+}
+
+/// Renders the worker nodes of a cluster, which belong to the service that it runs.
+pub(super) fn worker_list(page: &Page<'_>, cluster: &Part) -> Option<El> {
+    let name = cluster.calls.as_ref().filter(|_| category_of(cluster) == Category::Cluster)?;
+    let mut parts = page.editor.design().parts.iter().zip(&page.editor.runs[0].nodes);
+    parts.find(|(part, _)| part.name == *name).map(|(service, nodes)| node_list(page, service, nodes))
 }
 
 /// Renders the collapsed settings that put the nodes on shared machines and in zones.

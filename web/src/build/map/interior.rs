@@ -18,6 +18,8 @@ use crate::widgets::svg::px;
 
 /// The number of the part's events to replay per animation frame while it is behind the cursor.
 const EVENTS_PER_FRAME: u64 = 4000;
+/// The share of the card that a map with machines needs to keep its labels.
+const MACHINES_MAP_SHARE: f64 = 0.6;
 
 #[derive(Default)]
 pub struct Interior {
@@ -65,7 +67,9 @@ impl Interior {
         let Some(part) = design.part(&self.part) else { return };
         self.frame = part.frame();
         self.legend = part.instance().legend();
-        self.renderer.set_snapshot(part.stage_snapshot(&self.frame, None, &[]));
+        let snapshot = part.stage_snapshot(&self.frame, None, &[]);
+        self.overlay.framing.map_share = (!snapshot.scene.machines.is_empty()).then_some(MACHINES_MAP_SHARE);
+        self.renderer.set_snapshot(snapshot);
         self.is_stale = true;
     }
 

@@ -1,5 +1,6 @@
 //! The pods of a service on Kubernetes, in the colors of their versions.
 
+use netsplit_lab::i18n::text::render_localized;
 use netsplit_lab::scene::{Fill, Process, Tone};
 
 use crate::stage::theme::hue_class;
@@ -15,7 +16,7 @@ fn mark(pod: &Process) -> El {
         (Fill::Pending, _) | (_, Tone::Warning) => "unready",
         _ => "ready",
     };
-    el("i").class(format!("build-pod {state} {}", hue_class(pod.chip.hue, false)))
+    el("i").class(format!("build-pod {}", hue_class(pod.chip.hue, false))).attr("data-pod", state)
 }
 
 /// Renders a square for each pod of a worker node. If they do not fit beside the other `nodes`, it counts them.
@@ -32,8 +33,8 @@ pub(super) fn pod_marks(pods: &[Process], nodes: usize) -> El {
 /// Renders the name, version and state of each pod.
 pub(super) fn pod_list(pods: &[Process]) -> El {
     let item = |pod: &Process| {
-        let facts = el("small").child(format!("{} {}", pod.chip.detail, pod.state.text));
-        el("span").child(mark(pod)).child(&pod.chip.label).child(facts)
+        let facts = [&pod.chip.detail, &pod.state.text].map(|text| render_localized(text.clone()));
+        el("span").child(mark(pod)).child(&pod.chip.label).child(el("small").child(facts.join(" · ")))
     };
     el("span").class("build-pods").children(pods.iter().map(item))
 }
