@@ -75,7 +75,7 @@ impl Surroundings {
     /// Depends on the window and not on the stage, because the slot affects the stage's size.
     fn slot(&self) -> Slot {
         let (width, height) = self.window;
-        let min_height = if self.has_graph { 620.0 } else { 760.0 };
+        let min_height = if self.has_graph { 620.0 } else { 700.0 };
         let can_split = self.can_split_stage && height >= min_height;
         match self.layout {
             Layout::Workbench if width >= SIDE_COLUMN_WIDTH && !self.has_graph => Slot::Side,

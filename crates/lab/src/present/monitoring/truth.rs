@@ -10,7 +10,9 @@ const MIN_REQUESTS: u64 = 150;
 /// A 99th percentile needs more requests than an average does.
 const MIN_REQUESTS_FOR_P99: u64 = 500;
 /// The most buckets that a point covers.
-const MAX_BUCKETS: usize = 5;
+const MAX_BUCKETS: u64 = 5;
+/// Buckets are not combined beyond this time, which would blur the start of an outage (ns).
+const MAX_WINDOW: u64 = 6_000_000_000;
 
 impl Dashboard<'_> {
     /// Returns the time between two points of a true series (ns).
@@ -33,7 +35,7 @@ impl Dashboard<'_> {
         let buckets = &self.experiment.recorder.metrics().buckets;
         let last = |count: usize| &buckets[(end - count).min(buckets.len())..end.min(buckets.len())];
         let needed = if id == "latency_p99" { MIN_REQUESTS_FOR_P99 } else { MIN_REQUESTS };
-        let max_count = MAX_BUCKETS.min(end);
+        let max_count = end.min((MAX_WINDOW / self.truth_step()).clamp(1, MAX_BUCKETS) as usize);
         let count = (1..max_count).find(|count| requests(last(*count)) >= needed).unwrap_or(max_count);
         let window = last(count);
         let seconds = (count as u64 * self.truth_step()) as f64 / 1e9;
