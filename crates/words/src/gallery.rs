@@ -14,7 +14,7 @@ use crate::{ENGLISH, Language, is_language_file, read};
 const TRANSLATED_SECTIONS: [&str; 6] =
     ["/title", "/notes", "/moments", "/ending", "/lesson", "/compare/title"];
 /// Fields within those parts that hold data instead of prose.
-const UNTRANSLATED_FIELDS: [&str; 21] = [
+const UNTRANSLATED_FIELDS: [&str; 22] = [
     "at",
     "when",
     "at_most",
@@ -36,6 +36,7 @@ const UNTRANSLATED_FIELDS: [&str; 21] = [
     "nodes",
     "workload",
     "network",
+    "monitoring",
 ];
 
 /// Returns the translated scenarios in the format of [`Language::gallery`], and records missing and invalid

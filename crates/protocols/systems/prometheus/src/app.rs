@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_sim::Ctx;
-use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::Cause;
 use netsplit_sim::time::Nanos;
 
@@ -14,7 +13,6 @@ use crate::monitoring::metrics::Metrics;
 use crate::monitoring::process::{Process, Timer};
 use crate::reality::percentile;
 
-const FAILURE: Purpose = Purpose::named("prometheus.failure");
 /// The number of recent requests from which an instance computes its own percentile.
 const SUMMARY_WINDOW: usize = 500;
 
@@ -38,7 +36,9 @@ impl App {
     }
 
     pub(crate) fn respond(&mut self, request: Request, arrived: Nanos, ctx: &mut Ctx<'_, Process>) {
-        let fails = draw::chance(ctx.draw(FAILURE, request.work), self.error_share(ctx.clock()));
+        // Errors are spread evenly, so that random noise does not distract from the dashboard's own errors.
+        let errors_among = |requests: u64| (requests as f64 * self.error_share(ctx.clock())).round();
+        let fails = errors_among(self.metrics.requests() + 1) > errors_among(self.metrics.requests());
         let answer = if fails { Answer::Refused(Cause::Error) } else { Answer::Ok(None) };
         let latency = ctx.elapsed() - arrived;
         self.metrics.count(answer.status(), Some(latency));

@@ -40,6 +40,8 @@ struct Monitored {
     overlay: Composite<Process>,
     /// The schedule entries that had no effect on the overlay.
     no_op_entries: Set<u32>,
+    /// Whether the system is an orchestrator. Only its containers count requests, not the proxies in front of them.
+    runs_containers: bool,
 }
 
 /// Adds Prometheus and Alertmanager to a simulation that has not started. They get the next two node indices.
@@ -66,7 +68,8 @@ pub fn attach(
     overlay.listen(true);
     let node_ids = (0..core.nodes.len() as u32).map(NodeId);
     node_ids.clone().for_each(|node| overlay.set_restart_time(node, core.restart_time(node)));
-    let mut monitored = Monitored { system, algorithm, overlay, no_op_entries: Set::new() };
+    let mut monitored =
+        Monitored { system, algorithm, overlay, no_op_entries: Set::new(), runs_containers: false };
     node_ids.for_each(|node| monitored.discover_server(node));
     Box::new(monitored)
 }
@@ -165,6 +168,10 @@ impl Monitored {
 
     fn apply(&mut self, Measurement { time, node, what, .. }: Measurement) {
         self.advance_overlay(time);
+        self.runs_containers |= matches!(what, Measured::Exposed(..)) && self.members().is_empty();
+        if self.runs_containers && matches!(what, Measured::Exchange(..)) {
+            return;
+        }
         // A client whose library answers its requests is a target too.
         if matches!(what, Measured::Exchange(caller, _) if caller == node) {
             self.discover(node);
@@ -275,6 +282,7 @@ impl Simulation for Monitored {
             algorithm: self.algorithm,
             overlay: self.overlay.clone(),
             no_op_entries: self.no_op_entries.clone(),
+            runs_containers: self.runs_containers,
         })
     }
 

@@ -101,7 +101,7 @@ fn pods_are_targets_until_they_are_deleted() {
         "actions": [{"at": "5s", "kind": "scale", "replicas": 2}], "monitoring": {"scrape_interval": "1s"},
     }));
     assert_eq!([4, 19].map(|second| value(&run, r#"count(up{job="web"})"#, second)), [Some(4.0), Some(2.0)]);
-    assert_eq!(value(&run, r#"count(rate(http_requests_total{job="web"}[3s]) > 0)"#, 4), Some(4.0));
+    assert_eq!(value(&run, "count(rate(http_requests_total[3s]) > 0)", 4), Some(4.0));
 }
 
 #[test]
