@@ -3,6 +3,7 @@
 use netsplit_sim::declare::ActionKind;
 use netsplit_sim::view::{Remedy, Text};
 
+use crate::HOST;
 use crate::container::{AfterStop, EXIT_KILLED, Service, State, Status};
 use crate::daemon::Daemon;
 use crate::host::{Context, Host};
@@ -16,7 +17,7 @@ const RESTART_DAEMON: &str = "restart_daemon";
 const COMPOSE_UP: &str = "compose_up";
 
 const fn action(id: &'static str) -> ActionKind {
-    ActionKind { id, label: "", on_node: false }
+    ActionKind { id, label: "", on_node: true }
 }
 
 pub(crate) const ACTIONS: &[ActionKind] = &[
@@ -62,14 +63,18 @@ impl Host {
         if let Some(service) =
             [Service::Db, Service::Web].into_iter().find(|service| self.containers[*service].is_at_rest())
         {
-            return Some(Remedy { text: service.text("docker-remedy-up"), action: COMPOSE_UP, node: None });
+            return Some(Remedy {
+                text: service.text("docker-remedy-up"),
+                action: COMPOSE_UP,
+                node: Some(HOST.0),
+            });
         }
         let web = &self.containers[Service::Web];
         let is_undetected = web.status() == Status::Hung && !self.config.health_check;
         (web.is_left_unhealthy() || is_undetected).then(|| Remedy {
             text: Text::new("docker-remedy-restart"),
             action: RESTART_WEB,
-            node: None,
+            node: Some(HOST.0),
         })
     }
 }

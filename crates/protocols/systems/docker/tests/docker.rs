@@ -14,7 +14,7 @@ fn run(params: Value, seconds: u64, script: &[(u64, &str)]) -> Experiment {
             "reboot" => {
                 faults.push(json!({"at": at, "for": "1s", "kind": "crash", "node": "host1", "host": true}))
             }
-            _ => actions.push(json!({"at": at, "kind": kind})),
+            _ => actions.push(json!({"at": at, "kind": kind, "node": "host1"})),
         }
     }
     let experiment = documents::run(&json!({
