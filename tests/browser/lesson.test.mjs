@@ -60,8 +60,15 @@ const pick = async (page, keys, names, stay) => {
 };
 
 /** Breaks something, mends it, or has servers come and go: with its tool, and the nodes that it is aimed at. */
-const does = async (page, keys, { kind, node, link, groups }) => {
+const does = async (page, keys, { kind, node, link, groups, replicas }) => {
   const press = hand(page, keys);
+  const kubectl = page.locator('.kubectl', { has: page.locator(`[data-tool=${kind}]`) });
+  if (await kubectl.count()) {
+    await press(kubectl.locator(`[data-tool=${kind}]`));
+    if (replicas) await kubectl.getByLabel('Replicas').fill(String(replicas));
+    await press(kubectl.getByRole('button', { name: 'Run', exact: true }));
+    return;
+  }
   const tool = page.locator(`.palette [data-tool=${kind}]`);
   await press(tool);
   if (kind === 'heal' || kind === 'add_node') return;
@@ -92,9 +99,13 @@ const enter = async (page, keys, params) => {
 };
 
 /** Sets the one thing that the step shows: to the algorithm, or to the value of a parameter that is among its entries. */
-const set = async (page, keys, { algorithm, params = {} }) => {
+const set = async (page, keys, { algorithm, params = {} }, initialParams) => {
   if (await page.locator('.app.design').count()) return enter(page, keys, params);
   const list = page.locator('.settings select');
+  await page.locator('.settings').waitFor();
+  if (!await list.count()) {
+    return enter(page, keys, Object.fromEntries(Object.entries(params).filter(([name, value]) => value !== initialParams[name])));
+  }
   const entries = await list.locator('option').evaluateAll((all) => all.map((entry) => entry.value));
   const wanted = [algorithm, ...Object.values(params)].find((value) => entries.includes(value));
   if (!keys) return list.selectOption(wanted);
@@ -107,8 +118,8 @@ const set = async (page, keys, { algorithm, params = {} }) => {
 };
 
 /** Does what a goal's solution says, when it says so. */
-const solve = async (page, keys, { system, heal, faults = [], actions = [] } = {}) => {
-  if (system) await set(page, keys, system);
+const solve = async (page, keys, { system, heal, faults = [], actions = [] } = {}, initialParams = {}) => {
+  if (system) await set(page, keys, system, initialParams);
   const mend = heal ? [{ at: heal, kind: 'heal' }] : [];
   let now = 0;
   for (const deed of [...faults, ...actions, ...mend].toSorted((a, b) => nanos(a.at) - nanos(b.at))) {
@@ -134,7 +145,7 @@ const play = async (lesson, keys) => {
   const panel = page.getByRole('complementary', { name: 'Lesson' });
   const press = hand(page, keys);
   const steps = lesson.lesson.steps;
-  for (const [at, { question, goal, takeaway }] of steps.entries()) {
+  for (const [at, { question, goal, takeaway, run }] of steps.entries()) {
     if (at > 0) await press(panel.getByRole('button', { name: 'Next step' }));
     if (steps.length > 1) await panel.getByText(`step ${at + 1} of`).waitFor();
     const wrong = question && await answer(panel, press, question, false);
@@ -144,7 +155,7 @@ const play = async (lesson, keys) => {
       const over = await time(page);
       await press(panel.getByRole('button', { name: 'Restart step' }));
       await page.waitForFunction((over) => Number(document.querySelector('[data-time]').dataset.time) < over, over);
-      await solve(page, keys, goal.solution);
+      await solve(page, keys, goal.solution, run?.system?.params);
     }
     if (goal) {
       await end(page);
