@@ -19,7 +19,7 @@ const MODULES: [(&str, &[&str]); 7] = [
     ("boards::dataflow", &["Board::Dataflow"]),
     ("boards::inventory", &["Board::Inventory"]),
     ("boards::graph", &["Graph::default"]),
-    ("map::machines", &["Machine::new"]),
+    ("map::machines", &["scene.machines =", "scene.machines.push"]),
 ];
 
 /// The names of the board parts that each system needs, by the system's folder name.

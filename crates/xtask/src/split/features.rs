@@ -5,10 +5,11 @@ pub const SEARCH_PART: &str = "finder";
 
 /// Each feature's part, with the paths whose functions belong to it. The first match wins. The page loads the
 /// parts by these names.
-const FEATURES: [(&str, &[&str]); 5] = [
+const FEATURES: [(&str, &[&str]); 6] = [
     ("manifest", &["::manifest::", "saphyr_parser::"]),
     ("monitoring", &["::monitoring::", "netsplit_promql::", "regex_lite::"]),
     ("kubernetes", &["::kubernetes::"]),
+    ("etcd", &["netsplit_parts::etcd::"]),
     (
         "design",
         &["::design::", "netsplit_system_design", "netsplit_sim::composite::", "netsplit_web::build::"],
