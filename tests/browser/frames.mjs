@@ -87,6 +87,24 @@ const KAFKA = {
   scenario: { ...JSON.parse(readFileSync(story('kafka-throughput'), 'utf8')), duration: '10m', moments: [], view: { speed: 1 } },
 };
 
+/** A rolling update of 500 pods, under load. */
+const KUBERNETES = {
+  name: 'Kubernetes with 50 machines and 500 pods, during a rollout',
+  nodes: 50,
+  flying: 5,
+  limit: 16,
+  scenario: {
+    version: 1,
+    title: 'Five hundred pods',
+    seed: 1,
+    duration: '10m',
+    system: { pattern: 'operations', algorithm: 'kubernetes', nodes: 50, params: { replicas: 500 } },
+    workload: { clients: 1, mode: 'open', rate: 500 },
+    actions: [{ at: '1s', kind: 'set_image' }],
+    view: { speed: 1 },
+  },
+};
+
 /** Does the engine keep up with the clock? See the share of real time. */
 const site = (algorithm) => ({
   name: `200 backends at 100,000 requests a second, ${algorithm}`,
@@ -236,6 +254,7 @@ if (!process.env.ONLY || process.env.ONLY === 'crowd') {
 if (!process.env.ONLY || process.env.ONLY === 'raft') await measure(browser, server.url, RAFT);
 if (!process.env.ONLY || process.env.ONLY === 'gossip') await measure(browser, server.url, GOSSIP);
 if (!process.env.ONLY || process.env.ONLY === 'kafka') await measure(browser, server.url, KAFKA);
+if (!process.env.ONLY || process.env.ONLY === 'kubernetes') await measure(browser, server.url, KUBERNETES);
 if (!process.env.ONLY || process.env.ONLY === 'site') {
   for (const algorithm of ['two_choices', 'least_connections']) await measure(browser, server.url, site(algorithm));
 }
