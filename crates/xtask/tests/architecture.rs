@@ -86,7 +86,8 @@ fn crates_depend_on_each_other_as_the_table_says() {
     let table_name = |name: &str| if name.starts_with("system-") { "system-*" } else { name }.to_owned();
     for package in packages() {
         let name = table_name(&package.name);
-        let row = rows.iter().find(|row| row[0] == format!("`{name}`"));
+        let row_of = |name: &str| rows.iter().find(|row| row[0] == format!("`{name}`"));
+        let row = row_of(&package.name).or_else(|| row_of(&name));
         let row = row.unwrap_or_else(|| panic!("ARCHITECTURE.md does not list {name}"));
         let documented: BTreeSet<String> = code_spans(&row[3]).map(str::to_owned).collect();
         let internal = package.dependencies.iter().filter_map(|name| name.strip_prefix("netsplit-"));
