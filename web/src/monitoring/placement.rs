@@ -28,7 +28,9 @@ pub enum Layout {
 pub struct Surroundings {
     pub layout: Layout,
     pub window: (f64, f64),
+    /// The size of the picture, which presentation mode enlarges by `scale`.
     pub stage: (f64, f64),
+    pub scale: f64,
     /// Whether there is a single stage that can give up half of its width.
     pub can_split_stage: bool,
     /// Whether the open tab, such as the inspector, needs the whole right column.
@@ -46,6 +48,7 @@ pub struct Placement {
     pub slot: Slot,
     /// The part of the stage that the panel covers.
     pub area: Option<Rect>,
+    pub(super) scale: f64,
     pub replaces_board: bool,
     pub(super) is_folded: bool,
     pub has_chart: bool,
@@ -69,7 +72,7 @@ impl Surroundings {
         let has_chart = !is_folded && !keeps_graph;
         let replaces_board = has_chart && displaces_board;
         let area = (slot == Slot::Stage).then(|| self.area(has_chart, self.has_board && !replaces_board));
-        Placement { slot, area, replaces_board, is_folded, has_chart }
+        Placement { slot, area, scale: self.scale, replaces_board, is_folded, has_chart }
     }
 
     /// Depends on the window and not on the stage, because the slot affects the stage's size.

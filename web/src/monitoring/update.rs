@@ -149,6 +149,7 @@ fn surroundings(app: &App, state: &DashboardState, is_finished: bool) -> Surroun
     let App { run, ui, .. } = app;
     let is_design = run.scenario.is_design();
     let board = app.stage.renderer.snapshot().scene.board.as_ref().filter(|_| !is_design);
+    let (stage, pixel_ratio) = app.stage_layout_size(app.surfaces.stage_size);
     let is_narrated = ui.narrates(run);
     let has_end_card = is_narrated && is_finished;
     Surroundings {
@@ -158,7 +159,8 @@ fn surroundings(app: &App, state: &DashboardState, is_finished: bool) -> Surroun
             _ => Layout::FullWidth,
         },
         window: browser::viewport_size(),
-        stage: app.surfaces.stage_size,
+        stage,
+        scale: pixel_ratio / app.surfaces.pixel_ratio,
         can_split_stage: !is_design && !run.is_comparing() && !has_end_card && ui.sheet.is_none(),
         has_board: board.is_some() && (is_narrated || !app.stage.board.is_folded),
         needs_side_column: ui.tab != Tab::Metrics,

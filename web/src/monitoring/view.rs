@@ -58,7 +58,9 @@ pub fn panel(page: &Page<'_>) -> Option<El> {
             .child(placement.has_chart.then(|| chart::chart(page)))
             .child(editor::query_options(page))
     };
-    let css = placement.area.map(|area| format!("width:{}px;height:{}px", area.width, area.height));
+    let css = placement
+        .area
+        .map(|area| format!("width:{}px;height:{}px;--scale:{}", area.width, area.height, placement.scale));
     let panel = el("section")
         .class(if placement.is_folded { "dashboard folded" } else { "dashboard" })
         .attr("aria-label", raw_message("dashboard-title"))
