@@ -96,7 +96,11 @@ fn draw_title(painter: &mut Painter<'_>, list: &Inventory, hidden: usize, area: 
     let (at, title) = (point(area.x, area.y + area.height * 0.62), painter.translate(&list.title));
     let font = bold(if area.width >= 560.0 { 13.5 } else { 12.0 });
     let title = painter.fitted(at, Align::Left, area.width, font, Color::INK, &title);
-    let remark = if hidden > 0 { &text!("scene-more", count = hidden) } else { &list.subtitle };
+    let remark = if hidden > 0 && list.subtitle.is_empty() {
+        &text!("scene-more", count = hidden)
+    } else {
+        &list.subtitle
+    };
     let (x, remark) = (title.map_or(at.x, |title| title.right() + 8.0), painter.translate(remark));
     painter.fitted(point(x, at.y), Align::Left, area.right() - x, SMALL_FONT, Color::MUTED, &remark);
 }

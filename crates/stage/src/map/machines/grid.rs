@@ -4,6 +4,8 @@ use crate::geometry::{Rect, rect};
 
 /// The largest size of a tile.
 const MAX_TILE: (f64, f64) = (150.0, 56.0);
+/// A taller tile is no easier to read.
+const AMPLE_TILE_HEIGHT: f64 = 40.0;
 /// A smaller dot is hard to see.
 const MIN_DOT_SIZE: f64 = 5.0;
 /// In a narrower box, the note gets its own line below the name.
@@ -139,9 +141,9 @@ impl Grid {
         let snug_width = (tiles_width + grid.padding * 2.0).max(ROOMY_HEADER_WIDTH);
         grid.boxes = boxes.at_most((snug_width, boxes.height - room.height + tiles_height));
         // Among tiles of the same form, the larger ones win, and then those in fewer rows.
-        let size = (width / if form == TileForm::Dot { 1.0 } else { 2.6 }).min(height) / MAX_TILE.1;
+        let size = (width / if form == TileForm::Dot { 1.0 } else { 2.6 }).min(height) / AMPLE_TILE_HEIGHT;
         grid.lost_detail = form_cost
-            + 0.5 * (1.0 - size)
+            + 0.5 * (1.0 - size).max(0.0)
             + 0.002 * grid.tiles.rows as f64
             + (MIN_DOT_SIZE - width.min(height)).max(0.0) * 2.0
             + if has_name { 0.0 } else { 2.5 }

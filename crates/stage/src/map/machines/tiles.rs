@@ -11,6 +11,7 @@ use crate::snapshot::{Actor, Status};
 
 /// The smallest space between two texts on one line.
 const TEXT_GAP: f64 = 5.0;
+const MIN_WIDTH_FOR_BOLD_NAME: f64 = 58.0;
 
 pub(super) fn draw_machine(
     painter: &mut Painter<'_>,
@@ -44,7 +45,8 @@ fn draw_header(painter: &mut Painter<'_>, actor: &Actor, body: Rect, grid: &Grid
     let room = body.trim(grid.padding + 1.0, 0.0, grid.padding, 0.0);
     let (name_size, note_size) = if grid.name_height >= 24.0 { (13.0, 12.0) } else { (11.0, 11.0) };
     let at = point(room.x, body.y + grid.name_height / 2.0 + 1.0);
-    let name = painter.fitted(at, Align::Left, room.width, bold(name_size), Color::INK, &actor.name);
+    let font = if room.width >= MIN_WIDTH_FOR_BOLD_NAME { bold(name_size) } else { regular(11.0) };
+    let name = painter.fitted(at, Align::Left, room.width, font, Color::INK, &actor.name);
     let (at, align, width) = if grid.note_height > 0.0 {
         (at.offset(0.0, grid.note_height - 1.0), Align::Left, room.width)
     } else {
