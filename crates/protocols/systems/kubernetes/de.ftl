@@ -331,6 +331,7 @@ scene-kubernetes-budget = Disruption Budget
 scene-kubernetes-required = Nötig
 scene-kubernetes-may-evict = Entbehrlich
 scene-kubernetes-endpoints = Endpoints, wie jeder kube-proxy sie sieht
+scene-kubernetes-sample = ausgewählte Knoten
 scene-kubernetes-up-to-date = Aktuell
 scene-kubernetes-out-of-date = Veraltet
 scene-kubernetes-no-updates = Getrennt

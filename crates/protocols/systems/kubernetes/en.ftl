@@ -318,6 +318,7 @@ scene-kubernetes-budget = Disruption budget
 scene-kubernetes-required = Required
 scene-kubernetes-may-evict = May be evicted
 scene-kubernetes-endpoints = Endpoints, as each kube-proxy sees them
+scene-kubernetes-sample = selected nodes
 scene-kubernetes-up-to-date = Up to date
 scene-kubernetes-out-of-date = Out of date
 scene-kubernetes-no-updates = No updates

@@ -331,6 +331,7 @@ scene-kubernetes-budget = Presupuesto de interrupciones
 scene-kubernetes-required = Necesarios
 scene-kubernetes-may-evict = Desalojables
 scene-kubernetes-endpoints = Endpoints, según cada kube-proxy
+scene-kubernetes-sample = algunos nodos
 scene-kubernetes-up-to-date = Al día
 scene-kubernetes-out-of-date = Atrasado
 scene-kubernetes-no-updates = Sin conexión

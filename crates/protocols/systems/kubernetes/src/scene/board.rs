@@ -115,12 +115,13 @@ impl Cluster<'_> {
         let latest: &[Endpoint] = self.objects.entry_service().map_or(&[], |service| &service.endpoints);
         let is_current =
             |endpoints: &[Endpoint]| endpoints.iter().map(|e| e.uid).eq(latest.iter().map(|e| e.uid));
+        let gets_updates = |node| self.are_connected(node, self.components.topology.api);
         let mut proxies: Vec<(NodeId, &[Endpoint])> =
             self.workers().map(|(node, worker)| (node, &*worker.proxy.endpoints)).collect();
-        let hidden = proxies.len().saturating_sub(MAX_PROXIES);
-        if hidden > 0 {
+        let is_sample = proxies.len() > MAX_PROXIES;
+        if is_sample {
             let (current, outdated): (Vec<_>, Vec<_>) =
-                proxies.iter().partition(|(_, endpoints)| is_current(endpoints));
+                proxies.iter().partition(|(node, endpoints)| is_current(endpoints) && gets_updates(*node));
             proxies = outdated.into_iter().chain(current).take(MAX_PROXIES).collect();
         }
         let service = self.components.topology.service;
@@ -134,7 +135,7 @@ impl Cluster<'_> {
         let row = |(node, endpoints): (NodeId, &[Endpoint])| {
             let is_listed = |uid: &u64| endpoints.binary_search_by_key(uid, |endpoint| endpoint.uid).is_ok();
             let items = columns.iter().map(|(uid, chip)| is_listed(uid).then(|| chip.clone()));
-            let note = match (self.are_connected(node, self.components.topology.api), is_current(endpoints)) {
+            let note = match (gets_updates(node), is_current(endpoints)) {
                 _ if !self.context.is_up(node.0) => Note::new(text!("scene-crashed"), Tone::Bad),
                 (false, _) => Note::new(text!("scene-kubernetes-no-updates"), Tone::Warning),
                 (true, false) => Note::new(text!("scene-kubernetes-out-of-date"), Tone::Warning),
@@ -148,7 +149,7 @@ impl Cluster<'_> {
             text!("scene-kubernetes-endpoints"),
             proxies.into_iter().map(row).collect(),
         );
-        if hidden > 0 { list.subtitle(text!("scene-more", count = hidden)) } else { list }
+        if is_sample { list.subtitle(text!("scene-kubernetes-sample")) } else { list }
     }
 
     fn endpoint_chip(&self, endpoint: &Endpoint) -> Chip {

@@ -2,7 +2,8 @@
 
 use netsplit_lab::stage::describe_board;
 use netsplit_lab::teach::story::{Still, stills};
-use netsplit_testkit::stories::{run_to_end, story};
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::stories::{run_to_end, run_until, story};
 
 /// Returns the counters, the nodes' states, the board and the pods as text.
 fn describe(Still { snapshot, .. }: &Still) -> String {
@@ -49,6 +50,16 @@ fn a_silent_node_gets_requests_for_50_seconds_and_keeps_its_pods_for_350() {
             (7, "b7, v2, Starting"),
         ],
     );
+}
+
+#[test]
+fn the_dashboard_shows_no_errors_while_the_node_is_silent() {
+    let experiment = run_until(&story("kubernetes-silent-node"), 120);
+    let dashboard = experiment.monitoring().expect("the story has a dashboard");
+    let lines =
+        dashboard.query_range(&dashboard.config().panel.query, 45 * SECOND, 120 * SECOND, 15 * SECOND);
+    let values: Vec<f64> = lines.expect("a valid query")[0].points.iter().map(|(_, value)| *value).collect();
+    assert_eq!(values, [0.0; 6]);
 }
 
 #[test]
