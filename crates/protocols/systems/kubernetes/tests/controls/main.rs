@@ -1,4 +1,0 @@
-//! Tests of manifests and `kubectl` commands.
-
-mod kubectl;
-mod manifests;
