@@ -146,7 +146,7 @@ test('a phone wires by touch, and an embed shows the map without the editor', as
 });
 
 test('one click deploys a service on Kubernetes, which is downloaded only then', async () => {
-  const { page, errors } = await site.page(STILL);
+  const { page, errors } = await site.page();
   const parts = new Set();
   page.on('request', (request) => parts.add(/netsplit-web_(\w+)\.wasm/.exec(request.url())?.[1]));
   await page.goto(`${site.server.url}${linkTo(SHOP)}`);
