@@ -149,7 +149,8 @@ test('one click deploys a service on Kubernetes, which is downloaded only then',
   const { page, errors } = await site.page();
   const parts = new Set();
   page.on('request', (request) => parts.add(/netsplit-web_(\w+)\.wasm/.exec(request.url())?.[1]));
-  await page.goto(`${site.server.url}${linkTo(SHOP)}`);
+  const systems = [SHOP.systems[0], { name: 'shop', system: 'service' }];
+  await page.goto(`${site.server.url}${linkTo({ ...SHOP, duration: '120s', systems })}`);
   await ready(page);
   await card(page, 'shop').click();
   assert.ok(parts.has('design') && !parts.has('kubernetes'));
