@@ -40,7 +40,10 @@ fn random_setup(algorithm: &Algorithm, seed: u64) -> Setup {
         retries: draw::below(bits(5), 4),
         ..Workload::default()
     };
+    // Docker's default is never to restart a container, so it could not recover.
+    let choices: &[_] = if algorithm.id == "docker" { &[("restart", "always")] } else { &[] };
     SetupBuilder::new(algorithm)
+        .choices(choices)
         .seed(seed)
         .nodes(min_nodes + draw::below(bits(3), spread))
         .spares(algorithm.spares)
