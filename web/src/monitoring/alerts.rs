@@ -33,7 +33,7 @@ pub struct Span {
     pub to: u64,
 }
 
-/// What a rule's alerts have done up to the cursor.
+/// The history of a rule's alerts up to the cursor.
 pub struct AlertHistory {
     pub name: String,
     pub spans: Vec<Span>,

@@ -16,7 +16,7 @@ const MIN_SHARED_HEIGHT: f64 = 520.0;
 /// From this window height on, the panel fits below both the map and the board (px).
 const TALL_WINDOW: f64 = 1100.0;
 
-/// What the page is showing.
+/// The page's current layout.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Layout {
     Workbench,

@@ -17,7 +17,7 @@ use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// What the dashboard's views read.
+/// The shared inputs of the dashboard's views.
 pub struct Page<'a> {
     pub state: &'a DashboardState,
     pub run: &'a Run,

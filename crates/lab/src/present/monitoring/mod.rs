@@ -1,4 +1,4 @@
-//! What a monitored run's dashboard shows at the cursor: queries, alerts and notifications. Times are in nanoseconds.
+//! A monitored run's dashboard at the cursor: queries, alerts and notifications. Times are in nanoseconds.
 
 mod report;
 mod truth;

@@ -8,7 +8,7 @@ use crate::i18n::text::{problem_sentence, translate};
 use crate::run::experiment::Experiment;
 use crate::run::monitoring::error_message;
 
-/// What Prometheus and Alertmanager did up to the cursor.
+/// A summary of Prometheus and Alertmanager activity up to the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct MonitoringReport {

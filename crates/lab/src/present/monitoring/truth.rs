@@ -1,4 +1,4 @@
-//! What really happened, as the clients experienced it. It does not depend on what Prometheus could scrape.
+//! The ground truth, measured at the clients and independent of Prometheus's scrapes.
 
 use std::rc::Rc;
 

@@ -72,7 +72,7 @@ pub(crate) struct Record {
     pub is_manually_stopped: bool,
 }
 
-/// What a container's process is doing. The daemon sees only whether it exists.
+/// The state of a container's process. The daemon sees only whether the process exists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Process {
     Starting,
@@ -89,7 +89,7 @@ pub(crate) enum Health {
     Unhealthy,
 }
 
-/// What follows once a container that was asked to stop has exited.
+/// The action to take once a container that was asked to stop has exited.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum AfterStop {
     StayStopped,

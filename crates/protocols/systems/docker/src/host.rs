@@ -51,7 +51,7 @@ pub(crate) enum Timer {
     ComposePoll(u32),
 }
 
-/// What the host was doing from some point in time. The journal is only displayed.
+/// A snapshot of the host's state, valid until the next entry. The journal is only displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct JournalEntry {
     pub incarnation: u32,

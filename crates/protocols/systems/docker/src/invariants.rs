@@ -37,7 +37,7 @@ pub(crate) fn promises(settings: &Settings) -> Vec<Promise> {
     ]
 }
 
-/// What the checker remembers about a container. Unlike the daemon's memory, it survives a crash.
+/// The checker's record of a container. Unlike the daemon's memory, it survives a crash.
 #[derive(Clone, Copy, Debug, Default)]
 struct History {
     /// The host's incarnation and the run number of the latest process.

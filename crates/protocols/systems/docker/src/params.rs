@@ -54,7 +54,7 @@ choices! {
 }
 
 choices! {
-    /// What Compose waits for before it starts a service that depends on `db`.
+    /// The condition that Compose waits for before it starts a service that depends on `db`.
     pub(crate) enum DependsOn {
         /// The container has started.
         Started = "service_started",

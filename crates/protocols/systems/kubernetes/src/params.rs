@@ -62,7 +62,7 @@ choices! {
 }
 
 choices! {
-    /// What a probe checks.
+    /// The condition that a probe checks.
     pub(crate) enum ProbeTarget {
         /// The application answers.
         Process = "process",

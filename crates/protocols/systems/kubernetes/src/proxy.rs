@@ -1,4 +1,6 @@
 //! kube-proxy: a node's own copy of the Service's endpoints, which lags behind the API server's.
+//!
+//! See Kubernetes' `pkg/proxy/topology.go` for the endpoints that kube-proxy uses.
 
 use std::collections::VecDeque;
 use std::sync::Arc;

@@ -2,6 +2,9 @@
 //!
 //! A node is feasible if it is ready, is not cordoned, and has room for the pod's requests. Actual usage plays
 //! no part. Among those nodes, the scheduler spreads the pods of one owner, and then prefers the least allocated.
+//!
+//! See Kubernetes' `pkg/scheduler/apis/config/v1/default_plugins.go` for the scheduler's plugins and their
+//! weights.
 
 use std::sync::Arc;
 
@@ -25,7 +28,7 @@ struct Load {
     memory: u64,
 }
 
-/// What has been placed on each node.
+/// The pod counts and requested resources on each node.
 #[derive(Default)]
 pub(crate) struct Allocation {
     loads: Map<NodeId, Load>,

@@ -1,6 +1,9 @@
 //! The objects that an operator writes: workloads, Services, autoscalers and disruption budgets.
 //!
 //! These types hold only the fields that are simulated. Their defaults are those of the Kubernetes API.
+//!
+//! See Kubernetes' `pkg/apis/apps/v1/defaults.go`, `pkg/apis/core/v1/defaults.go` and
+//! `pkg/apis/autoscaling/v2/defaults.go` for API defaults.
 
 use netsplit_sim::time::{Nanos, SECOND};
 
@@ -209,7 +212,7 @@ impl PodTemplate {
     }
 }
 
-/// What a container does when it starts. No real image is run, so the image's tag decides.
+/// A container's behavior at startup. No real image is run, so the image's tag decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ImageBehavior {
     /// It serves requests.

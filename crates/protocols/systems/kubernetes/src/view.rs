@@ -1,4 +1,4 @@
-//! What the inspector shows of each node, and the cluster's charts and timeline lanes.
+//! The inspector's view of each node, and the cluster's charts and timeline lanes.
 
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};

@@ -1,4 +1,4 @@
-//! What the application's clients really experienced. The board draws it behind the dashboard's line.
+//! The ground truth, measured at the application's clients. The board draws it behind the dashboard's line.
 
 use std::rc::Rc;
 

@@ -1,4 +1,6 @@
 //! The meaning of each kind of write: optimistic concurrency, graceful deletion and the eviction API.
+//!
+//! See Kubernetes' `pkg/registry/core/pod/storage/eviction.go` for evictions.
 
 use super::{ApiServer, PendingWrite, RequestId};
 use crate::message::{Status, Write};

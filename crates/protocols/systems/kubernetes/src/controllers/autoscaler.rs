@@ -1,4 +1,7 @@
 //! The horizontal pod autoscaler, which collects CPU usage from the kubelets and applies [`crate::rules`] to it.
+//!
+//! See Kubernetes' `pkg/controller/podautoscaler/horizontal.go` and
+//! `pkg/controller/podautoscaler/config/v1alpha1/defaults.go` for stabilization, scaling limits and timing.
 
 use netsplit_parts::host::Envelope;
 use netsplit_sim::small::Map;

@@ -1,4 +1,6 @@
 //! The disruption controller, which computes how many evictions each budget allows. The API server enforces that.
+//!
+//! See Kubernetes' `pkg/controller/disruption/disruption.go` for disruption budgets.
 
 use netsplit_sim::small::Set;
 

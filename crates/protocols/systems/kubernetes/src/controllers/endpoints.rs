@@ -1,4 +1,6 @@
 //! The EndpointSlice controller, which lists the ready pods of each Service.
+//!
+//! See Kubernetes' `staging/src/k8s.io/endpointslice/utils.go` for endpoint readiness.
 
 use std::sync::Arc;
 

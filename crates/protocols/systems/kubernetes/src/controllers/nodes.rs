@@ -3,6 +3,8 @@
 //! This follows `pkg/controller/nodelifecycle/node_lifecycle_controller.go`. A node whose lease has not changed for
 //! the grace period becomes `Unknown`, and its pods are marked as not ready. The node is then tainted as
 //! unreachable, at a limited rate per zone. Each pod is evicted when its toleration of that taint runs out.
+//!
+//! See Kubernetes' `pkg/controller/nodelifecycle/config/v1alpha1/defaults.go` for the node monitor's defaults.
 
 use std::sync::Arc;
 
@@ -28,7 +30,7 @@ const UNHEALTHY_ZONE_PERCENT: usize = 55;
 /// `--large-cluster-size-threshold`.
 const LARGE_ZONE: usize = 50;
 
-/// What the controller knows about a node. Times are on the controller's monotonic clock.
+/// The controller's record of a node's health. Times are on the controller's monotonic clock.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct NodeHealth {
     pub heartbeat_at: Nanos,

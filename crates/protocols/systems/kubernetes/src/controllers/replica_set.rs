@@ -1,4 +1,7 @@
 //! The ReplicaSet controller, which creates or deletes pods until their number is right.
+//!
+//! See Kubernetes' `pkg/controller/replicaset/replica_set.go` and `pkg/controller/controller_utils.go` for
+//! expectations and deletion order.
 
 use std::cmp::Reverse;
 use std::sync::Arc;

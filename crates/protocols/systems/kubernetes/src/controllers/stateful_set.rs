@@ -2,6 +2,8 @@
 //!
 //! A pod is replaced only after its object is gone, and normally only its kubelet removes that object. So a pod on
 //! a silent node is not replaced until the node answers or an operator intervenes.
+//!
+//! See Kubernetes' `pkg/controller/statefulset/stateful_set_control.go` for ordered scaling and updates.
 
 use std::sync::Arc;
 

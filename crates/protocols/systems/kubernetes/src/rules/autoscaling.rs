@@ -9,7 +9,7 @@ pub const AUTOSCALER_PERIOD: Nanos = 15 * SECOND;
 /// How far the utilization may deviate from its target without causing a change.
 const TOLERANCE_PERCENT: u64 = 10;
 
-/// What the autoscaler knows about a pod that has not failed and is not terminating.
+/// The CPU metrics and readiness of a pod that has not failed and is not terminating.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PodMetric {
     /// The requested CPU in millicores.

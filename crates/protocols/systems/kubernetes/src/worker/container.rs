@@ -1,4 +1,7 @@
 //! The life of a pod's container: creation, restarts with back-off, and graceful termination.
+//!
+//! See Kubernetes' `pkg/kubelet/kuberuntime/kuberuntime_container.go` and
+//! `staging/src/k8s.io/client-go/util/flowcontrol/backoff.go` for termination and back-off.
 
 use std::sync::Arc;
 

@@ -2,6 +2,9 @@
 //!
 //! The kubelet runs the pods that its cache assigns to this node. It needs the API server only to learn about
 //! changes and to report status, so containers keep running, and are still restarted, while it is cut off.
+//!
+//! See Kubernetes' `pkg/kubelet/kubelet.go` and `pkg/kubelet/apis/config/v1beta1/defaults.go` for the lease
+//! interval and back-off limits.
 
 mod container;
 mod probes;

@@ -2,6 +2,8 @@
 //!
 //! The other two probes wait until the startup probe has passed. A failed startup or liveness probe restarts the
 //! container, whereas a failed readiness probe only takes the pod out of its Services.
+//!
+//! See Kubernetes' `pkg/kubelet/prober/worker.go` for probe timing and thresholds.
 
 use netsplit_parts::host::Envelope;
 use netsplit_sim::draw::Purpose;

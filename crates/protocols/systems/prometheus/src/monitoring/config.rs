@@ -38,7 +38,7 @@ pub struct Rule {
     pub name: String,
     /// The expression.
     pub query: Query,
-    /// What happens with its result.
+    /// Whether the result raises alerts or is recorded.
     pub kind: RuleKind,
 }
 
