@@ -73,6 +73,7 @@ manifest-syntax = Das ist kein gültiges YAML ({ $reason }). Häufige Ursachen s
 manifest-template = Das sieht nach einem Helm-Template aus. Benötigt wird die Ausgabe von „helm template“.
 manifest-not-object = Erwartet wird ein Objekt mit apiVersion, kind, metadata und spec.
 manifest-tab = YAML wird mit Leerzeichen eingerückt, nicht mit Tabulatoren.
+manifest-too-many-pods = Die Gesamtzahl der Replikate ist auf { $max } begrenzt.
 manifest-key = Ein Schlüssel muss einfacher Text sein.
 manifest-too-long = Der Text überschreitet das Zeichenlimit von { $max }.
 manifest-too-many = Die Anzahl simulierter Objekte ist auf { $max } begrenzt.

@@ -73,6 +73,7 @@ manifest-syntax = This is not valid YAML ({ $reason }). Check the indentation, q
 manifest-template = This looks like a Helm template. Paste the output of “helm template” instead.
 manifest-not-object = Expected an object with apiVersion, kind, metadata and spec.
 manifest-tab = YAML must be indented with spaces, not tabs.
+manifest-too-many-pods = The total number of replicas is limited to { $max }.
 manifest-key = A key must be plain text.
 manifest-too-long = The text exceeds the character limit of { $max }.
 manifest-too-many = The number of simulated objects is limited to { $max }.

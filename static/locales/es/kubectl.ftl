@@ -73,6 +73,7 @@ manifest-syntax = No es YAML válido ({ $reason }). Suele deberse a la sangría,
 manifest-template = Parece una plantilla de Helm. Se necesita la salida de «helm template».
 manifest-not-object = Se esperaba un objeto con apiVersion, kind, metadata y spec.
 manifest-tab = La sangría de YAML debe usar espacios, no tabuladores.
+manifest-too-many-pods = El número total de réplicas está limitado a { $max }.
 manifest-key = Una clave debe ser texto simple.
 manifest-too-long = El texto supera el límite de caracteres de { $max }.
 manifest-too-many = El número de objetos simulados está limitado a { $max }.

@@ -23,10 +23,17 @@ impl App {
         black_box::<fn(&mut Self, ManifestMsg)>(manifest::update)(self, msg);
     }
 
+    /// Returns whether the run has a Kubernetes cluster.
+    pub fn has_cluster(&self) -> bool {
+        self.run
+            .session
+            .as_ref()
+            .is_some_and(|session| !session.experiment().kubernetes_clusters().is_empty())
+    }
+
     /// Renders the bar, if the run has a cluster.
     pub fn view_kubectl(&self) -> Option<El> {
-        self.run.session.as_ref()?.experiment().kubernetes_clusters().first()?;
-        black_box::<fn(&Self) -> Option<El>>(view::bar)(self)
+        self.has_cluster().then(|| black_box::<fn(&Self) -> Option<El>>(view::bar)(self))?
     }
 
     /// Renders the contents of the YAML sheet.

@@ -36,6 +36,8 @@ pub enum KubectlMsg {
 #[derive(Clone, Debug)]
 pub enum ManifestMsg {
     Open,
+    /// Opens the sheet with the text of a file. If the sheet is already open, adds the file as another document.
+    OpenFile(String),
     Edit(String),
     /// Selects a line of the text, counted from 1.
     ShowLine(usize),

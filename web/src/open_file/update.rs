@@ -12,6 +12,7 @@ use super::model::{ChosenFile, FileError};
 use crate::app::App;
 use crate::app::msg::{BrowserMsg, Msg};
 use crate::browser::{self, Listener};
+use crate::kubernetes::model::ManifestMsg;
 use crate::lesson::update::resume_lesson;
 use crate::navigation::request::OpenRequest;
 use crate::run::session::Session;
@@ -36,6 +37,10 @@ impl App {
         // Closing an earlier error restores the page that it replaced, such as the gallery.
         if matches!(self.ui.dialog, Some(Dialog::BadFile(_))) {
             self.set_dialog(None);
+        }
+        let is_yaml = [".yaml", ".yml"].iter().any(|suffix| file.name.to_ascii_lowercase().ends_with(suffix));
+        if let (true, Ok(text)) = (is_yaml && self.has_cluster(), &file.text) {
+            return self.dispatch.emit(ManifestMsg::OpenFile(text.clone()).into());
         }
         match runnable_scenario(file) {
             Ok(scenario) => {

@@ -31,6 +31,13 @@ pub(super) fn update(app: &mut App, msg: ManifestMsg) {
             app.set_dialog(Some(Dialog::Manifest));
             app.focus.pending_selector = Some(EDITOR_SELECTOR);
         }
+        ManifestMsg::OpenFile(file) => {
+            let appends = app.ui.dialog == Some(Dialog::Manifest) && !text.trim().is_empty();
+            // A text area stores line breaks as LF.
+            let file = file.replace("\r\n", "\n");
+            update(app, ManifestMsg::Edit(if appends { format!("{text}\n---\n{file}") } else { file }));
+            app.set_dialog(Some(Dialog::Manifest));
+        }
         ManifestMsg::Edit(text) => {
             // If the storage is full or blocked, the text still lasts until the page reloads.
             let _ = draft_storage().map(|storage| storage.set_item(DRAFT_KEY, &text));

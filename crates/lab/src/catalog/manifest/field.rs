@@ -146,7 +146,13 @@ impl<'a> Field<'a> {
     }
 
     pub fn integer(&self, min: u32, max: u32) -> Result<u32, Note> {
-        let number = self.text()?.parse().ok().filter(|number| (min..=max).contains(number));
+        let text = self.text()?;
+        let number = text
+            .strip_suffix(".0")
+            .unwrap_or(text)
+            .parse()
+            .ok()
+            .filter(|number| (min..=max).contains(number));
         number.ok_or_else(|| {
             self.error("manifest-expected-integer", &[("min", min.to_string()), ("max", max.to_string())])
         })

@@ -10,7 +10,7 @@ mod yaml;
 
 use std::fmt;
 
-use netsplit_protocols::systems::kubernetes::spec::{Object, PodTemplate, Service, selects};
+use netsplit_protocols::systems::kubernetes::spec::{MAX_REPLICAS, Object, PodTemplate, Service, selects};
 use netsplit_scenario::limits::MANIFEST_CHARS;
 
 use self::field::Field;
@@ -101,6 +101,9 @@ impl Manifest {
         document.collect_unread(&mut self.ignored);
         self.objects.push(object);
         self.lines.push(line);
+        if self.objects.iter().map(replicas).sum::<u32>() > MAX_REPLICAS {
+            return Err(Note::new(line, "manifest-too-many-pods", &[("max", MAX_REPLICAS.to_string())]));
+        }
         Ok(())
     }
 
@@ -139,6 +142,14 @@ impl Manifest {
             }
         }
         notes
+    }
+}
+
+fn replicas(object: &Object) -> u32 {
+    match object {
+        Object::Deployment(deployment) => deployment.replicas.unwrap_or(1),
+        Object::StatefulSet(set) => set.replicas.unwrap_or(1),
+        _ => 0,
     }
 }
 

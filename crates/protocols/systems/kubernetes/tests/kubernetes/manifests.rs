@@ -46,7 +46,8 @@ fn everything_else_is_listed_with_its_line() {
 
 #[test]
 fn other_kinds_are_not_mistaken_for_misspellings() {
-    for kind in ["Secret", "ServiceAccount", "ReplicaSet", "DaemonSet", "Endpoints", "VerticalPodAutoscaler"] {
+    for kind in ["Secret", "ServiceAccount", "ReplicaSet", "DaemonSet", "Endpoints", "VerticalPodAutoscaler"]
+    {
         let ignored = Manifest::parse(&SHOP.replace("ConfigMap", kind)).unwrap().ignored;
         assert!(ignored.iter().any(|note| note.text.starts_with(kind)), "{kind}");
     }

@@ -1,0 +1,50 @@
+// The kubectl buttons, the console and the sheet for pasting YAML.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { axe } from './axe.mjs';
+import { linkTo } from './links.mjs';
+import { ready, skip, suite } from './support.mjs';
+
+const site = suite();
+
+test('a pasted manifest starts a cluster, which a button scales and the console lists', async () => {
+  const { page, errors } = await site.open(`?autoplay=0${linkTo({ version: 1, system: 'kubernetes' })}`);
+  /** @param {string} name */
+  const click = (name) => page.getByRole('button', { name, exact: true }).click();
+  const editor = page.getByLabel('YAML manifest');
+  const command = page.getByLabel('kubectl command');
+
+  await click('Paste YAML');
+  await click('Insert an example');
+  await page.getByText('Deployment web', { exact: true }).waitFor();
+  const manifest = (await editor.inputValue()).replaceAll('web', 'shop');
+  const invalid = manifest.replace('replicas: 4', 'replicas: <b>four</b>');
+  await editor.fill(invalid);
+  await page.getByText('The manifest has an error').waitFor();
+  assert.match(await page.locator('.manifest-report').innerText(), /Line 6\s+spec.replicas .*<b>four<\/b>/);
+  await page.keyboard.press('Escape');
+  await click('Paste YAML');
+  assert.equal(await editor.inputValue(), invalid);
+  await editor.fill(manifest);
+  await page.getByText('readinessProbe.httpGet').waitFor();
+  assert.deepEqual(await axe(page), []);
+  await click('Start a new cluster');
+
+  await click('Scale');
+  await page.locator('.kubectl').getByLabel('Replicas').fill('2');
+  await page.waitForFunction(() => document.querySelector('#kubectl-line').value === 'kubectl scale deployment/shop --replicas=2');
+  await page.keyboard.press('Enter');
+  await page.getByText('Command sent.').first().waitFor();
+
+  await page.reload();
+  await ready(page);
+  await click('Console');
+  await command.fill('kubectl get deploy -w');
+  await command.press('Enter');
+  await command.blur();
+  await skip(page, 30);
+  await page.getByRole('log', { name: 'Console' }).getByText(/shop\s+2\/2/).waitFor();
+  assert.deepEqual(await axe(page), []);
+  assert.deepEqual(errors, []);
+});
