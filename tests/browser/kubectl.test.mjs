@@ -46,5 +46,5 @@ test('a pasted manifest starts a cluster, which a button scales and the console 
   await skip(page, 30);
   await page.getByRole('log', { name: 'Console' }).getByText(/shop\s+2\/2/).waitFor();
   assert.deepEqual(await axe(page), []);
-  assert.deepEqual(errors, []);
+  errors.none();
 });
