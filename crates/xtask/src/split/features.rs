@@ -7,7 +7,17 @@ pub const SEARCH_PART: &str = "finder";
 /// parts by these names.
 const FEATURES: [(&str, &[&str]); 6] = [
     ("manifest", &["::manifest::", "saphyr_parser::"]),
-    ("monitoring", &["::monitoring::", "netsplit_promql::", "regex_lite::"]),
+    // `netsplit_scenario::monitoring` is left out, because the page reads a document before it loads any part.
+    (
+        "monitoring",
+        &[
+            "web::monitoring::",
+            "present::monitoring::",
+            "run::monitoring::",
+            "netsplit_promql::",
+            "regex_lite::",
+        ],
+    ),
     ("kubernetes", &["::kubernetes::"]),
     ("etcd", &["netsplit_parts::etcd::"]),
     (

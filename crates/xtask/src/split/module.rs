@@ -263,7 +263,13 @@ impl<'a> Module<'a> {
             && let Some(references) = self.references(export.index)
             && let [array_address] = references.constants[..]
         {
-            self.promise_functions = memory.function_array(array_address, &self.function_table);
+            // The compiler may emit a closure twice, for the array and for its algorithm's record. The page calls
+            // the second copy, which has the same name.
+            let listed = memory.function_array(array_address, &self.function_table);
+            let name = |function: &u32| &self.names[*function as usize];
+            let is_listed = |function: &u32| listed.iter().any(|other| name(other) == name(function));
+            self.promise_functions =
+                self.function_table.functions.iter().copied().filter(is_listed).collect();
         }
 
         for references in &mut self.references {
