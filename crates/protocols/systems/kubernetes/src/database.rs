@@ -23,6 +23,7 @@ const RECENT_WRITES: usize = 32;
 pub(crate) struct RecordedWrite {
     pub pod: Arc<str>,
     pub node: NodeId,
+    pub record: Key,
     pub token: u64,
     /// The database's wall clock.
     pub at: Nanos,
@@ -84,6 +85,7 @@ impl Component for Database {
                 self.recent.push_back(RecordedWrite {
                     pod,
                     node: from,
+                    record,
                     token,
                     at: ctx.clock(),
                     is_stale,

@@ -58,7 +58,7 @@ impl ApiServer {
         let mut charged = None;
         for budget in self.cache.budgets.values().filter(|budget| pod.matches(&budget.spec.selector)) {
             let status = &budget.status;
-            let is_harmless = !pod.status.is_ready && status.healthy >= status.desired_healthy;
+            let is_harmless = !pod.status.is_ready && (1..=status.healthy).contains(&status.desired_healthy);
             if is_harmless || status.disrupted.contains(&pod.meta.uid) {
                 continue;
             }

@@ -10,7 +10,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 use super::{ControllerManager, Task};
 use crate::member::{Context, Timer};
 use crate::message::Message;
-use crate::objects::{Autoscaler, Key};
+use crate::objects::{Autoscaler, Key, Phase};
 use crate::rules::{AUTOSCALER_PERIOD, PodMetric, Stabilizer, recommend};
 
 /// How long the kubelets have to report. The pods of a slower one have no metric.
@@ -47,10 +47,13 @@ impl ControllerManager {
             let metrics: Vec<PodMetric> = cache
                 .pods_of(workload.meta.key)
                 .filter(|pod| pod.is_active())
-                .map(|pod| PodMetric {
-                    request: pod.template.cpu_request,
-                    usage: self.autoscaling.usage.get(&pod.meta.uid).copied(),
-                    is_ready: pod.status.is_ready,
+                .map(|pod| {
+                    let usage = self.autoscaling.usage.get(&pod.meta.uid).copied();
+                    // A started pod without a metric counts as missing instead of unready, so that losing a node
+                    // does not cause a scale-down.
+                    let has_started = matches!(pod.status.phase, Phase::Running | Phase::CrashLoopBackOff);
+                    let is_ready = pod.status.is_ready || (has_started && usage.is_none());
+                    PodMetric { request: pod.template.cpu_request, usage, is_ready }
                 })
                 .collect();
             let current = workload.replicas;
@@ -59,7 +62,10 @@ impl ControllerManager {
                 recommendation.as_ref().map_or(current, |recommendation| recommendation.replicas);
             let utilization = recommendation.map(|recommendation| recommendation.utilization);
             let stabilizer = self.autoscaling.stabilizers.get_or_insert_with(key, Stabilizer::default);
-            let desired = stabilizer.next(ctx.elapsed(), current, recommended, spec);
+            let desired = match utilization {
+                Some(_) => stabilizer.next(ctx.elapsed(), current, recommended, spec),
+                None => current.min(spec.max_replicas).max(spec.min_replicas),
+            };
             if desired != current {
                 let text = |id| workload.meta.text(id).with("from", current).with("to", desired);
                 ctx.notable(|| {

@@ -307,7 +307,12 @@ impl Objects {
         let workload = |replicas: Option<u32>, template: &PodTemplate, policy| {
             let meta = meta(Kind::Workload);
             match self.workloads.get(&meta.key) {
-                Some(existing) => existing.with_spec(replicas.unwrap_or(existing.replicas), template, policy),
+                Some(existing) => {
+                    // `kubectl apply` keeps the annotation that `rollout restart` added.
+                    let template =
+                        PodTemplate { restarted_at: existing.template.restarted_at, ..template.clone() };
+                    existing.with_spec(replicas.unwrap_or(existing.replicas), &template, policy)
+                }
                 None => Workload {
                     meta,
                     replicas: replicas.unwrap_or(1),

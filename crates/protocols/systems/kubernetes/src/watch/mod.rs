@@ -23,6 +23,8 @@ pub(crate) struct Invariants {
     forced: Set<u64>,
     /// The node of each StatefulSet pod that has run and may still be running, by identity and UID.
     started: Map<(Key, u64), NodeId>,
+    /// The highest fencing token among the accepted writes of each database record.
+    accepted_tokens: Map<Key, u64>,
     converged_revision: u64,
     /// The invariants that have been violated. Each is reported once.
     reported: Set<&'static str>,
@@ -102,7 +104,10 @@ impl Invariants {
     }
 
     fn check_database(&mut self, node: NodeId, database: &Database) {
-        if let Some(write) = database.recent.back().filter(|write| write.is_stale && write.is_accepted) {
+        let Some(write) = database.recent.back().filter(|write| write.is_accepted) else { return };
+        let highest = self.accepted_tokens.get_or_insert_with(write.record, || write.token);
+        *highest = write.token.max(*highest);
+        if write.token < *highest {
             self.report(
                 "single_writer",
                 &[write.node, node],

@@ -123,7 +123,8 @@ impl Container {
         let fails = failures >= probe.failure_threshold;
         state.has_passed |= passes;
         match kind {
-            _ if self.is_stopping => {}
+            // A container that is stopping can still become unready.
+            _ if self.is_stopping && (kind != ProbeKind::Readiness || succeeded) => {}
             ProbeKind::Startup if passes => self.finish_startup(ctx),
             ProbeKind::Startup | ProbeKind::Liveness if fails => {
                 let id = if kind == ProbeKind::Startup {
