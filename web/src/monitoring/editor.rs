@@ -5,7 +5,7 @@ use netsplit_lab::scenario::monitoring::TRUTHS;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::examples::{EXAMPLES, truth_message};
+use super::examples::{EXAMPLES, adapt_to_tiers, truth_message};
 use super::view::Page;
 use crate::dashboard::DashboardMsg;
 use crate::util::format;
@@ -63,8 +63,9 @@ fn examples(page: &Page<'_>) -> El {
     let state = page.state;
     let entry =
         |name: &str, query: &str| option(query.to_owned(), name.to_owned(), query == state.panel.query);
+    let examples = EXAMPLES.map(|(id, query)| (id, adapt_to_tiers(query, &page.run.scenario)));
     let is_example =
-        |query: &String| EXAMPLES.iter().any(|(_, text)| text == query) || state.metric_names.contains(query);
+        |query: &String| examples.iter().any(|(_, text)| text == query) || state.metric_names.contains(query);
     let (original, current) = (&state.config.panel.query, &state.panel.query);
     let metrics = state.metric_names.iter().map(|name| entry(name, name));
     let list = el("select")
@@ -75,7 +76,7 @@ fn examples(page: &Page<'_>) -> El {
                 .then(|| entry(raw_message("dashboard-example-current"), current)),
         )
         .child((!is_example(original)).then(|| entry(raw_message("dashboard-example-original"), original)))
-        .children(EXAMPLES.map(|(id, query)| entry(raw_message(id), query)))
+        .children(examples.iter().map(|(id, query)| entry(raw_message(id), query)))
         .child(el("optgroup").attr("label", raw_message("label-metrics")).children(metrics));
     let label = el("span").attr("aria-hidden", true).child(raw_message("dashboard-examples"));
     el("span").class("btn sm query-examples").child(label).child(list)

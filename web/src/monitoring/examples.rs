@@ -1,6 +1,6 @@
 //! Example queries, and the true series that corresponds to a query.
 
-pub const RATE_BY_JOB: &str = "sum by (job) (rate(http_requests_total[$__rate_interval]))";
+use netsplit_lab::scenario::Scenario;
 
 /// The message id and the text of each example.
 pub const EXAMPLES: [(&str, &str); 10] = [
@@ -25,6 +25,17 @@ pub const EXAMPLES: [(&str, &str); 10] = [
     ("dashboard-example-alerts", "count by (alertname, alertstate) (ALERTS)"),
 ];
 
+/// Groups an example by job if the scenario's requests pass through several tiers. Each tier counts a request, so
+/// a plain sum would be a multiple of the true rate.
+pub fn adapt_to_tiers(query: &str, scenario: &Scenario) -> String {
+    let system = &scenario.system;
+    if scenario.is_design() || system.pattern == "load_balancing" || system.algorithm == "kubernetes" {
+        query.replace("sum(rate(", "sum by (job) (rate(").replace("by (le)", "by (job, le)")
+    } else {
+        query.to_owned()
+    }
+}
+
 /// Guesses from a query's text which true series it tries to measure. The user can choose another one.
 pub fn matching_truth(query: &str) -> &'static str {
     let query: String = query.split_whitespace().collect();
@@ -38,7 +49,7 @@ pub fn matching_truth(query: &str) -> &'static str {
         (counts_errors && has("/"), "error_ratio"),
         (counts_errors, "error_rate"),
         (counts_requests && !has("/"), "request_rate"),
-        (query == "sum(up)", "targets_up"),
+        (query.starts_with("sum(up") && query.ends_with(')') && !has("/"), "targets_up"),
     ];
     guesses.into_iter().find(|(matches, _)| *matches).map_or("none", |(_, truth)| truth)
 }
@@ -55,6 +66,24 @@ mod tests {
     use netsplit_lab::{Experiment, default_scenario};
 
     use super::*;
+
+    #[test]
+    fn the_first_query_does_not_count_a_request_once_per_tier() {
+        const END: u64 = 8_000_000_000;
+        for (pattern, algorithm) in [("load_balancing", "round_robin"), ("operations", "kubernetes")] {
+            let mut scenario = default_scenario(pattern, algorithm);
+            let config = Monitoring::for_run(netsplit_lab::scenario::Duration(END));
+            scenario.set_monitoring(Some(&config));
+            let mut experiment = Experiment::open(&scenario).expect("a valid scenario");
+            while !experiment.advance(END, u64::MAX).done {}
+            let query = adapt_to_tiers(&config.panel.query, &scenario).replace("$__rate_interval", "8s");
+            let source = experiment.monitoring().expect("a monitored run");
+            let lines = source.query_range(&query, END, END, END).expect("a valid query");
+            let highest = lines.iter().map(|line| line.points[0].1).fold(0.0, f64::max);
+            let true_rate = experiment.operation_counts().0 as f64 / 8.0;
+            assert!((highest / true_rate - 1.0).abs() < 0.2, "{algorithm}: {highest} for {true_rate}");
+        }
+    }
 
     #[test]
     fn every_example_runs_and_is_drawn_over_the_series_that_it_is_named_after() {

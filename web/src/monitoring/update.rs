@@ -4,7 +4,7 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::monitoring::{self, Monitoring, Panel};
 use netsplit_lab::scenario::{Duration, Problems, Scenario, limits};
 
-use super::examples::{RATE_BY_JOB, matching_truth};
+use super::examples::{adapt_to_tiers, matching_truth};
 use super::model::DashboardState;
 use super::placement::{Layout, Surroundings};
 use crate::app::App;
@@ -71,10 +71,7 @@ pub fn store_panel(scenario: &mut Scenario, panel: &Panel) {
 
 fn add_prometheus(app: &mut App) {
     let mut config = Monitoring::for_run(app.run.scenario.duration);
-    // A request passes through several parts of a design, so their sum would count it several times.
-    if app.run.scenario.is_design() {
-        RATE_BY_JOB.clone_into(&mut config.panel.query);
-    }
+    config.panel.query = adapt_to_tiers(&config.panel.query, &app.run.scenario);
     if let Err(problems) = rerun(app, Some(&config), "dashboard-added") {
         return app.show_toast(error_toast(&problems));
     }
