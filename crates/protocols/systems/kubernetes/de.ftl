@@ -111,6 +111,7 @@ kubernetes-series-ready-pods = Bereit
 kubernetes-series-updated-pods = Aktuell
 kubernetes-series-running-containers = Tatsächlich laufend
 kubernetes-series-endpoints = Endpoints
+kubernetes-series-dead-endpoints = Endpoints ohne laufenden Pod (%)
 kubernetes-series-ready-nodes = Bereite Knoten
 kubernetes-series-container-restarts = Container-Neustarts
 kubernetes-series-cpu-utilization = CPU-Auslastung (% der Requests)

@@ -111,6 +111,7 @@ kubernetes-series-ready-pods = Ready
 kubernetes-series-updated-pods = Up to date
 kubernetes-series-running-containers = Actually running
 kubernetes-series-endpoints = Endpoints
+kubernetes-series-dead-endpoints = Endpoints without a running pod (%)
 kubernetes-series-ready-nodes = Ready nodes
 kubernetes-series-container-restarts = Container restarts
 kubernetes-series-cpu-utilization = CPU utilization (% of requests)

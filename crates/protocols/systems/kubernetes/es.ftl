@@ -111,6 +111,7 @@ kubernetes-series-ready-pods = Listos
 kubernetes-series-updated-pods = Actualizados
 kubernetes-series-running-containers = Realmente en ejecución
 kubernetes-series-endpoints = Endpoints
+kubernetes-series-dead-endpoints = Endpoints sin un pod en ejecución (%)
 kubernetes-series-ready-nodes = Nodos listos
 kubernetes-series-container-restarts = Reinicios de contenedores
 kubernetes-series-cpu-utilization = Uso de CPU (% de lo solicitado)

@@ -43,7 +43,6 @@ use netsplit_parts::client::REQUESTS;
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, OPERATIONS, Start, Uses};
-use netsplit_sim::declare::Layout;
 
 use message::Message;
 
@@ -68,7 +67,6 @@ pub static KUBERNETES: Algorithm = Algorithm {
     roles: topology::ROLES,
     operations: &[Object::WORK],
     messages: &concat_kinds::<{ REQUESTS.len() + Message::KINDS.len() }>(&[REQUESTS, Message::KINDS]),
-    layout: Layout::Tiers,
     uses: |_| Uses { disk: true, ..Uses::WORK },
     start: Start { rate: 30.0, params: &[] },
     series: view::Metrics::SERIES,

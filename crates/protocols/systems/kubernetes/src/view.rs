@@ -31,6 +31,8 @@ measures! {
         /// The containers that really run, whatever the API server believes.
         running_containers: gauge().in_chart("pods"),
         endpoints: gauge(),
+        /// The percentage of the Service's endpoints whose container is not running.
+        dead_endpoints: gauge(),
         ready_nodes: gauge(),
         container_restarts: gauge(),
         cpu_utilization: gauge(),
@@ -50,13 +52,19 @@ impl Overview for Member {
         let pods = objects.pods.values().filter(|pod| pod.is_active());
         let containers = cluster.workers.iter().flat_map(|worker| worker.containers.values());
         let workloads = objects.workloads.values();
+        let endpoints = &cluster.service.proxy.endpoints;
+        let dead_endpoints = endpoints.iter().filter(|endpoint| {
+            let container = cluster.workers[endpoint.node.index()].containers.get(&endpoint.uid);
+            !container.is_some_and(|container| container.is_running())
+        });
         let metrics = Metrics {
             desired_pods: workloads.clone().map(|workload| workload.replicas).sum::<u32>().into(),
             active_pods: pods.clone().count() as f64,
             ready_pods: pods.filter(|pod| pod.status.is_ready).count() as f64,
             updated_pods: workloads.clone().map(|workload| workload.status.updated).sum::<u32>().into(),
             running_containers: containers.clone().filter(|container| container.is_running()).count() as f64,
-            endpoints: cluster.service.proxy.endpoints.len() as f64,
+            endpoints: endpoints.len() as f64,
+            dead_endpoints: (100 * dead_endpoints.count() / endpoints.len().max(1)) as f64,
             ready_nodes: objects.nodes.values().filter(|node| node.is_ready).count() as f64,
             container_restarts: containers.map(|container| container.status.restarts).sum::<u32>().into(),
             cpu_utilization: objects
@@ -78,7 +86,7 @@ impl Overview for Member {
             };
             let sets = objects.replica_sets_of(workload.meta.key);
             let set = sets.iter().find(|set| set.template == workload.template);
-            ("rollouts", label, set.map_or(workload.revision, |set| set.number))
+            ("rollouts", label, crate::scene::hue_of(set.map_or(workload.revision, |set| set.number)))
         });
         ClusterView { values: metrics.values(), bands: bands.collect(), ..ClusterView::default() }
     }

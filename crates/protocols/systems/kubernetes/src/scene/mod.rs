@@ -51,7 +51,7 @@ pub(crate) fn scene(components: &Components<'_>, clients: &[u32], context: &Scen
     scene
 }
 
-fn hue_of(revision: u32) -> u32 {
+pub(crate) fn hue_of(revision: u32) -> u32 {
     REVISION_HUES[revision.saturating_sub(1) as usize % REVISION_HUES.len()]
 }
 
