@@ -3,7 +3,7 @@
 use netsplit_lab::catalog::action_params::accepts_node;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::frame::NodeStatus;
-use netsplit_lab::scenario::catalogue::{ActionDecl, FaultDecl, NodeUse, TargetKind};
+use netsplit_lab::scenario::catalogue::{FaultDecl, NodeUse, TargetKind};
 use netsplit_lab::scenario::{Action, Duration, Fault, Target};
 use netsplit_lab::{FaultType, StringId, no_op_reason};
 use yew::prelude::*;
@@ -42,10 +42,7 @@ pub fn context_menu(run: &Run, stage_state: &StageState, dispatch: &Callback<Msg
         .collect();
     let mut action_items = Vec::new();
     if let Hit::Node(name) = &menu.target {
-        for decl in node_actions(run).filter(|decl| accepts_node(&decl.kind, name)) {
-            let action = Action { kind: decl.kind.clone(), node: Some(name.clone()), ..Action::default() };
-            action_items.push(item("i-minus", decl.label.clone(), RunMsg::PerformAction(action).into()));
-        }
+        action_items.extend(node_actions(run, name).map(|(label, msg)| item("i-minus", label, msg.into())));
     }
     let more_item =
         item("i-more", raw_message("menu-more").to_owned(), ShellMsg::SetDialog(Some(Dialog::Faults)).into());
@@ -76,12 +73,17 @@ pub fn context_menu(run: &Run, stage_state: &StageState, dispatch: &Callback<Msg
 }
 
 /// Lists the operator actions that apply to an existing node, such as removing it or ending its session.
-fn node_actions(run: &Run) -> impl Iterator<Item = &ActionDecl> {
+/// Each comes with its label.
+pub fn node_actions(run: &Run, name: &str) -> impl Iterator<Item = (String, RunMsg)> {
     let algorithm = params::algorithm_of(&run.catalog, &run.scenario);
     algorithm
         .into_iter()
         .flat_map(|algorithm| &algorithm.actions)
-        .filter(|action| action.node == NodeUse::Required)
+        .filter(move |decl| decl.node == NodeUse::Required && accepts_node(&decl.kind, name))
+        .map(move |decl| {
+            let action = Action { kind: decl.kind.clone(), node: Some(name.to_owned()), ..Action::default() };
+            (decl.label.clone(), RunMsg::PerformAction(action))
+        })
 }
 
 /// Returns the menu's title, and the selection that shows `target` in the inspector.

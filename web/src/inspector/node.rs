@@ -14,6 +14,7 @@ use super::structures::{MAX_ROWS, value_with_swatch};
 use super::view::{fault_button, property_row, section_title};
 use super::{console, internals, last_change, structures};
 use crate::app::msg::Msg;
+use crate::faults::menu::node_actions;
 use crate::faults::tool::POWER_CUT;
 use crate::run::model::Run;
 use crate::stage::theme;
@@ -120,12 +121,17 @@ fn summary(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
         fragment().children(["crash", POWER_CUT, "pause"].map(button))
     };
     let slow_button = (!is_stopped(node) && !node.client).then(|| button("slow"));
+    // The toolbar's faults hit a whole machine, so the actions on its containers need buttons here.
+    let has_containers = run.scenario.system.pattern == "operations";
+    let action_buttons = node_actions(run, &node.name)
+        .filter(|_| has_containers)
+        .map(|(label, msg)| el("button").class("btn line sm").emit_on_click(dispatch, msg).child(label));
     el("section")
         .child(section_title(&node.name, status))
         .child((!node.caption.is_empty()).then(|| property_row(caption_label, &node.caption)))
         .children(node.badges.iter().map(badge_row))
         .child(node.queue.map(queue_rows))
-        .child(el("div").class("acts").child(start_stop_buttons).child(slow_button))
+        .child(el("div").class("acts").child(start_stop_buttons).child(slow_button).children(action_buttons))
 }
 
 /// Renders the node's log as cells: solid if the entry is committed, dashed otherwise.

@@ -62,10 +62,8 @@ impl Panel {
     pub(super) fn command_line(self, target: &str, value: &str) -> String {
         match self {
             Self::Scale => format!("kubectl scale {target} --replicas={value}"),
-            Self::RollOut => {
-                let container = target.rsplit('/').next().unwrap_or_default();
-                format!("kubectl set image {target} {container}={value}")
-            }
+            // `*` selects every container, whatever the manifest calls it.
+            Self::RollOut => format!("kubectl set image {target} *={value}"),
             Self::RollBack => format!("kubectl rollout undo {target}"),
             Self::Drain => format!("kubectl {value} {target}"),
             Self::DeletePod => format!("kubectl delete pod {target}{value}"),

@@ -54,6 +54,8 @@ impl SetupMsg {
                 scenario.actions.clear();
                 scenario.branches.iter_mut().for_each(|branch| branch.actions.clear());
                 scenario.moments.clear();
+                scenario.title.clear();
+                scenario.notes.clear();
             }
             Self::ResetParams => {
                 scenario.system.set_manifest(None);

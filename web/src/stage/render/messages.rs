@@ -105,7 +105,10 @@ impl Renderer {
             let color = self.theme.role_color(entry.map_or(Role::Client, LegendEntry::role));
             let shape = entry.map_or(Shape::Circle, LegendEntry::shape);
             if overlay.reduced_motion {
-                draw_arrow(canvas, &route, &color.css);
+                // An arrow would suggest that a blocked message gets through.
+                if !is_blocked(message) {
+                    draw_arrow(canvas, &route, &color.css);
+                }
             } else if frame.messages.len() <= MAX_TAILS {
                 draw_tail(canvas, &route, progress, &color.css, opacity);
             }
