@@ -120,7 +120,7 @@ fn chaos_finds_the_leader_for_each_incident() {
 
 #[test]
 fn every_system_that_declares_a_leader_has_one_to_crash() {
-    let prefixes = [("kafka", "b"), ("hdfs", "nn")];
+    let prefixes = [("kafka", "b"), ("hdfs", "nn"), ("kubernetes", "etcd")];
     for algorithm in registry::algorithms().filter(|algorithm| algorithm.leader != Leader::None) {
         let mut experiment =
             Experiment::open(&default_scenario(algorithm.pattern.id, algorithm.id)).expect("valid");

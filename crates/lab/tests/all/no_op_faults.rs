@@ -58,7 +58,9 @@ fn no_op_predictions_match_the_runs() {
             let frame = experiment.frame();
             let servers = frame.nodes.iter().filter(|node| !node.client && node.status != "absent");
             let mut servers: Vec<String> = servers.map(|node| node.name.clone()).collect();
-            servers.pop();
+            if servers.len() > 1 {
+                servers.pop();
+            }
             for kind in &catalog.faults {
                 if matches!(kind.target, TargetKind::Message | TargetKind::Groups) || kind.kind == "restart" {
                     continue;

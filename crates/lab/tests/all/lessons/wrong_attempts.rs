@@ -286,6 +286,17 @@ fn a_wrong_attempt_does_not_complete_a_step() {
         ("lesson-on-call", 5, one_fault(fault("0s", "restart", "n1")), ""),
         // Step 4 unlocked Heal, but this step locks it again.
         ("lesson-on-call", 5, json!({"heal": "0s"}), "without healing"),
+        ("lesson-deployments", 1, one_fault(fault("0s", "crash", "worker1")), "Crash"),
+        ("lesson-deployments", 2, json!({"actions": [{"at": "0s", "kind": "scale", "replicas": 5}]}), ""),
+        (
+            "lesson-deployments",
+            3,
+            json!({"actions": [{"at": "0s", "kind": "set_image", "image": "web:v2-missing"}]}),
+            "",
+        ),
+        ("lesson-deployments", 4, one_fault(fault("0s", "crash", "worker1")), "Crash"),
+        ("lesson-deployments", 5, one_fault(fault("0s", "crash", "controller1")), "Crash"),
+        ("lesson-deployments", 6, one_fault(fault("0s", "crash", "scheduler1")), ""),
         ("lesson-monitoring", 1, one_fault(fault("0s", "crash", "am1")), ""),
         ("lesson-monitoring", 5, one_fault(fault("0s", "crash", "app2")), ""),
         ("lesson-monitoring", 6, one_fault(fault("0s", "crash", "prom1")), ""),

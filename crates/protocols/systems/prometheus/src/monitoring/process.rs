@@ -59,8 +59,11 @@ pub(crate) enum Process {
     Alertmanager(Alertmanager),
 }
 
+/// The scope of clients' random draws in every system, so that compared runs get the same traffic.
+const CLIENT_SCOPE: u64 = 1;
+
 fn as_client<R>(ctx: &mut Ctx<'_, Process>, run: impl FnOnce(&mut ClientCtx<'_>) -> R) -> R {
-    ctx.scoped(0, &Envelope::Client, &Timer::Client, &|write: Infallible| match write {}, run)
+    ctx.scoped(CLIENT_SCOPE, &Envelope::Client, &Timer::Client, &|write: Infallible| match write {}, run)
 }
 
 impl Process {
