@@ -5,7 +5,7 @@ use netsplit_lab::catalog::no_op_faults::no_op_reason;
 use netsplit_lab::present::spacetime::space_time;
 use netsplit_lab::scenario::catalogue::TargetKind;
 use netsplit_lab::scenario::document::Mode;
-use netsplit_lab::scenario::{Duration, Fault, Scenario, Target, Transport};
+use netsplit_lab::scenario::{Action, Duration, Fault, Scenario, Target, Transport};
 use netsplit_lab::{Experiment, default_scenario};
 
 const END: u64 = 8_000_000_000;
@@ -38,7 +38,19 @@ fn is_no_op_under_stress(scenario: &Scenario, server: &str) -> bool {
     }
     with_fault.duration = Duration::from_secs(30);
     let target = Target::Node(server.to_owned());
-    with_fault.faults.push(Fault { target, ..Fault::new(Duration::from_secs(3), "crash") });
+    let mut crash = Fault { target, ..Fault::new(Duration::from_secs(3), "crash") };
+    // Docker writes to disk only when a container changes its state, and only a power cut loses that write.
+    if scenario.system.algorithm == "docker" {
+        let at = Duration::from_millis(2_500);
+        with_fault.actions.push(Action {
+            at,
+            kind: "stop_web".to_owned(),
+            node: Some(server.to_owned()),
+            ..Action::default()
+        });
+        crash.params.insert("host".to_owned(), true.into());
+    }
+    with_fault.faults.push(crash);
     let mut without_fault = with_fault.clone();
     without_fault.faults.remove(0);
     observable_behavior(&with_fault) == observable_behavior(&without_fault)
