@@ -269,8 +269,7 @@ test('the nodes of both runs have buttons: one that is picked in either is picke
   await page.keyboard.press('Enter');
   await picked(name);
   await audit(page, 'a node of both runs');
-  const box = await of(page, 1, 'n3').boundingBox();
-  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+  await clickNode(of(page, 1, 'n3'));
   await picked('n3');
   // What a tool waits for is picked there as well.
   await page.keyboard.press('c');

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { DIST, gallery, listen, ready, startServer, suite } from './support.mjs';
+import { DIST, fileChooser, gallery, listen, ready, startServer, suite } from './support.mjs';
 
 const site = suite({}, { serviceWorker: true });
 let folder;
@@ -197,7 +197,7 @@ test('a saved file has every language, but only the systems of its run', async (
   // Only a release build is optimized and split into systems.
   if (!await saved.evaluate(() => 'netsplitParts' in globalThis)) return;
   assert.ok(bytes < 3.3e6, `${bytes} bytes`);
-  const [chooser] = await Promise.all([saved.waitForEvent('filechooser'), saved.locator('[data-open-file]').click()]);
+  const chooser = await fileChooser(saved, () => saved.locator('[data-open-file]').click());
   const buffer = Buffer.from('{"version":1,"system":{"pattern":"leader_election","algorithm":"bully"}}');
   await chooser.setFiles({ name: 'bully.json', mimeType: 'application/json', buffer });
   await saved.locator('.toast', { hasText: 'gespeicherte Seite' }).waitFor();

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { linkTo } from './links.mjs';
-import { gallery, ready, shot, suite } from './support.mjs';
+import { fileChooser, gallery, ready, shot, suite } from './support.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true };
@@ -18,7 +18,7 @@ const traceHash = (page) => page.locator('[data-hash]').getAttribute('data-hash'
 
 /** Opens the picker with `trigger`, which defaults to a click on the visible button, and chooses a file. */
 async function pick(page, name, content, trigger = () => page.locator('[data-open-file]:visible').last().click()) {
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), trigger()]);
+  const chooser = await fileChooser(page, trigger);
   await chooser.setFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(content) });
 }
 

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
-import { ready, shot, suite } from './support.mjs';
+import { ready, shot, suite, workersEnded } from './support.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -32,7 +32,6 @@ const button = (scope, name) => scope.getByRole('button', { name, exact: true })
 const heading = (page, name) => sheet(page).getByRole('status').getByRole('heading', { name });
 const title = (page) => page.getByRole('heading', { level: 1 });
 const audit = async (page) => assert.deepEqual((await axe(page)).map(({ id, nodes }) => `${id} ${nodes[0].html}`), []);
-const noWorkers = (page) => Promise.all(page.workers().map((worker) => worker.waitForEvent('close')));
 
 async function open(scenario, options = {}, query = '') {
   const opened = await site.open(`?autoplay=0${query}${linkTo(scenario)}`, options);
@@ -50,7 +49,7 @@ test('a stale read is found, shrunk, watched and shared', async () => {
   await button(page, 'Start the search').click();
   await worker;
   await heading(page, /stale read/).waitFor(SLOW);
-  await noWorkers(page);
+  await workersEnded(page);
   const headline = await heading(page).innerText();
   assert.match(await sheet(page).innerText(), /of 10,000 runs tried[^]*First failing run[^]*and this run passes/);
   assert.match(await sheet(page).getByRole('img').getAttribute('aria-label'), /^Faults: .* Clients: /);
@@ -117,13 +116,13 @@ test('a search can be stopped, continued and closed, and says what it has not te
   // The same button now says "Stop".
   await page.keyboard.press('Enter');
   await heading(page, 'Stopped. No violation found so far').waitFor();
-  await noWorkers(page);
+  await workersEnded(page);
 
   const worker = page.waitForEvent('worker');
   await button(page, 'Continue the search').click();
   await worker;
   await page.keyboard.press('Escape');
-  await noWorkers(page);
+  await workersEnded(page);
 
   await page.keyboard.press('y');
   await sheet(page).getByLabel('Stop after').selectOption('100');

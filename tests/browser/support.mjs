@@ -289,6 +289,17 @@ export async function clickNode(button) {
   await button.click({ force: true });
 }
 
+/** Waits until the page has no workers. The browser reports a terminated worker with a delay. */
+export const workersEnded = (page) => Promise.all(page.workers().map((worker) => worker.waitForEvent('close')));
+
+/** Calls `trigger`, and returns the file chooser that it opens. */
+export async function fileChooser(page, trigger) {
+  const opened = page.waitForEvent('filechooser');
+  // Playwright turns on interception in the background, and a key press can overtake that. A round trip cannot.
+  const [chooser] = await Promise.all([opened, page.evaluate(() => {}).then(trigger)]);
+  return chooser;
+}
+
 /**
  * Asks for so many tenths of a second on, or back, as Shift and an arrow do. All at once: the page is made anew for the last of
  * them only.

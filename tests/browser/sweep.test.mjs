@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { BASE, CLI, ready, shot, story, suite } from './support.mjs';
+import { BASE, CLI, ready, shot, story, suite, workersEnded } from './support.mjs';
 
 const HOST = `<!doctype html><meta charset="utf-8"><title>A sandbox</title>
   <body style="margin:0"><iframe sandbox="allow-scripts" style="border:0;width:1400px;height:880px"
@@ -52,7 +52,7 @@ test('in workers: progress, figures as on the command line, a bar opens its run'
   await finished(page, 50);
   assert.match(await told(page).innerText(), /using \d+ workers?$/);
   assert.ok(workers >= 1, 'there were no workers');
-  assert.equal(page.workers().length, 0, 'the workers are ended');
+  await workersEnded(page);
   const reference = known(50);
   const metric = page.getByRole('combobox', { name: 'Metric' });
   const short = (value) => Number(value.replace(/,/g, '').replace(/\s*k$/, 'e3'));
@@ -111,7 +111,7 @@ test('it can be cancelled, and what is done stays', async () => {
   await page.locator('.histogram').waitFor({ timeout: 30_000 });
   await page.getByRole('button', { name: 'Cancel' }).click();
   await told(page).getByText(/^Canceled after \d+ of 1,000 runs$/).waitFor();
-  assert.equal(page.workers().length, 0);
+  await workersEnded(page);
   const words = await told(page).innerText();
   await page.waitForTimeout(500);
   assert.equal(await told(page).innerText(), words);
