@@ -1,6 +1,6 @@
 # The dashboard: its panel, its settings, and alerts on the timeline.
 
-dashboard-title = Dashboard
+dashboard-title = Panel
 dashboard-source = Prometheus, scrape cada { $interval }
 dashboard-server-down = Prometheus está caído
 dashboard-fold = Mostrar la gráfica
@@ -33,7 +33,7 @@ dashboard-truth-latency-mean = Latencia media
 dashboard-truth-targets-up = Targets activos
 dashboard-truth-none = Nada
 
-dashboard-shows = Lo que muestra el dashboard
+dashboard-shows = Lo que muestra el panel
 dashboard-really = Lo que pasó en realidad
 dashboard-really-short = Real
 dashboard-no-data = Sin datos
@@ -63,10 +63,10 @@ dashboard-group-wait = Espera del grupo
 dashboard-group-interval = Intervalo del grupo
 dashboard-buckets = Buckets del histograma de latencia
 dashboard-rules = Reglas de alerta
-dashboard-rules-hint = Una alerta se dispara cuando su expresión devuelve un resultado durante toda la duración mínima. Alertmanager envía la primera notificación tras la espera del grupo.
+dashboard-rules-hint = Una alerta se dispara cuando su expresión devuelve un resultado durante todo el periodo de espera. Alertmanager envía la primera notificación tras la espera del grupo.
 dashboard-rule-name = Nombre
 dashboard-rule-expression = Expresión
-dashboard-rule-for = Duración mínima
+dashboard-rule-for = Periodo de espera
 dashboard-rule-add = Añadir una regla
 dashboard-rule-remove = Quitar esta regla
 dashboard-apply = Aplicar ajustes

@@ -97,7 +97,7 @@ embed-open = Abrir en netsplit
 side-last = Últimos { $time }
 side-whole = Toda la ejecución
 side-window = Intervalo de tiempo
-side-add-prometheus = ¿Qué habría mostrado el dashboard?
+side-add-prometheus = ¿Qué habría mostrado el panel?
 side-shaded = Sombreado: fallo activo
 
 ## Dialogs and keyboard shortcuts
