@@ -8,6 +8,8 @@ use crate::picture::{NodePlace, Ports};
 use crate::snapshot::Snapshot;
 
 const MAX_CARD_WIDTH: f64 = 190.0;
+/// The height that a card needs for its title.
+const MIN_CARD_HEIGHT: f64 = 17.0;
 const CARD_GAP: f64 = 6.0;
 /// A narrower map always flows down.
 const MIN_WIDTH_TO_FLOW_RIGHT: f64 = 430.0;
@@ -87,7 +89,10 @@ fn flow_right(tiers: &Tiers, area: Rect) -> Layout {
 /// Puts all cards that are not behind the machines into one row above them.
 fn flow_down(tiers: &Tiers, area: Rect) -> Layout {
     let mut layout = Layout { lost_detail: FLOW_DOWN_COST, ..Layout::default() };
-    let height = if area.height >= 190.0 { 34.0 } else { (area.height * 0.2).min(22.0) };
+    let height = match area.height {
+        190.0.. => 34.0,
+        _ => (area.height * 0.2).clamp(MIN_CARD_HEIGHT, 22.0).min(area.height * 0.3),
+    };
     let step = height + (area.height * 0.11).min(40.0);
     let groups: Vec<&Vec<u32>> =
         tiers.front.iter().chain([&tiers.aside]).filter(|nodes| !nodes.is_empty()).collect();

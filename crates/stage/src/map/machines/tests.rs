@@ -62,6 +62,19 @@ fn a_small_cluster_shows_every_state_even_on_a_phone() {
 }
 
 #[test]
+fn the_cards_keep_their_titles_in_a_phones_workbench() {
+    let mut options = Options::new(390.0, 240.0);
+    options.stacks = true;
+    let picture = Picture::new(&cluster(3, 2), &options);
+    for name in ["node3", "node4", "node5", "node6"] {
+        assert!(
+            picture.shapes().any(|shape| matches!(&shape.figure, Figure::Text(.., text) if text == name)),
+            "{name}"
+        );
+    }
+}
+
+#[test]
 fn totals_and_processes_are_described() {
     let lines = describe_board(&cluster(1, 2));
     assert!(lines[1].starts_with("node7: Total 500; p0"), "{lines:?}");
