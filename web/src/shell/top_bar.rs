@@ -1,6 +1,7 @@
 //! The top bar, with the run's title and the main navigation.
 
 use netsplit_lab::Frame;
+use netsplit_lab::catalog::action_params::KUBERNETES;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::monitoring;
 use yew::prelude::*;
@@ -43,7 +44,11 @@ pub fn run_title(run: &Run) -> RunTitle {
         algorithm.map_or_else(|| scenario.system.algorithm.clone(), |algorithm| algorithm.label.clone());
     // Monitoring does not change the size of the cluster.
     let monitors = run.frame.nodes.iter().filter(|node| monitoring::NODES.contains(&node.name.as_str()));
-    let servers = server_count(&run.frame).saturating_sub(monitors.count() as u64);
+    let servers = match algorithm {
+        // In Kubernetes, "node" means a worker, and not a process of the control plane.
+        Some(algorithm) if algorithm.id == KUBERNETES => algorithm.node_count(scenario).into(),
+        _ => server_count(&run.frame).saturating_sub(monitors.count() as u64),
+    };
     let mut subtitle = format!("{name}, {}", translate_count("count-nodes", servers));
     let clients = client_count(&run.frame);
     if clients > 0 && !scenario.is_design() {
