@@ -4,7 +4,7 @@
 
 use std::hint::black_box;
 
-use super::model::{KubectlMsg, ManifestMsg};
+use super::model::{KubectlMsg, ManifestMsg, Panel};
 use super::{manifest, update, view};
 use crate::app::App;
 use crate::widgets::dom::El;
@@ -29,6 +29,11 @@ impl App {
             .session
             .as_ref()
             .is_some_and(|session| !session.experiment().kubernetes_clusters().is_empty())
+    }
+
+    /// Returns whether the console is open below the stage.
+    pub fn has_open_console(&self) -> bool {
+        self.kubectl.panel == Some(Panel::Console) && self.has_cluster()
     }
 
     /// Renders the bar, if the run has a cluster.

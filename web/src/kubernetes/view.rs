@@ -56,7 +56,8 @@ pub(super) fn bar(app: &App) -> Option<El> {
         .child(is_unlocked("apply").then_some(yaml_button))
         .child(panel_button((Panel::Console, "console", "i-right", "kubectl-console", "kubectl")));
     let panel = state.panel.map(|open| panel(app, &cluster, open));
-    Some(el("section").class("kubectl").attr("aria-label", "kubectl").child(buttons).child(panel))
+    let class = if state.panel == Some(Panel::Console) { "kubectl console" } else { "kubectl" };
+    Some(el("section").class(class).attr("aria-label", "kubectl").child(buttons).child(panel))
 }
 
 /// Renders a drop-down list, unless there is nothing to choose.

@@ -27,7 +27,7 @@ const MENU_UNLOCK_DELAY_MS: f64 = 350.0;
 const NOTICE_DURATION_MS: f64 = 4000.0;
 /// The height of the stage from which the welcome screen shows the board, in CSS pixels. `boot.css` has it too.
 const MIN_WELCOME_HEIGHT_FOR_BOARD: f64 = 480.0;
-/// The same for a lesson while a tool is active.
+/// The same for a lesson while a tool is active, and while the `kubectl` console is open.
 const MIN_HEIGHT_FOR_TOOL_AND_BOARD: f64 = 340.0;
 
 impl App {
@@ -195,8 +195,10 @@ impl App {
     fn hides_board(&self) -> bool {
         let has_room = match self.ui.mode {
             Mode::Welcome => self.surfaces.stage_size.1 >= MIN_WELCOME_HEIGHT_FOR_BOARD,
-            // On a phone, a learner needs the whole stage to select nodes.
-            Mode::Workbench if self.ui.lesson.is_some() && self.stage.tool.is_some() => {
+            // On a phone, a learner needs the whole stage to select nodes. An open console leaves little of it.
+            Mode::Workbench
+                if (self.ui.lesson.is_some() && self.stage.tool.is_some()) || self.has_open_console() =>
+            {
                 !self.stage.board.is_folded && self.surfaces.stage_size.1 >= MIN_HEIGHT_FOR_TOOL_AND_BOARD
             }
             Mode::Workbench => !self.stage.board.is_folded || self.ui.narrates(&self.run),
