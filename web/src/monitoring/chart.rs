@@ -18,6 +18,8 @@ const BOLD_WIDTH: f64 = 1.1;
 const CROSSING_COST: usize = 30;
 /// The space above the highest tick, which a label may use (px).
 const TOP: f64 = 20.0;
+/// A narrower plot has no room for a note beside its labels (px).
+const MIN_WIDTH_FOR_NOTE: f64 = 500.0;
 /// Points that are closer together get no dots (px).
 const MIN_DOT_SPACING: f64 = 12.0;
 
@@ -105,8 +107,26 @@ pub fn chart(page: &Page<'_>) -> El {
                 .class(*class)
                 .child(el("title").child(&line.name))
         }))
+        .child(blind_spot_note(page, &axes))
         .child(el("g").class("series-labels").children(labels.iter().map(label)));
     el("div").class("dashboard-chart").node_ref(&page.refs.dashboard_chart).child(drawing)
+}
+
+/// Explains why a query for errors finds none although requests fail, if there is room left of the labels.
+fn blind_spot_note(page: &Page<'_>, axes: &Axes) -> Option<El> {
+    // A lesson asks its reader to work this out.
+    if page.ui.lesson.is_some() || !page.state.misses_errors() || axes.right - axes.left < MIN_WIDTH_FOR_NOTE
+    {
+        return None;
+    }
+    let line = |(id, y): (&'static str, f64)| {
+        svg_text("chart-note", px(axes.left + 8.0), px(y)).child(raw_message(id))
+    };
+    let lines = [
+        ("dashboard-blind-spot", TOP + LABEL_HEIGHT),
+        ("dashboard-blind-spot-cause", TOP + 2.0 * LABEL_HEIGHT),
+    ];
+    Some(fragment().children(lines.map(line)))
 }
 
 fn grid(plot: &Plot, axes: &Axes) -> El {

@@ -65,6 +65,18 @@ impl DashboardState {
         self.panel.query.clone_from(&self.draft);
     }
 
+    /// Returns whether a query for errors has found none, although Prometheus has had time to see failing requests.
+    pub(super) fn misses_errors(&self) -> bool {
+        let Plot { truth, lines, query_sampling, error, .. } = &self.plot;
+        let has_been_scraped = |time: u64| time + self.config.scrape_interval.nanos() <= query_sampling.to;
+        self.panel.truth.starts_with("error_")
+            && matching_truth(&self.panel.query) == self.panel.truth
+            && error.is_none()
+            && self.is_server_up
+            && truth.iter().any(|(time, value)| *value > 0.0 && has_been_scraped(*time))
+            && lines.iter().flat_map(|line| &line.points).all(|(_, value)| *value <= 0.0)
+    }
+
     /// Runs the query and reads the alerts up to the time `now`.
     pub(super) fn follow(&mut self, source: &Dashboard<'_>, now: u64, duration: u64) {
         let step = self.panel.step.map_or_else(|| source.auto_step(0, duration), |step| step.nanos());
