@@ -6,6 +6,7 @@
 use netsplit_lab::catalog::advice::{Advice, advice};
 use netsplit_lab::check_membership_changes;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::present::kubernetes::REPLACED_BY_MANIFEST;
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::scenario::catalogue::{
     AlgorithmDecl, Catalogue, Control, ParamDecl, ParamKind, PatternDecl, PresetValueDecl,
@@ -117,9 +118,8 @@ pub fn setup_panel(
     let panel = SetupPanel { props, draft, on_edit, advice: advice(scenario) };
     if scenario.is_design() {
         // Only a lesson shows this panel for a design. Each part's settings are one group.
-        return el("div")
-            .class("scroll")
-            .child(panel.param_groups(&params::system_params(catalog, scenario)));
+        let declared = params::system_params(catalog, scenario);
+        return el("div").class("scroll").child(panel.param_groups(&Vec::from_iter(&*declared)));
     }
     let system = &scenario.system;
     let algorithm = params::algorithm_of(catalog, scenario);
@@ -282,30 +282,28 @@ impl SetupPanel<'_> {
             .class("btn sm")
             .emit_on_click(dispatch, SetupMsg::ResetParams)
             .child(raw_message("rail-reset"));
-        let ungrouped = algorithm.params.iter().filter(|decl| decl.group.is_empty());
+        let has_manifest = self.props.scenario.system.manifest().is_some();
+        let has_effect =
+            |decl: &&ParamDecl| !has_manifest || !REPLACED_BY_MANIFEST.contains(&decl.id.as_str());
+        let params: Vec<&ParamDecl> = algorithm.params.iter().filter(has_effect).collect();
+        let ungrouped = params.iter().filter(|decl| decl.group.is_empty());
         let section = el("section")
             .class("sec")
             .attr("aria-label", raw_message("rail-cluster"))
             .child(el("h2").child(raw_message("rail-cluster")).child(reset))
-            .child(
-                self.props
-                    .scenario
-                    .system
-                    .manifest()
-                    .map(|_| el("p").class("hint").child(raw_message("manifest-in-use"))),
-            )
+            .child(has_manifest.then(|| el("p").class("hint").child(raw_message("manifest-in-use"))))
             .child((!algorithm.presets.is_empty()).then(|| self.preset_picker(algorithm)))
             .child(is_resizable.then(|| self.node_count_control(algorithm)))
             .child(is_resizable.then(membership_hint))
             .children(ungrouped.map(|decl| self.setting_control(Section::System, decl)))
             .child(self.restart_time_control());
-        fragment().child(section).child(self.param_groups(&algorithm.params))
+        fragment().child(section).child(self.param_groups(&params))
     }
 
     /// Renders a collapsed section for each group of the system's parameters.
-    fn param_groups(&self, declared: &[ParamDecl]) -> El {
+    fn param_groups(&self, declared: &[&ParamDecl]) -> El {
         let mut groups: Vec<(&str, Vec<&ParamDecl>)> = Vec::new();
-        for decl in declared.iter().filter(|decl| !decl.group.is_empty()) {
+        for &decl in declared.iter().filter(|decl| !decl.group.is_empty()) {
             match groups.iter_mut().find(|(name, _)| *name == decl.group) {
                 Some((_, decls)) => decls.push(decl),
                 None => groups.push((&decl.group, vec![decl])),

@@ -8,8 +8,8 @@ mod changes;
 mod queries;
 
 pub use netsplit_protocols::systems::kubernetes::command::ACTIONS;
-pub use netsplit_protocols::systems::kubernetes::spec;
 pub use netsplit_protocols::systems::kubernetes::status::{Resource, Status, WorkloadStatus};
+pub use netsplit_protocols::systems::kubernetes::{REPLACED_BY_MANIFEST, spec};
 use netsplit_scenario::Action;
 use netsplit_scenario::validate::nearest;
 

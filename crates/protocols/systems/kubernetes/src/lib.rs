@@ -45,6 +45,7 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, OPERATIONS, Start, Uses};
 
 use message::Message;
+pub use params::REPLACED_BY_MANIFEST;
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&KUBERNETES];

@@ -53,6 +53,30 @@ parameters! {
     }
 }
 
+/// The parameters that only describe the initial objects. They have no effect if a manifest supplies those.
+pub const REPLACED_BY_MANIFEST: [&str; 20] = [
+    "replicas",
+    "kind",
+    "max_surge",
+    "max_unavailable",
+    "progress_deadline",
+    "min_available",
+    "pre_stop",
+    "termination_grace_period",
+    "cpu_request",
+    "readiness_probe",
+    "liveness_probe",
+    "startup_probe",
+    "probe_period",
+    "probe_timeout",
+    "failure_threshold",
+    "autoscaler",
+    "min_replicas",
+    "max_replicas",
+    "target_utilization",
+    "toleration",
+];
+
 choices! {
     /// The kind of the workload that the cluster starts with.
     pub(crate) enum InitialKind {

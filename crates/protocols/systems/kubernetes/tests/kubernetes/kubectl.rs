@@ -2,7 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
-use netsplit_lab::present::kubernetes::Response;
+use netsplit_lab::present::kubernetes::{REPLACED_BY_MANIFEST, Response};
 use netsplit_lab::scenario::{Problems, read};
 use netsplit_sim::time::SECOND;
 use serde_json::{Value, json};
@@ -116,4 +116,37 @@ fn invalid_actions_name_their_field() {
         let error = open(json!("kubernetes"), json!([action])).err().unwrap().to_string();
         assert!(error.starts_with(expected), "{error}");
     }
+}
+
+#[test]
+fn applying_the_same_manifest_after_a_restart_starts_no_rollout() {
+    let actions = json!([
+        {"at": "1s", "kind": "rollout_restart", "workload": "shop"},
+        {"at": "90s", "kind": "apply", "manifest": SHOP},
+    ]);
+    let mut run = open(json!({"algorithm": "kubernetes", "manifest": SHOP}), actions).unwrap();
+    run.advance(89 * SECOND, u64::MAX);
+    assert_prints(&run, "rollout status deploy/shop", "complete");
+    let pods = interpret(&run, "get pods");
+    run.advance(95 * SECOND, u64::MAX);
+    assert_eq!(interpret(&run, "get pods"), pods);
+}
+
+#[test]
+fn the_settings_that_a_manifest_replaces_have_no_effect() {
+    let params = json!({
+        "replicas": 9, "kind": "stateful_set", "max_surge": 0, "max_unavailable": 90, "progress_deadline": "1s",
+        "min_available": 9, "pre_stop": "9s", "termination_grace_period": "1s", "cpu_request": 9000,
+        "readiness_probe": "database", "liveness_probe": "none", "startup_probe": true, "probe_period": "1s",
+        "probe_timeout": "9s", "failure_threshold": 1, "autoscaler": true, "min_replicas": 9, "max_replicas": 9,
+        "target_utilization": 1, "toleration": "1s",
+    });
+    assert!(params.as_object().unwrap().keys().eq(REPLACED_BY_MANIFEST));
+    let [changed, default] = [params, json!({})].map(|params| {
+        let system = json!({"algorithm": "kubernetes", "manifest": SHOP, "params": params});
+        let mut run = open(system, json!([{"at": "1s", "kind": "set_image"}])).unwrap();
+        run.advance(60 * SECOND, u64::MAX);
+        run.trace_hash()
+    });
+    assert_eq!(changed, default);
 }
