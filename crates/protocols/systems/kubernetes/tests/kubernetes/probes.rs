@@ -40,3 +40,9 @@ fn a_startup_probe_protects_a_slow_start_from_the_liveness_probe() {
         assert_eq!(run.at(60).metrics(["ready_pods", "container_restarts"]), expected);
     }
 }
+
+#[test]
+fn a_container_that_is_being_stopped_can_still_become_unready() {
+    let params = json!({"liveness_probe": "database", "readiness_probe": "database", "pre_stop": "25s"});
+    assert_eq!(with_slow_database(&params).at(45).metrics(["endpoints", "container_restarts"]), [0, 0]);
+}

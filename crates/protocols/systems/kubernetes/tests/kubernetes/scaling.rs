@@ -53,3 +53,39 @@ fn a_stale_controller_gets_a_conflict_and_keeps_the_newer_spec() {
     assert_eq!(run.at(30).metrics(["desired_pods", "ready_pods"]), [9, 9]);
     assert!(!run.logged("rejects an update of web from controller1").is_empty());
 }
+
+#[test]
+fn losing_a_node_does_not_make_the_autoscaler_scale_down() {
+    // The three reachable pods are below their target, but the silent one has to count as busy.
+    let params = json!({"replicas": 4, "autoscaler": true, "request_time": "9ms", "toleration": "1h"});
+    let mut document = cluster(4, &params);
+    document["workload"] = json!({"clients": 1, "mode": "open", "rate": 13});
+    let mut run =
+        Run::new(document, json!([{"at": "5s", "kind": "partition", "node": "worker1"}]), json!([]));
+    assert_eq!(run.at(420).metrics(["desired_pods"]), [4]);
+}
+
+#[test]
+fn the_autoscaler_keeps_its_replicas_while_it_has_no_metrics() {
+    // The load needs 10 pods. The first step is limited to 4, and then the metrics stop.
+    let params = json!({"replicas": 2, "autoscaler": true, "request_time": "30ms"});
+    let cut = json!([{"at": "20s", "kind": "cut", "link": "controller1<>worker1"}]);
+    let mut run = Run::new(cluster(1, &params), cut, json!([]));
+    assert_eq!(run.at(19).metrics(["desired_pods"]), [4]);
+    assert_eq!(run.at(400).metrics(["desired_pods"]), [4]);
+}
+
+#[test]
+fn a_new_budget_allows_no_eviction_until_its_status_is_known() {
+    let budget = "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web}, \
+        spec: {minAvailable: 1, selector: {matchLabels: {app: web}}}}";
+    let actions = json!([
+        {"at": "1s", "kind": "delete_pod"},
+        {"at": "6s", "kind": "apply", "manifest": budget},
+        {"at": "7s", "kind": "drain_node", "node": "worker1"},
+    ]);
+    let pause = json!([{"at": "5s", "kind": "pause", "node": "controller1"}]);
+    // The only pod is running, but it is not ready yet.
+    let document = cluster(1, &json!({"replicas": 1, "startup_time": "25s"}));
+    assert_eq!(Run::new(document, pause, actions).at(15).metrics(["active_pods", "ready_pods"]), [1, 0]);
+}
