@@ -11,6 +11,7 @@ use std::sync::Arc;
 
 use netsplit_parts::client::{Request, next_number};
 use netsplit_sim::history::{Function, Operation};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
@@ -20,7 +21,7 @@ use crate::client::Transition;
 use crate::etcd::{Etcd, EtcdMessage, Talk};
 use crate::member::{Component, Context, Timer};
 use crate::message::{Message, Status, Write, send};
-use crate::objects::{Key, Objects};
+use crate::objects::{Endpoint, Key, Object, Objects};
 use crate::topology::Topology;
 
 const TICK: Nanos = SECOND;
@@ -61,12 +62,18 @@ pub(crate) struct ApiServer {
     pub conflicts: u64,
     /// The latest batch of changes from etcd, which ends at the cache's revision.
     pub latest_changes: Vec<Transition>,
+    /// When each earlier list of a Service's endpoints was replaced, by the list's digest.
+    endpoints_replaced_at: DisplayOnly<Map<u64, Nanos>>,
     stored: Map<Key, Stored>,
     pending: Map<RequestId, PendingWrite>,
     watchers: Map<NodeId, watchers::Watcher>,
     /// The number of times that it has switched to another etcd member.
     failovers: u32,
     is_disconnected: bool,
+}
+
+fn endpoints_digest(endpoints: &[Endpoint]) -> u64 {
+    digest::of(&endpoints.iter().map(|endpoint| endpoint.uid).collect::<Vec<_>>())
 }
 
 impl ApiServer {
@@ -78,6 +85,7 @@ impl ApiServer {
             is_ready: false,
             conflicts: 0,
             latest_changes: Vec::new(),
+            endpoints_replaced_at: DisplayOnly::default(),
             stored: keys
                 .map(|(key, held)| (Key(*key), Stored { value: held.value, revision: held.mod_revision }))
                 .collect(),
@@ -90,6 +98,11 @@ impl ApiServer {
 
     pub fn pending_writes(&self) -> impl ExactSizeIterator<Item = &Write> {
         self.pending.values().map(|pending| &pending.write)
+    }
+
+    /// Returns when a list of endpoints was last correct, unless that was before the API server restarted.
+    pub fn replaced_at(&self, endpoints: &[Endpoint]) -> Option<Nanos> {
+        self.endpoints_replaced_at.0.get(&endpoints_digest(endpoints)).copied()
     }
 
     fn etcd_member(&self) -> NodeId {
@@ -176,7 +189,11 @@ impl ApiServer {
                     completed.push(*id);
                 }
             }
-            self.latest_changes.push(Transition { old: self.cache.apply(&change), new: change.object });
+            let old = self.cache.apply(&change);
+            if let (Some(Object::Service(old)), true) = (&old, self.is_ready) {
+                self.endpoints_replaced_at.0.insert(endpoints_digest(&old.endpoints), ctx.elapsed());
+            }
+            self.latest_changes.push(Transition { old, new: change.object });
         }
         self.cache.revision = until;
         for id in completed {
@@ -234,6 +251,7 @@ impl Component for ApiServer {
     fn heap(&self) -> usize {
         self.cache.heap()
             + self.stored.len() * size_of::<(Key, Stored)>()
+            + self.endpoints_replaced_at.0.len() * size_of::<(u64, Nanos)>()
             + self.pending.len() * size_of::<(RequestId, PendingWrite)>()
             + self.watchers.len() * size_of::<(NodeId, watchers::Watcher)>()
     }

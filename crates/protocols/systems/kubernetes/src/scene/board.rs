@@ -137,8 +137,8 @@ impl Cluster<'_> {
             let items = columns.iter().map(|(uid, chip)| is_listed(uid).then(|| chip.clone()));
             let note = match (gets_updates(node), is_current(endpoints)) {
                 _ if !self.context.is_up(node.0) => Note::new(text!("scene-crashed"), Tone::Bad),
-                (false, _) => Note::new(text!("scene-kubernetes-no-updates"), Tone::Warning),
-                (true, false) => Note::new(text!("scene-kubernetes-out-of-date"), Tone::Warning),
+                (_, false) => Note::new(self.lag(endpoints), Tone::Warning),
+                (false, true) => Note::new(text!("scene-kubernetes-no-updates"), Tone::Warning),
                 (true, true) => text!("scene-kubernetes-up-to-date").into(),
             };
             let name = if node == service { "Service" } else { self.context.name(node.0) };
@@ -150,6 +150,15 @@ impl Cluster<'_> {
             proxies.into_iter().map(row).collect(),
         );
         if is_sample { list.subtitle(text!("scene-kubernetes-sample")) } else { list }
+    }
+
+    /// Describes how long a proxy's endpoints have been out of date.
+    fn lag(&self, endpoints: &[Endpoint]) -> String {
+        let now = self.context.status(self.components.topology.api.0).elapsed;
+        match self.components.api.replaced_at(endpoints).map(|time| now.saturating_sub(time)) {
+            Some(lag) => text!("scene-kubernetes-behind", seconds = ((lag + SECOND / 2) / SECOND).max(1)),
+            None => text!("scene-kubernetes-out-of-date"),
+        }
     }
 
     fn endpoint_chip(&self, endpoint: &Endpoint) -> Chip {

@@ -9,6 +9,12 @@ fn percentage(label: String, percent: u64) -> Counter {
     Counter::new(label, text!("scene-kubernetes-percent", percent = percent))
 }
 
+/// Returns "3 of 4", or "5 (4 desired)" if there are more pods than desired.
+fn pod_count(label: String, count: u64, desired: u64) -> Counter {
+    let counter = Counter::part(label, count, desired);
+    if count > desired { counter.unit(text!("scene-kubernetes-surplus", desired = desired)) } else { counter }
+}
+
 impl Cluster<'_> {
     pub(super) fn counters(&self, routes: &Routes) -> Vec<Counter> {
         let desired: u64 = self.objects.workloads.values().map(|workload| u64::from(workload.replicas)).sum();
@@ -16,7 +22,7 @@ impl Cluster<'_> {
             let database = self.components.database;
             let running = self.containers().filter(|(_, container)| container.is_running()).count() as u64;
             return vec![
-                Counter::part(text!("scene-kubernetes-pods-running"), running, desired),
+                pod_count(text!("scene-kubernetes-pods-running"), running, desired),
                 Counter::problem(text!("scene-kubernetes-stale-writes"), database.stale_writes, Tone::Bad),
                 Counter::count(text!("scene-kubernetes-rejected-writes"), database.rejected_writes),
             ];
@@ -27,7 +33,7 @@ impl Cluster<'_> {
             ready.filter(|(node, container)| self.can_serve(*node, container.pod.meta.uid)).count() as u64;
         let tone = if serving >= desired { Tone::Good } else { Tone::Warning };
         vec![
-            Counter::part(text!("scene-kubernetes-pods-serving"), serving, desired).tone(tone),
+            pod_count(text!("scene-kubernetes-pods-serving"), serving, desired).tone(tone),
             Counter::problem(text!("scene-requests-failed"), self.components.service.failed, Tone::Bad),
             self.utilization()
                 .or_else(|| self.restarts())

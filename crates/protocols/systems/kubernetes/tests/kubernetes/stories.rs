@@ -45,6 +45,7 @@ fn a_silent_node_gets_requests_for_50_seconds_and_keeps_its_pods_for_350() {
             (3, "a6, v1, Terminating"),
             (4, "32 of 50 s"),
             (4, "Failing now 40%"),
+            (4, "11 s behind"),
             (5, "Failing now 0%"),
             (6, "a4, v1, Still running; b1, v2, Pending"),
             (7, "b7, v2, Starting"),
@@ -60,6 +61,8 @@ fn the_dashboard_shows_no_errors_while_the_node_is_silent() {
         dashboard.query_range(&dashboard.config().panel.query, 45 * SECOND, 120 * SECOND, 15 * SECOND);
     let values: Vec<f64> = lines.expect("a valid query")[0].points.iter().map(|(_, value)| *value).collect();
     assert_eq!(values, [0.0; 6]);
+    let (_, true_ratio) = dashboard.truth("error_ratio", 70 * SECOND)[0];
+    assert!((true_ratio - 0.4).abs() < 0.005, "{true_ratio}");
 }
 
 #[test]
