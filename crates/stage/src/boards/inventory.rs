@@ -17,19 +17,38 @@ const MAX_ROW_HEIGHT: f64 = 44.0;
 /// The heights of a list's title and of the headings of its totals, in rows.
 const TITLE_ROWS: f64 = 1.2;
 const HEADING_ROWS: f64 = 0.7;
+/// The height of the line that names the lists that did not fit, in rows.
+const FOOTER_ROWS: f64 = 0.8;
 /// A list asks for the space of at most this many rows.
 const MAX_REQUESTED_ROWS: usize = 5;
 /// Items that would be narrower than this are merged into bars.
 const MIN_ITEM_WIDTH: f64 = 7.0;
 
+/// Returns the height of a list in rows, including its title, if it shows at most `limit` of its own.
+fn list_height(list: &Inventory, limit: usize) -> f64 {
+    TITLE_ROWS + list.rows.len().min(limit) as f64 + if list.totals.is_empty() { 0.0 } else { HEADING_ROWS }
+}
+
 /// Returns the height of some lists in rows, if each shows at most `limit`. The first title is the board's.
 fn height_in_rows(lists: &[Inventory], limit: usize) -> f64 {
-    let height = |list: &Inventory| {
-        TITLE_ROWS
-            + list.rows.len().min(limit) as f64
-            + if list.totals.is_empty() { 0.0 } else { HEADING_ROWS }
-    };
-    (lists.iter().map(height).sum::<f64>() - TITLE_ROWS).max(1.0)
+    (lists.iter().map(|list| list_height(list, limit)).sum::<f64>() - TITLE_ROWS).max(1.0)
+}
+
+/// Returns the number of rows to show of each list that fits into `room` rows, and their total height. The
+/// lists take turns, so the first ones get any odd rows.
+fn share_rows(all: &[Inventory], room: f64) -> (Vec<usize>, f64) {
+    let min_height =
+        |length| height_in_rows(&all[..length], 1) + if length < all.len() { FOOTER_ROWS } else { 0.0 };
+    let length = (1..=all.len()).rfind(|length| min_height(*length) <= room).unwrap_or(all.len().min(1));
+    let (mut limits, mut height) = (vec![1; length], min_height(length));
+    for round in 2..=room as usize {
+        for (limit, list) in limits.iter_mut().zip(all) {
+            if list.rows.len() >= round && height + 1.0 <= room {
+                (*limit, height) = (round, height + 1.0);
+            }
+        }
+    }
+    (limits, height)
 }
 
 pub(super) fn needs(lists: &[Inventory]) -> Needs {
@@ -42,27 +61,30 @@ pub(super) fn needs(lists: &[Inventory]) -> Needs {
 
 pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Remarks {
     let Board::Inventory(all) = board else { return Remarks::default() };
-    let fits = |lists: &[Inventory], limit| height_in_rows(lists, limit) * MIN_ROW_HEIGHT <= area.height;
-    let lists = &all[..(0..=all.len()).rfind(|length| fits(&all[..*length], 1)).unwrap_or(0)];
-    let longest = lists.iter().map(|list| list.rows.len()).max().unwrap_or(0);
-    let limit = (1..=longest).rfind(|limit| fits(lists, *limit)).unwrap_or(1);
-    let row_height = (area.height / height_in_rows(lists, limit)).min(MAX_ROW_HEIGHT);
+    let (limits, height) = share_rows(all, area.height / MIN_ROW_HEIGHT);
+    let (lists, omitted) = all.split_at(limits.len());
+    let row_height = (area.height / height).min(MAX_ROW_HEIGHT);
     let names: Vec<_> = lists.iter().flat_map(|list| &list.rows).map(|row| &row.header).collect();
     let name_width = headers::column_width(painter, &names, area.width.min(600.0));
 
-    let mut remarks =
-        Remarks { scale: None, hidden: all[lists.len()..].iter().map(|list| list.rows.len()).sum() };
+    let mut remarks = Remarks::default();
     let mut y = area.y;
     let mut next_strip = |rows: f64| {
         y += rows * row_height;
         rect(area.x, y - rows * row_height, area.width, rows * row_height)
     };
     for (index, list) in lists.iter().enumerate() {
+        // A row of zeros is the first to be hidden.
+        let is_zero =
+            |row: &InventoryRow| !row.totals.is_empty() && row.totals.iter().all(|total| *total == 0);
+        let has_zeros = list.rows.iter().any(is_zero);
         let is_important = |index: usize| {
             let row = &list.rows[index];
-            headers::is_subject(painter, &row.header) || is_alarming(row.note.tone)
+            headers::is_subject(painter, &row.header)
+                || is_alarming(row.note.tone)
+                || (has_zeros && !is_zero(row))
         };
-        let visible = select(list.rows.len(), limit, &is_important);
+        let visible = select(list.rows.len(), limits[index], &is_important);
         let hidden = list.rows.len() - visible.len();
         if index == 0 {
             remarks.hidden += hidden;
@@ -83,7 +105,19 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
             painter.anchor(&list.id, covered);
         }
     }
+    if !omitted.is_empty() {
+        draw_footer(painter, omitted, next_strip(FOOTER_ROWS));
+    }
     remarks
+}
+
+/// Names the lists that did not fit.
+fn draw_footer(painter: &mut Painter<'_>, omitted: &[Inventory], area: Rect) {
+    let title =
+        |list: &Inventory| painter.translate(&list.title).split(", ").next().unwrap_or_default().to_owned();
+    let titles = omitted.iter().map(title).collect::<Vec<_>>().join(", ");
+    let text = painter.translate(&text!("scene-lists-hidden", titles = titles));
+    painter.fitted(point(area.x, area.center().y), Align::Left, area.width, SMALL_FONT, Color::MUTED, &text);
 }
 
 fn is_alarming(tone: Tone) -> bool {
@@ -193,5 +227,22 @@ fn draw_bars(painter: &mut Painter<'_>, items: &[Option<Chip>], area: Rect) {
             painter.fill(Rect { x, width, ..area }, 0.0, painter.color(hue, tone).at(opacity));
         }
         x += width;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_sim::scene::Header;
+
+    use super::*;
+
+    #[test]
+    fn lists_share_the_rows_and_the_last_ones_are_dropped_first() {
+        let list = |length| {
+            Inventory::new("", String::new(), vec![InventoryRow::new(Header::new(""), Vec::new()); length])
+        };
+        let lists = [list(2), list(4)];
+        let limits = [2.0, 3.5, 4.5, 6.5, 20.0].map(|room| share_rows(&lists, room).0);
+        assert_eq!(limits, [vec![1], vec![1, 1], vec![2, 1], vec![2, 3], vec![2, 4]]);
     }
 }
