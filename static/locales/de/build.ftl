@@ -58,6 +58,7 @@ build-calls = Aufr./s
 build-errors = Fehler
 build-hits = { $share } Treffer
 build-down = { $count } von { $all } ausgefallen
+build-nodes-down = { $count } von { $all } Knoten aus
 build-goodput = { $count ->
     [one] { $count } Erfolg/s
    *[other] { $count } Erfolge/s

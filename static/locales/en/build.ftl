@@ -58,6 +58,7 @@ build-calls = calls/s
 build-errors = errors
 build-hits = { $share } hits
 build-down = { $count } of { $all } down
+build-nodes-down = { $count } of { $all } nodes down
 build-goodput = { $count ->
     [one] { $count } success/s
    *[other] { $count } successes/s

@@ -58,6 +58,7 @@ build-calls = llam./s
 build-errors = errores
 build-hits = { $share } de aciertos
 build-down = Caídos: { $count } de { $all }
+build-nodes-down = Nodos caídos: { $count } de { $all }
 build-goodput = { $count ->
     [one] { $count } éxito/s
    *[other] { $count } éxitos/s

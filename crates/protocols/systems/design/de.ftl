@@ -175,7 +175,7 @@ design-down = { $part } ist die Ursache: { $errors } % der Aufrufe schlagen fehl
 design-stopped = { $part } ist die Ursache: Keiner seiner Knoten läuft.
 design-worker-down = Ausgefallene Worker-Knoten in { $part }: { $down } von { $nodes }. { $errors } % der Aufrufe von { $service } scheitern.
 design-no-pods = Auf { $part } läuft kein Pod von { $service }, deshalb scheitern { $errors } % der Aufrufe.
-design-pods-unreachable = { $errors } % der Aufrufe über { $part } scheitern, weil kein Pod von { $service } sie beantwortet.
+design-pods-unreachable = { $errors } % der Aufrufe über { $part } scheitern, weil sie noch an gestoppte oder unerreichbare Pods von { $service } gehen.
 design-failing = { $part } ist die Ursache: { $errors } % der Aufrufe schlagen fehl.
 
 design-series-calls = Aufrufe zwischen Komponenten

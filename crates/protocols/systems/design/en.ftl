@@ -175,7 +175,7 @@ design-down = { $part } is the root cause: it has { $down } of { $nodes } nodes 
 design-stopped = { $part } is the root cause: all of its nodes are crashed or paused.
 design-worker-down = { $part } has { $down } of { $nodes } worker nodes down, and { $errors }% of calls to { $service } are failing.
 design-no-pods = { $service } has no running pods on { $part }, so { $errors }% of calls are failing.
-design-pods-unreachable = { $errors }% of calls through { $part } are failing because they get no answer from a pod of { $service }.
+design-pods-unreachable = { $errors }% of calls through { $part } are failing because they still go to pods of { $service } that have stopped or are unreachable.
 design-failing = { $part } is the root cause: { $errors }% of calls to it are failing, even though none of its nodes are down.
 
 design-series-calls = Calls between parts

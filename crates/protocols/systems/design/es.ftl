@@ -175,7 +175,7 @@ design-down = { $part } es la causa: falla el { $errors } % de sus llamadas (nod
 design-stopped = { $part } es la causa: ninguno de sus nodos está en marcha.
 design-worker-down = { $part } tiene { $down } de { $nodes } nodos worker caídos, y falla el { $errors } % de las llamadas a { $service }.
 design-no-pods = { $service } no tiene pods en ejecución en { $part }, así que falla el { $errors } % de las llamadas.
-design-pods-unreachable = El { $errors } % de las llamadas a través de { $part } falla porque ningún pod de { $service } las responde.
+design-pods-unreachable = El { $errors } % de las llamadas a través de { $part } falla porque aún van a pods de { $service } detenidos o inaccesibles.
 design-failing = { $part } es la causa: falla el { $errors } % de sus llamadas.
 
 design-series-calls = Llamadas entre componentes

@@ -1,7 +1,7 @@
 //! The nodes of the selected part: their machines and zones, and the buttons that crash or restart them.
 
 use netsplit_lab::catalog::design::designs;
-use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::catalogue::NodeUse;
 use netsplit_lab::scenario::design::{Category, Part};
 use netsplit_lab::scenario::{Action, Duration, Fault, Target};
@@ -29,12 +29,16 @@ pub(super) fn node_list(page: &Page<'_>, part: &Part, nodes: &[NodeState]) -> El
             .attr("aria-label", format!("{label}: {target}"))
             .child(label)
     };
-    let row = |node: &NodeState| {
-        el("li")
-            .child(page.button("link", ShellMsg::Select(Selection::Node(node.id))).child(&node.name))
-            .child(node.is_leader.then(|| el("span").class("tag").child(raw_message("build-leader"))))
-            .child(el("span").class("acts").child(fault_button(&node.name, node.is_running)))
-    };
+    let row =
+        |node: &NodeState| {
+            el("li")
+                .child(page.button("link", ShellMsg::Select(Selection::Node(node.id))).child(&node.name))
+                .child(node.is_leader.then(|| el("span").class("tag").child(raw_message("build-leader"))))
+                .child(node.pods.as_ref().map(|pods| {
+                    el("span").class("tag").child(translate_count("build-pods", pods.len() as u64))
+                }))
+                .child(el("span").class("acts").child(fault_button(&node.name, node.is_running)))
+        };
     let is_running = nodes.iter().all(|node| node.is_running);
     let whole = el("li")
         .child(raw_message("build-whole-part"))

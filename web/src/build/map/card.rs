@@ -227,7 +227,9 @@ impl Card<'_> {
 fn subtitle(part: &Part, stats: &PartStats, running_pods: Option<u32>) -> String {
     if stats.nodes_up < stats.nodes {
         let down = stats.nodes - stats.nodes_up;
-        return translate("build-down", &[("count", down.to_string()), ("all", stats.nodes.to_string())]);
+        // A service on Kubernetes may have no pods on the nodes that are down.
+        let id = if running_pods.is_some() { "build-nodes-down" } else { "build-down" };
+        return translate(id, &[("count", down.to_string()), ("all", stats.nodes.to_string())]);
     }
     let per_second = |rate: f64| format::count(rate.round() as u64);
     if category_of(part) == Category::Users {
