@@ -125,8 +125,8 @@ pub(crate) fn manifest_warnings(scenario: &Scenario) -> Vec<String> {
         }
         // A manifest that is applied later may refer to workloads that are already running.
         if path == "system" {
-            let unmatched = on_demand!(Manifest::unmatched(&manifest));
-            warnings.extend(unmatched.iter().map(|note| format!("{path}.{MANIFEST}: {note}")));
+            let notes = on_demand!(Manifest::warnings(&manifest));
+            warnings.extend(notes.iter().map(|note| format!("{path}.{MANIFEST}: {note}")));
         }
     }
     warnings

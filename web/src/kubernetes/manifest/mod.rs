@@ -92,5 +92,7 @@ fn select_line(line: usize) {
     let _ = editor.focus();
     let _ = editor.set_selection_range(offset(line.saturating_sub(1)), offset(line));
     let position = f64::from(editor.scroll_height()) * line as f64 / text.lines().count().max(1) as f64;
-    editor.set_scroll_top(position as i32 - editor.client_height() / 2);
+    if let Some(scroller) = editor.parent_element() {
+        scroller.set_scroll_top(position as i32 - scroller.client_height() / 2);
+    }
 }

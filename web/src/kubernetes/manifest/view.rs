@@ -16,8 +16,11 @@ pub fn sheet(app: &App) -> El {
     let on_input = dispatch.reform(|event: InputEvent| {
         ManifestMsg::Edit(event.target_unchecked_into::<HtmlTextAreaElement>().value()).into()
     });
-    let editor = el("textarea")
-        .class("field")
+    // The text area is as large as its text, so that it scrolls together with the line numbers.
+    let lines = || state.manifest_text.split('\n');
+    let numbers: String = (1..=lines().count()).map(|number| format!("{number}\n")).collect();
+    let text_area = el("textarea")
+        .attr("cols", lines().map(|line| line.len() as u64).max().unwrap_or(0) + 2)
         .attr("aria-label", raw_message("kubectl-param-manifest"))
         .attr("aria-invalid", matches!(state.manifest, Some(Err(_))))
         .attr("wrap", "off")
@@ -26,6 +29,10 @@ pub fn sheet(app: &App) -> El {
         .attr("spellcheck", "false")
         .value(&state.manifest_text)
         .on_input(on_input);
+    let editor = el("div")
+        .class("field manifest-editor")
+        .child(el("pre").attr("aria-hidden", true).child(numbers))
+        .child(text_area);
     let button = |class: &'static str, label_id, msg: ManifestMsg| {
         el("button").class(class).emit_on_click(dispatch, msg).child(raw_message(label_id))
     };
@@ -60,7 +67,7 @@ fn report(app: &App, manifest: &Manifest) -> El {
     fragment()
         .child(el("h3").child(raw_message("manifest-simulated")))
         .child(el("ul").children(objects))
-        .child(notes(app, "manifest-warnings", "", &manifest.unmatched()))
+        .child(notes(app, "manifest-warnings", "", &manifest.warnings()))
         .child(notes(app, "manifest-ignored", "mono", &manifest.ignored))
 }
 
@@ -74,7 +81,10 @@ fn notes(app: &App, heading_id: &'static str, class: &'static str, notes: &[Note
             .class("btn sm")
             .emit_on_click(&app.dispatch, ManifestMsg::ShowLine(note.line))
             .child(translate("manifest-line", &[("line", note.line.to_string())]));
-        el("li").child(line).child(el("span").class(class).child(&note.text))
+        // A long path wraps after one of its dots.
+        let segments =
+            note.text.split_inclusive('.').map(|text| fragment().child(text.to_owned()).child(el("wbr")));
+        el("li").child(line).child(el("span").class(class).children(segments))
     };
     fragment().child(el("h3").child(raw_message(heading_id))).child(el("ul").children(notes.iter().map(item)))
 }

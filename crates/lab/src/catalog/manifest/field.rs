@@ -2,6 +2,7 @@
 
 use netsplit_protocols::systems::kubernetes::spec::{Amount, Labels, MAX_REPLICAS};
 use netsplit_scenario::json::parse_number;
+use netsplit_scenario::validate::nearest;
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::Note;
@@ -22,6 +23,12 @@ const QUANTITY_SUFFIXES: [(&str, f64); 10] = [
     ("T", 1e12),
     ("", 1.0),
 ];
+
+/// Returns whether `text` is `name`, apart from its case or a typo.
+pub(super) fn resembles(text: &str, name: &str) -> bool {
+    name.eq_ignore_ascii_case(text)
+        || name.len().abs_diff(text.len()) <= 1 && nearest(text, &[name]).is_some()
+}
 
 /// A value in a manifest, with its path from the top of the object.
 #[derive(Clone)]
@@ -83,7 +90,12 @@ impl<'a> Field<'a> {
             field.expect(Shape::Map, "manifest-expected-map")?;
             field.node.is_read.set(true);
             let child = field.node.children.iter().find(|node| node.key == key && node.shape != Shape::Null);
-            let Some(node) = child else { return Ok(None) };
+            let Some(node) = child else {
+                for similar in field.node.children.iter().filter(|node| resembles(&node.key, key)) {
+                    similar.intended_key.get_or_init(|| key.to_owned());
+                }
+                return Ok(None);
+            };
             field = Self { node, path: field.path_of(key) };
         }
         field.node.is_read.set(true);
@@ -115,12 +127,14 @@ impl<'a> Field<'a> {
         self.node.is_read.set(false);
     }
 
-    /// Lists the outermost fields that were not read.
-    pub fn collect_unread(&self, unread: &mut Vec<Note>) {
+    /// Lists the outermost fields that were not read, and warns about those that look misspelled.
+    pub fn collect_unread(&self, unread: &mut Vec<Note>, misspelled: &mut Vec<Note>) {
         for child in self.children() {
             if child.node.is_read.get() {
-                child.collect_unread(unread);
+                child.collect_unread(unread, misspelled);
             } else {
+                let warning = |key: &String| child.error("manifest-misspelled", &[("name", key.clone())]);
+                misspelled.extend(child.node.intended_key.get().map(warning));
                 unread.push(Note { line: child.line(), text: child.path });
             }
         }

@@ -50,6 +50,8 @@ pub struct Manifest {
     pub objects: Vec<Object>,
     /// Every object and field that is not simulated.
     pub ignored: Vec<Note>,
+    /// A warning for each ignored field that resembles a simulated one.
+    misspelled: Vec<Note>,
     /// The line on which each of `objects` starts.
     lines: Vec<usize>,
 }
@@ -98,7 +100,7 @@ impl Manifest {
         if self.objects.len() == MAX_OBJECTS {
             return Err(Note::new(line, "manifest-too-many", &[("max", MAX_OBJECTS.to_string())]));
         }
-        document.collect_unread(&mut self.ignored);
+        document.collect_unread(&mut self.ignored, &mut self.misspelled);
         self.objects.push(object);
         self.lines.push(line);
         if self.objects.iter().map(replicas).sum::<u32>() > MAX_REPLICAS {
@@ -123,9 +125,9 @@ impl Manifest {
         Ok(objects)
     }
 
-    /// Warns about each Service, budget or autoscaler that matches no workload in this manifest.
+    /// Warns about misspelled fields, and about each Service, budget or autoscaler that matches no workload here.
     #[must_use]
-    pub fn unmatched(&self) -> Vec<Note> {
+    pub fn warnings(&self) -> Vec<Note> {
         let matches = |object: &Object, workload: &Object| {
             template(workload).is_some_and(|template| match object {
                 Object::Service(service) => selects(&service.selector, &template.labels),
@@ -134,7 +136,7 @@ impl Manifest {
                 Object::Deployment(_) | Object::StatefulSet(_) => true,
             })
         };
-        let mut notes = Vec::new();
+        let mut notes = self.misspelled.clone();
         for (object, line) in self.objects.iter().zip(&self.lines) {
             if !self.objects.iter().any(|workload| matches(object, workload)) {
                 let name = format!("{} {}", object.kind(), object.name());

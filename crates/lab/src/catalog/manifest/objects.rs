@@ -4,9 +4,8 @@ use netsplit_protocols::systems::kubernetes::spec::{
     Autoscaler, BudgetLimit, Deployment, DisruptionBudget, Labels, MAX_REPLICAS, Object, PodTemplate,
     Service, StatefulSet, Strategy, selects,
 };
-use netsplit_scenario::validate::nearest;
 
-use super::field::Field;
+use super::field::{Field, resembles};
 use super::{Note, pod};
 
 /// Reads an object from its name and its `spec`. Returns `None` for a variant that is not simulated.
@@ -23,11 +22,7 @@ const READERS: [(&str, Reader); 5] = [
 /// Returns `None` if the object is not simulated.
 pub(super) fn read(kind: &str, document: &Field<'_>) -> Result<Option<Object>, Note> {
     // A misspelled kind is an error, which is more helpful than listing the object as not simulated.
-    let resembles = |name: &str| {
-        name.eq_ignore_ascii_case(kind)
-            || name.len().abs_diff(kind.len()) <= 1 && nearest(kind, &[name]).is_some()
-    };
-    let Some((name, reader)) = READERS.iter().find(|(name, _)| resembles(name)) else {
+    let Some((name, reader)) = READERS.iter().find(|(name, _)| resembles(kind, name)) else {
         return Ok(None);
     };
     // Custom resources may reuse a kind, as Knative's Service does. Their API groups are domain names.

@@ -1,6 +1,6 @@
 //! Builds a tree with line numbers from the parser's events, expanding aliases and merge keys.
 
-use std::cell::Cell;
+use std::cell::{Cell, OnceCell};
 
 use saphyr_parser::{Event, Parser, ScalarStyle, StrInput};
 
@@ -32,6 +32,8 @@ pub(super) struct Node {
     pub text: String,
     pub children: Vec<Node>,
     pub is_read: Cell<bool>,
+    /// The absent field that this one is probably a misspelling of.
+    pub intended_key: OnceCell<String>,
 }
 
 /// Returns the documents that are not empty.
@@ -109,7 +111,15 @@ impl Builder<'_> {
                 }
                 _ => continue,
             };
-            let node = Node { key: String::new(), line, shape, text, children, is_read: Cell::new(false) };
+            let node = Node {
+                key: String::new(),
+                line,
+                shape,
+                text,
+                children,
+                is_read: Cell::new(false),
+                intended_key: OnceCell::new(),
+            };
             if anchor != 0 {
                 self.count_copy(&node, line, depth)?;
                 self.anchors.push((anchor, node.clone()));

@@ -54,6 +54,14 @@ fn other_kinds_are_not_mistaken_for_misspellings() {
 }
 
 #[test]
+fn a_misspelled_field_gets_a_warning() {
+    assert_eq!(Manifest::parse(SHOP).unwrap().warnings(), []);
+    let warnings = Manifest::parse(&SHOP.replacen("replicas:", "replica:", 1)).unwrap().warnings();
+    let texts: Vec<&str> = warnings.iter().map(|note| note.text.as_str()).collect();
+    assert_eq!(texts, ["spec.replica is ignored. Did you mean “replicas”?"]);
+}
+
+#[test]
 fn the_way_that_a_file_was_saved_or_copied_does_not_matter() {
     for text in [
         format!("\u{feff}{}", SHOP.replace('\n', "\r\n")),
