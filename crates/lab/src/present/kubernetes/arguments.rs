@@ -29,8 +29,7 @@ const VALUE_FLAGS: [&str; 12] = [
     "to-revision",
 ];
 /// Common flags that make no difference in a cluster without namespaces, DaemonSets or volumes.
-const NO_OP_FLAGS: [&str; 9] = [
-    "namespace",
+const NO_OP_FLAGS: [&str; 8] = [
     "all-namespaces",
     "ignore-daemonsets",
     "delete-emptydir-data",

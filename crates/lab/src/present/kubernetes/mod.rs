@@ -112,6 +112,9 @@ impl Kubectl<'_> {
         if !self.status.is_reachable {
             return Err(translate("kubectl-api-down", &[]));
         }
+        if let Some(namespace) = args.flag("namespace").filter(|namespace| namespace.starts_with("kube-")) {
+            return Err(translate("kubectl-system-namespace", &[("name", namespace.to_owned())]));
+        }
         let response = match verb.as_str() {
             "get" => self.get(&mut args)?,
             "describe" => self.describe(&mut args)?,
@@ -150,7 +153,10 @@ impl Kubectl<'_> {
             names.push(match known.iter().filter(is_abbreviated).collect::<Vec<_>>()[..] {
                 _ if known.contains(name) => *name,
                 [only] => *only,
-                _ => return Err(unknown("kubectl-not-found", name, &known)),
+                _ => {
+                    let args = [("kind", target.resource.names().0.to_owned()), ("name", (*name).to_owned())];
+                    return Err(with_hint(translate("kubectl-not-found", &args), name, &known));
+                }
             });
         }
         let is_named = |name: &str| names.is_empty() || names.contains(&name);
@@ -180,8 +186,11 @@ fn usage(verb: &str) -> String {
 
 /// Returns an error about an unknown name, followed by the closest match or the first alternatives.
 fn unknown(message_id: &str, name: &str, known: &[&str]) -> String {
+    with_hint(translate(message_id, &[("name", name.to_owned())]), name, known)
+}
+
+fn with_hint(error: String, name: &str, known: &[&str]) -> String {
     const MAX_LISTED: usize = 15;
-    let error = translate(message_id, &[("name", name.to_owned())]);
     let hint = match nearest(name, known) {
         Some(name) => translate("kubectl-suggestion", &[("name", name)]),
         None if known.is_empty() => return error,

@@ -246,10 +246,12 @@ pub fn split_image(image: &str) -> (&str, &str) {
 #[must_use]
 pub fn next_image(image: &str) -> String {
     let (repository, tag) = split_image(image);
-    let version = tag.split('-').next().unwrap_or(tag);
+    let (version, variant) = tag.split_at(tag.find('-').unwrap_or(tag.len()));
+    // A variant such as `-alpine` stays, unless it marks the image as faulty.
+    let variant = if ImageBehavior::of(image) == ImageBehavior::Works { variant } else { "" };
     let prefix = version.trim_end_matches(|c: char| c.is_ascii_digit());
     match version[prefix.len()..].parse::<u32>() {
-        Ok(number) => format!("{repository}:{prefix}{}", u64::from(number) + 1),
+        Ok(number) => format!("{repository}:{prefix}{}{variant}", u64::from(number) + 1),
         Err(_) => format!("{repository}:v2"),
     }
 }

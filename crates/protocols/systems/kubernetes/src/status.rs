@@ -64,7 +64,7 @@ impl Resource {
             Self::Services | Self::Endpoints => &["SELECTOR", "ENDPOINTS"],
             Self::Deployments | Self::StatefulSets => &["READY", "UP-TO-DATE", "AVAILABLE", "IMAGE"],
             Self::ReplicaSets => &["DESIRED", "CURRENT", "READY", "IMAGE"],
-            Self::Autoscalers => &["REFERENCE", "TARGETS", "MINPODS", "MAXPODS"],
+            Self::Autoscalers => &["REFERENCE", "TARGETS", "MINPODS", "MAXPODS", "REPLICAS"],
             Self::DisruptionBudgets => &["HEALTHY", "REQUIRED", "ALLOWED DISRUPTIONS"],
         }
     }
@@ -80,13 +80,14 @@ pub struct Row {
     pub labels: Labels,
     /// One value for each of [`Resource::columns`].
     pub cells: Vec<String>,
-    uid: u64,
+    /// The position in the listing.
+    order: u64,
 }
 
 impl Row {
     fn new(meta: &Meta, labels: &[(String, String)], cells: &[&dyn ToString]) -> Self {
         let cells = cells.iter().map(|cell| cell.to_string()).collect();
-        Self { name: meta.name.to_string(), labels: labels.to_vec(), cells, uid: meta.uid }
+        Self { name: meta.name.to_string(), labels: labels.to_vec(), cells, order: meta.uid }
     }
 }
 
@@ -151,7 +152,7 @@ impl<'a> Status<'a> {
         workloads.into_iter().map(|workload| workload_status(workload)).collect()
     }
 
-    /// Lists the objects of one type, oldest first.
+    /// Lists the objects of one type, oldest first. Pods are grouped by owner, in the order of their numbers.
     #[must_use]
     pub fn rows(&self, resource: Resource) -> Vec<Row> {
         let objects = self.objects;
@@ -196,10 +197,11 @@ impl<'a> Status<'a> {
                 let current =
                     autoscaler.utilization.map_or("<unknown>".to_owned(), |percent| format!("{percent}%"));
                 let targets = format!("cpu: {current}/{}%", spec.target_utilization);
+                let replicas = objects.workload(&spec.workload).map_or(0, |workload| workload.status.pods);
                 Row::new(
                     &autoscaler.meta,
                     &[],
-                    &[&spec.workload, &targets, &spec.min_replicas, &spec.max_replicas],
+                    &[&spec.workload, &targets, &spec.min_replicas, &spec.max_replicas, &replicas],
                 )
             })),
             Resource::DisruptionBudgets => rows.extend(objects.budgets.values().map(|budget| {
@@ -211,7 +213,7 @@ impl<'a> Status<'a> {
                 )
             })),
         }
-        small::sort_by_key(&mut rows, |row| row.uid);
+        small::sort_by_key(&mut rows, |row| row.order);
         rows
     }
 
@@ -224,11 +226,12 @@ impl<'a> Status<'a> {
         let node = pod.node.and_then(|node| self.objects.nodes.get(&Key::of_node(Kind::Node, node)));
         let node = list(node.map(|node| node.meta.name.to_string()));
         let ready = if pod.status.is_ready { "1/1" } else { "0/1" };
-        Row::new(
-            &pod.meta,
-            &pod.template.labels,
-            &[&ready, &status, &pod.status.restarts, &node, &pod.template.image],
-        )
+        let cells: [&dyn ToString; 5] = [&ready, &status, &pod.status.restarts, &node, &pod.template.image];
+        let owner = self.objects.get(pod.owner).map_or(0, |owner| owner.meta().uid);
+        Row {
+            order: owner << 32 | u64::from(pod.number),
+            ..Row::new(&pod.meta, &pod.template.labels, &cells)
+        }
     }
 }
 

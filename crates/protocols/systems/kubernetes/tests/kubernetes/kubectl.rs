@@ -2,7 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
-use netsplit_lab::present::kubernetes::{REPLACED_BY_MANIFEST, Response};
+use netsplit_lab::present::kubernetes::{REPLACED_BY_MANIFEST, Resource, Response, spec};
 use netsplit_lab::scenario::{Problems, read};
 use netsplit_sim::time::SECOND;
 use serde_json::{Value, json};
@@ -47,7 +47,7 @@ fn commands_change_the_cluster_and_replay_from_the_document() {
         ("rollout undo deploy/web", "rollout status deploy/web", "complete"),
         ("drain worker1 --ignore-daemonsets", "get nodes", "worker1 Ready,SchedulingDisabled 0"),
         ("delete pods -l app=web", "get pods", "web-a8 1/1"),
-        ("autoscale deploy web --min=3 --max=5", "get all", "/80% 3 5"),
+        ("autoscale deploy web --min=3 --max=5", "get all", "/80% 3 5 3"),
     ] {
         perform(&mut run, command);
         assert_prints(&run, query, expected);
@@ -81,7 +81,8 @@ fn mistakes_are_explained_and_do_nothing() {
         ("scal deploy/web", "Did you mean “scale”?"),
         ("scale deploy/web", "--replicas=5"),
         ("scale deploy/web --replicas=-1", "from 0 to"),
-        ("drain worker-1", "Did you mean “worker1”?"),
+        ("drain worker-1", "There is no node named “worker-1”. Did you mean “worker1”?"),
+        ("get pods -n kube-system", "kube-system is not simulated"),
         ("delete pods", "Usage"),
         ("delete pod web-a1 --dry-run=client", "--dry-run=client is not supported"),
         ("rollout undo deploy/web", "no earlier revision"),
@@ -149,4 +150,19 @@ fn the_settings_that_a_manifest_replaces_have_no_effect() {
         run.trace_hash()
     });
     assert_eq!(changed, default);
+}
+
+#[test]
+fn a_replaced_stateful_pod_keeps_its_place_in_the_list() {
+    let system = json!({"algorithm": "kubernetes", "params": {"kind": "stateful_set", "replicas": 3}});
+    let mut run = open(system, json!([])).unwrap();
+    perform(&mut run, "delete pod web-1");
+    let rows = run.kubectl("").unwrap().status.rows(Resource::Pods);
+    assert!(rows.iter().map(|row| &row.name).eq(["web-0", "web-1", "web-2"]));
+}
+
+#[test]
+fn the_next_image_keeps_its_variant_but_not_its_defect() {
+    let images = ["postgres:16-alpine", "web:v2-broken", "shop:1.4.9"].map(spec::next_image);
+    assert_eq!(images, ["postgres:17-alpine", "web:v3", "shop:1.4.10"]);
 }
