@@ -5,7 +5,7 @@ use netsplit_sim::small::{Map, sort_by_key};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{NodeId, text};
 
-use super::{Cluster, hue_of};
+use super::Cluster;
 use crate::database::RecordedWrite;
 use crate::objects::{Autoscaler, Budget, Endpoint, Key, Kind, Pod};
 use crate::params::{DatabaseWrites, Entry};
@@ -26,13 +26,17 @@ impl Cluster<'_> {
         lists
     }
 
-    /// Returns the chips of the matching pods, as the API server sees them.
-    fn pod_items(&self, matches: &dyn Fn(&Pod) -> bool) -> Vec<Option<Chip>> {
+    /// Returns the chips of the matching pods, as the API server sees them. `names_workload` tells whether their
+    /// row already names the workload.
+    fn pod_items(&self, names_workload: bool, matches: &dyn Fn(&Pod) -> bool) -> Vec<Option<Chip>> {
         let mut pods: Vec<&Pod> =
             self.objects.pods.values().map(|pod| &**pod).filter(|pod| matches(pod)).collect();
         sort_by_key(&mut pods, |pod| u64::from(pod.number));
         let item = |pod: &Pod| {
-            let chip = self.pod_chip(&pod.meta.name, pod.revision);
+            let mut chip = self.pod_chip(&pod.meta.name, pod.revision);
+            if names_workload && !pod.is_stateful() {
+                chip.label = pod.meta.name.rsplit('-').next().unwrap_or_default().to_owned();
+            }
             Some(match pod.node {
                 _ if !pod.is_active() => chip.fill(Fill::Hatched),
                 _ if !pod.status.is_ready => chip.fill(Fill::Pending),
@@ -44,7 +48,7 @@ impl Cluster<'_> {
     }
 
     fn replica_row(&self, header: Header, owner: Key, desired: u32) -> InventoryRow {
-        let items = self.pod_items(&|pod| pod.owner == owner);
+        let items = self.pod_items(true, &|pod| pod.owner == owner);
         let count = |fill| items.iter().flatten().filter(|chip| chip.fill == fill).count() as u64;
         let totals = [desired.into(), count(Fill::Tinted), count(Fill::Pending), count(Fill::Hatched)];
         InventoryRow::new(header, items).totals(totals)
@@ -92,7 +96,11 @@ impl Cluster<'_> {
         let tone = if *utilization > Some(spec.target_utilization) { Tone::Warning } else { Tone::Normal };
         let measured = utilization.map(|value| percent(value).tone(tone));
         let replicas = self.objects.workload(&spec.workload).map_or(0, |workload| workload.replicas);
-        let row = InventoryRow::new(Header::new(text!("scene-kubernetes-cpu")), vec![measured])
+        let label = match self.objects.workloads.len() {
+            1 => text!("scene-kubernetes-cpu"),
+            _ => spec.workload.clone(),
+        };
+        let row = InventoryRow::new(Header::new(label), vec![measured])
             .totals([replicas, spec.min_replicas, spec.max_replicas].map(u64::from));
         Inventory::new("autoscaler", text!("scene-kubernetes-autoscaler"), vec![row])
             .subtitle(text!("scene-kubernetes-target", percent = spec.target_utilization))
@@ -104,7 +112,7 @@ impl Cluster<'_> {
     }
 
     fn budget(&self, Budget { spec, status, .. }: &Budget) -> Inventory {
-        let items = self.pod_items(&|pod| pod.is_healthy() && pod.matches(&spec.selector));
+        let items = self.pod_items(false, &|pod| pod.is_healthy() && pod.matches(&spec.selector));
         let row = InventoryRow::new(Header::new(text!("scene-kubernetes-ready")), items)
             .totals([status.desired_healthy, status.disruptions_allowed].map(u64::from));
         Inventory::new("budget", text!("scene-kubernetes-budget"), vec![row])
@@ -188,7 +196,8 @@ impl Cluster<'_> {
         let row = |last: &&RecordedWrite| {
             let revision =
                 self.objects.pods.get(&Key::named(Kind::Pod, &last.pod)).map_or(1, |pod| pod.revision);
-            let chip = |write: &RecordedWrite| match Chip::new("").hue(hue_of(revision)) {
+            let pod = self.pod_chip(&last.pod, revision);
+            let chip = |write: &RecordedWrite| match Chip::new("").hue(pod.hue) {
                 chip if !write.is_accepted => chip.fill(Fill::Lost),
                 chip if write.is_stale => chip.tone(Tone::Bad),
                 chip => chip,
@@ -202,8 +211,7 @@ impl Cluster<'_> {
                 DatabaseWrites::Fenced => text!("scene-kubernetes-token", token = last.token).into(),
                 _ => Note::default(),
             };
-            let name =
-                format!("{}, {}", self.pod_chip(&last.pod, revision).label, self.context.name(last.node.0));
+            let name = format!("{}, {}", pod.label, self.context.name(last.node.0));
             InventoryRow::new(Header::new(name), items.collect()).note(note)
         };
         Inventory::new(

@@ -17,7 +17,10 @@ fn pod_count(label: String, count: u64, desired: u64) -> Counter {
 
 impl Cluster<'_> {
     pub(super) fn counters(&self, routes: &Routes) -> Vec<Counter> {
-        let desired: u64 = self.objects.workloads.values().map(|workload| u64::from(workload.replicas)).sum();
+        // Background jobs run in every pod, whereas only those behind the Service can serve.
+        let is_counted = |template| self.has_writers() || self.gets_requests(template);
+        let workloads = self.objects.workloads.values().filter(|workload| is_counted(&workload.template));
+        let desired: u64 = workloads.map(|workload| u64::from(workload.replicas)).sum();
         if self.has_writers() {
             let database = self.components.database;
             let running = self.containers().filter(|(_, container)| container.is_running()).count() as u64;
@@ -27,8 +30,9 @@ impl Cluster<'_> {
                 Counter::count(text!("scene-kubernetes-rejected-writes"), database.rejected_writes),
             ];
         }
-        let ready =
-            self.containers().filter(|(_, container)| container.status.is_ready && !container.is_stopping);
+        let ready = self.containers().filter(|(_, container)| {
+            container.status.is_ready && !container.is_stopping && is_counted(&container.pod.template)
+        });
         let serving =
             ready.filter(|(node, container)| self.can_serve(*node, container.pod.meta.uid)).count() as u64;
         let tone = if serving >= desired { Tone::Good } else { Tone::Warning };
@@ -43,7 +47,12 @@ impl Cluster<'_> {
     }
 
     fn utilization(&self) -> Option<Counter> {
-        let (autoscaler, label) = (self.objects.autoscalers.values().next()?, text!("scene-kubernetes-cpu"));
+        let autoscaler = self.objects.autoscalers.values().find(|autoscaler| {
+            self.objects
+                .workload(&autoscaler.spec.workload)
+                .is_some_and(|target| self.gets_requests(&target.template))
+        })?;
+        let label = text!("scene-kubernetes-cpu");
         let Some(percent) = autoscaler.utilization else {
             return Some(Counter::new(label, "–".to_owned()));
         };

@@ -119,7 +119,7 @@ impl Cluster<'_> {
                 ("scene-kubernetes-toleration", self.controller_time().saturating_sub(since), toleration)
             };
             let elapsed = elapsed.min(limit);
-            let text = text!(id, elapsed = elapsed / SECOND, limit = limit / SECOND);
+            let text = text!(id, seconds = (limit - elapsed).div_ceil(SECOND));
             Some((Note::new(text, Tone::Waiting), (elapsed * 100 / limit.max(1)).max(1) as u8))
         })
     }

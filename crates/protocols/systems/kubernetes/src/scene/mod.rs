@@ -16,10 +16,14 @@ use netsplit_sim::text;
 use crate::member::Components;
 use crate::objects::{Endpoint, Objects};
 use crate::params::{Config, DatabaseWrites, Entry};
+use crate::spec::{PodTemplate, selects};
 use crate::worker::{Container, Worker};
 
 /// The hues of consecutive revisions. Those that resemble a warning come last.
 const REVISION_HUES: [u32; 5] = [5, 4, 2, 3, 1];
+/// A longer pod name keeps only its suffix and the first [`ABBREVIATED_NAME`] characters.
+const MAX_POD_LABEL: usize = 10;
+const ABBREVIATED_NAME: usize = 5;
 
 /// The state that the scene is built from.
 struct Cluster<'a> {
@@ -123,11 +127,23 @@ impl Cluster<'_> {
 
     /// Returns a pod's chip. If there is only one Deployment, `web-a1` is shortened to `a1`.
     fn pod_chip(&self, name: &str, revision: u32) -> Chip {
-        let is_clear =
-            |suffix: &&str| self.objects.workloads.len() == 1 && suffix.starts_with(char::is_alphabetic);
-        Chip::new(name.rsplit('-').next().filter(is_clear).unwrap_or(name))
-            .hue(hue_of(revision))
-            .fill(Fill::Tinted)
+        let (workload, suffix) = name.rsplit_once('-').unwrap_or_default();
+        let label = if self.objects.workloads.len() == 1 && suffix.starts_with(char::is_alphabetic) {
+            suffix.to_owned()
+        } else if name.len() > MAX_POD_LABEL {
+            format!("{}…{suffix}", workload.chars().take(ABBREVIATED_NAME).collect::<String>())
+        } else {
+            name.to_owned()
+        };
+        // Each workload starts two hues after the previous one, so that its first rollout has its own hue too.
+        let uid = self.objects.workload(workload).map_or(0, |workload| workload.meta.uid);
+        let older = self.objects.workloads.values().filter(|other| other.meta.uid < uid).count() as u32;
+        Chip::new(label).hue(hue_of(revision + 2 * older)).fill(Fill::Tinted)
+    }
+
+    /// Returns whether pods with this template are behind the Service that users call.
+    fn gets_requests(&self, template: &PodTemplate) -> bool {
+        self.objects.entry_service().is_some_and(|service| selects(&service.selector, &template.labels))
     }
 
     fn legend(&self) -> Vec<Chip> {

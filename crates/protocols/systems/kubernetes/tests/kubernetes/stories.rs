@@ -3,7 +3,9 @@
 use netsplit_lab::stage::describe_board;
 use netsplit_lab::teach::story::{Still, stills};
 use netsplit_sim::time::SECOND;
+use netsplit_testkit::documents;
 use netsplit_testkit::stories::{run_to_end, run_until, story};
+use serde_json::json;
 
 /// Returns the counters, the nodes' states, the board and the pods as text.
 fn describe(Still { snapshot, .. }: &Still) -> String {
@@ -43,7 +45,7 @@ fn a_silent_node_gets_requests_for_50_seconds_and_keeps_its_pods_for_350() {
         &[
             (2, "Failing now 33%"),
             (3, "a6, v1, Terminating"),
-            (4, "32 of 50 s"),
+            (4, "NotReady in 18 s"),
             (4, "Failing now 40%"),
             (4, "11 s behind"),
             (5, "Failing now 0%"),
@@ -140,4 +142,18 @@ fn the_autoscaler_scales_up_late_and_down_after_five_minutes() {
             (6, "Requests failed 414"),
         ],
     );
+}
+
+#[test]
+fn a_second_workload_is_told_apart_and_not_counted_as_serving() {
+    let manifest = crate::manifests::SHOP.replace("shop", "checkout-api");
+    let mut document = crate::support::cluster(3, &json!({}));
+    document["actions"] = json!([{"at": "1s", "kind": "apply", "manifest": manifest}]);
+    let mut experiment = documents::open(&document);
+    documents::advance(&mut experiment, 30 * SECOND);
+    let still = Still::new(&experiment, None);
+    assert!(describe(&still).contains("Pods serving 6\n"), "{}", describe(&still));
+    let tiles = still.snapshot.scene.machines.iter().flat_map(|machine| &machine.processes);
+    let hue = |label| tiles.clone().find(|tile| tile.chip.label == label).expect(label).chip.hue;
+    assert_ne!(hue("web-a1"), hue("check…a1"));
 }
