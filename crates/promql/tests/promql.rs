@@ -27,7 +27,11 @@ fn error(query: &str) -> Error {
 
 #[test]
 fn all_cases_pass() {
-    for script in [include_str!("cases/time.test"), include_str!("cases/vectors.test")] {
+    for script in [
+        include_str!("cases/names.test"),
+        include_str!("cases/time.test"),
+        include_str!("cases/vectors.test"),
+    ] {
         let reports = conformance::run(script);
         assert_eq!(reports.len(), script.matches("\neval").count());
         for report in reports {

@@ -122,12 +122,19 @@ impl<'a> Evaluator<'a> {
             Some(0.0)
         })?;
         drop_names(&mut vector);
-        require_distinct(&vector)?;
-        Ok(vector
-            .into_iter()
-            .zip(points)
-            .map(|(element, points)| Series { labels: element.labels, points })
-            .collect())
+        // Series that differed only in their names become one, unless they have samples at the same time.
+        let mut series: BTreeMap<Labels, Vec<(i64, f64)>> = BTreeMap::new();
+        for (element, mut points) in vector.into_iter().zip(points) {
+            series.entry(element.labels).or_default().append(&mut points);
+        }
+        let merge = |(labels, mut points): (Labels, Vec<(i64, f64)>)| {
+            points.sort_by_key(|(time, _)| *time);
+            if points.windows(2).any(|pair| pair[0].0 == pair[1].0) {
+                return Err(Error::new(ErrorKind::DuplicateSeries).about(labels));
+            }
+            Ok(Series { labels, points })
+        };
+        series.into_iter().map(merge).collect()
     }
 
     fn charge(&mut self, cost: usize) -> Result<()> {
