@@ -35,6 +35,8 @@ pub(crate) enum Function {
     OverTime(fn(&[f64]) -> f64),
     /// Like `OverTime`, but also uses the timestamps.
     OverWindow(fn(&Window<'_>) -> Option<f64>),
+    /// Like `OverWindow`, for the functions that detect counter resets.
+    OverCounter(fn(&Window<'_>) -> Option<f64>),
     FirstOverTime,
     LastOverTime,
     QuantileOverTime,
@@ -64,14 +66,14 @@ impl Function {
             return Self::over_time(prefix);
         }
         Some(match name {
-            "rate" => Self::OverWindow(|window| window.rate()),
-            "increase" => Self::OverWindow(|window| window.increase()),
+            "rate" => Self::OverCounter(|window| window.rate()),
+            "increase" => Self::OverCounter(|window| window.increase()),
             "delta" => Self::OverWindow(|window| window.delta()),
-            "irate" => Self::OverWindow(|window| window.instant_rate()),
+            "irate" => Self::OverCounter(|window| window.instant_rate()),
             "idelta" => Self::OverWindow(|window| window.values.last_chunk().map(|[old, new]| new - old)),
             "deriv" => Self::OverWindow(|window| Some(window.regression(window.times[0])?.0)),
             "predict_linear" => Self::PredictLinear,
-            "resets" => Self::OverTime(math::resets),
+            "resets" => Self::OverCounter(|window| Some(math::resets(window.values))),
             "changes" => Self::OverTime(math::changes),
             "absent" => Self::Absent,
             "clamp" => Self::Clamp,
@@ -121,6 +123,7 @@ impl Function {
             Self::Map(_) | Self::Absent | Self::Sort { .. } | Self::Timestamp | Self::ToScalar => &[Vector],
             Self::OverTime(_)
             | Self::OverWindow(_)
+            | Self::OverCounter(_)
             | Self::FirstOverTime
             | Self::LastOverTime
             | Self::AbsentOverTime => &[Matrix],

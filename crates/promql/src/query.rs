@@ -52,7 +52,7 @@ impl Default for Options {
 
 /// A PromQL expression with valid syntax and types. It is cheap to clone.
 #[derive(Clone, Debug)]
-pub struct Query(Arc<Expr>);
+pub struct Query(pub(crate) Arc<Expr>);
 
 impl Query {
     /// Parses a query.

@@ -50,6 +50,15 @@ fn the_runner_tells_wrong_results_from_unsupported_cases() {
     for case in ["0 b\nb 2", "0 sum(c_bucket)\n{} 1", "0 d\nd 1"] {
         assert_eq!(outcome(case), Outcome::Passed, "{case}");
     }
+    // Start timestamps do not affect these queries.
+    for case in ["10m resets(d[1h:10m])\n{} 0", "10m idelta(d[1h])\n{} 1", "0 resets(a[1h]) + d\n{} 1"] {
+        assert_eq!(outcome(case), Outcome::Passed, "{case}");
+    }
+    for case in
+        ["10m irate (d[1h])", "10m 1 + sum(-resets((d[1h])))", "10m max_over_time(increase(d[1h])[1h:])"]
+    {
+        assert!(matches!(outcome(case), Outcome::Unsupported(_)), "{case}");
+    }
     let misordered = "0 sort({__name__=~'a|b'})\nexpect ordered\nb 2\na 1";
     for case in ["0 a\na 1.001", "0 a\n{} 1", "0 a", "0 a\nexpect fail", "0 a +", "0 a\na one", misordered] {
         assert!(matches!(outcome(case), Outcome::Failed(_)), "{case}");

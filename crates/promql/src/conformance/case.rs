@@ -4,7 +4,7 @@ use super::data::{Data, parse_points, split_series};
 use super::{Outcome, Result, split_word};
 use crate::parse::Parser;
 use crate::store::Entry;
-use crate::{Error, ErrorKind, Labels, Options, Query, Sample, Series, Store, Value, math};
+use crate::{Error, ErrorKind, Labels, Options, Query, Sample, Series, Value, math};
 
 /// The relative error that Prometheus's own test runner allows.
 const TOLERANCE: f64 = 1e-6;
@@ -90,7 +90,7 @@ impl<'a> Case<'a> {
     }
 
     pub(super) fn run(&self, data: &mut Data) -> Result<Outcome> {
-        match self.evaluate(data.store_for(self.query)) {
+        match self.evaluate(data) {
             Err(error) if error.is_unsupported() => Ok(Outcome::Unsupported(error.to_string())),
             Err(_) if self.must_fail => Ok(Outcome::Passed),
             // The file may come from a version of Prometheus that has more functions.
@@ -103,10 +103,14 @@ impl<'a> Case<'a> {
         }
     }
 
-    fn evaluate(&self, store: &Store) -> std::result::Result<Value, Error> {
+    fn evaluate(&self, data: &mut Data) -> std::result::Result<Value, Error> {
         // Prometheus's test files assume this feature flag.
         let options = Options { delays_name_removal: true, ..Options::default() };
         let (query, Steps { start, end, step }) = (Query::parse(self.query)?, self.steps);
+        if data.needs_start_timestamps(&query.0) {
+            return Err(Error::new(ErrorKind::UnsupportedSample));
+        }
+        let store = data.store();
         match step {
             Some(step) => query.range(store, start, end, step, &options).map(Value::Matrix),
             None => query.instant(store, start, &options),

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Result;
+use crate::ast::{Expr, Node};
+use crate::functions::Function;
 use crate::parse::Parser;
 use crate::store::Entry;
 use crate::{Labels, METRIC_NAME, Store};
@@ -14,15 +16,15 @@ const MAX_REPEATS: usize = 1_000_000;
 pub(super) struct Data {
     series: BTreeMap<Labels, BTreeMap<i64, Entry>>,
     with_start_timestamps: BTreeSet<Labels>,
-    /// The stores built since the last `load`, by whether start timestamps matter.
-    stores: BTreeMap<bool, Store>,
+    /// The store, if a query has needed it since the last `load`.
+    store: Option<Store>,
 }
 
 impl Data {
     /// Runs a `load` command. With `adds_native`, each classic histogram also becomes a native one.
     pub(super) fn load(&mut self, step: &str, lines: &[&str], adds_native: bool) -> Result<()> {
         let step = Parser::new(step).duration()?;
-        self.stores.clear();
+        self.store = None;
         for line in lines {
             let (labels, notation) = split_series(line)?;
             if notation.starts_with("@st") {
@@ -39,20 +41,40 @@ impl Data {
         Ok(())
     }
 
-    /// Returns the store for a query. If start timestamps could affect it, it cannot read the series that have them.
-    pub(super) fn store_for(&mut self, query: &str) -> &Store {
-        let detects_resets = ["rate(", "increase(", "resets("].iter().any(|call| query.contains(call));
-        self.stores.entry(detects_resets).or_insert_with(|| {
+    pub(super) fn store(&mut self) -> &Store {
+        self.store.get_or_insert_with(|| {
             let mut store = Store::default();
             for (labels, points) in &self.series {
                 let id = store.series_id(labels);
-                let is_opaque = detects_resets && self.with_start_timestamps.contains(labels);
                 for (time, entry) in points {
-                    store.push(id, *time, if is_opaque { Entry::Opaque } else { *entry });
+                    store.push(id, *time, *entry);
                 }
             }
             store
         })
+    }
+
+    /// Returns whether an expression looks for counter resets in a series that has start timestamps.
+    /// Only a range selector passes them on to a function. A subquery does not.
+    pub(super) fn needs_start_timestamps(&self, expr: &Expr) -> bool {
+        match &expr.node {
+            Node::Call(Function::OverCounter(_), args)
+                if let Node::Selector { matchers, .. } = &args[0].node =>
+            {
+                let is_selected = |labels: &Labels| {
+                    matchers.iter().all(|matcher| matcher.matches(labels.get(&matcher.name)))
+                };
+                self.with_start_timestamps.iter().any(is_selected)
+            }
+            Node::Call(_, args) | Node::Aggregate(.., args) => {
+                args.iter().any(|arg| self.needs_start_timestamps(arg))
+            }
+            Node::Binary(binary) => {
+                self.needs_start_timestamps(&binary.left) || self.needs_start_timestamps(&binary.right)
+            }
+            Node::Subquery { inner, .. } | Node::Negate(inner) => self.needs_start_timestamps(inner),
+            Node::Number(_) | Node::String(_) | Node::Regex(_) | Node::Selector { .. } => false,
+        }
     }
 }
 

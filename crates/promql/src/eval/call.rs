@@ -34,7 +34,9 @@ impl Evaluator<'_> {
             Function::OverTime(statistic) => {
                 self.summarize(&args[0], time, &mut |window| Some(statistic(window.values)))
             }
-            Function::OverWindow(mut function) => self.summarize(&args[0], time, &mut function),
+            Function::OverWindow(mut function) | Function::OverCounter(mut function) => {
+                self.summarize(&args[0], time, &mut function)
+            }
             Function::QuantileOverTime => {
                 self.summarize(&args[1], time, &mut |window| Some(math::quantile(scalars[0], window.values)))
             }
