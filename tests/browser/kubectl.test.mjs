@@ -31,6 +31,9 @@ test('a pasted manifest starts a cluster, which a button scales and the console 
   assert.deepEqual(await axe(page), []);
   await click('Start a new cluster');
 
+  await page.getByText('Your manifest sets the replicas').waitFor();
+  assert.equal(await page.locator('.rail').getByText('Workload kind').count(), 0);
+
   await click('Scale');
   await page.locator('.kubectl').getByLabel('Replicas').fill('2');
   await page.waitForFunction(() => document.querySelector('#kubectl-line').value === 'kubectl scale deployment/shop --replicas=2');
@@ -45,6 +48,8 @@ test('a pasted manifest starts a cluster, which a button scales and the console 
   await command.blur();
   await skip(page, 30);
   await page.getByRole('log', { name: 'Console' }).getByText(/shop\s+2\/2/).waitFor();
+  const [stage, panel] = await Promise.all(['.stage', '.kubectl-panel'].map((selector) => page.locator(selector).boundingBox()));
+  assert.ok(stage.y + stage.height <= panel.y + 1, 'the console does not cover the stage');
   assert.deepEqual(await axe(page), []);
   errors.none();
 });
