@@ -103,7 +103,9 @@ impl Words<'_> {
             self.join(&[&place, &span.label, &self.style(span.hue, span.fill, span.tone)])
         };
         let mut lines = Vec::new();
-        for curve in tracks.graph.iter().flat_map(|graph| &graph.curves) {
+        for curve in
+            tracks.graph.iter().flat_map(|graph| &graph.curves).filter(|curve| !curve.label.is_empty())
+        {
             lines.push(self.join(&[&curve.label]));
         }
         for track in &tracks.rows {

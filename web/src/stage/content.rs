@@ -1,7 +1,7 @@
 //! Decides what the stage shows: when a snapshot of the run is taken, with which board and which spotlight.
 
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::scene::{Board, Fill, Marker};
+use netsplit_lab::scene::{Board, Marker};
 use netsplit_lab::stage::{Snapshot, Spotlight};
 
 use super::render::is_crowd;
@@ -69,8 +69,8 @@ impl App {
     }
 }
 
-/// Removes a board's graph with its query, its counters and the legend entry for its shaded area. The
-/// dashboard's chart replaces them, and may have another query.
+/// Removes a board's graph with its query and its counters. The dashboard's chart replaces them, and may have
+/// another query.
 fn remove_graph(snapshot: &mut Snapshot) {
     let scene = &mut snapshot.scene;
     if let Some(Board::Clocks(tracks)) = &mut scene.board
@@ -79,7 +79,6 @@ fn remove_graph(snapshot: &mut Snapshot) {
         tracks.title = raw_message("dashboard-board").to_owned();
         tracks.subtitle.clear();
         scene.counters.clear();
-        scene.legend.retain(|chip| chip.fill != Fill::Faded);
     }
 }
 

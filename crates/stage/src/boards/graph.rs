@@ -1,15 +1,25 @@
 //! Draws a line chart above the rows of a board with tracks.
 
-use netsplit_sim::scene::{Graph, Tone};
+use netsplit_sim::declare::Role;
+use netsplit_sim::scene::{Curve, Graph};
 
 use super::axis::Axis;
-use crate::geometry::{Point, Rect, point};
+use crate::geometry::{Point, Rect, point, rect};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter};
 use crate::shape::Color;
 
 /// A line with more points than this is drawn without dots.
 const MAX_DOTS: usize = 30;
+
+/// Returns a curve's color. The first two match the dashboard panel's true series and its query.
+fn color(curve: &Curve) -> Color {
+    match curve.hue {
+        0 => Color::BAD,
+        1 => Color::of_message(Role::Data),
+        _ => Color::WARNING,
+    }
+}
 
 /// Draws `graph` in `area`, which includes the column of names to the left of the axis.
 pub(super) fn draw(painter: &mut Painter<'_>, graph: &Graph, axis: &Axis, area: Rect) {
@@ -29,12 +39,14 @@ pub(super) fn draw(painter: &mut Painter<'_>, graph: &Graph, axis: &Axis, area: 
 
     let mut lines = Vec::new();
     for curve in &graph.curves {
-        let color = painter.color(curve.hue, Tone::Normal);
+        let color = color(curve);
         for segment in &curve.segments {
             let points: Vec<Point> = segment.iter().map(to_point).collect();
             let (Some(first), Some(last)) = (points.first(), points.last()) else { continue };
             if curve.is_area {
-                let base = [point(last.x, y(0.0)), point(first.x, y(0.0))];
+                // An area below zero is a second strip, which stands on the lowest level.
+                let floor = y(if segment[0].1 < 0.0 { *low } else { 0.0 });
+                let base = [point(last.x, floor), point(first.x, floor)];
                 painter.polygon([&points[..], &base].concat(), Some(color.at(0.16)), None);
             } else if points.len() <= MAX_DOTS {
                 points.iter().for_each(|dot| painter.circle(*dot, 3.2, Some(color.into()), None));
@@ -46,18 +58,28 @@ pub(super) fn draw(painter: &mut Painter<'_>, graph: &Graph, axis: &Axis, area: 
     }
 
     let first_label = painter.shapes.len();
-    for curve in graph.curves.iter().rev() {
-        let end = curve.segments.last().and_then(|segment| segment.last()).map_or(plot.center(), to_point);
-        let mut places = Vec::new();
-        for (offset, align, shifts) in
-            [(9.0, Align::Left, [0.0, -14.0, 14.0]), (-6.0, Align::Right, [-11.0, 11.0, 24.0])]
-        {
-            places.extend(shifts.map(|shift| (point(end.x + offset, end.y + shift), align)));
-        }
-        let color = if curve.is_area { Color::MUTED } else { Color::INK };
-        let label = painter.placed(area, &places, bold(12.0), color, &painter.translate(&curve.label));
+    // An area often reaches the top, where it has the fewest places for its label.
+    let labeled = graph.curves.iter().rev().filter(|curve| !curve.label.is_empty());
+    for curve in labeled.clone().filter(|curve| curve.is_area).chain(labeled.filter(|curve| !curve.is_area)) {
+        let last = curve.segments.last().and_then(|segment| segment.last());
+        let end = last.map_or(point(plot.center().x, y(high / 2.0)), to_point);
+        let (font, text) = (bold(12.0), painter.translate(&curve.label));
+        let places = label_places(end, font.width(&text), &lines);
+        let label = painter.placed(area, &places, font, color(curve), &text);
         let dot = Rect::around(end, 8.0, 8.0);
         painter.anchor(&curve.id, label.map_or(dot, |label| label.union(dot)));
     }
     painter.back_crossed_text(first_label, &lines, &[]);
+}
+
+/// Returns the places for the label of a line that ends at `end`. Those that cover no line come first.
+fn label_places(end: Point, width: f64, lines: &[Vec<Point>]) -> Vec<(Point, Align)> {
+    let right = [0.0, -14.0, 14.0].map(|shift| (end.offset(9.0, shift), Align::Left));
+    let left = [-11.0, 11.0, -24.0, 24.0].map(|shift| (end.offset(-6.0, shift), Align::Right));
+    let is_clear = |(at, align): &(Point, Align)| {
+        let bounds = rect(if *align == Align::Left { at.x } else { at.x - width }, at.y - 8.0, width, 16.0);
+        !lines.iter().flat_map(|line| line.windows(2)).any(|pair| bounds.is_crossed_by(pair[0], pair[1]))
+    };
+    let places = right.into_iter().chain(left);
+    places.clone().filter(is_clear).chain(places).collect()
 }

@@ -17,7 +17,7 @@ const ROOMY_ROW_HEIGHT: f64 = 29.0;
 const MAX_ROW_HEIGHT: f64 = 50.0;
 const MAX_BAR_HEIGHT: f64 = 28.0;
 const MIN_GRAPH_HEIGHT: f64 = 64.0;
-const ROOMY_GRAPH_HEIGHT: f64 = 150.0;
+const ROOMY_GRAPH_HEIGHT: f64 = 160.0;
 /// The space for the labels of a graph's vertical axis.
 const GRAPH_AXIS_WIDTH: f64 = 58.0;
 /// Cells are merged so that each is at least this wide.
@@ -26,9 +26,12 @@ const MIN_CELL_WIDTH: f64 = 9.0;
 pub(super) fn needs(tracks: &Tracks) -> Needs {
     let height = |row_height: f64| MARKER_STRIP + AXIS_STRIP + tracks.rows.len() as f64 * row_height;
     let if_graph = |height: f64| if tracks.graph.is_some() { height } else { 0.0 };
+    // A graph may have a second strip below zero.
+    let lowest_level = tracks.graph.as_ref().and_then(|graph| graph.levels.first());
+    let strips = if lowest_level.is_some_and(|(value, _)| *value < 0.0) { 2.5 } else { 1.0 };
     Needs {
         roomy_height: (height(ROOMY_ROW_HEIGHT) + if_graph(ROOMY_GRAPH_HEIGHT)).max(150.0),
-        min_height: height(MIN_ROW_HEIGHT) + if_graph(MIN_GRAPH_HEIGHT),
+        min_height: height(MIN_ROW_HEIGHT) + if_graph(MIN_GRAPH_HEIGHT * strips),
         width: 520.0,
     }
 }

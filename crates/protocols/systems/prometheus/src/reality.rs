@@ -23,6 +23,8 @@ struct Slot {
     total_latency: Nanos,
     p50: Option<Nanos>,
     p99: Option<Nanos>,
+    /// The sum of the instances' request counters at the end of the slot.
+    counters: u64,
 }
 
 /// A period in which an instance was crashed or paused. `to` is `Nanos::MAX` while it lasts.
@@ -82,6 +84,7 @@ impl Reality {
                 total_latency: self.latencies.iter().sum(),
                 p50: percentile(&mut self.latencies, 50),
                 p99: percentile(&mut self.latencies, 99),
+                counters: self.counters.iter().sum(),
             });
             self.latencies.clear();
         }
@@ -143,6 +146,14 @@ impl Reality {
             Some([(index * width, value), ((index + 1) * width, value)])
         };
         (from / width..self.slots.len() as u64).filter_map(step).flatten().collect()
+    }
+
+    /// Returns the sum of the instances' request counters over time, since `from`.
+    pub(crate) fn counter_sum(&self, from: Nanos) -> Vec<(Nanos, f64)> {
+        let width = self.slot_width;
+        let sum = |elapsed: u64| Some(self.slots.get(elapsed.checked_sub(1)? as usize)?.counters as f64);
+        let times = from.div_ceil(width)..=self.slots.len() as u64;
+        times.map(|elapsed| (elapsed * width, sum(elapsed).unwrap_or(0.0))).collect()
     }
 
     pub(crate) fn heap(&self) -> usize {

@@ -3,7 +3,7 @@
 use netsplit_sim::scene::{Counter, Curve, Graph, Tone, Tracks, decimal};
 use netsplit_sim::{Simulation, text};
 
-use super::SAMPLE_HUE;
+use super::{SAMPLE_HUE, counter};
 use crate::monitoring::{Monitor, seconds};
 use crate::reality::Reality;
 
@@ -62,6 +62,14 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) 
         Some(_) => text!("scene-prometheus-dashboard-is", value = format(displayed)),
         None => text!("scene-prometheus-dashboard-empty"),
     };
+    // With a long step there are too few values for a line, so each also gets a bar across its step.
+    if let [line] = lines.as_slice()
+        && step > config.scrape_interval
+    {
+        let bar = |&(at, value): &(u64, f64)| vec![(at.saturating_sub(step), value), (at, value)];
+        let bars = line.points.iter().map(bar).collect();
+        graph.curves.push(Curve::new("", String::new(), bars).hue(SAMPLE_HUE).is_area(true));
+    }
     graph.curves.push(Curve::new("dashboard", label, segments.map(<[_]>::to_vec).collect()).hue(SAMPLE_HUE));
 
     let values = || graph.curves.iter().flat_map(|curve| &curve.segments).flatten().map(|(_, value)| *value);
@@ -82,11 +90,15 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) 
     } else {
         graph.levels.push(level(high));
     }
+    if panel.truth == "request_rate" && low == 0.0 {
+        counter::add(&mut graph, high, board, monitor, reality);
+    }
     board.graph = Some(Box::new(graph));
 
-    let misleads = displayed
-        .zip(actual)
-        .is_some_and(|(displayed, actual)| (displayed - actual).abs() > TOLERANCE * actual);
+    // A line that has ended looks like zero.
+    let apparent = displayed.or(lines.iter().any(|line| !line.points.is_empty()).then_some(0.0));
+    let misleads =
+        apparent.zip(actual).is_some_and(|(apparent, actual)| (apparent - actual).abs() > TOLERANCE * actual);
     let tone = if misleads { Tone::Warning } else { Tone::Normal };
     let unit = |value: Option<f64>| match panel.truth.as_str() {
         "targets_up" if value.is_some() => text!("scene-prometheus-unit-up"),

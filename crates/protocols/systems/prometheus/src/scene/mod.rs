@@ -1,5 +1,6 @@
 //! The map, and a board that compares the dashboard with what really happened.
 
+mod counter;
 mod graph;
 mod rows;
 
@@ -16,10 +17,14 @@ use crate::monitoring::{Monitor, view};
 
 /// The color of everything that Prometheus has stored or computed.
 const SAMPLE_HUE: u32 = 1;
+/// The color of a counter's drop.
+const DROP_HUE: u32 = 2;
 /// The board shows a whole run if it has at most this many scrapes, and otherwise the latest ones.
 const VISIBLE_SCRAPES: u64 = 30;
 /// With more instances, the lines to Prometheus would hide each other.
 const MAX_FLOWS: u32 = 4;
+/// This many cards fit side by side on the narrowest map.
+const MAX_UNWRAPPED: usize = 3;
 const MINUTE: Nanos = 60 * SECOND;
 
 pub(crate) fn scene(monitor: &Monitor<'_>, context: &SceneContext<'_>) -> Scene {
@@ -28,10 +33,15 @@ pub(crate) fn scene(monitor: &Monitor<'_>, context: &SceneContext<'_>) -> Scene 
     let (server, alertmanager) = (journal.server.0, journal.alertmanager().0);
     let panel = &journal.config.panel;
 
-    let apps = if server <= MAX_FLOWS {
-        Group::default().column()
-    } else {
-        Group::boxed("app", text!("scene-prometheus-application"))
+    let is_client = |(node, process): (u32, &Process)| matches!(process, Process::Client(_)).then_some(node);
+    let clients: Vec<u32> = (0..).zip(monitor.run.nodes()).filter_map(is_client).collect();
+    if clients.len() <= MAX_UNWRAPPED {
+        scene.columns.push(unwrapped("clients").nodes(clients));
+    }
+    let apps = match server {
+        _ if server as usize <= MAX_UNWRAPPED => unwrapped("app"),
+        ..=MAX_FLOWS => Group::default().column(),
+        _ => Group::boxed("app", text!("scene-prometheus-application")),
     }
     .nodes(0..server);
     scene.columns.extend([apps, Group::default().nodes([server]), Group::default().nodes([alertmanager])]);
@@ -67,10 +77,14 @@ pub(crate) fn scene(monitor: &Monitor<'_>, context: &SceneContext<'_>) -> Scene 
         .push(Counter::count(text!("prometheus-series-pages"), view::totals(monitor.run).pages as u64));
     scene.legend = vec![
         Chip::new(text!("scene-prometheus-sample")).hue(SAMPLE_HUE),
-        Chip::new(text!("scene-prometheus-reality")).fill(Fill::Faded),
         Chip::new(text!("scene-prometheus-failed-scrape")).fill(Fill::Lost),
     ];
     scene
+}
+
+/// Returns a column that the map keeps on one line, so that no card hides the line to another.
+fn unwrapped(id: &str) -> Group {
+    Group::boxed(id, String::new()).column()
 }
 
 fn title(truth: &str) -> String {

@@ -37,13 +37,16 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, 
         let periods = || journal.alerts.iter().filter(|period| period.name == rule.name);
         for period in periods() {
             let RuleKind::Alerting(pending_for) = rule.kind else { break };
-            let bar =
-                Span::bar(period.pending_at, period.firing_at.or(period.ended_at).unwrap_or(context.now()));
-            row.push(
-                bar.fill(Fill::Tinted)
-                    .tone(Tone::Waiting)
-                    .label(text!("scene-prometheus-pending", time = length(pending_for))),
-            );
+            let until = period.firing_at.or(period.ended_at).unwrap_or(context.now());
+            let was_reset = period.firing_at.is_none() && period.ended_at.is_some();
+            let (held, required) = (length(until.saturating_sub(period.pending_at)), length(pending_for));
+            let label = if was_reset {
+                text!("scene-prometheus-timer-reset", held = held, required = required)
+            } else {
+                text!("scene-prometheus-pending", required = required)
+            };
+            row.push(Span::bar(period.pending_at, until).fill(Fill::Tinted).tone(Tone::Waiting).label(label));
+            row.spans.extend(was_reset.then(|| Span::point(until).id("timer-reset").tone(Tone::Warning)));
         }
         for (firing_at, ended_at) in periods().filter_map(|period| Some((period.firing_at?, period.ended_at)))
         {
@@ -109,8 +112,13 @@ fn add_instance(
             board.brackets.push(bracket);
         }
         if outage.to - outage.from < width / 100 {
-            let marker = Marker::pointer(outage.from, text!("scene-prometheus-restart", node = name));
-            board.markers.push(marker.id("restart").tone(Tone::Bad));
+            // Instances that restart together share a marker.
+            let label = match reality.outages.iter().filter(|other| other.from == outage.from).count() {
+                1 => text!("scene-prometheus-restart", node = name),
+                instances => text!("scene-prometheus-restarts", instances = instances),
+            };
+            board.markers.retain(|marker| marker.at != outage.from);
+            board.markers.push(Marker::pointer(outage.from, label).id("restart").tone(Tone::Bad));
             continue;
         }
         let to = outage.to.min(context.now());

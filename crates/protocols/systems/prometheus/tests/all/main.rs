@@ -1,6 +1,7 @@
 //! Tests of the `prometheus` system, and of monitoring that is added to other systems.
 
 mod attached;
+mod pictures;
 mod stories;
 
 use netsplit_lab::Experiment;

@@ -1,0 +1,36 @@
+//! The stories' pictures show what their captions say.
+
+use netsplit_sim::scene::{Board, Scene, Tone, Tracks};
+use netsplit_testkit::stories::{run_until, story};
+
+fn scene(name: &str, second: u64) -> Scene {
+    let run = run_until(&story(&format!("prometheus-{name}")), second);
+    run.stage_snapshot(&run.frame(), None, &[]).scene
+}
+
+fn board(name: &str, second: u64) -> Tracks {
+    let Some(Board::Clocks(board)) = scene(name, second).board else { panic!("{name} has no board") };
+    board
+}
+
+#[test]
+fn a_counter_that_falls_is_drawn_falling() {
+    for (name, second, expected) in [("restart", 61, [30, 45]), ("sum-before-rate", 211, [195, 210])] {
+        let graph = board(name, second).graph.unwrap();
+        let drop = &graph.curves.iter().find(|curve| curve.id == "drop").unwrap().segments[0];
+        assert_eq!([drop[0].0, drop[1].0], expected.map(|second| second * 1_000_000_000));
+        assert!(drop[1].1 < drop[0].1);
+    }
+}
+
+#[test]
+fn each_discarded_alert_is_marked() {
+    let rows = board("for-restarts", 861).rows;
+    assert_eq!(rows.iter().flat_map(|row| &row.spans).filter(|span| span.id == "timer-reset").count(), 2);
+}
+
+#[test]
+fn missing_data_warns_only_after_the_line_has_ended() {
+    assert_eq!(scene("no-data", 181).counters[0].tone, Tone::Warning);
+    assert_eq!(scene("restart", 31).counters[0].tone, Tone::Normal);
+}
