@@ -7,7 +7,9 @@ use netsplit_lab::check::invariants::ViolationText;
 use netsplit_lab::i18n::numbers::format_count;
 use netsplit_lab::i18n::text::{invariant_name, translate, translate_count};
 use netsplit_lab::present::frame::NodeStatus;
-use netsplit_lab::{Consistency, FaultBlock, Frame, Grade, InvariantViolation, LinkFrame, PartitionFrame};
+use netsplit_lab::{
+    Band, Consistency, FaultBlock, Frame, Grade, InvariantViolation, LinkFrame, PartitionFrame,
+};
 
 use crate::util::format;
 
@@ -246,6 +248,17 @@ pub fn is_fault_active(fault: &FaultBlock, now: u64) -> bool {
     fault.from <= now && now < fault.to && !fault.no_effect
 }
 
+/// Adds the failures inside a node that a system reports on its timeline at `now`, such as a hung container.
+pub fn with_process_faults(faults: &[FaultBlock], bands: &[Band], now: u64) -> Vec<FaultBlock> {
+    let mut faults = faults.to_vec();
+    for band in
+        bands.iter().filter(|band| band.lane == "process_faults" && (band.from..=band.to).contains(&now))
+    {
+        faults.push(FaultBlock { label: band.label.clone(), to: u64::MAX, ..FaultBlock::default() });
+    }
+    faults
+}
+
 fn network_cell(frame: &Frame, faults: &[FaultBlock]) -> VerdictCell {
     if let Some(partition) = frame.partitions.first() {
         return partition_cell(frame, partition, faults);
@@ -426,5 +439,15 @@ mod tests {
             "there is nothing to heal"
         );
         assert_eq!(network_cell(&frame, &[no_op]).title, "No active faults");
+        let hung = Band {
+            lane: "process_faults".into(),
+            label: "web is hung".into(),
+            to: frame.time,
+            ..Band::default()
+        };
+        assert_eq!(
+            network_cell(&frame, &with_process_faults(&[], &[hung], frame.time)).detail,
+            "web is hung"
+        );
     }
 }

@@ -4,7 +4,9 @@ use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::{Consistency, FaultType, Grade, InvariantViolation};
 use yew::prelude::*;
 
-use super::model::{Tone, VerdictCell, invariant_cell, is_fault_active, verdict_cells, with_lost_writes};
+use super::model::{
+    Tone, VerdictCell, invariant_cell, is_fault_active, verdict_cells, with_lost_writes, with_process_faults,
+};
 use crate::app::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
@@ -19,8 +21,9 @@ use crate::widgets::terms::link_first_term;
 pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let panels = &run.panels;
     let consistency = panels.consistency.as_ref();
+    let faults = with_process_faults(&panels.faults, &panels.bands, run.frame.time);
     let [consistency_cell, availability, network] =
-        verdict_cells(consistency, &panels.operations, panels.availability_grade, &run.frame, &panels.faults);
+        verdict_cells(consistency, &panels.operations, panels.availability_grade, &run.frame, &faults);
     let link = |msg: Msg, label: &'static str| {
         fragment().child(" ").child(el("button").class("link").emit_on_click(dispatch, msg).child(label))
     };

@@ -46,6 +46,7 @@ pub static DOCKER: Algorithm = Algorithm {
     uses: |_| Uses { keys: false, ..Uses::DATA },
     start: Start { rate: 20.0, params: &[("restart", Value::Choice("unless_stopped"))] },
     series: view::Metrics::SERIES,
+    lanes: &[(view::FAILURE_LANE, "")],
     actions: commands::ACTIONS,
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,

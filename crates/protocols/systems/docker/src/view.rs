@@ -8,8 +8,13 @@ use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, localized};
 
-use crate::container::{Container, Health, State, Status};
+use crate::container::{Container, Health, Process, Service, State, Status};
+use crate::daemon::Daemon;
 use crate::host::Host;
+
+/// The timeline lane for processes that are hung or down. The page counts its bands as active faults.
+pub(crate) const FAILURE_LANE: &str = "process_faults";
+const FAILURE_HUE: u32 = 2;
 
 measures! {
     /// Totals over the host's containers.
@@ -23,6 +28,21 @@ measures! {
 impl Host {
     fn running_count(&self) -> usize {
         self.containers.0.iter().filter(|container| container.process.is_some()).count()
+    }
+
+    /// Describes each process that is hung, or that is down after having been started.
+    fn failures(&self) -> Vec<String> {
+        let containers = [Service::Web, Service::Db].into_iter().filter_map(|service| {
+            let container = &self.containers[service];
+            let phrase = match container.status() {
+                _ if container.process == Some(Process::Hung) => "phrase-docker-hung",
+                Status::Created | Status::Starting | Status::Running | Status::Unhealthy => return None,
+                _ => "phrase-docker-down",
+            };
+            Some((phrase, service.name()))
+        });
+        let daemon = (self.daemon != Daemon::Running).then_some(("phrase-docker-down", "dockerd"));
+        containers.chain(daemon).map(|(phrase, name)| localized(phrase, &[("process", &name)])).collect()
     }
 
     fn restart_count(&self) -> u32 {
@@ -63,18 +83,21 @@ pub(crate) fn host(host: &Host, status: &NodeStatus, detail: Detail) -> NodeView
 }
 
 impl Overview for Host {
-    fn overview(hosts: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
-        let (_, host) = hosts[0];
+    fn overview(hosts: &[(usize, &Self)], is_up: &[bool], _: ClientTotals) -> ClusterView {
+        let (node, host) = hosts[0];
         let unhealthy = host.containers.0.iter().filter(|container| container.status() == Status::Unhealthy);
         let metrics = Metrics {
             containers_running: host.running_count() as f64,
             containers_unhealthy: unhealthy.count() as f64,
             restart_count: f64::from(host.restart_count()),
         };
-        ClusterView { values: metrics.values(), remedy: host.remedy(), ..ClusterView::default() }
+        // A crashed host is already on the timeline as a fault.
+        let failures = if is_up[node] { host.failures() } else { Vec::new() };
+        let bands = failures.into_iter().map(|label| (FAILURE_LANE, label, FAILURE_HUE)).collect();
+        ClusterView { bands, values: metrics.values(), remedy: host.remedy(), ..ClusterView::default() }
     }
 
-    fn scene(hosts: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
-        crate::scene::build(hosts[0].1, context)
+    fn scene(hosts: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(hosts[0].1, clients.iter().map(|(node, _)| *node as u32), context)
     }
 }

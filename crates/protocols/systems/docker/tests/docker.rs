@@ -133,3 +133,22 @@ fn the_stories_state_what_happens() {
         assert_eq!(results::errors(&fixed(id)), 0, "{id}");
     }
 }
+
+#[test]
+fn actions_leave_bands_on_the_timeline() {
+    let experiment =
+        run(json!({"restart": "no"}), 8, &[(1, "hang_web"), (3, "crash_web"), (5, "compose_up")]);
+    let bands = experiment.time_series().bands();
+    let bands: Vec<_> = bands
+        .iter()
+        .map(|band| (band.label.as_str(), band.from / MILLISECOND, band.to / MILLISECOND))
+        .collect();
+    assert_eq!(bands, [("web is hung", 1000, 3000), ("web is down", 3000, 5000)]);
+}
+
+#[test]
+fn requests_to_a_hung_container_stay_on_the_map() {
+    let experiment = run(json!({}), 8, &[(1, "hang_web")]);
+    let flows = experiment.stage_snapshot(&experiment.frame(), None, &[]).scene.flows;
+    assert_eq!(flows.iter().map(|flow| flow.tone).collect::<Vec<_>>(), [netsplit_sim::scene::Tone::Bad]);
+}

@@ -3,25 +3,45 @@
 mod timeline;
 
 use netsplit_sim::scene::{
-    Board, Chip, Counter, Fill, Group, Machine, NodeLabel, Note, Process, Scene, SceneContext, Tone, duration,
+    Board, Chip, Counter, Fill, Flow, Group, Machine, NodeLabel, Note, Process, Scene, SceneContext, Tone,
+    duration,
 };
 use netsplit_sim::text;
 
 use crate::HOST;
-use crate::container::{Health, Service, Status};
+use crate::container::{self, Health, Service, Status};
 use crate::daemon::Daemon;
 use crate::host::Host;
 use crate::params::{Config, RestartPolicy};
 
 const DAEMON: &str = "dockerd";
 const CONTAINER_HUE: u32 = 1;
+/// With more clients, their arrows would crowd the map.
+const MAX_FLOWS: usize = 6;
 
-pub(crate) fn build(host: &Host, context: &SceneContext<'_>) -> Scene {
+pub(crate) fn build(
+    host: &Host,
+    clients: impl ExactSizeIterator<Item = u32>,
+    context: &SceneContext<'_>,
+) -> Scene {
     let mut scene = Scene::default();
     scene.columns.push(Group::default().nodes([HOST.0]));
     scene.labels.push(NodeLabel::new(HOST.0, text!("scene-docker-host")).state(policy(&host.config)));
     let containers = host.config.services().iter().rev().map(|service| container_tile(host, *service));
     scene.machines.push(Machine::new(HOST.0, containers.chain([daemon_tile(host, context)]).collect()));
+    // The map draws other lines only while messages travel, and a hung container sends none.
+    if clients.len() <= MAX_FLOWS {
+        let is_hung = host.containers[Service::Web].process == Some(container::Process::Hung);
+        let (tone, label) = if is_hung {
+            (Tone::Bad, text!("scene-docker-unanswered"))
+        } else {
+            (Tone::Normal, String::new())
+        };
+        scene.flows.extend(clients.map(|client| Flow::new(client, HOST.0).tone(tone)));
+        if let Some(first) = scene.flows.first_mut() {
+            first.label = label;
+        }
+    }
     scene.board = Some(Board::Clocks(timeline::board(host, context)));
     scene.legend = timeline::legend();
     let serving = host.containers.0.iter().filter(|container| container.is_serving()).count();
