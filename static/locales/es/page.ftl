@@ -181,7 +181,7 @@ console-try = Comando desconocido. Prueba { $usage }. Para programar un comando,
 console-no-instant = “{ $when }” no es un tiempo válido. Usa un número y una unidad, como 12.5s.
 console-no-node = No hay ningún nodo llamado { $node }.
 console-no-client = Esta ejecución no tiene ningún cliente que envíe la petición. Añade uno en los ajustes de carga.
-console-run-ended = La ejecución ha terminado. Rebobínala o alárgala para enviar más peticiones.
+console-run-ended = La ejecución ha terminado. Rebobínala o alárgala para continuar.
 
 ## Breakpoints and automatic pauses
 

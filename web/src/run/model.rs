@@ -176,6 +176,7 @@ pub fn error_toast(problems: &Problems) -> Toast {
     // The user made the edit on the stage, so a path such as `faults[2]` would mean nothing to them.
     let message = match problems.list.first() {
         None => translate("refused", &[]),
+        Some(first) if first.message.id == "problem-over" => translate("console-run-ended", &[]),
         Some(first) if first.path.starts_with("faults") => {
             translate("refused-fault", &[("why", text::problem_sentence(&first.message))])
         }
