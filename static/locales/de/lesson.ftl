@@ -98,3 +98,50 @@ course-challenges-about = Jede Herausforderung gibt dir ein Ziel vor. Den Weg fi
 goal-more = { $what }: über { $limit }
 goal-fewer = { $what }: unter { $limit }
 goal-shows = { $node }: { $value }
+
+## The same conditions for single metrics. $count is the nearest whole number that satisfies the condition.
+
+goal-more-endpoints = { $count ->
+    [one] Ein Pod erhält Anfragen
+   *[other] { $count } Pods erhalten Anfragen
+}
+goal-fewer-endpoints = { $count ->
+    [0] Kein Pod erhält Anfragen
+   *[other] Weniger als { $limit } Pods erhalten Anfragen
+}
+goal-more-ready-pods = { $count ->
+    [one] Ein Pod ist bereit
+   *[other] { $count } Pods sind bereit
+}
+goal-more-updated-pods = { $count ->
+    [one] Ein Pod ist aktuell
+   *[other] { $count } Pods sind aktuell
+}
+goal-more-running-containers = { $count ->
+    [one] Ein Pod läuft
+   *[other] { $count } Pods laufen gleichzeitig
+}
+goal-fewer-ready-nodes = { $count ->
+    [0] Kein Worker ist Ready
+   *[other] Weniger als { $limit } Worker sind Ready
+}
+goal-fewer-failed = { $count ->
+    [0] Keine Anfrage scheitert
+   *[other] Weniger als { $limit } Anfragen scheitern
+}
+goal-fewer-targets-up = { $count ->
+    [0] Prometheus erreicht keinen Server
+   *[other] Prometheus erreicht weniger als { $limit } Server
+}
+goal-more-alerts-firing = { $count ->
+    [one] Ein Alert löst aus
+   *[other] { $count } Alerts lösen aus
+}
+goal-fewer-alerts-firing = { $count ->
+    [0] Kein Alert ist ausgelöst
+   *[other] Weniger als { $limit } Alerts sind ausgelöst
+}
+goal-more-pages = { $count ->
+    [one] Die Bereitschaft wird alarmiert
+   *[other] Die Bereitschaft wird { $count }-mal alarmiert
+}

@@ -98,3 +98,50 @@ course-challenges-about = Each challenge gives you a goal and lets you work out 
 goal-more = { $what }: above { $limit }
 goal-fewer = { $what }: below { $limit }
 goal-shows = { $node }: { $value }
+
+## The same conditions for single metrics. $count is the nearest whole number that satisfies the condition.
+
+goal-more-endpoints = { $count ->
+    [one] A pod gets requests
+   *[other] { $count } pods get requests
+}
+goal-fewer-endpoints = { $count ->
+    [0] No pod gets requests
+   *[other] Fewer than { $limit } pods get requests
+}
+goal-more-ready-pods = { $count ->
+    [one] A pod is ready
+   *[other] { $count } pods are ready
+}
+goal-more-updated-pods = { $count ->
+    [one] A pod is up to date
+   *[other] { $count } pods are up to date
+}
+goal-more-running-containers = { $count ->
+    [one] A pod is running
+   *[other] { $count } pods run at the same time
+}
+goal-fewer-ready-nodes = { $count ->
+    [0] No worker is Ready
+   *[other] Fewer than { $limit } workers are Ready
+}
+goal-fewer-failed = { $count ->
+    [0] No request fails
+   *[other] Fewer than { $limit } requests fail
+}
+goal-fewer-targets-up = { $count ->
+    [0] Prometheus reaches no server
+   *[other] Prometheus reaches fewer than { $limit } servers
+}
+goal-more-alerts-firing = { $count ->
+    [one] An alert fires
+   *[other] { $count } alerts fire
+}
+goal-fewer-alerts-firing = { $count ->
+    [0] No alert is firing
+   *[other] Fewer than { $limit } alerts are firing
+}
+goal-more-pages = { $count ->
+    [one] The on-call engineer is notified
+   *[other] The on-call engineer is notified { $count } times
+}

@@ -98,3 +98,50 @@ course-challenges-about = Cada reto te da un objetivo y tú averiguas cómo alca
 goal-more = { $what }: por encima de { $limit }
 goal-fewer = { $what }: por debajo de { $limit }
 goal-shows = { $node }: { $value }
+
+## The same conditions for single metrics. $count is the nearest whole number that satisfies the condition.
+
+goal-more-endpoints = { $count ->
+    [one] Un pod recibe peticiones
+   *[other] { $count } pods reciben peticiones
+}
+goal-fewer-endpoints = { $count ->
+    [0] Ningún pod recibe peticiones
+   *[other] Menos de { $limit } pods reciben peticiones
+}
+goal-more-ready-pods = { $count ->
+    [one] Un pod está listo
+   *[other] { $count } pods están listos
+}
+goal-more-updated-pods = { $count ->
+    [one] Un pod está actualizado
+   *[other] { $count } pods están actualizados
+}
+goal-more-running-containers = { $count ->
+    [one] Un pod está en marcha
+   *[other] { $count } pods se ejecutan a la vez
+}
+goal-fewer-ready-nodes = { $count ->
+    [0] Ningún worker está Ready
+   *[other] Menos de { $limit } workers están Ready
+}
+goal-fewer-failed = { $count ->
+    [0] Ninguna petición falla
+   *[other] Fallan menos de { $limit } peticiones
+}
+goal-fewer-targets-up = { $count ->
+    [0] Prometheus no llega a ningún servidor
+   *[other] Prometheus llega a menos de { $limit } servidores
+}
+goal-more-alerts-firing = { $count ->
+    [one] Se dispara una alerta
+   *[other] Se disparan { $count } alertas
+}
+goal-fewer-alerts-firing = { $count ->
+    [0] No hay alertas disparadas
+   *[other] Hay menos de { $limit } alertas disparadas
+}
+goal-more-pages = { $count ->
+    [one] Se avisa a la persona de guardia
+   *[other] Se avisa { $count } veces a la persona de guardia
+}

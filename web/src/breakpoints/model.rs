@@ -360,11 +360,16 @@ pub fn describe_goal_condition(
 ) -> String {
     match condition {
         StopCondition::Metric(id, is_above, threshold) => {
-            let message_id = if *is_above { "goal-more" } else { "goal-fewer" };
-            translate(
-                message_id,
-                &[("what", metric_label(experiment, id)), ("limit", format::number(*threshold))],
-            )
+            let (generic_id, offset) = if *is_above { ("goal-more", 1.0) } else { ("goal-fewer", -1.0) };
+            // A metric that counts something may have its own wording.
+            let own_id = format!("{generic_id}-{}", id.replace('_', "-"));
+            let has_wording = threshold.fract() == 0.0 && netsplit_lab::i18n::text::has_message(&own_id);
+            let args = [
+                ("what", metric_label(experiment, id)),
+                ("limit", format::number(*threshold)),
+                ("count", format::number(threshold + offset)),
+            ];
+            translate(if has_wording { &own_id } else { generic_id }, &args)
         }
         StopCondition::Fact(node, label, value) if matches!(label.as_str(), "state" | "caption") => {
             translate("goal-shows", &[("node", experiment.node_name(*node)), ("value", from_english(value))])
@@ -518,6 +523,10 @@ mod tests {
         let describe_goal =
             |condition: StopCondition| describe_goal_condition(&condition, &experiment, &legend);
         assert_eq!(describe_goal(StopCondition::Metric("leaders".to_owned(), true, 1.0)), "Leaders: above 1");
+        let count =
+            |id: &str, is_above, limit| describe_goal(StopCondition::Metric(id.to_owned(), is_above, limit));
+        assert_eq!(count("endpoints", true, 5.0), "6 pods get requests");
+        assert_eq!(count("failed", false, 1.0), "No request fails");
         assert_eq!(
             describe_goal(StopCondition::Fact(0, "state".to_owned(), "crashed".to_owned())),
             "n1: crashed"

@@ -110,6 +110,11 @@ fn every_number_comes_from_the_run() {
         ("lesson-cascading-failures", 3.0, 1.0 + 2.0),
         ("lesson-cascading-failures", 1.5, 3.0 * 0.5),
         ("lesson-cascading-failures", 24.0, 6.0 / 0.25),
+        // The request rate, the last scrape before the restart, and the rounded counts at that time and at 140 s.
+        ("lesson-monitoring", 12.0, 3.0 / (0.23 + 0.02)),
+        ("lesson-monitoring", 90.0, 6.0 * 15.0),
+        ("lesson-monitoring", 1100.0, 100.0 * f64::round(12.0 * 90.0 / 100.0)),
+        ("lesson-monitoring", 1700.0, 100.0 * f64::round(12.0 * 140.0 / 100.0)),
         // Two seconds after c2's write at 11 s.
         ("challenge-lost-lock", 13.0, 11.0 + 2.0),
     ];

@@ -10,10 +10,10 @@ fn each_dashboard_differs_from_the_truth_as_the_lesson_claims() {
     // The step, and the ranges of the dashboard's value and of the true value when its goal is reached.
     let claims = [
         (1, 2.0..=2.0, 2.0..=2.0),
-        (3, 10.0..=11.2, 11.5..=12.5),
-        (4, 0.248..=0.249, 0.110..=0.111),
-        (5, 0.0..=0.05, 0.2..=0.5),
-        (7, 2.0..=2.0, 3.0..=3.0),
+        (3, 7.5..=9.0, 11.5..=12.5),
+        (5, 0.248..=0.249, 0.110..=0.111),
+        (6, 0.0..=0.05, 0.2..=0.5),
+        (8, 2.0..=2.0, 3.0..=3.0),
     ];
     for (step, expected_value, expected_truth) in claims {
         let goal = lesson.steps[step - 1].goal.as_ref().expect("a goal");
@@ -31,4 +31,14 @@ fn each_dashboard_differs_from_the_truth_as_the_lesson_claims() {
             "{step}: {value}, {truth}"
         );
     }
+}
+
+#[test]
+fn the_query_that_the_student_types_peaks_at_the_right_answer() {
+    let (document, lesson) = &load("lesson-monitoring");
+    let run = open_step(document, lesson, 3);
+    let dashboard = run.monitoring().expect("a monitored run");
+    let lines = dashboard.query_range("sum(http_requests_total)", 0, run.now(), 5_000_000_000);
+    let peak = lines.expect("a valid query")[0].points.iter().fold(0.0, |peak, point| point.1.max(peak));
+    assert!((1050.0..1150.0).contains(&peak), "{peak}");
 }

@@ -298,9 +298,9 @@ fn a_wrong_attempt_does_not_complete_a_step() {
         ("lesson-deployments", 5, one_fault(fault("0s", "crash", "controller1")), "Crash"),
         ("lesson-deployments", 6, one_fault(fault("0s", "crash", "scheduler1")), ""),
         ("lesson-monitoring", 1, one_fault(fault("0s", "crash", "am1")), ""),
-        ("lesson-monitoring", 5, one_fault(fault("0s", "crash", "app2")), ""),
-        ("lesson-monitoring", 6, one_fault(fault("0s", "crash", "prom1")), ""),
-        ("lesson-monitoring", 7, one_fault(cut("0s", "c1<>app1")), ""),
+        ("lesson-monitoring", 6, one_fault(fault("0s", "crash", "app2")), ""),
+        ("lesson-monitoring", 7, one_fault(fault("0s", "crash", "prom1")), ""),
+        ("lesson-monitoring", 8, one_fault(cut("0s", "c1<>app1")), ""),
         ("lesson-testing", 2, one_fault(fault("0s", "crash", "n1")), ""),
         // Both followers still hear from the leader.
         ("lesson-testing", 6, one_fault(cut("0s", "n1<>n3")), ""),
