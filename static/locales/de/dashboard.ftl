@@ -1,6 +1,7 @@
 # The dashboard: its panel, its settings, and alerts on the timeline.
 
 dashboard-title = Dashboard
+dashboard-monitoring = Monitoring
 dashboard-source = Prometheus, Scrape alle { $interval }
 dashboard-server-down = Prometheus ist ausgefallen
 dashboard-fold = Diagramm anzeigen
@@ -36,13 +37,18 @@ dashboard-truth-none = Nichts
 dashboard-shows = Was das Dashboard zeigt
 dashboard-really = Was wirklich geschah
 dashboard-really-short = Tatsächlich
+dashboard-really-whole = Tatsächlich, gesamtes System
 dashboard-blind-spot = Diese Abfrage zählt nur gemeldete Fehler.
 dashboard-blind-spot-cause = Unbeantwortete Anfragen fehlen.
 dashboard-no-data = Keine Daten
+dashboard-unknown-metric = Prometheus hat keine Metrik namens „{ $name }“. Das Menü „Beispiele“ listet alle Metriken auf.
+dashboard-short-range = Diese Funktion braucht zwei Messwerte, aber ein Bereich von { $range } ist für ein Scrape-Intervall von { $interval } zu kurz. Versuche es mit $__rate_interval.
+dashboard-nan = Das Ergebnis ist NaN (keine Zahl), wie bei 0 / 0.
 dashboard-now = jetzt
 dashboard-percent = { $value } %
 dashboard-series = { $total } Zeitreihen
 dashboard-series-limited = { $shown } von { $total } Zeitreihen angezeigt
+dashboard-legend = Legende
 dashboard-values = Letzte Werte als Tabelle
 dashboard-time = Zeit
 
@@ -51,10 +57,12 @@ dashboard-board = Scrapes und Alerts
 dashboard-history = Alert-Verlauf
 dashboard-state = Zustand
 dashboard-pending = wartet
+dashboard-undelivered = ausgelöst, nicht beim Alertmanager
 dashboard-grouping = ausgelöst, Gruppierung
 dashboard-notified = ausgelöst, gemeldet
 dashboard-resolved = aufgehoben
 dashboard-inactive = inaktiv
+dashboard-failed = Auswertung fehlgeschlagen
 dashboard-sent-firing = Benachrichtigung gesendet
 dashboard-sent-resolved = Entwarnung gesendet
 
@@ -64,11 +72,13 @@ dashboard-evaluation-interval = Auswertungsintervall
 dashboard-group-wait = Gruppierungszeit
 dashboard-group-interval = Gruppenintervall
 dashboard-buckets = Buckets des Latenzhistogramms
+dashboard-out-of-range = Gib eine Dauer von { $min } bis { $max } ein.
 dashboard-rules = Alert-Regeln
 dashboard-rules-hint = Ein Alert wird ausgelöst, wenn sein Ausdruck während der gesamten Wartezeit ein Ergebnis liefert. Der Alertmanager sendet die erste Benachrichtigung nach der Gruppierungszeit.
 dashboard-rule-name = Alert-Name
 dashboard-rule-expression = Ausdruck
 dashboard-rule-for = Wartezeit
+dashboard-rule-variable = Grafana-Variablen wie $__rate_interval funktionieren in Regeln nicht. Gib eine Dauer an, zum Beispiel 1m.
 dashboard-rule-add = Regel hinzufügen
 dashboard-rule-remove = Diese Regel entfernen
 dashboard-apply = Übernehmen

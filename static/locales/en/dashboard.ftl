@@ -1,6 +1,7 @@
 # The dashboard: its panel, its settings, and alerts on the timeline.
 
 dashboard-title = Dashboard
+dashboard-monitoring = Monitoring
 dashboard-source = Prometheus, scraped every { $interval }
 dashboard-server-down = Prometheus is down
 dashboard-fold = Show the chart
@@ -36,13 +37,18 @@ dashboard-truth-none = Nothing
 dashboard-shows = What your dashboard shows
 dashboard-really = What really happened
 dashboard-really-short = Actual
+dashboard-really-whole = Actual, whole system
 dashboard-blind-spot = This query counts the errors that servers report.
 dashboard-blind-spot-cause = It misses requests that get no response.
 dashboard-no-data = No data
+dashboard-unknown-metric = Prometheus has no metric named “{ $name }”. The Examples menu lists its metrics.
+dashboard-short-range = This function needs two samples, but a range of { $range } is too short for a scrape interval of { $interval }. Try $__rate_interval.
+dashboard-nan = The result is NaN (not a number), as in 0 / 0.
 dashboard-now = now
 dashboard-percent = { $value }%
 dashboard-series = { $total } series
 dashboard-series-limited = Showing { $shown } of { $total } series
+dashboard-legend = Legend
 dashboard-values = Latest values as a table
 dashboard-time = Time
 
@@ -51,10 +57,12 @@ dashboard-board = Scrapes and alerts
 dashboard-history = Alert history
 dashboard-state = State
 dashboard-pending = pending
+dashboard-undelivered = firing, not delivered to Alertmanager
 dashboard-grouping = firing, grouping delay
 dashboard-notified = firing, notified
 dashboard-resolved = resolved
 dashboard-inactive = inactive
+dashboard-failed = evaluation failed
 dashboard-sent-firing = notification sent
 dashboard-sent-resolved = resolved notification sent
 
@@ -64,11 +72,13 @@ dashboard-evaluation-interval = Evaluation interval
 dashboard-group-wait = Group wait
 dashboard-group-interval = Group interval
 dashboard-buckets = Latency histogram buckets
+dashboard-out-of-range = Enter a duration from { $min } to { $max }.
 dashboard-rules = Alert rules
 dashboard-rules-hint = An alert fires once its expression has returned a result for the whole pending period. Alertmanager sends the first notification after the group wait.
 dashboard-rule-name = Alert name
 dashboard-rule-expression = Expression
 dashboard-rule-for = Pending period
+dashboard-rule-variable = Grafana variables such as $__rate_interval do not work in rules. Write a duration, such as 1m.
 dashboard-rule-add = Add a rule
 dashboard-rule-remove = Remove this rule
 dashboard-apply = Apply settings

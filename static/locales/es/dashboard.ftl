@@ -1,6 +1,7 @@
 # The dashboard: its panel, its settings, and alerts on the timeline.
 
 dashboard-title = Panel
+dashboard-monitoring = Monitorización
 dashboard-source = Prometheus, scrape cada { $interval }
 dashboard-server-down = Prometheus está caído
 dashboard-fold = Mostrar la gráfica
@@ -36,13 +37,18 @@ dashboard-truth-none = Nada
 dashboard-shows = Lo que muestra el panel
 dashboard-really = Lo que pasó en realidad
 dashboard-really-short = Real
+dashboard-really-whole = Real, todo el sistema
 dashboard-blind-spot = Esta consulta solo cuenta errores notificados.
 dashboard-blind-spot-cause = No ve las peticiones sin respuesta.
 dashboard-no-data = Sin datos
+dashboard-unknown-metric = Prometheus no tiene ninguna métrica llamada «{ $name }». El menú «Ejemplos» enumera sus métricas.
+dashboard-short-range = Esta función necesita dos muestras, pero un rango de { $range } es demasiado corto para un intervalo de scrape de { $interval }. Prueba con $__rate_interval.
+dashboard-nan = El resultado es NaN (no es un número), como en 0 / 0.
 dashboard-now = ahora
 dashboard-percent = { $value } %
 dashboard-series = { $total } series temporales
 dashboard-series-limited = Se muestran { $shown } de { $total } series
+dashboard-legend = Leyenda
 dashboard-values = Últimos valores en una tabla
 dashboard-time = Tiempo
 
@@ -51,10 +57,12 @@ dashboard-board = Scrapes y alertas
 dashboard-history = Historial de alertas
 dashboard-state = Estado
 dashboard-pending = pendiente
+dashboard-undelivered = disparada, sin llegar a Alertmanager
 dashboard-grouping = disparada, agrupando
 dashboard-notified = disparada, notificada
 dashboard-resolved = resuelta
 dashboard-inactive = inactiva
+dashboard-failed = error de evaluación
 dashboard-sent-firing = notificación enviada
 dashboard-sent-resolved = notificación de resolución enviada
 
@@ -64,11 +72,13 @@ dashboard-evaluation-interval = Intervalo de evaluación
 dashboard-group-wait = Espera del grupo
 dashboard-group-interval = Intervalo del grupo
 dashboard-buckets = Buckets del histograma de latencia
+dashboard-out-of-range = Escribe una duración entre { $min } y { $max }.
 dashboard-rules = Reglas de alerta
 dashboard-rules-hint = Una alerta se dispara cuando su expresión devuelve un resultado durante todo el periodo de espera. Alertmanager envía la primera notificación tras la espera del grupo.
 dashboard-rule-name = Nombre
 dashboard-rule-expression = Expresión
 dashboard-rule-for = Periodo de espera
+dashboard-rule-variable = Las variables de Grafana, como $__rate_interval, no funcionan en las reglas. Escribe una duración, por ejemplo 1m.
 dashboard-rule-add = Añadir una regla
 dashboard-rule-remove = Quitar esta regla
 dashboard-apply = Aplicar ajustes

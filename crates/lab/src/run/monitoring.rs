@@ -30,7 +30,12 @@ pub(super) fn check_rules(scenario: &Scenario) -> Result<(), Problems> {
     for (index, rule) in scenario.monitoring().unwrap_or_default().rules.iter().enumerate() {
         if let Err(error) = compile(rule) {
             let path = format!("monitoring.rules[{index}].expr");
-            problems.list.push(Problem::new("syntax", &path, error_message(&error), ""));
+            let message = if rule.expr.contains("$__") {
+                "dashboard-rule-variable".into()
+            } else {
+                error_message(&error)
+            };
+            problems.list.push(Problem::new("syntax", &path, message, ""));
         }
     }
     if problems.is_empty() { Ok(()) } else { Err(problems) }

@@ -1,5 +1,6 @@
 //! A monitored run's dashboard at the cursor: queries, alerts and notifications. Times are in nanoseconds.
 
+mod removal;
 mod report;
 mod truth;
 
@@ -10,6 +11,7 @@ pub use netsplit_protocols::systems::prometheus::monitoring::{
     AlertPeriod, Line, Monitor, Notification, Scrape,
 };
 use netsplit_scenario::monitoring::Monitoring;
+pub use removal::remove_monitoring;
 pub(crate) use report::report;
 pub use report::{AlertEvent, MonitoringReport};
 

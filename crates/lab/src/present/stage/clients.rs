@@ -43,7 +43,8 @@ fn runs_left_to_right(group: &Group) -> bool {
     match group.arrangement {
         Arrangement::Row => true,
         Arrangement::Circle => group.nodes.len() > 3,
-        Arrangement::Grid => !group.groups.is_empty(),
+        // Prometheus and Alertmanager are on the same side, so their order does not matter.
+        Arrangement::Grid => !group.groups.is_empty() || group.id == "monitoring",
         _ => false,
     }
 }

@@ -46,6 +46,10 @@ impl Alertmanager {
         Self { config, groups: BTreeMap::new(), reports: Vec::new() }
     }
 
+    pub(super) fn start(&mut self) {
+        self.reports.push(Report::AlertmanagerStarted);
+    }
+
     pub(super) fn receive(&mut self, alerts: &[Alert], ctx: &mut Ctx<'_, Process>) {
         for alert in alerts {
             if alert.ends_at <= ctx.clock() && !self.groups.contains_key(&alert.rule) {
@@ -57,6 +61,10 @@ impl Alertmanager {
                 Group::default()
             });
             group.end_times.insert(alert.labels.clone(), alert.ends_at);
+            if alert.ends_at > ctx.clock() {
+                let (labels, is_notified) = (alert.labels.clone(), group.notified.contains(&alert.labels));
+                self.reports.push(Report::Received { rule: alert.rule, labels, is_notified });
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 //! The state that outlives crashes: service discovery, and the history of alerts and notifications.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::rc::Rc;
 
 use netsplit_promql::{Error, Labels};
@@ -36,6 +37,13 @@ pub(super) enum Report {
         is_firing: BTreeMap<Labels, bool>,
     },
     RuleFailed(u32, Error),
+    AlertmanagerStarted,
+    /// Alertmanager received a firing alert, which an earlier notification may already cover.
+    Received {
+        rule: u32,
+        labels: Labels,
+        is_notified: bool,
+    },
     Notified {
         rule: u32,
         firing: u32,
@@ -55,8 +63,18 @@ pub struct AlertPeriod {
     pub pending_at: Nanos,
     /// When the alert started firing.
     pub firing_at: Option<Nanos>,
+    /// The periods in which Alertmanager had the alert. One that no crash has ended lasts until `Nanos::MAX`.
+    pub delivered: Vec<Range<Nanos>>,
+    /// When a notification first covered the alert.
+    pub notified_at: Option<Nanos>,
     /// When the condition stopped holding, or Prometheus crashed.
     pub ended_at: Option<Nanos>,
+}
+
+impl AlertPeriod {
+    fn is_at_alertmanager(&self) -> bool {
+        self.delivered.last().is_some_and(|period| period.end == Nanos::MAX)
+    }
 }
 
 /// A message from Alertmanager to the person on call.
@@ -148,6 +166,9 @@ impl Journal {
         if !core.nodes[index].up {
             self.close_periods(core.now, &|_, _| true);
         }
+        if !core.nodes[index + 1].up {
+            self.end_deliveries(core.now);
+        }
         let mut violations = Vec::new();
         let mut report =
             |id, text: Option<Text>| violations.extend(text.map(|text| Violation::new(id, &[index], text)));
@@ -172,8 +193,13 @@ impl Journal {
                     }
                 }
                 Report::RuleFailed(rule, error) => drop(self.rule_errors.insert(rule, error)),
+                Report::AlertmanagerStarted => self.end_deliveries(core.now),
+                Report::Received { rule, labels, is_notified } => {
+                    self.record_delivery(&(rule, labels), is_notified, core.now)
+                }
                 Report::Notified { .. } if self.notifications.len() >= MAX_HISTORY => {}
                 Report::Notified { rule, firing, resolved } => {
+                    self.record_notified(rule, core.now);
                     let name = self.config.rules[rule as usize].name.clone();
                     Rc::make_mut(&mut self.notifications).push(Notification {
                         at: core.now,
@@ -185,6 +211,35 @@ impl Journal {
             }
         }
         violations
+    }
+
+    fn record_delivery(&mut self, key: &(u32, Labels), is_notified: bool, now: Nanos) {
+        let Some((index, _)) = self.open.get(key) else { return };
+        let alert = &self.alerts[*index];
+        if alert.firing_at.is_some() && !alert.is_at_alertmanager() {
+            let alert = &mut Rc::make_mut(&mut self.alerts)[*index];
+            alert.delivered.push(now..Nanos::MAX);
+            alert.notified_at = alert.notified_at.or(is_notified.then_some(now));
+        }
+    }
+
+    fn record_notified(&mut self, rule: u32, now: Nanos) {
+        for (_, (index, _)) in self.open.iter().filter(|((other, _), _)| *other == rule) {
+            if self.alerts[*index].is_at_alertmanager() {
+                Rc::make_mut(&mut self.alerts)[*index].notified_at.get_or_insert(now);
+            }
+        }
+    }
+
+    /// Records that Alertmanager has lost its alerts.
+    fn end_deliveries(&mut self, now: Nanos) {
+        for (index, _) in self.open.values() {
+            if self.alerts[*index].is_at_alertmanager()
+                && let Some(period) = Rc::make_mut(&mut self.alerts)[*index].delivered.last_mut()
+            {
+                period.end = now;
+            }
+        }
     }
 
     fn close_periods(&mut self, now: Nanos, has_ended: &dyn Fn(u32, &Labels) -> bool) {
@@ -214,6 +269,8 @@ impl Journal {
                 labels,
                 pending_at: now,
                 firing_at: None,
+                delivered: Vec::new(),
+                notified_at: None,
                 ended_at: None,
             };
             Rc::make_mut(&mut self.alerts).push(period);

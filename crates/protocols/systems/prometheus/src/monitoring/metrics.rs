@@ -9,13 +9,16 @@ use super::seconds;
 
 pub(crate) const REQUESTS: &str = "http_requests_total";
 
+/// Exposing these statuses before they occur makes an error ratio 0 instead of absent.
+const INITIAL_RESPONSES: [(u16, u64); 2] = [(200, 0), (500, 0)];
+
 /// The contents of a target's `/metrics` page.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Metrics {
     pub started_at: Nanos,
     /// The 99th percentile of a target that computes its own, as a summary does.
     pub p99: Option<Nanos>,
-    /// The number of responses with each HTTP status.
+    /// The number of responses with each HTTP status. While it is empty, no metrics of requests are exposed.
     responses: Vec<(u16, u64)>,
     bounds: Rc<[Nanos]>,
     /// The number of responses in each bucket, not cumulative. The last bucket has no bound.
@@ -28,15 +31,22 @@ impl Metrics {
         Self {
             started_at: 0,
             p99: None,
-            // Exposing these from the start makes an error ratio 0 instead of absent.
-            responses: vec![(200, 0), (500, 0)],
+            responses: INITIAL_RESPONSES.into(),
             bounds: Rc::clone(bounds),
             buckets: vec![0; bounds.len() + 1],
             total_latency: 0,
         }
     }
 
+    /// Returns metrics that say nothing about requests until the first response has been counted.
+    pub(super) fn lazy(bounds: &Rc<[Nanos]>) -> Self {
+        Self { responses: Vec::new(), ..Self::new(bounds) }
+    }
+
     pub(crate) fn count(&mut self, status: u16, latency: Option<Nanos>) {
+        if self.responses.is_empty() {
+            self.responses.extend(INITIAL_RESPONSES);
+        }
         match self.responses.iter_mut().find(|(other, _)| *other == status) {
             Some((_, count)) => *count += 1,
             None => self.responses.push((status, 1)),
@@ -55,6 +65,9 @@ impl Metrics {
     pub(super) fn samples(&self, target: &Labels) -> Vec<(Labels, f64)> {
         let metric = |name: &str| target.with(METRIC_NAME, name);
         let mut samples = vec![(metric("process_start_time_seconds"), seconds(self.started_at))];
+        if self.responses.is_empty() {
+            return samples;
+        }
         for (status, count) in &self.responses {
             samples.push((metric(REQUESTS).with("code", &status.to_string()), *count as f64));
         }

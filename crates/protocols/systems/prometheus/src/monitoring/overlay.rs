@@ -18,12 +18,12 @@ use netsplit_sim::fault::{Entry, Fault, FaultKind, Selector};
 use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::Action;
-use netsplit_sim::scene::{Scene, SceneContext};
+use netsplit_sim::scene::{Group, Scene, SceneContext};
 use netsplit_sim::small::Set;
 use netsplit_sim::telemetry::{self, Measured, Measurement};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
-use netsplit_sim::{Cluster, NodeId, Simulation};
+use netsplit_sim::{Cluster, NodeId, Simulation, text};
 
 use super::exporter::Exporter;
 use super::journal::MAX_TARGETS;
@@ -54,7 +54,10 @@ pub fn attach(
 ) -> Box<dyn Simulation> {
     telemetry::enable(system.as_mut());
     let core = system.core();
-    let exporter = Process::Exporter(Exporter::new(Metrics::new(&config.buckets)));
+    // In a design, the servers behind a client library, such as Kafka's brokers, count no requests. They must not
+    // report a rate of zero.
+    let metrics = if system.members().is_empty() { Metrics::new } else { Metrics::lazy };
+    let exporter = Process::Exporter(Exporter::new(metrics(&config.buckets)));
     let stand_in = |meta: &NodeMeta| (NodeMeta { patience: Vec::new(), ..meta.clone() }, exporter.clone());
     let mut nodes = core.meta.iter().map(stand_in).collect();
     let journal = add_servers(&mut nodes, setup, config, algorithm.roles.len() as u8);
@@ -268,11 +271,13 @@ impl Simulation for Monitored {
 
     fn scene(&self, context: &SceneContext<'_>) -> Scene {
         let mut scene = self.system.scene(context);
-        for label in view::server_labels(&self.overlay) {
-            // Beside machines, the band at the top is the orchestrator's own control plane.
-            scene.control.extend(scene.machines.is_empty().then_some(label.node));
-            scene.labels.push(label);
+        let labels = view::server_labels(&self.overlay);
+        // A map of machines has its own place for other servers.
+        if scene.machines.is_empty() {
+            let group = Group::boxed("monitoring", text!("dashboard-monitoring"));
+            scene.columns.push(group.nodes(labels.iter().map(|label| label.node)));
         }
+        scene.labels.extend(labels);
         scene
     }
 

@@ -92,7 +92,7 @@ impl Node for Process {
             Self::Client(client) => as_client(ctx, |ctx| client.start(ctx)),
             Self::Exporter(exporter) => exporter.start_endpoint(None, ctx.clock()),
             Self::Server(server) => server.start(ctx),
-            Self::Alertmanager(_) => {}
+            Self::Alertmanager(manager) => manager.start(),
         }
     }
 

@@ -1,6 +1,7 @@
 //! Monitoring that is added to other systems.
 
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::monitoring::remove_monitoring;
 use netsplit_lab::scenario::monitoring::Monitoring;
 use netsplit_lab::scenario::{self, Duration};
 use netsplit_lab::{Experiment, default_scenario, gallery};
@@ -92,6 +93,53 @@ fn a_crash_of_prometheus_leaves_a_gap_and_a_power_cut_also_loses_samples() {
         assert_eq!((report.no_effect.len(), &report.metrics), (0, &healthy.metrics));
         assert!(report.verdicts.iter().zip(&healthy.verdicts).all(|(a, b)| a.verdict == b.verdict));
     }
+}
+
+#[test]
+fn an_alert_is_delivered_only_while_alertmanager_has_it() {
+    let delivery = |fault: Value| {
+        let run = documents::run(&raft(&json!([{"at": "2.7s", "kind": "crash", "node": "n1"}, fault])));
+        let alert = run.monitoring().unwrap().alerts().remove(0);
+        let ends: Vec<_> = alert.delivered.iter().map(|period| period.end).collect();
+        (ends, alert.notified_at.is_some())
+    };
+    assert_eq!(delivery(json!({"at": "9s", "kind": "pause", "node": "n2"})), (vec![u64::MAX], true));
+    assert_eq!(delivery(json!({"at": "1s", "kind": "partition", "node": "am1"})), (vec![], false));
+    let crash = json!({"at": "6.5s", "for": "100ms", "kind": "crash", "node": "am1"});
+    assert_eq!(delivery(crash), (vec![6 * SECOND + SECOND / 2], false));
+}
+
+#[test]
+fn removing_monitoring_keeps_the_rest_of_each_fault() {
+    let mut document = raft(&json!([
+        {"at": "1s", "kind": "partition", "groups": [["prom1"]]},
+        {"at": "2s", "kind": "partition", "groups": [["n1", "am1"], ["prom1"]]},
+        {"at": "3s", "kind": "crash", "nodes": ["n2", "prom1"]},
+        {"at": "4s", "kind": "cut", "link": "prom1<>n3"},
+    ]));
+    document["branches"] =
+        json!([{"name": "b", "from": "5s", "faults": [{"at": "6s", "kind": "crash", "node": "am1"}]}]);
+    document["topology"] = json!({
+        "zones": [{"name": "z", "nodes": ["prom1"]}], "links": [{"from": "n1", "to": "prom1", "loss": 0.5}],
+    });
+    document["system"]["pattern"] = json!("leader_election");
+    let mut scenario: scenario::Scenario = serde_json::from_value(document).unwrap();
+    remove_monitoring(&mut scenario);
+    assert!(Experiment::open(&scenario).unwrap().monitoring().is_none());
+    let expected = json!([
+        {"at": "2s", "kind": "partition", "groups": [["n1"]]},
+        {"at": "3s", "kind": "crash", "nodes": ["n2"]},
+    ]);
+    assert_eq!(json!(scenario.faults), expected);
+}
+
+#[test]
+fn a_part_that_counts_no_requests_has_no_request_rate() {
+    let mut scenario = stories::story("web-shop");
+    scenario.set_monitoring(Some(&Monitoring::for_run(Duration::from_secs(20))));
+    let run = stories::run_until(&scenario, 4);
+    let rate = |job: &str| value(&run, &format!("sum(rate(http_requests_total{{job=\"{job}\"}}[2s]))"), 3);
+    assert!(rate("db") > Some(0.0) && rate("kafka").is_none());
 }
 
 #[test]
