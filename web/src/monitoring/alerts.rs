@@ -1,27 +1,35 @@
 //! Summarizes all alerts of a rule as one sequence of phases.
 
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::present::monitoring::Dashboard;
+use netsplit_lab::present::monitoring::{AlertPeriod, Dashboard};
 use netsplit_lab::scenario::monitoring::AlertRule;
+
+/// An alert that reaches Alertmanager within this time is shown as delivered at once (ns).
+const PROMPT_DELIVERY: u64 = 100_000_000;
 
 /// The state of an alert. A rule is in the most advanced phase of any of its alerts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
     Pending,
+    /// Firing, but Alertmanager has not received the alert, or has lost it.
+    Undelivered,
     /// Firing, but Alertmanager has not sent a notification yet.
     Grouping,
     Notified,
 }
 
 impl Phase {
-    const ALL: [Self; 3] = [Self::Pending, Self::Grouping, Self::Notified];
+    const ALL: [Self; 4] = [Self::Pending, Self::Undelivered, Self::Grouping, Self::Notified];
 
     pub fn class(self) -> &'static str {
-        ["alert-pending", "alert-grouping", "alert-notified"][self as usize]
+        ["alert-pending", "alert-undelivered", "alert-grouping", "alert-notified"][self as usize]
     }
 
     pub fn label(self) -> &'static str {
-        raw_message(["dashboard-pending", "dashboard-grouping", "dashboard-notified"][self as usize])
+        raw_message(
+            ["dashboard-pending", "dashboard-undelivered", "dashboard-grouping", "dashboard-notified"]
+                [self as usize],
+        )
     }
 }
 
@@ -41,6 +49,8 @@ pub struct AlertHistory {
     pub notifications: Vec<(u64, bool)>,
     /// The phase at the cursor, unless the rule is inactive.
     pub current: Option<Phase>,
+    /// Whether an evaluation of the rule has failed.
+    pub has_failed: bool,
 }
 
 impl AlertHistory {
@@ -67,20 +77,30 @@ pub fn histories(source: &Dashboard<'_>, rules: &[AlertRule], now: u64) -> Vec<A
     let history = |rule: &AlertRule| {
         let sent = notifications.iter().filter(|notification| notification.name == rule.alert);
         let notifications: Vec<_> = sent.map(|sent| (sent.at, sent.firing > 0)).collect();
-        let mut spans = Vec::new();
-        for period in periods.iter().filter(|period| period.name == rule.alert) {
-            // An active alert includes the instant of the cursor.
-            let to = period.ended_at.unwrap_or(now + 1);
-            let firing_at = period.firing_at.unwrap_or(to);
-            let notification = notifications.iter().find(|(at, is_firing)| *is_firing && *at >= firing_at);
-            let starts = [period.pending_at, firing_at, notification.map_or(to, |(at, _)| *at)];
-            spans.extend(Phase::ALL.into_iter().zip(starts).map(|(phase, from)| Span { phase, from, to }));
-        }
-        let spans = flatten(&spans);
+        let periods = periods.iter().filter(|period| period.name == rule.alert);
+        let spans = flatten(&periods.flat_map(|period| phases(period, now)).collect::<Vec<_>>());
         let current = spans.last().filter(|span| span.to > now).map(|span| span.phase);
-        AlertHistory { name: rule.alert.clone(), spans, notifications, current }
+        let has_failed = source.rule_errors().any(|(name, _)| name == rule.alert);
+        AlertHistory { name: rule.alert.clone(), spans, notifications, current, has_failed }
     };
     rules.iter().filter(|rule| rule.record.is_empty()).map(history).collect()
+}
+
+/// Returns the phases of one alert, which overlap.
+fn phases(alert: &AlertPeriod, now: u64) -> Vec<Span> {
+    // An active alert includes the instant of the cursor.
+    let to = alert.ended_at.unwrap_or(now + 1);
+    let firing_at = alert.firing_at.unwrap_or(to);
+    let mut spans = vec![
+        Span { phase: Phase::Pending, from: alert.pending_at, to },
+        Span { phase: Phase::Undelivered, from: firing_at, to },
+        Span { phase: Phase::Notified, from: alert.notified_at.unwrap_or(to), to },
+    ];
+    spans.extend(alert.delivered.iter().map(|period| {
+        let from = if period.start <= firing_at + PROMPT_DELIVERY { firing_at } else { period.start };
+        Span { phase: Phase::Grouping, from, to: period.end.min(to) }
+    }));
+    spans
 }
 
 /// Turns overlapping spans into consecutive ones, keeping the most advanced phase at each time.

@@ -1,16 +1,15 @@
-//! The chart: the query's series over the true series, each labeled with its current value.
+//! The chart: the query's series over the true series. A single series is labeled directly, and several get a legend.
 
-use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::i18n::text::raw_message;
 
+use super::examples::selects_subset;
+use super::legend::{MAX_SERIES, legend, series_class};
 use super::plot::{Plot, Sampling};
 use super::view::Page;
 use crate::util::{format, scale};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{estimate_text_width, path, px, svg_text};
 
-/// The most series that the chart and its table show.
-pub const MAX_SERIES: usize = 20;
-const SERIES_CLASSES: [&str; 6] = ["series-0", "series-1", "series-2", "series-3", "series-4", "series-5"];
 const LABEL_HEIGHT: f64 = 15.0;
 /// How much wider a label is than an axis's text.
 const BOLD_WIDTH: f64 = 1.1;
@@ -22,6 +21,8 @@ const TOP: f64 = 20.0;
 const MIN_WIDTH_FOR_NOTE: f64 = 500.0;
 /// Points that are closer together get no dots (px).
 const MIN_DOT_SPACING: f64 = 12.0;
+/// From this time on, the axis shows minutes and seconds (ns).
+const CLOCK_TIME: u64 = 120_000_000_000;
 
 /// The chart's coordinate system.
 struct Axes {
@@ -37,6 +38,7 @@ struct Axes {
 impl Axes {
     fn new(plot: &Plot, now: u64, (width, height): (f64, f64)) -> Self {
         let points = plot.lines.iter().take(MAX_SERIES).flat_map(|line| &line.points).chain(&plot.truth);
+        let points = points.filter(|(_, value)| value.is_finite());
         let (min, max) =
             points.fold((0.0_f64, 0.0_f64), |(min, max), (_, value)| (min.min(*value), max.max(*value)));
         let ticks = value_ticks(min, max, (height / 42.0).clamp(2.0, 6.0) as usize);
@@ -92,24 +94,34 @@ pub fn chart(page: &Page<'_>) -> El {
     let plot = &page.state.plot;
     let (width, height) = (page.chart_size.0.max(120.0), page.chart_size.1.max(60.0));
     let axes = Axes::new(plot, page.run.panels.now, (width, height));
-    let labels = labels(plot, &axes);
-    let description: Vec<&str> = labels.iter().map(|label| label.text.as_str()).collect();
-    let lines = plot.lines.iter().take(MAX_SERIES).zip(SERIES_CLASSES.iter().cycle());
+    let has_legend = plot.lines.len() > 1;
+    let labels = if has_legend { Vec::new() } else { labels(page, &axes) };
+    let texts: Vec<&str> = labels.iter().map(|label| label.text.as_str()).collect();
+    let description = if has_legend { plot.query_value() } else { texts.join(". ") };
+    let lines = plot.lines.iter().take(MAX_SERIES).enumerate();
     let label = |label: &Label| svg_text(label.class, px(axes.right - 2.0), px(label.y)).child(&label.text);
     let drawing = el("svg")
         .attr("viewBox", format!("0 0 {width:.0} {height:.0}"))
         .attr("role", "img")
-        .attr("aria-label", description.join(". "))
+        .attr("aria-label", description)
         .child(grid(plot, &axes))
         .child(truth(plot, &axes))
-        .children(lines.map(|(line, class)| {
-            series(&line.points, plot.query_sampling, &axes)
-                .class(*class)
+        .children(lines.map(|(index, line)| {
+            series(&line.points, plot.query_sampling, &axes, !has_legend)
+                .class(series_class(index))
                 .child(el("title").child(&line.name))
         }))
         .child(blind_spot_note(page, &axes))
         .child(el("g").class("series-labels").children(labels.iter().map(label)));
-    el("div").class("dashboard-chart").node_ref(&page.refs.dashboard_chart).child(drawing)
+    // A lesson asks its reader to work out what is wrong with its own query.
+    let is_exercise = page.ui.lesson.is_some() && page.state.panel.query == page.state.config.panel.query;
+    let hint = plot.hint.as_ref().filter(|_| !is_exercise);
+    let chart = el("div")
+        .class(if has_legend { "dashboard-chart several" } else { "dashboard-chart" })
+        .node_ref(&page.refs.dashboard_chart)
+        .child(drawing)
+        .child(hint.map(|text| el("p").class("chart-hint").attr("role", "status").child(text)));
+    fragment().child(chart).child(has_legend.then(|| legend(plot)))
 }
 
 /// Explains why a query for errors finds none although requests fail, if there is room left of the labels.
@@ -143,8 +155,20 @@ fn grid(plot: &Plot, axes: &Axes) -> El {
     let baseline = axes.bottom + 15.0;
     fragment()
         .children(axes.ticks.iter().map(value_tick))
-        .children(times.map(|time| text(axes.x(time), baseline, "middle", format::duration(time))))
+        .children(times.map(|time| text(axes.x(time), baseline, "middle", time_label(time, axes.to))))
         .child(text(axes.right, baseline, "end", raw_message("dashboard-now").to_owned()))
+}
+
+/// Formats a tick on a time axis that ends at `end`.
+fn time_label(time: u64, end: u64) -> String {
+    if end < CLOCK_TIME {
+        return format::duration(time);
+    }
+    let mut clock = format::clock(time);
+    if time.is_multiple_of(1_000_000_000) {
+        clock.truncate(clock.len() - ".000".len());
+    }
+    clock
 }
 
 fn truth(plot: &Plot, axes: &Axes) -> El {
@@ -157,44 +181,37 @@ fn truth(plot: &Plot, axes: &Axes) -> El {
     el("g").class("series-truth").child(path("series-area", area)).child(path("series-line", outline))
 }
 
-fn series(points: &[(u64, f64)], sampling: Sampling, axes: &Axes) -> El {
-    let is_sparse = axes.x(axes.from + sampling.step) - axes.left >= MIN_DOT_SPACING;
+fn series(points: &[(u64, f64)], sampling: Sampling, axes: &Axes, has_dots: bool) -> El {
+    let points: &Vec<_> = &points.iter().copied().filter(|(_, value)| value.is_finite()).collect();
+    let is_sparse = has_dots && axes.x(axes.from + sampling.step) - axes.left >= MIN_DOT_SPACING;
     let dotted = sampling.segments(points).filter(|segment| is_sparse || segment.len() == 1).flatten();
     el("g")
         .child(path("series-line", sampling.segments(points).map(|segment| axes.line(segment)).collect()))
         .child(path("series-dots", dotted.map(|point| axes.line(&[*point])).collect()))
 }
 
-/// Returns a label near the end of each series, for as many series as there is room.
-fn labels(plot: &Plot, axes: &Axes) -> Vec<Label> {
+/// Returns a label near the end of the true series, and one for the query's only series.
+fn labels(page: &Page<'_>, axes: &Axes) -> Vec<Label> {
+    let plot = &page.state.plot;
     let label = |class, name: &str, value: String, points: &[(u64, f64)]| {
         let y = axes.y(points.last().map_or(0.0, |(_, value)| *value)) - 7.0;
         Label { class, text: format!("{name}: {value}"), y }
     };
     let mut labels = Vec::new();
     if let Some(value) = plot.truth_value() {
-        labels.push(label("series-truth", raw_message("dashboard-really"), value, &plot.truth));
+        let is_subset = selects_subset(&page.state.panel.query, &page.run.scenario);
+        let name = raw_message(if is_subset { "dashboard-really-whole" } else { "dashboard-really" });
+        labels.push(label("series-truth", name, value, &plot.truth));
     }
-    let room = ((axes.bottom / LABEL_HEIGHT) as usize).saturating_sub(2).clamp(1, SERIES_CLASSES.len());
-    for (line, class) in plot.lines.iter().zip(SERIES_CLASSES).take(room) {
-        let value = plot.format(plot.query_sampling.latest(&line.points));
-        labels.push(label(class, &plot.short_name(line), value, &line.points));
-    }
-    let count = plot.lines.len();
-    if count == 0 {
-        labels.push(label(SERIES_CLASSES[0], raw_message("dashboard-shows"), plot.format(None), &[]));
-    } else if count > room {
-        let id = if count > MAX_SERIES { "dashboard-series-limited" } else { "dashboard-series" };
-        let text = translate(id, &[("total", count.to_string()), ("shown", MAX_SERIES.to_string())]);
-        labels.push(Label { class: "series-count", text, y: axes.bottom });
-    }
+    let points = plot.lines.first().map_or(&[][..], |line| &line.points);
+    labels.push(label("series-0", raw_message("dashboard-shows"), plot.query_value(), points));
     place(&mut labels, plot, axes);
     labels
 }
 
 /// Moves each label to the nearest height at which it covers no other label and as few lines as possible.
 fn place(labels: &mut [Label], plot: &Plot, axes: &Axes) {
-    let series = plot.lines.iter().take(SERIES_CLASSES.len()).map(|line| &line.points).chain([&plot.truth]);
+    let series = plot.lines.iter().map(|line| &line.points).chain([&plot.truth]);
     let mut taken: Vec<f64> = Vec::new();
     labels.sort_by(|a, b| b.y.total_cmp(&a.y));
     for label in labels {
@@ -220,6 +237,12 @@ fn place(labels: &mut [Label], plot: &Plot, axes: &Axes) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_long_time_axis_shows_minutes_and_seconds() {
+        let label = |second: u64, end: u64| time_label(second * 1_000_000_000, end * 1_000_000_000);
+        assert_eq!([label(90, 100), label(90, 140), label(130, 140)], ["90 s", "01:30", "02:10"]);
+    }
 
     #[test]
     fn the_axis_has_a_few_finite_ticks_for_any_result() {

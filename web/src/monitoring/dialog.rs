@@ -5,8 +5,9 @@ use netsplit_lab::scenario::monitoring;
 use yew::prelude::*;
 
 use super::alerts::AlertHistory;
-use super::chart::{MAX_SERIES, chart};
+use super::chart::chart;
 use super::editor::{code_field, error_line, query_editor, query_options};
+use super::legend::MAX_SERIES;
 use super::plot::Plot;
 use super::settings::{INTERVALS, RULE_COLUMNS};
 use super::view::Page;

@@ -1,11 +1,13 @@
 //! The query editor, with syntax highlighting, examples and the query's options.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::scenario::Duration;
 use netsplit_lab::scenario::monitoring::TRUTHS;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::examples::{EXAMPLES, adapt_to_tiers, truth_message};
+use super::syntax::tokens;
 use super::view::Page;
 use crate::dashboard::DashboardMsg;
 use crate::util::format;
@@ -30,9 +32,15 @@ pub fn query_editor(page: &Page<'_>) -> El {
         .optional_attr("aria-describedby", error.map(|_| "query-error"))
         .value(&state.draft)
         .on_input(on_input);
-    let spans =
-        tokens(&state.draft).into_iter().map(|(class, text)| el("span").class(class).child(text.to_owned()));
-    let text = el("div").child(el("pre").attr("aria-hidden", true).children(spans)).child(field);
+    // A text area wraps only at spaces, so a second copy with more break points is shown until it has the focus.
+    let copy = |class: &'static str, has_breaks: bool| {
+        let spans = tokens(&state.draft).into_iter().map(|(class, text)| {
+            let may_break = has_breaks && matches!(text, "(" | "[" | "{" | ",");
+            el("span").class(class).child(text.to_owned()).child(may_break.then(|| el("wbr")))
+        });
+        el("pre").class(class).attr("aria-hidden", true).children(spans)
+    };
+    let text = el("div").child(copy("reading", true)).child(copy("editing", false)).child(field);
     let run_class = if state.draft == state.panel.query { "btn sm line" } else { "btn sm solid" };
     let editor = el("div")
         .class("query-editor")
@@ -111,46 +119,10 @@ pub fn query_options(page: &Page<'_>) -> El {
         |id, list: El| el("label").child(raw_message(id)).child(dropdown("pick", list.class("select sm")));
     let rate_interval = el("code")
         .attr("title", raw_message("dashboard-rate-interval"))
-        .child(format!("$__rate_interval = {}", format::duration(plot.rate_interval)));
+        .child(format!("$__rate_interval = {}", Duration(plot.rate_interval)));
     el("div")
         .class("query-options")
         .child(labeled("dashboard-step", step_list))
         .child(rate_interval)
         .child(labeled("dashboard-compare", truth_list).class("query-truth"))
-}
-
-/// Splits a query into pieces with their CSS classes. Unlike the parser, this accepts unfinished text.
-fn tokens(query: &str) -> Vec<(&'static str, &str)> {
-    let is_word = |c: char| c.is_alphanumeric() || c == '_' || c == '$';
-    let mut tokens = Vec::new();
-    let mut rest = query;
-    while let Some(first) = rest.chars().next() {
-        let is_string = matches!(first, '"' | '\'' | '`');
-        let length = match first {
-            _ if is_string => rest[1..].find(first).map(|end| end + 2),
-            _ if is_word(first) => rest.find(|c| !is_word(c)),
-            _ => Some(first.len_utf8()),
-        };
-        let token;
-        (token, rest) = rest.split_at(length.unwrap_or(rest.len()));
-        let is_call = ["(", "by", "without"].iter().any(|next| rest.trim_start().starts_with(next));
-        let class = match first {
-            _ if is_string || first == '$' => "literal",
-            _ if is_word(first) && is_call => "function",
-            _ => "",
-        };
-        tokens.push((class, token));
-    }
-    tokens
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn highlighting_keeps_unfinished_text_intact() {
-        let expected = [("function", "sum"), ("", "("), ("", "größe"), ("", "≠"), ("literal", "\"5(")];
-        assert_eq!(tokens("sum(größe≠\"5("), expected);
-    }
 }

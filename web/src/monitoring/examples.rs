@@ -2,6 +2,8 @@
 
 use netsplit_lab::scenario::Scenario;
 
+use super::syntax::Selection;
+
 /// The message id and the text of each example.
 pub const EXAMPLES: [(&str, &str); 10] = [
     ("dashboard-truth-request-rate", "sum(rate(http_requests_total[$__rate_interval]))"),
@@ -38,6 +40,10 @@ pub fn adapt_to_tiers(query: &str, scenario: &Scenario) -> String {
 
 /// Guesses from a query's text which true series it tries to measure. The user can choose another one.
 pub fn matching_truth(query: &str) -> &'static str {
+    // The true series cover the whole system.
+    if Selection::of(query).labels.contains(&"instance") {
+        return "none";
+    }
     let query: String = query.split_whitespace().collect();
     let has = |text: &str| query.contains(text);
     let counts_requests = has("rate(") && has("http_requests_total") && !has("*");
@@ -52,6 +58,13 @@ pub fn matching_truth(query: &str) -> &'static str {
         (query.starts_with("sum(up") && query.ends_with(')') && !has("/"), "targets_up"),
     ];
     guesses.into_iter().find(|(matches, _)| *matches).map_or("none", |(_, truth)| truth)
+}
+
+/// Returns whether a query selects only some of the servers that handle the users' requests. Outside of a design,
+/// every request passes through each job that counts any.
+pub fn selects_subset(query: &str, scenario: &Scenario) -> bool {
+    let labels = Selection::of(query).labels;
+    labels.contains(&"instance") || (labels.contains(&"job") && scenario.is_design())
 }
 
 /// Returns the id of the message that names a true series.
@@ -83,6 +96,12 @@ mod tests {
             let true_rate = experiment.operation_counts().0 as f64 / 8.0;
             assert!((highest / true_rate - 1.0).abs() < 0.2, "{algorithm}: {highest} for {true_rate}");
         }
+    }
+
+    #[test]
+    fn one_instance_is_not_compared_with_the_whole_system() {
+        assert_eq!(matching_truth("sum(rate(http_requests_total{instance=\"n4\"}[5s]))"), "none");
+        assert_eq!(matching_truth("sum by (instance) (rate(http_requests_total[5s]))"), "request_rate");
     }
 
     #[test]

@@ -40,8 +40,13 @@ fn row(history: &AlertHistory, &AlertArea { x, top, height }: &AlertArea<'_>) ->
     };
     // The rule's name goes before its first bar, or else into every bar that has room for it.
     let Some(start) = history.spans.first().map(|span| x(span.from)) else {
-        let text = format!("{}: {}", history.name, raw_message("dashboard-inactive"));
-        return el("g").class("alert-inactive").child(label(x(0), x(u64::MAX), &text));
+        let (class, id) = if history.has_failed {
+            ("alert-failed", "dashboard-failed")
+        } else {
+            ("alert-inactive", "dashboard-inactive")
+        };
+        let text = format!("{}: {}", history.name, raw_message(id));
+        return el("g").class(class).child(label(x(0), x(u64::MAX), &text));
     };
     let name = label(x(0), start, &history.name)
         .map(|_| svg_text("alert-name", px(start - 6.0), px(middle + 3.5)).child(&history.name));

@@ -1,8 +1,8 @@
 //! The dashboard: a Grafana-style panel that draws a PromQL query over what really happened.
 //!
 //! `model` has the state, and `update` keeps it in step with the run. `placement` decides where `view` puts the
-//! panel, which consists of the query `editor` and the `chart`. `dialog` has a larger panel and the `settings`.
-//! `alerts` turns Prometheus's alerts into phases, which `lane` draws on the timeline.
+//! panel, which consists of the query `editor` and the `chart` with its `legend`. `dialog` has a larger panel and the
+//! `settings`. `alerts` turns Prometheus's alerts into phases, which `lane` draws on the timeline.
 //!
 //! This module is downloaded on demand, so the rest of the page calls it only through `crate::dashboard`.
 
@@ -11,10 +11,13 @@ mod chart;
 pub mod dialog;
 mod editor;
 mod examples;
+mod hint;
 pub mod lane;
+mod legend;
 pub mod model;
 pub mod placement;
 mod plot;
 mod settings;
+mod syntax;
 pub mod update;
 pub mod view;

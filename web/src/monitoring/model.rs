@@ -91,3 +91,54 @@ impl DashboardState {
         self.is_stale = false;
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use netsplit_lab::scenario::{Duration, Fault, Target};
+    use netsplit_lab::{Experiment, default_scenario};
+
+    use super::super::examples::EXAMPLES;
+    use super::*;
+
+    /// Returns the dashboard of a 20-second run of Raft in which `target` crashes after five seconds.
+    fn after_crash(target: Target, query: &str, second: u64) -> DashboardState {
+        let mut scenario = default_scenario("leader_election", "raft");
+        scenario.duration = Duration::from_secs(20);
+        scenario.faults = vec![Fault { target, ..Fault::new(Duration::from_secs(5), "crash") }];
+        scenario.set_monitoring(Some(&Monitoring::for_run(scenario.duration)));
+        let mut experiment = Experiment::open(&scenario).expect("a valid scenario");
+        let now = Duration::from_secs(second).nanos();
+        while !experiment.advance(now, u64::MAX).done {}
+        let source = experiment.monitoring().expect("a monitored run");
+        let mut state = DashboardState::default();
+        state.adopt(source.config());
+        query.clone_into(&mut state.draft);
+        state.commit_draft();
+        state.follow(&source, now, scenario.duration.nanos());
+        state
+    }
+
+    #[test]
+    fn a_query_misses_errors_only_if_requests_fail_and_it_could_have_shown_them() {
+        let servers = || Target::Role("server".to_owned());
+        let [(_, requests), _, (_, errors), ..] = EXAMPLES;
+        let mut state = after_crash(servers(), errors, 15);
+        assert!(state.misses_errors());
+        assert!(!after_crash(servers(), errors, 4).misses_errors(), "no request has failed yet");
+        assert!(!after_crash(servers(), requests, 15).misses_errors(), "the query is not about errors");
+        state.is_server_up = false;
+        assert!(!state.misses_errors(), "Prometheus is down");
+        state.is_server_up = true;
+        state.plot.lines[0].points[0].1 = 1.0;
+        assert!(!state.misses_errors(), "the query has found errors");
+    }
+
+    #[test]
+    fn an_alert_is_not_in_the_grouping_delay_unless_alertmanager_has_it() {
+        let crashed = Target::Nodes(vec!["n1".to_owned(), "am1".to_owned()]);
+        assert_eq!(after_crash(crashed, "up", 15).alerts[0].current, Some(alerts::Phase::Undelivered));
+        let alert = &after_crash(Target::Node("n1".to_owned()), "up", 15).alerts[0];
+        let phases: Vec<_> = alert.spans.iter().map(|span| span.phase).collect();
+        assert_eq!(phases, [alerts::Phase::Pending, alerts::Phase::Grouping, alerts::Phase::Notified]);
+    }
+}

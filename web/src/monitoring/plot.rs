@@ -3,6 +3,7 @@
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::monitoring::{Dashboard, Line, QueryError};
 
+use super::hint::no_data_hint;
 use crate::util::format;
 
 /// The most points per series. With a small step, the chart shows only the end of a long run.
@@ -55,6 +56,7 @@ impl Unit {
 
     pub fn format(self, value: f64) -> String {
         match self {
+            _ if value.is_infinite() => (if value > 0.0 { "+Inf" } else { "-Inf" }).to_owned(),
             _ if value.abs() >= 1e12 => format::localize_decimal(&format!("{value:.1e}")),
             Self::Number => format::number(value),
             Self::PerSecond => format!("{}/s", format::number(value)),
@@ -68,7 +70,10 @@ impl Unit {
 #[derive(Default)]
 pub struct Plot {
     pub query_sampling: Sampling,
+    /// The series of the result. Their values may be infinite.
     pub lines: Vec<Line>,
+    /// The translated reason why a valid query has no series, if one is known.
+    pub hint: Option<String>,
     /// The translated reason why the query failed.
     pub error: Option<String>,
     /// The value of `$__rate_interval` (ns).
@@ -87,11 +92,18 @@ impl Plot {
             Ok(lines) => (lines, None),
             Err(error) => (Vec::new(), Some(explain(&error))),
         };
-        // A division by zero leaves a gap.
+        // NaN leaves a gap.
+        let has_result = !self.lines.is_empty();
         for line in &mut self.lines {
-            line.points.retain(|(_, value)| value.is_finite());
+            line.points.retain(|(_, value)| !value.is_nan());
         }
         self.lines.retain(|line| !line.points.is_empty());
+        self.hint = match (self.lines.is_empty() && self.error.is_none(), has_result) {
+            (false, _) => None,
+            // A ratio or a quantile is NaN until the first requests have been scraped, which is no mistake.
+            (true, true) => (sampling.to >= self.rate_interval).then(|| translate("dashboard-nan", &[])),
+            (true, false) => no_data_hint(query, &source.metric_names(), source.config().scrape_interval),
+        };
     }
 
     pub fn measure_truth(&mut self, source: &Dashboard<'_>, id: &str, sampling: Sampling) {
@@ -159,6 +171,14 @@ mod tests {
         assert_eq!(lengths, [2, 1]);
         assert_eq!(Sampling::new(10, 49).latest(&points), Some(4.0));
         assert_eq!(Sampling::new(10, 50).latest(&points), None);
+    }
+
+    #[test]
+    fn an_infinite_value_is_written_as_in_prometheus() {
+        assert_eq!(
+            [f64::INFINITY, f64::NEG_INFINITY].map(|value| Unit::Ratio.format(value)),
+            ["+Inf", "-Inf"]
+        );
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use netsplit_lab::i18n::numbers::normalize_input;
 use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::scenario::monitoring::{AlertRule, Monitoring};
-use netsplit_lab::scenario::{Duration, Problems};
+use netsplit_lab::scenario::{Duration, Problem, Problems};
 
 use crate::dashboard::Setting;
 use crate::widgets::controls::duration_hint;
@@ -90,7 +90,10 @@ impl SettingsForm {
             bounds.map(|bound| parse_duration(bound, Setting::Buckets)).collect::<Result<_, _>>()?;
         config.rules.clone_from(&self.recording_rules);
         for (row, [name, expression, pending_for]) in self.rules.iter().enumerate() {
-            let pending_for = parse_duration(pending_for, Setting::Rule { row, column: 2 })?;
+            let pending_for = match pending_for.trim() {
+                "" => Duration::ZERO,
+                text => parse_duration(text, Setting::Rule { row, column: 2 })?,
+            };
             config.rules.push(AlertRule::new(name.trim(), expression, pending_for));
         }
         Ok(config)
@@ -115,8 +118,17 @@ impl SettingsForm {
             Some(Setting::Rule { row, .. }) => &self.rules[row][0],
             _ => problem.path.trim_start_matches("monitoring."),
         };
-        self.error =
-            Some(FormError { field, message: format!("{name}: {}", problem_sentence(&problem.message)) });
+        self.error = Some(FormError { field, message: format!("{name}: {}", explain(problem)) });
+    }
+}
+
+fn explain(problem: &Problem) -> String {
+    // The validator describes the accepted values only in English.
+    match problem.accepted.strip_prefix("a duration from ").and_then(|range| range.split_once(" to ")) {
+        Some((min, max)) => {
+            translate("dashboard-out-of-range", &[("min", min.to_owned()), ("max", max.to_owned())])
+        }
+        None => problem_sentence(&problem.message),
     }
 }
 
@@ -140,5 +152,27 @@ mod tests {
         form.edit(field, "soon".to_owned());
         let error = form.parse(config).expect_err("not a duration");
         assert!(error.field == Some(field) && error.message.contains("soon"));
+        form.edit(field, " ".to_owned());
+        assert_eq!(
+            form.parse(Monitoring::default()).expect("`for` is optional").rules[0].pending_for,
+            Duration::ZERO
+        );
+    }
+
+    #[test]
+    fn a_rejected_setting_says_what_to_enter() {
+        let expr = Setting::Rule { row: 0, column: 1 };
+        for (field, text, advice) in
+            [(Setting::Interval(0), "1ms", "from 2ms to"), (expr, "rate(up[$__interval])", "Grafana")]
+        {
+            let mut scenario = netsplit_lab::default_scenario("leader_election", "raft");
+            scenario.duration = Duration::from_secs(20);
+            let mut form = SettingsForm::new(&Monitoring::for_run(scenario.duration));
+            form.edit(field, text.to_owned());
+            scenario.set_monitoring(Some(&form.parse(Monitoring::default()).expect("well-formed settings")));
+            form.reject(&netsplit_lab::Experiment::open(&scenario).err().expect("an invalid scenario"));
+            let error = form.error.expect("an error");
+            assert!(error.field == Some(field) && error.message.contains(advice), "{error:?}");
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! Handles the dashboard's messages, and keeps it in step with the run.
 
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::present::monitoring::remove_monitoring;
 use netsplit_lab::scenario::monitoring::{self, Monitoring, Panel};
 use netsplit_lab::scenario::{Duration, Problems, Scenario, limits};
 
@@ -86,6 +87,8 @@ fn apply_settings(app: &mut App, keeps_prometheus: bool) {
     let Some(state) = app.run.dashboard.as_deref_mut() else { return };
     let mut config = state.config.clone();
     config.panel = state.panel.clone();
+    // If the form is rejected, focusing its invalid field also scrolls that into view.
+    app.focus.pending_selector = Some(".dashboard-settings [aria-invalid=true]");
     let result = match state.form.parse(config) {
         _ if !keeps_prometheus => rerun(app, None, "dashboard-removed"),
         Ok(config) => rerun(app, Some(&config), "dashboard-applied"),
@@ -104,7 +107,10 @@ fn rerun(app: &mut App, config: Option<&Monitoring>, toast_id: &str) -> Result<(
     let Some(session) = app.run.session.as_ref() else { return Ok(()) };
     let now = session.seek_target.unwrap_or(session.now());
     let play_state = PlayState::playing_if(session.playback.playing || app.resume_after_dialog);
-    let next = session.reopen_with(&mut |scenario| scenario.set_monitoring(config))?;
+    let next = session.reopen_with(&mut |scenario| match config {
+        Some(_) => scenario.set_monitoring(config),
+        None => remove_monitoring(scenario),
+    })?;
     app.set_dialog(None);
     app.install_session(next, play_state);
     if let Some(session) = app.run.session.as_mut() {
