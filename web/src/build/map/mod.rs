@@ -4,6 +4,7 @@ mod card;
 mod details;
 mod instances;
 pub mod interior;
+mod monitoring;
 mod pods;
 pub mod spotlight;
 mod start;
@@ -58,7 +59,7 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
     let is_moving = session.playback.playing && !session.is_resting();
     let map = el("div")
         .class(if is_moving { "build-map playing" } else { "build-map" })
-        .child((!is_empty && !ui.narrates(page.run)).then(|| header(page, status)))
+        .child((!is_empty && !ui.narrates(page.run)).then(|| header(page, status, run == 0)))
         .child(viewport)
         .child((ui.narrates(page.run) && run == 0).then(|| spotlight::legend(status)))
         .child((!is_empty && !page.run.is_comparing()).then(|| guide(page)).flatten())
@@ -66,7 +67,7 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
     Some(map)
 }
 
-fn header(page: &Page<'_>, status: &Status) -> El {
+fn header(page: &Page<'_>, status: &Status, is_first_run: bool) -> El {
     let tools = || {
         let add = page.button("btn sm line build-add", ShellMsg::ToggleDrawer(Drawer::Setup));
         let clear = page.button("btn sm", BuildMsg::Clear).attr("title", raw_message("build-new"));
@@ -94,7 +95,12 @@ fn header(page: &Page<'_>, status: &Status) -> El {
         .child(
             request.map(|(subject, label)| page.button("btn sm line", BuildMsg::Trace(subject)).child(label)),
         )
-        .child((can_edit(page.ui) && !page.run.is_comparing()).then(tools))
+        .child(
+            el("div")
+                .class("build-corner")
+                .child((can_edit(page.ui) && !page.run.is_comparing()).then(tools))
+                .child(monitoring::monitoring_servers(page).filter(|_| is_first_run)),
+        )
 }
 
 /// Renders the cards and wires, scaled to fit, and returns the style of the cards too.
