@@ -24,6 +24,11 @@ test('Prometheus loads on demand, and its query and rules survive mistakes and a
   await button('What would your dashboard have shown?').click();
   await page.locator('.alert-lane .alert-notified').first().waitFor();
 
+  await query.fill('up');
+  await query.press('Enter');
+  await page.getByRole('list', { name: 'Chart legend' }).waitFor();
+  assert.deepEqual(await axe(page, { within: '.dashboard' }), []);
+
   await query.fill('sum(up');
   await query.press('Enter');
   await page.locator('#query-error').waitFor();
@@ -37,7 +42,7 @@ test('Prometheus loads on demand, and its query and rules survive mistakes and a
   await page.getByRole('textbox', { name: 'Alert name' }).first().fill('NodeLost');
   await expression.fill('up ==');
   await button('Apply settings').click();
-  await expression.and(page.locator('[aria-invalid=true]')).fill('sum(up) < 3');
+  await expression.and(page.locator('[aria-invalid=true]:focus')).fill('sum(up) < 3');
   await button('Apply settings').click();
   await twoTargets.waitFor();
 
@@ -47,5 +52,27 @@ test('Prometheus loads on demand, and its query and rules survive mistakes and a
   await button('alert rules and settings').click();
   await button('Remove Prometheus').click();
   await button('What would your dashboard have shown?').waitFor();
+  errors.none();
+});
+
+test('in a design, each job is in the legend, and Prometheus can be crashed and then removed', async () => {
+  const { page, errors } = await site.open('?scenario=web-shop&story=0&autoplay=0');
+  const button = (name) => page.getByRole('button', { name });
+  await button('What would your dashboard have shown?').click();
+  await page.getByRole('tab', { name: 'Faults' }).click();
+  await page.locator('[data-tool=crash]').click();
+  await button('am1').click();
+  await button('am1 crashed').waitFor();
+
+  const query = page.getByRole('textbox', { name: 'PromQL query' });
+  await query.fill('sum by (job) (up)');
+  await query.press('Enter');
+  await page.getByRole('list', { name: 'Chart legend' }).getByText('checkout').waitFor();
+
+  await button('alert rules and settings').click();
+  await button('Remove Prometheus').click();
+  await button('What would your dashboard have shown?').waitFor();
+  await page.locator('.toast').getByRole('button', { name: 'Undo' }).click();
+  await button('am1 crashed').waitFor();
   errors.none();
 });

@@ -48,7 +48,7 @@ dashboard-now = jetzt
 dashboard-percent = { $value } %
 dashboard-series = { $total } Zeitreihen
 dashboard-series-limited = { $shown } von { $total } Zeitreihen angezeigt
-dashboard-legend = Legende
+dashboard-legend = Legende des Diagramms
 dashboard-values = Letzte Werte als Tabelle
 dashboard-time = Zeit
 

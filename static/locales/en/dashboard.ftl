@@ -48,7 +48,7 @@ dashboard-now = now
 dashboard-percent = { $value }%
 dashboard-series = { $total } series
 dashboard-series-limited = Showing { $shown } of { $total } series
-dashboard-legend = Legend
+dashboard-legend = Chart legend
 dashboard-values = Latest values as a table
 dashboard-time = Time
 

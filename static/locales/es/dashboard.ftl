@@ -48,7 +48,7 @@ dashboard-now = ahora
 dashboard-percent = { $value } %
 dashboard-series = { $total } series temporales
 dashboard-series-limited = Se muestran { $shown } de { $total } series
-dashboard-legend = Leyenda
+dashboard-legend = Leyenda de la gráfica
 dashboard-values = Últimos valores en una tabla
 dashboard-time = Tiempo
 
