@@ -275,7 +275,14 @@ impl Simulation for Monitored {
         // A map of machines has its own place for other servers.
         if scene.machines.is_empty() {
             let group = Group::boxed("monitoring", text!("dashboard-monitoring"));
-            scene.columns.push(group.nodes(labels.iter().map(|label| label.node)));
+            let group = group.nodes(labels.iter().map(|label| label.node));
+            match scene.columns.as_mut_slice() {
+                // A column with a single node has room below it, which saves width.
+                [_, .., last] if last.label.is_empty() && last.all_nodes().len() == 1 => {
+                    last.groups.push(group)
+                }
+                _ => scene.columns.push(group),
+            }
         }
         scene.labels.extend(labels);
         scene
