@@ -94,15 +94,15 @@ impl DashboardState {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_lab::scenario::{Duration, Fault, Target};
-    use netsplit_lab::{Experiment, default_scenario};
+    use netsplit_lab::Experiment;
+    use netsplit_lab::scenario::{Duration, Fault, Scenario, Target};
 
     use super::super::examples::EXAMPLES;
     use super::*;
 
     /// Returns the dashboard of a 20-second run of Raft in which `target` crashes after five seconds.
     fn after_crash(target: Target, query: &str, second: u64) -> DashboardState {
-        let mut scenario = default_scenario("leader_election", "raft");
+        let mut scenario = Scenario::new("leader_election", "raft");
         scenario.duration = Duration::from_secs(20);
         scenario.faults = vec![Fault { target, ..Fault::new(Duration::from_secs(5), "crash") }];
         scenario.set_monitoring(Some(&Monitoring::for_run(scenario.duration)));
