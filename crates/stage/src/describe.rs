@@ -104,7 +104,7 @@ impl Words<'_> {
         };
         let mut lines = Vec::new();
         for curve in
-            tracks.graph.iter().flat_map(|graph| &graph.curves).filter(|curve| !curve.label.is_empty())
+            tracks.graphs.iter().flat_map(|graph| &graph.curves).filter(|curve| !curve.label.is_empty())
         {
             lines.push(self.join(&[&curve.label]));
         }

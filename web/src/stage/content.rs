@@ -74,7 +74,7 @@ impl App {
 fn remove_graph(snapshot: &mut Snapshot) {
     let scene = &mut snapshot.scene;
     if let Some(Board::Clocks(tracks)) = &mut scene.board
-        && tracks.graph.take().is_some()
+        && !std::mem::take(&mut tracks.graphs).is_empty()
     {
         tracks.title = raw_message("dashboard-board").to_owned();
         tracks.subtitle.clear();

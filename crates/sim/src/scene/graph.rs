@@ -20,14 +20,14 @@ pub struct Curve {
     pub label: String,
     /// The stretches of the line between its gaps, each as `(position, value)` points.
     pub segments: Vec<Vec<(u64, f64)>>,
-    /// The color.
+    /// The color: 0 for a true value, 1 for a measured one, and 2 for a highlighted stretch.
     pub hue: u32,
     /// Whether it is drawn as a filled area instead of as connected dots.
     pub is_area: bool,
 }
 
 impl Curve {
-    /// Creates a neutral line.
+    /// Creates a line of true values.
     #[must_use]
     pub fn new(id: impl Into<String>, label: String, segments: Vec<Vec<(u64, f64)>>) -> Self {
         Self { id: id.into(), label, segments, ..Self::default() }

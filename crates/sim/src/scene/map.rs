@@ -16,6 +16,9 @@ pub enum Arrangement {
     Column,
     /// A circle, for peers that all talk to each other. Only for a group without subgroups.
     Circle,
+    /// A column, or a single row if the map flows downward, so that no member hides the line to another. Only for a
+    /// few nodes.
+    Abreast,
 }
 
 /// Nodes and smaller groups that are drawn together. A group with a label gets a box. Nest boxes at most two
@@ -72,6 +75,12 @@ impl Group {
     #[must_use]
     pub fn column(self) -> Self {
         Self { arrangement: Arrangement::Column, ..self }
+    }
+
+    /// Arranges the nodes side by side, across the map's flow.
+    #[must_use]
+    pub fn abreast(self) -> Self {
+        Self { arrangement: Arrangement::Abreast, ..self }
     }
 
     /// Arranges the nodes in a circle.

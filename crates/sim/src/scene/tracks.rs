@@ -21,8 +21,8 @@ pub struct Tracks {
     pub to: u64,
     /// Labels along the axis. If there are none, logs and clocks get round numbers.
     pub ticks: Vec<(u64, String)>,
-    /// A line chart above the rows.
-    pub graph: Option<Box<Graph>>,
+    /// Line charts above the rows, from top to bottom. They share the rows' axis.
+    pub graphs: Vec<Graph>,
     /// The rows.
     pub rows: Vec<Track>,
     /// Positions to point out, most important first.

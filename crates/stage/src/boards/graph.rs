@@ -1,4 +1,4 @@
-//! Draws a line chart above the rows of a board with tracks.
+//! Draws the line charts above the rows of a board with tracks.
 
 use netsplit_sim::declare::Role;
 use netsplit_sim::scene::{Curve, Graph};
@@ -11,6 +11,8 @@ use crate::shape::Color;
 
 /// A line with more points than this is drawn without dots.
 const MAX_DOTS: usize = 30;
+/// The space between two graphs.
+const GAP: f64 = 6.0;
 
 /// Returns a curve's color. The first two match the dashboard panel's true series and its query.
 fn color(curve: &Curve) -> Color {
@@ -21,8 +23,20 @@ fn color(curve: &Curve) -> Color {
     }
 }
 
-/// Draws `graph` in `area`, which includes the column of names to the left of the axis.
-pub(super) fn draw(painter: &mut Painter<'_>, graph: &Graph, axis: &Axis, area: Rect) {
+/// Draws the graphs below each other in `area`, which includes the column of names to the left of the axis.
+pub(super) fn draw(painter: &mut Painter<'_>, graphs: &[Graph], axis: &Axis, area: Rect) {
+    let step = (area.height + GAP) / graphs.len() as f64;
+    for (index, graph) in graphs.iter().enumerate() {
+        draw_graph(
+            painter,
+            graph,
+            axis,
+            Rect { y: area.y + step * index as f64, height: step - GAP, ..area },
+        );
+    }
+}
+
+fn draw_graph(painter: &mut Painter<'_>, graph: &Graph, axis: &Axis, area: Rect) {
     let (Some((low, _)), Some((high, _))) = (graph.levels.first(), graph.levels.last()) else { return };
     let plot = Rect { x: axis.plot.x, width: axis.plot.width, ..area.trim(0.0, 7.0, 0.0, 6.0) };
     let y = |value: f64| plot.bottom() - ((value - low) / (high - low)).clamp(0.0, 1.0) * plot.height;
@@ -44,9 +58,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, graph: &Graph, axis: &Axis, area: 
             let points: Vec<Point> = segment.iter().map(to_point).collect();
             let (Some(first), Some(last)) = (points.first(), points.last()) else { continue };
             if curve.is_area {
-                // An area below zero is a second strip, which stands on the lowest level.
-                let floor = y(if segment[0].1 < 0.0 { *low } else { 0.0 });
-                let base = [point(last.x, floor), point(first.x, floor)];
+                let base = [point(last.x, y(0.0)), point(first.x, y(0.0))];
                 painter.polygon([&points[..], &base].concat(), Some(color.at(0.16)), None);
             } else if points.len() <= MAX_DOTS {
                 points.iter().for_each(|dot| painter.circle(*dot, 3.2, Some(color.into()), None));

@@ -16,7 +16,8 @@ const MIN_ROW_HEIGHT: f64 = 16.0;
 const ROOMY_ROW_HEIGHT: f64 = 29.0;
 const MAX_ROW_HEIGHT: f64 = 50.0;
 const MAX_BAR_HEIGHT: f64 = 28.0;
-const MIN_GRAPH_HEIGHT: f64 = 64.0;
+/// The least height of each graph, and the preferred height of all of them together.
+const MIN_GRAPH_HEIGHT: f64 = 76.0;
 const ROOMY_GRAPH_HEIGHT: f64 = 160.0;
 /// The space for the labels of a graph's vertical axis.
 const GRAPH_AXIS_WIDTH: f64 = 58.0;
@@ -25,13 +26,10 @@ const MIN_CELL_WIDTH: f64 = 9.0;
 
 pub(super) fn needs(tracks: &Tracks) -> Needs {
     let height = |row_height: f64| MARKER_STRIP + AXIS_STRIP + tracks.rows.len() as f64 * row_height;
-    let if_graph = |height: f64| if tracks.graph.is_some() { height } else { 0.0 };
-    // A graph may have a second strip below zero.
-    let lowest_level = tracks.graph.as_ref().and_then(|graph| graph.levels.first());
-    let strips = if lowest_level.is_some_and(|(value, _)| *value < 0.0) { 2.5 } else { 1.0 };
+    let graph_count = tracks.graphs.len() as f64;
     Needs {
-        roomy_height: (height(ROOMY_ROW_HEIGHT) + if_graph(ROOMY_GRAPH_HEIGHT)).max(150.0),
-        min_height: height(MIN_ROW_HEIGHT) + if_graph(MIN_GRAPH_HEIGHT * strips),
+        roomy_height: (height(ROOMY_ROW_HEIGHT) + ROOMY_GRAPH_HEIGHT * graph_count.min(1.0)).max(150.0),
+        min_height: height(MIN_ROW_HEIGHT) + MIN_GRAPH_HEIGHT * graph_count,
         width: 520.0,
     }
 }
@@ -46,14 +44,15 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
     if matches!(board, Board::Ring(_)) {
         area = ring::draw(painter, tracks, area);
     }
-    let graph = tracks.graph.as_deref().map(|graph| {
+    let graph_area = (!tracks.graphs.is_empty()).then(|| {
         let spare = area.height - (needs(tracks).roomy_height - ROOMY_GRAPH_HEIGHT);
         let graph_area = Rect { height: spare.max(area.height * 0.4), ..area };
         area = area.trim(0.0, graph_area.height, 0.0, 0.0);
-        (graph, graph_area)
+        graph_area
     });
     let has_axis = unit != Unit::Keys || !tracks.ticks.is_empty();
-    let axis_height = if has_axis && (area.height >= 70.0 || graph.is_some()) { AXIS_STRIP } else { 0.0 };
+    let axis_height =
+        if has_axis && (area.height >= 70.0 || graph_area.is_some()) { AXIS_STRIP } else { 0.0 };
     let rows_area = area.trim(0.0, MARKER_STRIP, 0.0, axis_height);
     let is_subject = |track: &Track| {
         headers::is_subject(painter, &track.header)
@@ -65,17 +64,17 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
 
     let names: Vec<_> = visible.iter().map(|index| &tracks.rows[*index].header).collect();
     let name_width = headers::column_width(painter, &names, area.width);
-    let name_width = if graph.is_some() { name_width.max(GRAPH_AXIS_WIDTH) } else { name_width };
+    let name_width = if graph_area.is_some() { name_width.max(GRAPH_AXIS_WIDTH) } else { name_width };
     let note_width = if area.width >= 700.0 && unit != Unit::Keys { 104.0 } else { 4.0 };
     let plot = Rect {
         height: row_height * visible.len() as f64,
         ..rows_area.trim(name_width, 0.0, note_width, 0.0)
     };
     let axis = Axis { from: tracks.from, to: tracks.to.max(tracks.from.saturating_add(1)), unit, plot };
-    if let Some((graph, area)) = graph {
+    if let Some(area) = graph_area {
         // The indirect call lets the page download this code only with a system that has a graph.
-        let draw_graph: fn(&mut Painter<'_>, &Graph, &Axis, Rect) = graph::draw;
-        std::hint::black_box(draw_graph)(painter, graph, &axis, area);
+        let draw_graphs: fn(&mut Painter<'_>, &[Graph], &Axis, Rect) = graph::draw;
+        std::hint::black_box(draw_graphs)(painter, &tracks.graphs, &axis, area);
     }
     // Key spaces leave room between their rows for the arrows of a transfer.
     let gap = if unit == Unit::Keys { (row_height * 0.4).min(row_height - 14.0) } else { row_height * 0.16 };

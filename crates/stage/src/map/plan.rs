@@ -135,11 +135,10 @@ impl<'a> Planner<'a> {
             _ if has_stripes => vec![Form::Grid(count)],
             _ if self.keeps_arrangements && is_circle && count <= 12 => vec![Form::Circle],
             Arrangement::Row if self.keeps_arrangements => vec![Form::Grid(count)],
-            // A column with an id but no box never wraps, because its second row would hide lines to the first.
-            Arrangement::Column if self.flows_down && group.label.is_empty() && !group.id.is_empty() => {
-                vec![Form::Grid(count)]
+            Arrangement::Abreast if self.flows_down => vec![Form::Grid(count)],
+            Arrangement::Column | Arrangement::Abreast if self.keeps_arrangements && !self.flows_down => {
+                vec![Form::Grid(1)]
             }
-            Arrangement::Column if self.keeps_arrangements && !self.flows_down => vec![Form::Grid(1)],
             // A crowd is a square, so that neighbors in a grid topology are neighbors on the map.
             _ if count > MAX_NAMED_NODES => vec![Form::Grid((count - 1).isqrt() + 1)],
             // Equal cells are best packed as tightly across the flow as they fit.

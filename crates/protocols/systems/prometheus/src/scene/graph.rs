@@ -90,10 +90,10 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) 
     } else {
         graph.levels.push(level(high));
     }
-    if panel.truth == "request_rate" && low == 0.0 {
-        counter::add(&mut graph, high, board, monitor, reality);
+    board.graphs.push(graph);
+    if panel.truth == "request_rate" {
+        board.graphs.push(counter::graph(board, monitor, reality));
     }
-    board.graph = Some(Box::new(graph));
 
     // A line that has ended looks like zero.
     let apparent = displayed.or(lines.iter().any(|line| !line.points.is_empty()).then_some(0.0));

@@ -24,7 +24,7 @@ const VISIBLE_SCRAPES: u64 = 30;
 /// With more instances, the lines to Prometheus would hide each other.
 const MAX_FLOWS: u32 = 4;
 /// This many cards fit side by side on the narrowest map.
-const MAX_UNWRAPPED: usize = 3;
+const MAX_ABREAST: usize = 3;
 const MINUTE: Nanos = 60 * SECOND;
 
 pub(crate) fn scene(monitor: &Monitor<'_>, context: &SceneContext<'_>) -> Scene {
@@ -35,11 +35,11 @@ pub(crate) fn scene(monitor: &Monitor<'_>, context: &SceneContext<'_>) -> Scene 
 
     let is_client = |(node, process): (u32, &Process)| matches!(process, Process::Client(_)).then_some(node);
     let clients: Vec<u32> = (0..).zip(monitor.run.nodes()).filter_map(is_client).collect();
-    if clients.len() <= MAX_UNWRAPPED {
-        scene.columns.push(unwrapped("clients").nodes(clients));
+    if clients.len() <= MAX_ABREAST {
+        scene.columns.push(Group::boxed("clients", String::new()).abreast().nodes(clients));
     }
     let apps = match server {
-        _ if server as usize <= MAX_UNWRAPPED => unwrapped("app"),
+        _ if server as usize <= MAX_ABREAST => Group::boxed("app", String::new()).abreast(),
         ..=MAX_FLOWS => Group::default().column(),
         _ => Group::boxed("app", text!("scene-prometheus-application")),
     }
@@ -80,11 +80,6 @@ pub(crate) fn scene(monitor: &Monitor<'_>, context: &SceneContext<'_>) -> Scene 
         Chip::new(text!("scene-prometheus-failed-scrape")).fill(Fill::Lost),
     ];
     scene
-}
-
-/// Returns a column that the map keeps on one line, so that no card hides the line to another.
-fn unwrapped(id: &str) -> Group {
-    Group::boxed(id, String::new()).column()
 }
 
 fn title(truth: &str) -> String {
