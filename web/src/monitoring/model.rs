@@ -67,11 +67,13 @@ impl DashboardState {
 
     /// Returns whether a query for errors has found none, although Prometheus has had time to see failing requests.
     pub(super) fn misses_errors(&self) -> bool {
-        let Plot { truth, lines, query_sampling, error, .. } = &self.plot;
-        let has_been_scraped = |time: u64| time + self.config.scrape_interval.nanos() <= query_sampling.to;
+        let Plot { truth, lines, query_sampling, .. } = &self.plot;
+        // No query can show the errors from before its first point.
+        let Some((start, _)) = lines.first().and_then(|line| line.points.first()) else { return false };
+        let has_been_scraped =
+            |time: u64| *start < time && time + self.config.scrape_interval.nanos() <= query_sampling.to;
         self.panel.truth.starts_with("error_")
             && matching_truth(&self.panel.query) == self.panel.truth
-            && error.is_none()
             && self.is_server_up
             && truth.iter().any(|(time, value)| *value > 0.0 && has_been_scraped(*time))
             && lines.iter().flat_map(|line| &line.points).all(|(_, value)| *value <= 0.0)
