@@ -38,6 +38,8 @@ impl Clock {
     }
 
     pub(crate) fn set_drift(&mut self, now: Nanos, drift_ppb: i64) {
+        // Overlapping faults add up. They can stop a clock, but a monotonic clock must never run backward.
+        let drift_ppb = drift_ppb.max(-1_000_000_000);
         if drift_ppb != self.drift_ppb {
             self.base_local = self.monotonic(now);
             self.base_true = now;
@@ -92,5 +94,19 @@ impl Core {
         } else {
             self.machines[node.index()].clock.true_duration(duration)
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_drift_below_minus_100_percent_only_stops_the_clock() {
+        let mut clock = Clock::default();
+        clock.set_drift(1_000, -1_500_000_000);
+        assert_eq!(clock.monotonic(2_000), 1_000);
+        clock.set_drift(2_000, 0);
+        assert_eq!(clock.monotonic(2_500), 1_500);
     }
 }
