@@ -21,6 +21,7 @@ use crate::pages::course::suggestions_after;
 use crate::playback::model::PlaybackMsg;
 use crate::run::actions::RunMsg;
 use crate::run::session::Session;
+use crate::run::undo::UndoHistory;
 use crate::search::model::SearchMsg;
 use crate::shell::mode::Mode;
 use crate::shell::model::{Drawer, ShellMsg, Tab};
@@ -153,7 +154,13 @@ impl App {
             Some(active.step_scenario().unwrap_or_else(|| active.entry_scenario()))
         };
         match scenario {
-            Some(scenario) => drop(self.open_paused(scenario)),
+            Some(scenario) => {
+                // Undo must not bring back the run of another step.
+                if !is_restart {
+                    self.run.history = UndoHistory::default();
+                }
+                self.open_paused(scenario);
+            }
             // The step continues the open run.
             None => {
                 // Deselect the previous step's tool, as opening a run would.
