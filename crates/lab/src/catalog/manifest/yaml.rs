@@ -41,6 +41,8 @@ pub(super) fn parse(text: &str) -> Result<Vec<Node>, Note> {
     let text = normalize(text);
     let mut builder = Builder { parser: Parser::new_from_str(&text), anchors: Vec::new(), copied_bytes: 0 };
     builder.documents().map_err(|error| {
+        // An unclosed bracket is reported after the last line.
+        let error = Note { line: error.line.min(text.lines().count()).max(1), ..error };
         let line = text.lines().nth(error.line.saturating_sub(1)).unwrap_or_default();
         // The parser may blame the line before a tab.
         let starts_with_tab = |line: &str| line.trim_start_matches(' ').starts_with('\t');
