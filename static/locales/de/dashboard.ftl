@@ -61,6 +61,7 @@ dashboard-undelivered = ausgelöst, nicht beim Alertmanager
 dashboard-grouping = ausgelöst, Gruppierung
 dashboard-notified = ausgelöst, gemeldet
 dashboard-resolved = aufgehoben
+dashboard-lost = beim Absturz von Prometheus verloren
 dashboard-inactive = inaktiv
 dashboard-failed = Auswertung fehlgeschlagen
 dashboard-sent-firing = Benachrichtigung gesendet

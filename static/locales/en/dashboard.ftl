@@ -61,6 +61,7 @@ dashboard-undelivered = firing, not delivered to Alertmanager
 dashboard-grouping = firing, grouping delay
 dashboard-notified = firing, notified
 dashboard-resolved = resolved
+dashboard-lost = lost when Prometheus crashed
 dashboard-inactive = inactive
 dashboard-failed = evaluation failed
 dashboard-sent-firing = notification sent

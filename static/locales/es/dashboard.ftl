@@ -61,6 +61,7 @@ dashboard-undelivered = disparada, sin llegar a Alertmanager
 dashboard-grouping = disparada, agrupando
 dashboard-notified = disparada, notificada
 dashboard-resolved = resuelta
+dashboard-lost = perdida al caer Prometheus
 dashboard-inactive = inactiva
 dashboard-failed = error de evaluación
 dashboard-sent-firing = notificación enviada

@@ -51,6 +51,8 @@ pub struct AlertHistory {
     pub current: Option<Phase>,
     /// Whether an evaluation of the rule has failed.
     pub has_failed: bool,
+    /// The times at which a crash of Prometheus ended its alerts.
+    pub lost_at: Vec<u64>,
 }
 
 impl AlertHistory {
@@ -60,13 +62,20 @@ impl AlertHistory {
         episodes.rev().skip(usize::from(self.current.is_some())).filter_map(<[Span]>::last)
     }
 
+    /// Returns the CSS class and the description of the way that a final span ended.
+    pub fn outcome(&self, span: &Span) -> (&'static str, &'static str) {
+        let (class, id) = match span.phase {
+            _ if self.lost_at.contains(&span.to) => ("alert-lost", "dashboard-lost"),
+            Phase::Pending => ("alert-inactive", "dashboard-inactive"),
+            _ => ("alert-resolved", "dashboard-resolved"),
+        };
+        (class, raw_message(id))
+    }
+
     /// Returns every change with its time and description, oldest first.
     pub fn events(&self) -> Vec<(u64, &'static str)> {
         let mut events: Vec<_> = self.spans.iter().map(|span| (span.from, span.phase.label())).collect();
-        events.extend(self.final_spans().map(|span| {
-            let id = if span.phase == Phase::Pending { "dashboard-inactive" } else { "dashboard-resolved" };
-            (span.to, raw_message(id))
-        }));
+        events.extend(self.final_spans().map(|span| (span.to, self.outcome(span).1)));
         events.sort_by_key(|(time, _)| *time);
         events
     }
@@ -78,10 +87,12 @@ pub fn histories(source: &Dashboard<'_>, rules: &[AlertRule], now: u64) -> Vec<A
         let sent = notifications.iter().filter(|notification| notification.name == rule.alert);
         let notifications: Vec<_> = sent.map(|sent| (sent.at, sent.firing > 0)).collect();
         let periods = periods.iter().filter(|period| period.name == rule.alert);
+        let lost_at =
+            periods.clone().filter(|period| period.was_lost).filter_map(|period| period.ended_at).collect();
         let spans = flatten(&periods.flat_map(|period| phases(period, now)).collect::<Vec<_>>());
         let current = spans.last().filter(|span| span.to > now).map(|span| span.phase);
         let has_failed = source.rule_errors().any(|(name, _)| name == rule.alert);
-        AlertHistory { name: rule.alert.clone(), spans, notifications, current, has_failed }
+        AlertHistory { name: rule.alert.clone(), spans, notifications, current, has_failed, lost_at }
     };
     rules.iter().filter(|rule| rule.record.is_empty()).map(history).collect()
 }

@@ -60,12 +60,12 @@ fn row(history: &AlertHistory, &AlertArea { x, top, height }: &AlertArea<'_>) ->
     };
     let resolution = |span: &Span| {
         let next = history.spans.iter().find(|next| next.from > span.to).map_or(u64::MAX, |next| next.from);
-        let text = raw_message("dashboard-resolved");
+        let (class, text) = history.outcome(span);
         // The label follows any diamond that it would cover.
         let label_end = x(span.to) + estimate_text_width(text) + 2.0 * LABEL_PADDING;
         let diamonds = history.notifications.iter().map(|(time, _)| x(*time));
         let left = diamonds.filter(|center| *center < label_end).fold(x(span.to), f64::max);
-        group("alert-resolved", text, span.to)
+        group(class, text, span.to)
             .child(rect("", x(span.to), middle - radius, 3.0, px(radius * 2.0)))
             .child(label(left, x(next), text))
     };

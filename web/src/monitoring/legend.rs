@@ -27,7 +27,14 @@ pub fn legend(plot: &Plot) -> El {
     let truth = plot.truth_value().map(|value| {
         entry("series-truth".to_owned(), raw_message("dashboard-really-whole").to_owned(), value)
     });
-    let lines = plot.lines.iter().take(MAX_SERIES).enumerate().map(|(index, line)| {
+    // A short legend scrolls, so the series that have always been zero come last.
+    let (idle, active): (Vec<_>, Vec<_>) = plot
+        .lines
+        .iter()
+        .take(MAX_SERIES)
+        .enumerate()
+        .partition(|(_, line)| line.points.iter().all(|(_, value)| *value == 0.0));
+    let lines = active.into_iter().chain(idle).map(|(index, line)| {
         entry(
             series_class(index),
             plot.short_name(line),

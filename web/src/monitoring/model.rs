@@ -104,9 +104,13 @@ mod tests {
 
     /// Returns the dashboard of a 20-second run of Raft in which `target` crashes after five seconds.
     fn after_crash(target: Target, query: &str, second: u64) -> DashboardState {
+        after_faults(vec![Fault { target, ..Fault::new(Duration::from_secs(5), "crash") }], query, second)
+    }
+
+    fn after_faults(faults: Vec<Fault>, query: &str, second: u64) -> DashboardState {
         let mut scenario = Scenario::new("leader_election", "raft");
         scenario.duration = Duration::from_secs(20);
-        scenario.faults = vec![Fault { target, ..Fault::new(Duration::from_secs(5), "crash") }];
+        scenario.faults = faults;
         scenario.set_monitoring(Some(&Monitoring::for_run(scenario.duration)));
         let mut experiment = Experiment::open(&scenario).expect("a valid scenario");
         let now = Duration::from_secs(second).nanos();
@@ -133,6 +137,16 @@ mod tests {
         state.is_server_up = true;
         state.plot.lines[0].points[0].1 = 1.0;
         assert!(!state.misses_errors(), "the query has found errors");
+    }
+
+    #[test]
+    fn a_crash_of_prometheus_does_not_resolve_an_alert() {
+        let crash = |second, node: &str| Fault {
+            target: Target::Node(node.to_owned()),
+            ..Fault::new(Duration::from_secs(second), "crash")
+        };
+        let alert = &after_faults(vec![crash(5, "n1"), crash(12, "prom1")], "up", 15).alerts[0];
+        assert_eq!(alert.events().last().map(|(_, text)| *text), Some("lost when Prometheus crashed"));
     }
 
     #[test]

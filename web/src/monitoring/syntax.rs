@@ -31,7 +31,7 @@ pub fn tokens(query: &str) -> Vec<(&'static str, &str)> {
     tokens
 }
 
-/// What a query selects.
+/// The metrics, labels and ranges that a query selects.
 #[derive(Debug, Default, PartialEq)]
 pub struct Selection<'a> {
     pub metrics: Vec<&'a str>,

@@ -50,7 +50,10 @@ pub fn update(app: &mut App, msg: DashboardMsg) {
         DashboardMsg::SetStep(step) => state.panel.step = step.map(Duration),
         DashboardMsg::SetTruth(truth) => state.panel.truth = truth,
         DashboardMsg::EditSetting(field, text) => state.form.edit(field, text),
-        DashboardMsg::AddRule => state.form.add_rule(),
+        DashboardMsg::AddRule => {
+            state.form.add_rule();
+            app.focus.pending_selector = Some(".alert-rule:last-of-type input");
+        }
         DashboardMsg::RemoveRule(row) => state.form.remove_rule(row),
     }
     if state.panel != previous_panel {

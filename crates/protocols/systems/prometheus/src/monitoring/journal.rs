@@ -69,6 +69,8 @@ pub struct AlertPeriod {
     pub notified_at: Option<Nanos>,
     /// When the condition stopped holding, or Prometheus crashed.
     pub ended_at: Option<Nanos>,
+    /// Whether a crash of Prometheus ended it, although the condition may still hold.
+    pub was_lost: bool,
 }
 
 impl AlertPeriod {
@@ -164,7 +166,7 @@ impl Journal {
         server.targets.clone_from(&self.targets);
 
         if !core.nodes[index].up {
-            self.close_periods(core.now, &|_, _| true);
+            self.lose_periods(core.now);
         }
         if !core.nodes[index + 1].up {
             self.end_deliveries(core.now);
@@ -174,7 +176,7 @@ impl Journal {
             |id, text: Option<Text>| violations.extend(text.map(|text| Violation::new(id, &[index], text)));
         for event in std::mem::take(&mut server.reports).into_iter().chain(manager.reports.drain(..)) {
             match event {
-                Report::Started => self.close_periods(core.now, &|_, _| true),
+                Report::Started => self.lose_periods(core.now),
                 // Another system's verdicts do not cover its monitoring.
                 Report::ScrapesFinished(_) | Report::TargetLost(..) if self.reality.is_none() => {}
                 Report::ScrapesFinished(time) => report(COUNTER_RESETS, check_rates(server, time)),
@@ -242,6 +244,14 @@ impl Journal {
         }
     }
 
+    /// Records that Prometheus has lost its alerts.
+    fn lose_periods(&mut self, now: Nanos) {
+        for (index, _) in self.open.values() {
+            Rc::make_mut(&mut self.alerts)[*index].was_lost = true;
+        }
+        self.close_periods(now, &|_, _| true);
+    }
+
     fn close_periods(&mut self, now: Nanos, has_ended: &dyn Fn(u32, &Labels) -> bool) {
         self.open.retain(|(rule, labels), (index, _)| {
             let has_ended = has_ended(*rule, labels);
@@ -272,6 +282,7 @@ impl Journal {
                 delivered: Vec::new(),
                 notified_at: None,
                 ended_at: None,
+                was_lost: false,
             };
             Rc::make_mut(&mut self.alerts).push(period);
         }
