@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
-import { suite } from './support.mjs';
+import { gallery, suite } from './support.mjs';
 
 const site = suite();
 const CRASH = linkTo({
@@ -50,6 +50,8 @@ test('Prometheus loads on demand, and its query and rules survive mistakes and a
   await page.locator('.alert-badge', { hasText: 'NodeLost' }).waitFor();
   assert.equal(await query.inputValue(), 'sum(up)');
   await button('alert rules and settings').click();
+  await button('Add a rule').click();
+  await page.locator('.alert-rule').nth(2).locator('input:focus').waitFor();
   await button('Remove Prometheus').click();
   await button('What would your dashboard have shown?').waitFor();
   errors.none();
@@ -74,5 +76,21 @@ test('in a design, each job is in the legend, and Prometheus can be crashed and 
   await button('What would your dashboard have shown?').waitFor();
   await page.locator('.toast').getByRole('button', { name: 'Undo' }).click();
   await button('am1 crashed').waitFor();
+  errors.none();
+});
+
+test('on a phone, a lesson that asks for a query shows the editor, and Undo stays within the next step', async () => {
+  const { id, ...document } = gallery().find((entry) => entry.id === 'lesson-monitoring');
+  const step = document.lesson.steps.findIndex(({ title }) => title === 'Write a query') + 1;
+  const phone = { viewport: { width: 390, height: 750 }, isMobile: true, hasTouch: true };
+  const { page, errors } = await site.open(linkTo({ ...document, view: { step } }), phone);
+  const query = page.getByRole('textbox', { name: 'PromQL query' });
+  await query.fill('sum(http_requests_total)');
+  await query.press('Enter');
+  await page.getByRole('radio', { name: 'About 1,100' }).check();
+  await page.getByRole('button', { name: 'Submit' }).click();
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.getByRole('heading', { name: document.lesson.steps[step].title }).waitFor();
+  assert.ok(await page.locator('button[aria-label^=Undo]').first().isDisabled(), id);
   errors.none();
 });
