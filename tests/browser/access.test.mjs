@@ -218,7 +218,7 @@ test('the palette is one stop for Tab, and a crowd of nodes another; arrows walk
   await page.locator('.palette [tabindex="0"]').focus();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Enter');
-  assert.equal(await page.locator('.palette [aria-pressed=true]').getAttribute('data-tool'), 'crash');
+  await page.locator('.palette [aria-pressed=true][data-tool=crash]').waitFor();
   assert.equal(await stops('.palette'), 1);
   await page.keyboard.press('Escape');
   // Five nodes are a stop each.
