@@ -165,7 +165,6 @@ async function measure(browser, url, which) {
   while (await flying() < which.flying * 0.95) await page.waitForTimeout(200);
   await page.waitForTimeout(1000);
   const at = async () => [Number(await root.getAttribute('data-time')) / 1e9, Number(await root.getAttribute('data-events'))];
-  const before = await at();
   const session = await browser.newBrowserCDPSession();
   const events = [];
   session.on('Tracing.dataCollected', ({ value }) => events.push(...value));
@@ -174,15 +173,16 @@ async function measure(browser, url, which) {
     transferMode: 'ReportEvents',
     traceConfig: { includedCategories: ['toplevel', 'devtools.timeline', 'disabled-by-default-devtools.timeline'] },
   });
+  const [before, startMs] = [await at(), performance.now()];
   await page.waitForTimeout(SPAN);
+  const [after, endMs] = [await at(), performance.now()];
   await session.send('Tracing.end');
   await complete;
-  const after = await at();
   const { spent, others, gaps } = digest(events);
   const rate = (after[1] - before[1]) / (after[0] - before[0]);
   const result = { p50: percentile(spent, 0.5), p95: percentile(spent, 0.95) };
   console.log(`${which.name}: ${await flying()} in flight, ${Math.round(rate)} events a simulated second, `
-    + `${((after[0] - before[0]) / (SPAN / 1000)).toFixed(2)} of real time`);
+    + `${((after[0] - before[0]) / ((endMs - startMs) / 1000)).toFixed(2)} of real time`);
   console.log(`  main thread per picture  median ${ms(result.p50)} ms   95 % ${ms(result.p95)} ms   (aim: under ${which.limit} ms)`);
   console.log(`  other threads            mean   ${ms(others)} ms`);
   console.log(`  a picture every          median ${ms(percentile(gaps, 0.5))} ms   95 % ${ms(percentile(gaps, 0.95))} ms`);
