@@ -47,9 +47,12 @@ systems! {
     crdt: netsplit_system_crdt,
     dynamodb: netsplit_system_dynamodb,
     membership: netsplit_system_membership,
+    bitcoin: netsplit_system_bitcoin,
     ping: netsplit_system_ping,
     kubernetes: netsplit_system_kubernetes,
     docker: netsplit_system_docker,
     prometheus: netsplit_system_prometheus,
+    spark: netsplit_system_spark,
+    flink: netsplit_system_flink,
     design: netsplit_system_design,
 }

@@ -9,6 +9,7 @@ pattern-leader-election = Leader-Wahl
 pattern-eventual-consistency = Eventual Consistency
 pattern-time = Uhren
 pattern-operations = Betrieb
+pattern-data-processing = Datenverarbeitung
 
 ## Faults and their settings. The help of a fault is also the instruction shown while its tool is active.
 

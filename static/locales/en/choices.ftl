@@ -9,6 +9,7 @@ pattern-leader-election = Leader election
 pattern-eventual-consistency = Eventual consistency
 pattern-time = Clocks
 pattern-operations = Operations
+pattern-data-processing = Data processing
 
 ## Faults and their settings. The help of a fault is also the instruction shown while its tool is active.
 

@@ -9,6 +9,7 @@ pattern-leader-election = Elección de líder
 pattern-eventual-consistency = Consistencia eventual
 pattern-time = Relojes
 pattern-operations = Operaciones
+pattern-data-processing = Procesamiento de datos
 
 ## Faults and their settings. The help of a fault is also the instruction shown while its tool is active.
 

@@ -29,7 +29,7 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
 /// The icon id for each pattern id.
-const PATTERN_ICONS: [(&str, &str); 8] = [
+const PATTERN_ICONS: [(&str, &str); 9] = [
     ("load_balancing", "i-balance"),
     ("sharding", "i-shard"),
     ("replication", "i-replicate"),
@@ -37,6 +37,7 @@ const PATTERN_ICONS: [(&str, &str); 8] = [
     ("eventual_consistency", "i-converge"),
     ("time", "i-skew"),
     ("operations", "i-containers"),
+    ("data_processing", "i-dataflow"),
     ("architecture", "i-service"),
 ];
 

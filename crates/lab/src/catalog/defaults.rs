@@ -21,8 +21,8 @@ pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
     for (param, value) in start.params {
         scenario.system.params.insert((*param).to_owned(), value_to_json(value));
     }
-    // Rollouts, probes and scrapes take many seconds, so slowing down for single messages would hide them.
-    if pattern == registry::OPERATIONS.id {
+    // Rollouts, tasks and checkpoints take many seconds, so slowing down for single messages would hide them.
+    if [registry::OPERATIONS.id, registry::DATA_PROCESSING.id].contains(&pattern) {
         scenario.view.speed = Some(1.0);
     }
     if start.rate > 0.0 {

@@ -266,6 +266,7 @@ pub static ALL_PATTERNS: &[Pattern] = &[
     Pattern { id: "eventual_consistency" },
     Pattern { id: "time" },
     Pattern { id: "operations" },
+    Pattern { id: "data_processing" },
 ];
 
 /// Spreading requests over servers.
@@ -282,6 +283,8 @@ pub const EVENTUAL_CONSISTENCY: &Pattern = &ALL_PATTERNS[4];
 pub const TIME: &Pattern = &ALL_PATTERNS[5];
 /// Deploying and monitoring services.
 pub const OPERATIONS: &Pattern = &ALL_PATTERNS[6];
+/// Batch jobs and stream processing.
+pub const DATA_PROCESSING: &Pattern = &ALL_PATTERNS[7];
 
 /// The inputs from which a simulation is built.
 #[derive(Clone, Debug)]

@@ -1,0 +1,6 @@
+//! Apache Spark.
+
+use netsplit_parts::record::Algorithm;
+
+/// The algorithms that this crate registers.
+pub static RECORDS: &[&Algorithm] = &[];
