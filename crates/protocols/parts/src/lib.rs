@@ -9,7 +9,7 @@
 //! | Purpose | Modules |
 //! | --- | --- |
 //! | Describing a system | [`record`], [`declare`], [`operations`], [`aliases`], [`node_roles`], [`common_params`], [`elections`] |
-//! | Clients | [`workload`], [`client`], [`host`], [`names`], [`corpus`] |
+//! | Clients | [`workload`], [`client`], [`host`], [`names`], [`corpus`], [`connector`] |
 //! | Replicated logs and storage | [`raft`], [`paxos`], [`etcd`], [`store`], [`durable`] |
 //! | Sharding and anti-entropy | [`hashing`], [`keyhash`], [`placement`], [`maglev`], [`shard_map`], [`merkle`] |
 //! | Time | [`truetime`], [`deadlines`], [`stability`], [`rate`] |
@@ -231,6 +231,7 @@ pub use netsplit_sim::chunked;
 pub mod client;
 pub mod common_params;
 mod compat;
+pub mod connector;
 pub mod corpus;
 pub mod deadlines;
 pub mod declare;

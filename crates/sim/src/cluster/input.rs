@@ -3,6 +3,7 @@
 use std::ops::ControlFlow;
 
 use super::lifecycle::Engine;
+use crate::composite::SIGNAL_ACTION;
 use crate::core::Event;
 use crate::core::port::{Inbound, Outbound};
 use crate::history::ObservationKind;
@@ -40,7 +41,18 @@ impl Engine<'_> {
                 });
                 self.core.port.outputs.push((node, Outbound::Started { ticket, number }));
             }
-            Inbound::Front(_) | Inbound::Container { .. } => self.core.port.ready = Some((node, input)),
+            Inbound::MemberSignal(signal) => {
+                let [a, b, c, d, e] = signal.words;
+                let args = vec![a, b, c, d, e, signal.token];
+                self.nodes.act(
+                    self.core,
+                    node.0,
+                    &Action { id: SIGNAL_ACTION.to_owned(), node: Some(node), args },
+                );
+            }
+            Inbound::Front(_) | Inbound::Container { .. } | Inbound::HostSignal { .. } => {
+                self.core.port.ready = Some((node, input))
+            }
             Inbound::Finish { .. } => {}
         }
         ControlFlow::Break(true)

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::replay::{Feed, Replay};
 use super::waits::Waits;
-use super::{Body, Call, HANDOVER, Input, JobId, QueueWait, Utilization};
+use super::{Body, Call, HANDOVER, Input, JobId, QueueWait, Signal, Utilization, Words};
 use crate::chunked::Chunked;
 use crate::cluster::Simulation;
 use crate::core::Core;
@@ -33,8 +33,9 @@ pub struct Member {
     initial: Rc<dyn Simulation>,
     wiring: Rc<Wiring>,
     inputs: Chunked<Delivery>,
-    /// The bodies that each client has sent. A token is a position in these lists.
-    bodies: Vec<Chunked<Body>>,
+    /// The bodies that each client has sent, and then those of signals, each with its time. A token is a position
+    /// in these lists.
+    bodies: Vec<Chunked<(Body, Nanos)>>,
     /// The ticket of each open operation, by client and operation number.
     tickets: Map<(u32, u64), u64>,
     /// For each entry in the front's schedule, the index of its projection in this member's schedule.
@@ -77,7 +78,7 @@ impl Member {
             utilization: Utilization::new(core),
             initial: simulation.fork().into(),
             simulation,
-            bodies: vec![Chunked::default(); wiring.clients.len()],
+            bodies: vec![Chunked::default(); wiring.clients.len() + 1],
             wiring: Rc::new(wiring),
             inputs: Chunked::default(),
             tickets: Map::new(),
@@ -116,6 +117,10 @@ impl Member {
     /// Returns the body that a written or published value stands for.
     #[must_use]
     pub fn body(&self, token: u64) -> Option<Body> {
+        self.timed_body(token).map(|(body, _)| body)
+    }
+
+    fn timed_body(&self, token: u64) -> Option<(Body, Nanos)> {
         let client = usize::try_from(token >> 32).ok()?.checked_sub(1)?;
         let position = (token as u32).checked_sub(1)?;
         self.bodies.get(client)?.get(position as usize).copied()
@@ -149,17 +154,35 @@ impl Member {
         core_of(self.simulation.as_mut()).deliver(delivery);
     }
 
+    /// Adds a body to one of the lists and returns its token, or 0 if there is no body.
+    fn store(&mut self, list: usize, body: Option<Body>, now: Nanos) -> u64 {
+        // Tokens have the form of the values that clients generate, so views can format them.
+        body.map_or(0, |body| {
+            self.bodies[list].push((body, now));
+            (list as u64 + 1) << 32 | self.bodies[list].len() as u64
+        })
+    }
+
+    /// Sends a signal to the node that `host` hosts.
+    pub(super) fn signal(&mut self, host: NodeId, words: Words, body: Option<Body>, now: Nanos) {
+        let node = self.wiring.hosts.iter().position(|other| *other == host);
+        let node = node.expect("a node that signals a member hosts one of its nodes");
+        let token = self.store(self.wiring.clients.len(), body, now);
+        self.deliver(Delivery {
+            at: now + HANDOVER,
+            node: NodeId(node as u32),
+            incarnation: self.simulation.core().nodes[node].incarnation(),
+            input: Inbound::MemberSignal(Signal { words, token }),
+        });
+    }
+
     /// Starts a call at the client that is attached to `caller`.
     pub(super) fn call(&mut self, caller: NodeId, call: Call, front: &Core) {
         let Wiring { hosts, clients, .. } = &*self.wiring;
         let client = clients.iter().position(|client| hosts[client.index()] == caller);
         let client = client.expect("a node that calls a member has a client in it");
         let node = clients[client];
-        // Tokens have the form of the values that clients generate, so views can format them.
-        let token = call.body.map_or(0, |body| {
-            self.bodies[client].push(body);
-            (client as u64 + 1) << 32 | self.bodies[client].len() as u64
-        });
+        let token = self.store(client, call.body, front.now);
         let key = if call.function == Function::Call { token } else { call.key };
         self.deliver(Delivery {
             at: front.now + HANDOVER,
@@ -235,7 +258,17 @@ impl Member {
             Outbound::Container { key, is_running } => {
                 self.deliver_to_host(node, Inbound::Container { key, is_running }, front);
             }
-            Outbound::Call(_) | Outbound::Finish { .. } => {}
+            Outbound::SignalHost(Signal { words, token }) => {
+                let host = self.wiring.hosts[node.index()];
+                front.deliver(Delivery {
+                    at: self.simulation.now() + HANDOVER,
+                    node: host,
+                    // A server that has exited on its own is ahead of its stand-in in incarnations.
+                    incarnation: front.nodes[host.index()].incarnation(),
+                    input: Inbound::HostSignal { member, words, body: self.timed_body(token) },
+                });
+            }
+            Outbound::Call(_) | Outbound::Finish { .. } | Outbound::SignalMember { .. } => {}
         }
     }
 

@@ -6,9 +6,10 @@
 //! - **No message crosses between systems.** A process of the front [calls](crate::Context::call) a member
 //!   through one of that member's own clients, so its routing and its history work unchanged. In the other
 //!   direction, a member's consumer or backend [delegates](crate::Context::delegate) the application's work.
+//!   A member's node and its host can also exchange [`Signal`]s.
 //! - **Every node of a member has a *host* in the front.** A client, consumer or backend is part of its host's
-//!   process. A server's host is a stand-in that does nothing. Faults and actions are scheduled on the front,
-//!   and reach a member only through these hosts.
+//!   process. A server's host is a stand-in that at most passes signals on. Faults and actions are scheduled
+//!   on the front, and reach a member only through these hosts.
 //! - **The front's events are the composite's events.** Before the front runs an event, the members run all of
 //!   theirs that are due earlier. The trace hash covers all of them.
 
@@ -16,6 +17,7 @@ mod exchange;
 mod member;
 mod projection;
 mod replay;
+mod signal;
 mod utilization;
 mod waits;
 
@@ -35,6 +37,8 @@ use crate::watch::Violation;
 pub use exchange::{Body, Call, Finished, Input, JobId};
 pub use member::{Member, Wiring};
 pub use replay::Feed;
+pub(crate) use signal::SIGNAL_ACTION;
+pub use signal::{Signal, Words};
 pub use utilization::Utilization;
 pub use waits::QueueWait;
 
@@ -53,6 +57,16 @@ pub trait Host: Node {
     fn input(&mut self, input: Input, ctx: &mut Ctx<'_, Self>);
     /// Handles a member's [report](crate::Context::report_container) that a container has started or exited.
     fn container_changed(&mut self, _key: u64, _is_running: bool, _ctx: &mut Ctx<'_, Self>) {}
+    /// Handles a [signal](crate::Context::signal_host) from the node that this process hosts in a member. A
+    /// `body` comes with the time at which the front gave it to that member.
+    fn signaled(
+        &mut self,
+        _member: u32,
+        _words: Words,
+        _body: Option<(Body, Nanos)>,
+        _ctx: &mut Ctx<'_, Self>,
+    ) {
+    }
     /// Updates the journal after an event of the front, and returns the invariants that are now violated.
     fn record(journal: &mut Self::Journal, nodes: &mut [Self], core: &Core) -> Vec<Violation>;
     /// Estimates the heap bytes that a clone of the journal allocates.
@@ -140,7 +154,8 @@ impl<N: Host> Composite<N> {
             self.front.run_handler(node, |state, ctx| match input {
                 Inbound::Front(input) => state.input(input, ctx),
                 Inbound::Container { key, is_running } => state.container_changed(key, is_running, ctx),
-                Inbound::Operation { .. } | Inbound::Finish { .. } => {}
+                Inbound::HostSignal { member, words, body } => state.signaled(member, words, body, ctx),
+                Inbound::Operation { .. } | Inbound::Finish { .. } | Inbound::MemberSignal(_) => {}
             });
         }
         let (core, nodes) = self.front.core_and_nodes_mut();
@@ -150,7 +165,13 @@ impl<N: Host> Composite<N> {
                 Outbound::Finish { job, succeeded } => {
                     self.members[job.member as usize].finish(job, succeeded, core.now);
                 }
-                Outbound::Started { .. } | Outbound::Delegate { .. } | Outbound::Container { .. } => {}
+                Outbound::SignalMember { member, words, body } => {
+                    self.members[member as usize].signal(node, words, body, core.now);
+                }
+                Outbound::Started { .. }
+                | Outbound::Delegate { .. }
+                | Outbound::Container { .. }
+                | Outbound::SignalHost(_) => {}
             }
         }
         for violation in N::record(&mut self.journal, nodes, core) {

@@ -5,7 +5,7 @@
 //! ended. Outputs collect in a list, which the composite empties after each event.
 
 use super::{Core, Event, EventKind};
-use crate::composite::{Body, Call, Finished, Input, JobId};
+use crate::composite::{Body, Call, Finished, Input, JobId, Signal, Words};
 use crate::history::Function;
 use crate::node::NodeId;
 use crate::small::Map;
@@ -25,6 +25,10 @@ pub(crate) enum Inbound {
     Front(Input),
     /// A container on a node of the front has started or exited.
     Container { key: u64, is_running: bool },
+    /// A signal for a member's node.
+    MemberSignal(Signal),
+    /// A signal for a node of the front.
+    HostSignal { member: u32, words: Words, body: Option<(Body, Nanos)> },
 }
 
 /// An input with its destination. A member's run is a function of these and its faults.
@@ -50,6 +54,10 @@ pub(crate) enum Outbound {
     Delegate { job: u64, token: u64, container: Option<u64> },
     /// A container on a member's node has started or exited.
     Container { key: u64, is_running: bool },
+    /// A member's node signals its host.
+    SignalHost(Signal),
+    /// A node of the front signals the node that it hosts in a member.
+    SignalMember { member: u32, words: Words, body: Option<Body> },
 }
 
 /// A job that a node has delegated and is waiting for.
@@ -147,6 +155,9 @@ impl Inbound {
             Self::Front(Input::Returned { ticket, value, .. }) => crate::digest::of(&[ticket, body(value)]),
             Self::Front(Input::Job { body: job_body, .. }) => body(job_body),
             Self::Container { key, is_running } => crate::digest::of(&[key, u64::from(is_running)]),
+            Self::MemberSignal(Signal { words, .. }) | Self::HostSignal { words, .. } => {
+                crate::digest::of(&words)
+            }
         }
     }
 }
