@@ -12,16 +12,18 @@ pub struct Phase<T> {
     pub weight: u32,
     /// The trays or tasks, from top to bottom.
     pub items: Vec<T>,
+    /// In a [`Dataflow`], a label above the edges that lead to this phase. It is dropped if space is short.
+    pub input: String,
 }
 
 impl<T> Phase<T> {
     /// Creates a phase with a weight of 1.
     #[must_use]
     pub fn new(header: Header, items: Vec<T>) -> Self {
-        Self { header, weight: 1, items }
+        Self { header, weight: 1, items, input: String::new() }
     }
 
-    setters!([], [weight: u32]);
+    setters!([input: String], [weight: u32]);
 }
 
 /// Trays that hold one square per message or request.

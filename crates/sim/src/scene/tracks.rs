@@ -25,6 +25,9 @@ pub struct Tracks {
     pub graphs: Vec<Graph>,
     /// The rows.
     pub rows: Vec<Track>,
+    /// The number of lanes in each row, such as a machine's cores, or 0 for ordinary rows. Rows with lanes hold
+    /// only [bars](SpanForm::Bar), and get as thin as necessary for all of them to be visible.
+    pub lanes: u32,
     /// Positions to point out, most important first.
     pub markers: Vec<Marker>,
     /// Ranges to point out, above the rows.
@@ -65,8 +68,8 @@ impl Track {
     /// Appends a span, or extends the last one if the new one continues it. Empty spans are ignored.
     pub fn push(&mut self, span: Span) {
         let looks_like = |last: &Span| {
-            (last.to, last.form, last.hue, last.fill, last.tone)
-                == (span.from, span.form, span.hue, span.fill, span.tone)
+            (last.to, last.lane, last.form, last.hue, last.fill, last.tone)
+                == (span.from, span.lane, span.form, span.hue, span.fill, span.tone)
                 && (&last.id, &last.label) == (&span.id, &span.label)
         };
         let has_extent = matches!(span.form, SpanForm::Cells | SpanForm::Bar);
@@ -112,6 +115,8 @@ pub struct Span {
     pub from: u64,
     /// The end position, exclusive.
     pub to: u64,
+    /// The lane within the row, from 0 at the top. See [`Tracks::lanes`].
+    pub lane: u32,
     /// The shape.
     pub form: SpanForm,
     /// The text.
@@ -149,7 +154,7 @@ impl Span {
         Self { form: SpanForm::Point, ..Self::cells(at, at) }
     }
 
-    setters!([id: String, label: String], [hue: u32, fill: Fill, tone: Tone]);
+    setters!([id: String, label: String], [lane: u32, hue: u32, fill: Fill, tone: Tone]);
 }
 
 /// A labeled position on the axis, such as the commit index or a key.
