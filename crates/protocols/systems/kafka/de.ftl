@@ -50,7 +50,7 @@ kafka-param-member-session = Session-Timeout der Consumer
 kafka-param-readers = Leser der Ergebnisse
     .help = Die Zahl der Knoten, die ein zweites Topic mit Ergebnissen lesen. Gibt es Leser, schreiben die Consumer für jeden verarbeiteten Record ein Ergebnis in dieses Topic.
 kafka-param-isolation = Isolationslevel
-    .help = Mit read_uncommitted sehen Leser alle Ergebnisse. Mit read_committed überspringen sie abgebrochene Transaktionen und halten vor der ersten offenen an (isolation.level).
+    .help = Mit read_uncommitted sehen Leser alle Ergebnisse. Mit read_committed überspringen sie abgebrochene Transaktionen und halten vor der ersten offenen an (isolation.level). In einem Entwurf gilt das für die Consumer eines Topics, in das Flink schreibt.
     .read_uncommitted = Read uncommitted
     .read_committed = Read committed
 kafka-param-transaction = Transaktions-Timeout
@@ -342,3 +342,14 @@ scene-kafka-legend-readable = Lesbar
 scene-kafka-legend-held-back = Hinter offener Transaktion
 scene-kafka-legend-aborted = Abgebrochene Transaktion
 scene-kafka-acks-all = acks=all wartet nur auf die Replikate in der ISR
+
+# A topic that Flink reads or writes in a design.
+role-kafka-producer = Producer
+kafka-connector-records = Records
+kafka-aborts-sink = bricht eine Transaktion von Flink wegen eines Timeouts ab
+scene-kafka-sources = Sources von Flink
+scene-kafka-sinks = Sinks von Flink
+scene-kafka-no-task = kein Task
+scene-kafka-records-sent = { $count } gesendet
+scene-kafka-topic = Die Partitionen des Topics
+scene-kafka-legend-read = Gelesen

@@ -50,7 +50,7 @@ kafka-param-member-session = Consumer session timeout
 kafka-param-readers = Result readers
     .help = The number of nodes that read a second topic, which holds results. If there is at least one reader, consumers write one result to that topic for each record that they process.
 kafka-param-isolation = Isolation level
-    .help = With read_uncommitted, readers see all results. With read_committed, they skip aborted transactions and stop at the first open one (isolation.level).
+    .help = With read_uncommitted, readers see all results. With read_committed, they skip aborted transactions and stop at the first open one (isolation.level). In a design, this applies to the consumers of a topic that Flink writes.
     .read_uncommitted = Read uncommitted
     .read_committed = Read committed
 kafka-param-transaction = Transaction timeout
@@ -319,3 +319,14 @@ scene-kafka-legend-readable = Readable
 scene-kafka-legend-held-back = Behind an open transaction
 scene-kafka-legend-aborted = Aborted transaction
 scene-kafka-acks-all = acks=all waits only for the replicas in the ISR
+
+# A topic that Flink reads or writes in a design.
+role-kafka-producer = Producer
+kafka-connector-records = records
+kafka-aborts-sink = aborts a transaction of Flink because it has timed out
+scene-kafka-sources = Flink's sources
+scene-kafka-sinks = Flink's sinks
+scene-kafka-no-task = no task
+scene-kafka-records-sent = { $count } sent
+scene-kafka-topic = The topic's partitions
+scene-kafka-legend-read = Read

@@ -50,7 +50,7 @@ kafka-param-member-session = Timeout de sesión del consumidor
 kafka-param-readers = Lectores de resultados
     .help = Número de nodos que leen un segundo topic de resultados. Si hay alguno, los consumidores escriben en él un resultado por cada registro que procesan.
 kafka-param-isolation = Nivel de aislamiento
-    .help = Con read_uncommitted, los lectores ven todos los resultados. Con read_committed, omiten las transacciones abortadas y se detienen en la primera abierta (isolation.level).
+    .help = Con read_uncommitted, los lectores ven todos los resultados. Con read_committed, omiten las transacciones abortadas y se detienen en la primera abierta (isolation.level). En un diseño, se aplica a los consumidores de un topic en el que escribe Flink.
     .read_uncommitted = Read uncommitted
     .read_committed = Read committed
 kafka-param-transaction = Timeout de transacción
@@ -346,3 +346,14 @@ scene-kafka-legend-readable = Legible
 scene-kafka-legend-held-back = Tras una transacción abierta
 scene-kafka-legend-aborted = Transacción abortada
 scene-kafka-acks-all = acks=all solo espera a las réplicas del ISR
+
+# A topic that Flink reads or writes in a design.
+role-kafka-producer = Productor
+kafka-connector-records = registros
+kafka-aborts-sink = aborta una transacción de Flink porque ha superado su tiempo límite
+scene-kafka-sources = Fuentes de Flink
+scene-kafka-sinks = Sinks de Flink
+scene-kafka-no-task = sin tarea
+scene-kafka-records-sent = enviados: { $count }
+scene-kafka-topic = Las particiones del topic
+scene-kafka-legend-read = Leído

@@ -228,7 +228,7 @@ impl Role<Member> for Broker {
         ctx.set_timer(self.plan.config.lag / 2, Timer::Isr);
         ctx.set_timer(CHECKPOINT, Timer::Checkpoint);
         ctx.set_timer(self.plan.config.write_back, Timer::WriteBack);
-        if self.plan.config.transactional() {
+        if self.plan.has_transactions() {
             ctx.set_timer(LOOK, Timer::Transactions);
         }
     }

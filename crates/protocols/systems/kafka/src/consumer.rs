@@ -11,6 +11,7 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::disk::{self, Disk, Spans, Write};
 use super::handoff::Handoff;
+use super::isolation::Aborted;
 use super::known::{Known, TIMEOUT_CHECK};
 use super::message::{Code, Kafka, Piece, Place};
 use super::producer::BACKOFF;
@@ -154,7 +155,7 @@ impl Consumer {
         for (partition, line) in self.lines.iter_mut().filter(|(_, line)| line.next.is_none()) {
             if let Some((_, offset)) = offsets.iter().find(|(known, _)| known == partition) {
                 *line = Line { next: Some(*offset), until: *offset, last: None };
-            } else if self.plan.config.transactional() {
+            } else if self.plan.has_transactions() {
                 line.next = Some(0);
             } else if let Some(leader) = self.known.leader(*partition) {
                 unknown.get_or_insert_with(leader, Vec::new).push(*partition);
@@ -181,7 +182,7 @@ impl Consumer {
             if !places.is_empty() {
                 let number = self.number();
                 self.asked.insert(broker, number);
-                ctx.send(NodeId(broker), say(Kafka::Consume(number, places)));
+                ctx.send(NodeId(broker), say(self.plan.consumer_isolation().fetch(number, places)));
             }
         }
     }
@@ -331,7 +332,21 @@ impl Consumer {
         }
     }
 
-    fn take(&mut self, piece: &Piece, ctx: &mut Ctx<'_, Member>) {
+    /// Handles a broker's response to a fetch.
+    fn consumed(&mut self, from: NodeId, pieces: &[Piece], aborted: &[Aborted], ctx: &mut Ctx<'_, Member>) {
+        self.asked.remove(&from.0);
+        let fails = |piece: &Piece| piece.code != Code::Done || piece.parts.is_some() && ctx.disk_is_full();
+        let wrong = pieces.iter().any(fails);
+        pieces.iter().for_each(|piece| self.take(piece, aborted, ctx));
+        if wrong {
+            ctx.set_timer(BACKOFF, Timer::Poll);
+        } else {
+            self.fetch(ctx);
+            self.go_on(ctx);
+        }
+    }
+
+    fn take(&mut self, piece: &Piece, aborted: &[Aborted], ctx: &mut Ctx<'_, Member>) {
         let Some(line) = self.lines.get_mut(&piece.partition).filter(|line| line.until == piece.from) else {
             return;
         };
@@ -358,7 +373,7 @@ impl Consumer {
             (line.until, line.last) = (last.end(), Some(last.epoch));
             self.read.push((piece.partition, line.until, last.epoch));
             if ctx.is_attached() {
-                self.handoff.fetched(piece);
+                self.handoff.fetched(piece, aborted);
             }
         }
     }
@@ -386,20 +401,12 @@ impl Role<Member> for Consumer {
         self.read.clear();
         let Envelope::Server(message) = message else { return };
         self.known.hear(from, ctx.elapsed());
+        if let Some((number, pieces, aborted)) = message.fetched_records()
+            && self.asked.get(&from.0) == Some(&number)
+        {
+            return self.consumed(from, pieces, aborted, ctx);
+        }
         match message {
-            Kafka::Consumed(number, pieces) if self.asked.get(&from.0) == Some(&number) => {
-                self.asked.remove(&from.0);
-                let fails =
-                    |piece: &Piece| piece.code != Code::Done || piece.parts.is_some() && ctx.disk_is_full();
-                let wrong = pieces.iter().any(fails);
-                pieces.iter().for_each(|piece| self.take(piece, ctx));
-                if wrong {
-                    ctx.set_timer(BACKOFF, Timer::Poll);
-                } else {
-                    self.fetch(ctx);
-                    self.go_on(ctx);
-                }
-            }
             Kafka::Leaders(leaders) => {
                 self.known.learn(from, &leaders);
                 self.known.look(self.lines.keys(), ctx);

@@ -8,6 +8,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::broker::Broker;
+use super::connector::CONNECTOR;
 use super::leader::Then;
 use super::log::{Batch, TRANSACTIONAL};
 use super::message::{Code, Kafka, Pile};
@@ -237,7 +238,10 @@ impl Broker {
         let late = |it: &Transaction| it.stands == Stands::Open && !it.changes && now - it.since >= most;
         let late = self.transactions.iter().filter(|(_, it)| late(it));
         for (producer, epoch) in late.map(|(producer, it)| (*producer, it.epoch)).collect::<Vec<_>>() {
-            ctx.notable(|| Text::new("kafka-aborts").with("node", node_of(producer)));
+            ctx.notable(|| match producer & CONNECTOR {
+                0 => Text::new("kafka-aborts").with("node", node_of(producer)),
+                _ => Text::new("kafka-aborts-sink"),
+            });
             self.change((ctx.me(), 0), producer, Change::Ends(epoch + 2, false), ctx);
         }
         ctx.set_timer(LOOK, Timer::Transactions);

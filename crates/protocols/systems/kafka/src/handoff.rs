@@ -5,6 +5,7 @@
 
 use netsplit_sim::node::Ctx;
 
+use super::isolation::{Aborted, visible_records};
 use super::log::Batch;
 use super::message::Piece;
 use super::producer::BACKOFF;
@@ -22,9 +23,10 @@ pub(super) struct Handoff {
 
 impl Handoff {
     /// Keeps the batches of a fetch response. They replace any from the same offsets that were fetched earlier.
-    pub(super) fn fetched(&mut self, piece: &Piece) {
+    pub(super) fn fetched(&mut self, piece: &Piece, aborted: &[Aborted]) {
         self.fetched.retain(|(partition, batch)| *partition != piece.partition || batch.end() <= piece.from);
-        self.fetched.extend(piece.batches.iter().map(|batch| (piece.partition, *batch)));
+        self.fetched
+            .extend(visible_records(piece, aborted).into_iter().map(|batch| (piece.partition, batch)));
     }
 
     /// Hands over the records in these `(partition, first offset, end offset)` ranges.

@@ -9,6 +9,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::broker::{Broker, Replica};
+use super::connector::CONNECTOR;
 use super::coordinator::Change;
 use super::fetches::parts;
 use super::log::{Batch, Fits};
@@ -86,6 +87,10 @@ impl Delayed {
     pub(super) fn is_offset_commit(&self) -> bool {
         matches!(self.then, Then::Offsets(_))
     }
+}
+
+fn is_from_connector(pile: &Pile) -> bool {
+    pile.batches.first().is_some_and(|batch| batch.producer & CONNECTOR != 0)
 }
 
 impl Remote {
@@ -172,7 +177,7 @@ impl Broker {
                 if partition == self.plan.offsets() {
                     self.load_offsets();
                     self.load_group(ctx);
-                } else if partition == self.plan.transactions() && self.plan.config.results() {
+                } else if partition == self.plan.transactions() {
                     self.load_transactions(ctx);
                 }
             }
@@ -251,8 +256,9 @@ impl Broker {
     pub(super) fn produce(&mut self, from: NodeId, number: u64, piles: &[Pile], ctx: &mut Ctx<'_, Member>) {
         self.served += 1;
         let (mut codes, mut waits) = (Vec::new(), Vec::new());
-        // Consumers always write their results with acks=all.
-        let results = piles.iter().any(|pile| self.plan.source(pile.partition).is_some());
+        // Consumers and connectors always write their results with acks=all.
+        let results =
+            piles.iter().any(|pile| self.plan.source(pile.partition).is_some() || is_from_connector(pile));
         let acks = if results { Acks::All } else { self.plan.config.acks };
         for pile in piles {
             match self.append(pile, acks == Acks::All, ctx) {
@@ -305,7 +311,7 @@ impl Broker {
         if all && lead.isr.len() < self.plan.minimum_of(pile.partition) {
             return Err(Code::TooFew);
         }
-        let checks = config.idempotent() || pile.partition >= config.partitions;
+        let checks = config.idempotent() || pile.partition >= config.partitions || is_from_connector(pile);
         let first = pile.batches.first().filter(|first| checks && first.producer > 0);
         match first.map(|first| replica.log.fits(first)) {
             Some(Fits::Gap) => return Err(Code::OutOfOrder),

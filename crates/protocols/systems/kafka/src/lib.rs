@@ -23,9 +23,11 @@
 //!   add the partition. The coordinator's commit record decides the outcome, and then a marker goes into each partition. A
 //!   read_committed reader (`reader`) stops before the first open transaction and skips aborted ones. Each transaction has a new
 //!   producer epoch (transaction.version 2, KIP-890).
+//! - In a design, a stream processor reads and writes the topic through `connector`s.
 
 mod aliases;
 mod broker;
+mod connector;
 mod consumer;
 mod controller;
 mod coordinator;
@@ -34,6 +36,7 @@ mod fetches;
 mod follower;
 mod group;
 mod handoff;
+mod isolation;
 mod isr;
 mod known;
 mod leader;
@@ -82,6 +85,7 @@ pub use stable::{Ended, Transactions};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::connector::Connectors;
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::keyhash::kafka_partition;
@@ -90,6 +94,8 @@ use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Leader, SHARDING, Setup};
 use netsplit_parts::roles;
+
+use connector::Direction;
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&KAFKA];
@@ -151,6 +157,7 @@ pub struct Plan {
     /// The precomputed partition of each key. `keys` counts these keys per partition.
     partitions: Vec<u32>,
     keys: Vec<u64>,
+    connectors: Connectors,
 }
 
 impl Plan {
@@ -160,10 +167,20 @@ impl Plan {
         self.config.partitions
     }
 
-    /// The partition of the transaction log, which exists only if consumers write results.
+    /// The partition of the transaction log, which exists only if consumers write results or connectors write records.
     #[must_use]
     pub fn transactions(&self) -> u32 {
         self.config.partitions + 1
+    }
+
+    /// Whether any producer may use transactions.
+    fn has_transactions(&self) -> bool {
+        self.config.transactional() || self.connectors.sinks > 0
+    }
+
+    /// The isolation level of consumers. It only matters if connectors write to their topic.
+    fn consumer_isolation(&self) -> Isolation {
+        if self.connectors.sinks > 0 { self.config.isolation } else { Isolation::Uncommitted }
     }
 
     /// The output partition for the results of an input partition.
@@ -313,7 +330,7 @@ roles! {
         consumer: Consumer(Consumer) boxed,
         /// The producer library inside a client.
         producer: Producer(Producer) boxed,
-        /// Reads the results that consumers write.
+        /// Reads the results that consumers write, or holds a stream processor's connector.
         reader: Reader(Reader) boxed,
     }
 }
@@ -326,9 +343,12 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let mut image = Image::new(brokers, config.partitions, config.replication);
     // offsets.topic.replication.factor
     image.partitions.extend(Image::new(brokers, 1, 3).partitions);
-    if config.results() {
+    let connectors = Connectors::of(&setup.settings);
+    if config.results() || connectors.sinks > 0 {
         // transaction.state.log.replication.factor
         image.partitions.extend(Image::new(brokers, 2, 3).partitions.into_iter().skip(1));
+    }
+    if config.results() {
         image.partitions.extend(Image::new(brokers, config.partitions, config.replication).partitions);
     }
     let keys = 0..setup.workload.keys.min(KEYS);
@@ -337,7 +357,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let mut keys = vec![0; config.partitions as usize];
     partitions.iter().for_each(|partition| keys[*partition as usize] += 1);
     let controllers = (brokers..first).map(NodeId).collect();
-    let plan = Arc::new(Plan { config, brokers, controllers, image, partitions, keys });
+    let plan = Arc::new(Plan { config, brokers, controllers, image, partitions, keys, connectors });
     let meta = |prefix: &str, index: u32, role: u8, sync: &Distribution| {
         let meta = setup.meta(format!("{prefix}{}", index + 1), role);
         let patience = (0..=3).map(|other| (other, REQUEST)).collect();
@@ -361,6 +381,13 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         let own = Config::of(setup.settings_of(&format!("r{}", at + 1)));
         let reader = Reader::new(Arc::clone(&plan), own.isolation);
         nodes.push((meta("r", at, 4, at_once), Member::Reader(Box::new(reader))));
+    }
+    for (prefix, count, direction) in [
+        (Connectors::SOURCE_PREFIX, connectors.sources, Direction::Source),
+        (Connectors::SINK_PREFIX, connectors.sinks, Direction::Sink),
+    ] {
+        let connector = || Member::Reader(Box::new(Reader::with_connector(Arc::clone(&plan), direction)));
+        nodes.extend((0..count).map(|at| (meta(prefix, at, 4, at_once), connector())));
     }
     let all = (0..brokers).map(NodeId).collect();
     let mut clients =

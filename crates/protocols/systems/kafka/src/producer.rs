@@ -23,7 +23,7 @@ use netsplit_parts::host::Envelope;
 /// retry.backoff.ms.
 pub(super) const BACKOFF: Nanos = 100 * MILLISECOND;
 /// delivery.timeout.ms, which applies if the client has no timeout of its own.
-const DELIVERY: Nanos = 120 * SECOND;
+pub(super) const DELIVERY: Nanos = 120 * SECOND;
 /// max.in.flight.requests.per.connection.
 const IN_FLIGHT: u32 = 5;
 

@@ -1,13 +1,16 @@
 //! A consumer of the results topic, which reads from the first offset. With `read_committed`, it skips the
 //! records of aborted transactions (`KafkaConsumer` with isolation.level, `CompletedFetch`).
+//!
+//! [`Member`] is public and cannot gain a variant, so a reader's node is also the one that runs a [`Connector`].
 
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
+use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::{Detail, NodeView};
 
+use super::connector::{Connector, Direction};
 use super::known::{Known, TIMEOUT_CHECK};
 use super::log::Batch;
 use super::message::{Code, Kafka, Piece, Place};
@@ -45,6 +48,8 @@ pub struct Reader {
     pub again: u64,
     /// The batches read in the latest event, with their partitions.
     pub latest: Vec<(u32, Batch)>,
+    /// If it is present, it handles all of the node's events.
+    pub(super) connector: Option<Box<Connector>>,
 }
 
 impl Reader {
@@ -60,8 +65,14 @@ impl Reader {
             got: 0,
             again: 0,
             latest: Vec::new(),
+            connector: None,
             plan,
         }
+    }
+
+    pub(super) fn with_connector(plan: Arc<Plan>, direction: Direction) -> Self {
+        let (connector, isolation) = (Connector::new(Arc::clone(&plan), direction), plan.config.isolation);
+        Self { connector: Some(Box::new(connector)), ..Self::new(plan, isolation) }
     }
 
     /// The partitions of the results.
@@ -88,11 +99,7 @@ impl Reader {
             }
             self.numbers += 1;
             self.asked.insert(broker, self.numbers);
-            let request = match self.isolation {
-                Isolation::Uncommitted => Kafka::Consume(self.numbers, places),
-                Isolation::Committed => Kafka::ConsumeCommitted(self.numbers, places),
-            };
-            ctx.send(NodeId(broker), say(request));
+            ctx.send(NodeId(broker), say(self.isolation.fetch(self.numbers, places)));
         }
     }
 
@@ -145,13 +152,23 @@ impl Reader {
 }
 
 impl Role<Member> for Reader {
-    fn start(&mut self, _: &super::Disk, ctx: &mut Ctx<'_, Member>) {
+    fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
+        self.connector.as_mut().is_some_and(|connector| connector.act(action, ctx))
+    }
+
+    fn start(&mut self, disk: &super::Disk, ctx: &mut Ctx<'_, Member>) {
+        if let Some(connector) = &mut self.connector {
+            return connector.start(disk, ctx);
+        }
         self.numbers = first_request_number(ctx);
         self.fetch(ctx);
         ctx.set_timer(TIMEOUT_CHECK, Timer::Overdue);
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Kafka>, ctx: &mut Ctx<'_, Member>) {
+        if let Some(connector) = &mut self.connector {
+            return connector.receive(from, message, ctx);
+        }
         self.latest.clear();
         let Envelope::Server(message) = message else { return };
         match message {
@@ -171,6 +188,9 @@ impl Role<Member> for Reader {
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
+        if let Some(connector) = &mut self.connector {
+            return connector.timer(timer, ctx);
+        }
         self.latest.clear();
         match timer {
             Timer::Poll => self.fetch(ctx),
@@ -187,6 +207,9 @@ impl Role<Member> for Reader {
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
+        if let Some(connector) = &mut self.connector {
+            return connector.connection_lost(peer, ctx);
+        }
         self.latest.clear();
         self.known.broke(peer);
         if self.asked.remove(&peer.0).is_some() {
@@ -196,15 +219,21 @@ impl Role<Member> for Reader {
     }
 
     fn digest(&self) -> u64 {
+        if let Some(connector) = &self.connector {
+            return connector.digest();
+        }
         let lines = self.lines.values().map(|line| line.until);
         Digest::new().all(lines).all([self.numbers, self.got, self.again]).add(self.known.digest()).end()
     }
 
     fn heap(&self) -> usize {
-        96 * self.lines.len() + 1_024
+        96 * self.lines.len() + 1_024 + self.connector.as_ref().map_or(0, Role::heap)
     }
 
     fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
+        if let Some(connector) = &self.connector {
+            return connector.observe(look, detail);
+        }
         view::reader(self, look, detail)
     }
 }

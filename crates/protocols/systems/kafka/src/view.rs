@@ -8,6 +8,7 @@ use netsplit_sim::view::{
     StoredData, Text, TimelineInterval, localized,
 };
 
+use super::connector::Connector;
 use super::group::Stage;
 use super::seat::Place;
 use super::watch::newest;
@@ -254,6 +255,18 @@ impl<'a> Seen<'a> {
         self.nodes.iter().filter_map(|(_, member)| member.broker())
     }
 
+    /// The stream processors' connectors, with their node numbers.
+    pub fn connectors(&self) -> impl Iterator<Item = (u32, &'a Connector)> {
+        self.nodes
+            .iter()
+            .filter_map(|(node, member)| Some((*node as u32, member.reader()?.connector.as_deref()?)))
+    }
+
+    /// The offset up to which a stream processor has fetched a partition. It commits no offsets to Kafka.
+    pub fn source_position(&self, partition: u32) -> Option<u64> {
+        self.connectors().filter_map(|(_, connector)| connector.position(partition)).max()
+    }
+
     /// Whether a partition has a running leader.
     pub fn led(&self, partition: u32) -> bool {
         self.brokers().any(|broker| self.stands(broker, partition))
@@ -364,7 +377,7 @@ impl Overview for Member {
             let (end, high) = log.map_or((0, 0), |log| (log.end(), log.high));
             let offset = noted.and_then(|noted| noted.get(&number)).copied().unwrap_or(0);
             let (all, again, skipped) = seen.processed(number, offset);
-            measured.lag += end.saturating_sub(offset) as f64;
+            measured.lag += end.saturating_sub(seen.source_position(number).unwrap_or(offset)) as f64;
             measured.uncommitted += (end - high) as f64;
             measured.smallest_isr = measured.smallest_isr.min(said.isr.len() as f64);
             measured.offline += f64::from(said.leader.is_none());
@@ -446,7 +459,9 @@ impl Overview for Member {
                 return StoredData::default();
             }
             let Some(log) = seen.log(partition) else { continue };
-            writes.extend(log.iter().map(|batch| (batch.key, batch.value)));
+            writes.extend(
+                log.iter().filter(|batch| batch.marker().is_none()).map(|batch| (batch.key, batch.value)),
+            );
             for broker in seen.brokers().filter(|broker| up[broker.me as usize]) {
                 let Some(other) = broker.replicas.get(&partition).map(|replica| &replica.log) else {
                     continue;

@@ -61,7 +61,7 @@ pub(super) fn draw_consumers(snapshot: &Snapshot<'_>, scene: &mut Scene) {
 
     let mut readers = Group::default().column();
     for (node, member) in snapshot.seen.nodes {
-        let Some(reader) = member.reader() else { continue };
+        let Some(reader) = member.reader().filter(|reader| reader.connector.is_none()) else { continue };
         readers.nodes.push(*node as u32);
         let label = NodeLabel::new(*node as u32, text!("scene-kafka-reader")).card(true);
         scene.labels.push(label.state(reader_state(snapshot, reader)));

@@ -1,7 +1,8 @@
 //! The scene: producers, the brokers with their partitions, and consumers.
 //!
 //! The board depends on the settings. It shows the results topic if consumers use transactions, the group's
-//! progress if they form a group, and otherwise the replicas of one partition.
+//! progress if they form a group, and otherwise the replicas of one partition. A topic that a stream processor
+//! uses has a board of its own.
 //!
 //! Stories can spotlight nodes and these ids:
 //! - map: `brokers`, `group`, `isr` (with one partition), and `p0`, `p1` and so on (with several);
@@ -15,10 +16,13 @@ mod map;
 mod progress;
 mod replicas;
 mod results;
+mod topic;
 
 use netsplit_parts::client::Client;
+use netsplit_parts::connector::Connectors;
 use netsplit_sim::scene::{Scene, SceneContext};
 
+use super::connector::Direction;
 use super::view::Seen;
 use super::{Broker, Consumer, Member, Partition, Sharing};
 
@@ -53,9 +57,13 @@ pub(super) fn build(
     let config = &seen.plan.config;
     let snapshot = Snapshot { seen, context };
     clients::draw_producers(&snapshot, clients, &mut scene);
+    topic::draw_connectors(&snapshot, Direction::Sink, &mut scene);
     map::draw(&snapshot, &mut scene);
     clients::draw_consumers(&snapshot, &mut scene);
-    if config.transactional() {
+    topic::draw_connectors(&snapshot, Direction::Source, &mut scene);
+    if snapshot.seen.plan.connectors != Connectors::default() {
+        topic::draw(&snapshot, &mut scene);
+    } else if config.transactional() {
         results::draw(&snapshot, &mut scene);
     } else if config.sharing != Sharing::Assigned && config.consumers > 0 {
         progress::draw(&snapshot, &mut scene);

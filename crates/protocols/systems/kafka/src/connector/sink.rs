@@ -1,0 +1,230 @@
+//! One task's producer, which is idempotent and uses acks=all.
+//!
+//! A flush pre-commits a transaction: all its records are acknowledged, but it stays open in Kafka. The id and the
+//! epoch are all that a commit needs, so another process can send it after a restart (`resumeTransaction`).
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use netsplit_parts::connector::{Committable, Output, Request, Response};
+use netsplit_sim::digest;
+use netsplit_sim::node::Ctx;
+use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
+
+use super::CONNECTOR;
+use super::network::{Call, Network};
+use crate::Member;
+use crate::log::{Batch, TRANSACTIONAL};
+use crate::message::{Code, Kafka, Pile};
+use crate::producer::DELIVERY;
+
+/// The epoch that `InitProducerId` returns for a transactional id that was never used.
+const FIRST_EPOCH: u32 = 1;
+
+fn producer_id(transactional_id: u64) -> u64 {
+    TRANSACTIONAL | CONNECTOR | transactional_id
+}
+
+/// The unacknowledged records for one partition. Only one request is in flight, which keeps them in order.
+#[derive(Clone, Debug, Default)]
+struct Outbox {
+    waiting: Vec<Batch>,
+    /// The records of the current request, and when it was first sent.
+    sending: Option<(Arc<[Batch]>, Nanos)>,
+    call: Call,
+    next_sequence: u32,
+}
+
+impl Outbox {
+    fn is_empty(&self) -> bool {
+        self.waiting.is_empty() && self.sending.is_none()
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Sink {
+    client: u64,
+    producer: u64,
+    epoch: u32,
+    /// The current transaction's id, if the producer is transactional.
+    transaction: Option<u64>,
+    /// Whether it has written anything since the last flush.
+    has_records: bool,
+    has_failed: bool,
+    /// The requests that run in order. `init_call` is the `InitProducerId` of the first one.
+    steps: VecDeque<Request>,
+    init_call: Call,
+    outboxes: Map<u32, Outbox>,
+    /// The transactions to commit. `commit_call` is the `EndTxn` of the first one.
+    commits: VecDeque<Committable>,
+    commit_call: Call,
+}
+
+impl Sink {
+    pub(super) fn new(client: u64, network: &mut Network, ctx: &Ctx<'_, Member>) -> Self {
+        // Without transactions, every producer gets a new id.
+        network.numbers += 1;
+        let producer = CONNECTOR | u64::from(ctx.me().0) << 52 | network.numbers;
+        Self { client, producer, ..Self::default() }
+    }
+
+    pub(super) fn push(&mut self, request: Request) {
+        match request {
+            _ if self.has_failed => {}
+            Request::Commit(committable) => self.commits.push_back(committable),
+            _ => self.steps.push_back(request),
+        }
+    }
+
+    pub(super) fn calls(&mut self) -> impl Iterator<Item = &mut Call> {
+        let writes = self.outboxes.iter_mut().map(|(_, outbox)| &mut outbox.call);
+        writes.chain([&mut self.init_call, &mut self.commit_call])
+    }
+
+    fn respond(&self, response: Response, ctx: &mut Ctx<'_, Member>) {
+        ctx.signal_host(response.encode(self.client));
+    }
+
+    pub(super) fn send(&mut self, network: &mut Network, ctx: &mut Ctx<'_, Member>) {
+        self.run_steps(network, ctx);
+        for (&partition, outbox) in self.outboxes.iter_mut().filter(|(_, outbox)| !outbox.is_empty()) {
+            let now = ctx.elapsed();
+            let (batches, _) =
+                outbox.sending.get_or_insert_with(|| (outbox.waiting.drain(..).collect(), now));
+            let request =
+                |number| Kafka::Produce(number, [Pile { partition, batches: Arc::clone(batches) }].into());
+            network.send(&mut outbox.call, partition, &request, ctx);
+        }
+        if let Some(&Committable { id, epoch }) = self.commits.front() {
+            let request = |number| Kafka::EndTxn(number, producer_id(id), epoch, true);
+            network.send(&mut self.commit_call, network.plan.transactions(), &request, ctx);
+        }
+    }
+
+    /// Runs the steps until one has to wait.
+    fn run_steps(&mut self, network: &mut Network, ctx: &mut Ctx<'_, Member>) {
+        while let Some(&step) = self.steps.front() {
+            match step {
+                Request::Write(output) => self.write(output, network.plan.partition(output.key)),
+                Request::AbortFrom(id) | Request::Begin(id) => {
+                    let request = |number| Kafka::InitProducerId(number, producer_id(id));
+                    return network.send(&mut self.init_call, network.plan.transactions(), &request, ctx);
+                }
+                _ if !self.outboxes.values().all(Outbox::is_empty) => return,
+                _ => {
+                    let has_records = std::mem::take(&mut self.has_records);
+                    let transaction = self.transaction.filter(|_| has_records);
+                    self.respond(
+                        Response::Flushed(transaction.map(|id| Committable { id, epoch: self.epoch })),
+                        ctx,
+                    );
+                }
+            }
+            self.steps.pop_front();
+        }
+    }
+
+    fn write(&mut self, Output { key, token: value, .. }: Output, partition: u32) {
+        let outbox = self.outboxes.get_or_insert_with(partition, Outbox::default);
+        let (producer, life, sequence) = (self.producer, self.epoch, outbox.next_sequence);
+        outbox.waiting.push(Batch { count: 1, producer, life, sequence, key, value, ..Batch::default() });
+        outbox.next_sequence += 1;
+        self.has_records = true;
+    }
+
+    pub(super) fn receive(&mut self, message: &Kafka, network: &mut Network, ctx: &mut Ctx<'_, Member>) {
+        match *message {
+            Kafka::Produced(number, ref codes) => {
+                let code = codes.first().map_or(Code::NotLeader, |(_, code)| *code);
+                self.produced(number, code, network, ctx);
+            }
+            Kafka::Transacted(number, code, epoch) if self.init_call.take_response(number) => match code {
+                Code::Done => self.initialized(epoch),
+                _ => network.retry(&mut self.init_call, code, ctx),
+            },
+            Kafka::Transacted(number, code, _) if self.commit_call.take_response(number) => {
+                let response = match code {
+                    Code::Done => Response::Committed,
+                    Code::Fenced => Response::Aborted,
+                    _ => return network.retry(&mut self.commit_call, code, ctx),
+                };
+                if let Some(Committable { id, .. }) = self.commits.pop_front() {
+                    self.respond(response(id), ctx);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn produced(&mut self, number: u64, code: Code, network: &mut Network, ctx: &mut Ctx<'_, Member>) {
+        let mut outboxes = self.outboxes.iter_mut().map(|(_, outbox)| outbox);
+        let Some(outbox) = outboxes.find_map(|outbox| outbox.call.take_response(number).then_some(outbox))
+        else {
+            return;
+        };
+        drop(outboxes);
+        match code {
+            Code::Done => outbox.sending = None,
+            Code::Fenced | Code::OutOfOrder => self.fail(ctx),
+            _ => network.retry(&mut outbox.call, code, ctx),
+        }
+    }
+
+    /// Finishes the step whose `InitProducerId` has succeeded.
+    fn initialized(&mut self, epoch: u32) {
+        match self.steps.pop_front() {
+            Some(Request::Begin(id)) => {
+                (self.producer, self.epoch, self.transaction) = (producer_id(id), epoch, Some(id));
+                self.outboxes.clear();
+            }
+            // Ids are used in order, so none after an unused one can be open (`TransactionAbortStrategy.PROBING`).
+            Some(Request::AbortFrom(id)) if epoch > FIRST_EPOCH => {
+                self.steps.push_front(Request::AbortFrom(id + 1))
+            }
+            _ => {}
+        }
+    }
+
+    /// Fails if a write has not been acknowledged within delivery.timeout.ms.
+    pub(super) fn expire(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let now = ctx.elapsed();
+        if self.outboxes.values().flat_map(|outbox| &outbox.sending).any(|(_, since)| now - since >= DELIVERY)
+        {
+            self.fail(ctx);
+        }
+    }
+
+    fn fail(&mut self, ctx: &mut Ctx<'_, Member>) {
+        (self.has_failed, self.init_call) = (true, Call::Ready);
+        self.steps.clear();
+        self.outboxes.clear();
+        self.respond(Response::Failed, ctx);
+    }
+
+    /// Asks once to abort the current transaction. If that is lost, the next attempt of the task aborts it.
+    pub(super) fn abort(&mut self, network: &mut Network, ctx: &mut Ctx<'_, Member>) {
+        if self.transaction.is_some() && self.has_records {
+            let request = |number| Kafka::EndTxn(number, self.producer, self.epoch, false);
+            network.send(&mut Call::Ready, network.plan.transactions(), &request, ctx);
+        }
+    }
+
+    pub(super) fn digest(&self) -> u64 {
+        let sequences = self.outboxes.values().map(|outbox| u64::from(outbox.next_sequence)).sum();
+        digest::of(&[
+            self.producer,
+            self.epoch.into(),
+            sequences,
+            self.steps.len() as u64,
+            self.commits.len() as u64,
+        ])
+    }
+
+    pub(super) fn heap(&self) -> usize {
+        let outbox = |outbox: &Outbox| size_of::<Outbox>() + outbox.waiting.len() * size_of::<Batch>();
+        size_of::<Self>()
+            + self.steps.len() * size_of::<Request>()
+            + self.outboxes.values().map(outbox).sum::<usize>()
+    }
+}

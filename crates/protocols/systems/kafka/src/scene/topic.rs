@@ -1,0 +1,82 @@
+//! A topic that a stream processor reads or writes, in a design: its connectors on the map, and a board with how far
+//! each partition has been read and what open transactions hold back.
+
+use netsplit_sim::scene::{
+    Board, Chip, Counter, Fill, Group, Header, NodeLabel, Note, Scene, Span, Tone, Track, Tracks, count,
+};
+use netsplit_sim::text;
+
+use super::{FIRST_HUE, MAX_ROWS, Snapshot, axis};
+use crate::Log;
+use crate::connector::Direction;
+
+/// Adds a column with the connectors that read, or with those that write.
+pub(super) fn draw_connectors(snapshot: &Snapshot<'_>, direction: Direction, scene: &mut Scene) {
+    let (id, title, kind) = match direction {
+        Direction::Source => ("sources", text!("scene-kafka-sources"), text!("scene-kafka-consumer")),
+        Direction::Sink => ("sinks", text!("scene-kafka-sinks"), text!("scene-kafka-producer")),
+    };
+    let mut group = Group::boxed(id, title).column();
+    for (node, connector) in
+        snapshot.seen.connectors().filter(|(_, connector)| connector.direction == direction)
+    {
+        let records = count(connector.records);
+        let state = match direction {
+            _ if !connector.is_used() => text!("scene-kafka-no-task").into(),
+            Direction::Source => Note::new(text!("scene-kafka-records-read", count = records), Tone::Good),
+            Direction::Sink => Note::new(text!("scene-kafka-records-sent", count = records), Tone::Good),
+        };
+        group.nodes.push(node);
+        scene.labels.push(NodeLabel::new(node, kind.clone()).card(true).state(state));
+    }
+    if !group.nodes.is_empty() {
+        scene.columns.push(group);
+    }
+}
+
+pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
+    let plan = snapshot.seen.plan;
+    let logs =
+        || (0..plan.offsets()).filter_map(|partition| Some((partition, snapshot.seen.log(partition)?)));
+    let (from, to) = axis(0, logs().map(|(_, log)| log.end()).max().unwrap_or(0));
+    let mut board = Tracks::new(text!("scene-kafka-topic"), from, to)
+        .axis(text!("scene-kafka-offset"))
+        .scale("scene-kafka-scale");
+    board.rows =
+        logs().take(MAX_ROWS as usize).map(|(partition, log)| row(snapshot, partition, log, from)).collect();
+    scene.board = Some(Board::Logs(board));
+    scene.legend = vec![
+        Chip::new(text!("scene-kafka-legend-read")).hue(FIRST_HUE),
+        Chip::new(text!("scene-kafka-legend-waiting")).fill(Fill::Pending),
+    ];
+    let lag = logs().map(|(partition, log)| log.end().saturating_sub(position(snapshot, partition))).sum();
+    scene.counters = vec![Counter::count(text!("scene-kafka-lag"), lag)];
+    if plan.connectors.sinks > 0 {
+        scene.legend.extend([
+            Chip::new(text!("scene-kafka-legend-held-back")).hue(FIRST_HUE).fill(Fill::Hatched),
+            Chip::new(text!("scene-kafka-legend-aborted")).fill(Fill::Lost),
+        ]);
+        let held_back = logs().map(|(_, log)| log.high - log.stable()).sum();
+        scene.counters.push(Counter::count(text!("scene-kafka-held-back"), held_back));
+    }
+}
+
+/// Returns the offset up to which a connector or a consumer has fetched a partition.
+fn position(snapshot: &Snapshot<'_>, partition: u32) -> u64 {
+    let of_consumers = snapshot.consumers().filter_map(|(_, consumer)| consumer.lines.get(&partition)?.next);
+    of_consumers.chain(snapshot.seen.source_position(partition)).max().unwrap_or(0)
+}
+
+fn row(snapshot: &Snapshot<'_>, partition: u32, log: &Log, visible_from: u64) -> Track {
+    let header = Header::new(text!("scene-kafka-partition", number = partition));
+    let mut row = Track::new(header.id(snapshot.seen.plan.name(partition)));
+    let read = position(snapshot, partition).min(log.end());
+    let open = if log.stable() < log.high { log.stable().max(read) } else { log.end() };
+    row.push(Span::cells(0, read).hue(FIRST_HUE));
+    row.push(Span::bar(read, open).id("lag").fill(Fill::Pending));
+    row.push(Span::bar(open, log.end()).id("held-back").hue(FIRST_HUE).fill(Fill::Hatched));
+    for aborted in log.transactions.aborted(visible_from) {
+        row.push(Span::bar(aborted.first, aborted.marker).id("aborted").fill(Fill::Lost));
+    }
+    row
+}
