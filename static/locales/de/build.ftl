@@ -223,3 +223,36 @@ build-pods = { $count ->
     [one] { $count } Pod
    *[other] { $count } Pods
 }
+
+## Stream processing
+
+build-about-processor = Flink, zwischen zwei Kafka-Topics
+build-next-input-topic = Füge als Nächstes Kafka hinzu, damit { $job } ein Topic lesen kann.
+build-next-output-topic = Füge als Nächstes ein weiteres Kafka für die Ergebnisse von { $job } hinzu.
+build-next-consumer = Füge als Nächstes einen Dienst hinzu, der die Ergebnisse von { $job } konsumiert.
+build-task-managers = TaskManager
+build-reads-from = Liest aus
+build-writes-to = Schreibt in
+build-records = Records/s
+build-holds-published = { $count } veröffentlicht
+build-holds-reread = { $count } erneut gelesen
+build-holds-written = { $count } geschrieben
+build-holds-received = { $count } erhalten
+build-badge-duplicates = { $count ->
+    [one] { $count } Duplikat
+   *[other] { $count } Duplikate
+}
+build-badge-missing = { $count ->
+    [one] { $count } fehlt
+   *[other] { $count } fehlen
+}
+build-exactly-once = Bisher genau einmal
+build-no-duplicates = Beim Consumer ist kein Record doppelt, und keiner fehlt.
+build-found-duplicates = { $count ->
+    [one] { $count } Record wurde doppelt gezählt
+   *[other] { $count } Records wurden doppelt gezählt
+}
+build-found-missing = { $count ->
+    [one] { $count } Record hat den Consumer nie erreicht
+   *[other] { $count } Records haben den Consumer nie erreicht
+}

@@ -125,3 +125,24 @@ build-fix-breaker = Circuit Breaker für { $to } einbauen
     .help = Nach { $value } Fehlschlägen in Folge lehnt { $from } diese Aufrufe sofort ab und hat so Worker für andere Anfragen frei.
 build-fix-workers = { $to } auf { $value } Worker erhöhen
     .help = Anfragen stehen kürzer in der Queue, außer wenn die Worker auf eine andere Komponente warten.
+
+## Stream processing
+
+build-count-duplicates = Doppelt gezählt
+build-count-missing = Nie erhalten
+build-why-computed = { $to } schreibt bei { $time } ein Ergebnis.
+    .help = Der Job hat den Record aus seinem Eingabe-Topic gelesen.
+build-why-recomputed = { $to } schreibt es bei { $time } noch einmal.
+    .help = Der Job ist von einem Checkpoint neu gestartet, der dieses Ergebnis nicht enthält.
+build-why-received-again = { $to } erhält den Record erneut.
+    .help = Der Dienst kann nicht erkennen, dass er ihn schon verarbeitet hat.
+build-why-undelivered = Das Ergebnis von { $to } erreicht den Consumer nie.
+    .help = Das passiert, wenn seine Transaktion vor dem Commit in den Timeout läuft, wenn das Topic es verliert oder wenn der Consumer es überspringt.
+build-why-no-result = { $to } bestätigt den Record, aber es kommt kein Ergebnis dafür an.
+    .help = Das Topic hat ihn verloren, der Job hat ihn als verspätet verworfen, oder das Ergebnis seines Fensters ging verloren.
+build-fix-transactional-sink = Transaktionale Sink in { $to } verwenden
+    .help = Ergebnisse werden erst committet, wenn ein Checkpoint abgeschlossen ist. Der Consumer muss außerdem read_committed verwenden.
+build-fix-read-committed = Nur committete Ergebnisse aus { $to } lesen
+    .help = Der Consumer überspringt abgebrochene Transaktionen, erhält aber jedes Ergebnis erst nach dem nächsten Checkpoint.
+build-fix-transaction-timeout = Transaktions-Timeout von { $to } auf { $value } erhöhen
+    .help = Eine Transaktion übersteht dann einen längeren Ausfall von { $from }, blockiert aber so lange die Consumer.

@@ -223,3 +223,33 @@ build-pods = { $count ->
     [one] { $count } pod
    *[other] { $count } pods
 }
+
+## Stream processing
+
+build-about-processor = Flink, between two Kafka topics
+build-next-input-topic = Next, add Kafka, so that { $job } has a topic to read.
+build-next-output-topic = Next, add another Kafka for the results of { $job }.
+build-next-consumer = Next, add a service that consumes the results of { $job }.
+build-task-managers = TaskManagers
+build-reads-from = Reads from
+build-writes-to = Writes to
+build-records = records/s
+build-holds-published = { $count } published
+build-holds-reread = { $count } read again
+build-holds-written = { $count } written
+build-holds-received = { $count } received
+build-badge-duplicates = { $count ->
+    [one] { $count } duplicate
+   *[other] { $count } duplicates
+}
+build-badge-missing = { $count } missing
+build-exactly-once = Exactly once so far
+build-no-duplicates = The consumer has no duplicate or missing records.
+build-found-duplicates = { $count ->
+    [one] { $count } record was counted twice
+   *[other] { $count } records were counted twice
+}
+build-found-missing = { $count ->
+    [one] { $count } record never reached the consumer
+   *[other] { $count } records never reached the consumer
+}

@@ -125,3 +125,24 @@ build-fix-breaker = Add a circuit breaker for { $to }
     .help = After { $value } consecutive failures, { $from } fails these calls immediately, which frees its workers for other requests.
 build-fix-workers = Give { $to } { $value } workers
     .help = Requests queue for less time, unless the workers are waiting for another part.
+
+## Stream processing
+
+build-count-duplicates = Counted twice
+build-count-missing = Never received
+build-why-computed = { $to } writes a result at { $time }.
+    .help = It has read the record from its input topic.
+build-why-recomputed = { $to } writes it again at { $time }.
+    .help = The job has restarted from a checkpoint that does not include this result.
+build-why-received-again = { $to } receives the record again.
+    .help = It cannot tell that it has already processed it.
+build-why-undelivered = The result of { $to } never reaches the consumer.
+    .help = This happens if its transaction times out before the commit, if the topic loses it, or if the consumer skips it.
+build-why-no-result = { $to } acknowledges the record, but no result for it arrives.
+    .help = The topic has lost it, the job has dropped it as late, or the result of its window was lost.
+build-fix-transactional-sink = Use a transactional sink in { $to }
+    .help = Results are committed only when a checkpoint completes. The consumer also has to use read_committed.
+build-fix-read-committed = Read only committed results from { $to }
+    .help = The consumer skips aborted transactions, but gets each result only after the next checkpoint.
+build-fix-transaction-timeout = Raise the transaction timeout of { $to } to { $value }
+    .help = A transaction then survives a longer outage of { $from }, but blocks consumers for that long.

@@ -223,3 +223,48 @@ build-pods = { $count ->
     [one] { $count } pod
    *[other] { $count } pods
 }
+
+## Stream processing
+
+build-about-processor = Flink, entre dos topics de Kafka
+build-next-input-topic = Ahora añade Kafka para que { $job } tenga un topic que leer.
+build-next-output-topic = Ahora añade otro Kafka para los resultados de { $job }.
+build-next-consumer = Ahora añade un servicio que consuma los resultados de { $job }.
+build-task-managers = TaskManagers
+build-reads-from = Lee de
+build-writes-to = Escribe en
+build-records = registros/s
+build-holds-published = { $count ->
+    [one] { $count } publicado
+   *[other] { $count } publicados
+}
+build-holds-reread = { $count ->
+    [one] { $count } releído
+   *[other] { $count } releídos
+}
+build-holds-written = { $count ->
+    [one] { $count } escrito
+   *[other] { $count } escritos
+}
+build-holds-received = { $count ->
+    [one] { $count } recibido
+   *[other] { $count } recibidos
+}
+build-badge-duplicates = { $count ->
+    [one] { $count } duplicado
+   *[other] { $count } duplicados
+}
+build-badge-missing = { $count ->
+    [one] { $count } perdido
+   *[other] { $count } perdidos
+}
+build-exactly-once = Exactamente una vez, por ahora
+build-no-duplicates = El consumidor no tiene registros duplicados ni perdidos.
+build-found-duplicates = { $count ->
+    [one] { $count } registro se contó dos veces
+   *[other] { $count } registros se contaron dos veces
+}
+build-found-missing = { $count ->
+    [one] { $count } registro nunca llegó al consumidor
+   *[other] { $count } registros nunca llegaron al consumidor
+}

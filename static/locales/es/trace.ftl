@@ -125,3 +125,24 @@ build-fix-breaker = Añadir un circuit breaker para { $to }
     .help = Tras { $value } fallos seguidos, { $from } rechaza estas llamadas de inmediato y libera sus workers para otras peticiones.
 build-fix-workers = Dar { $value } workers a { $to }
     .help = Las peticiones pasan menos tiempo en cola, salvo que los workers estén esperando a otro componente.
+
+## Stream processing
+
+build-count-duplicates = Contados dos veces
+build-count-missing = Nunca recibidos
+build-why-computed = { $to } escribe un resultado en { $time }.
+    .help = Ha leído el registro de su topic de entrada.
+build-why-recomputed = { $to } lo escribe de nuevo en { $time }.
+    .help = El job se ha reiniciado desde un checkpoint que no incluye este resultado.
+build-why-received-again = { $to } vuelve a recibir el registro.
+    .help = No puede saber que ya lo ha procesado.
+build-why-undelivered = El resultado de { $to } nunca llega al consumidor.
+    .help = Ocurre si su transacción caduca antes del commit, si el topic lo pierde o si el consumidor se lo salta.
+build-why-no-result = { $to } confirma el registro, pero no llega ningún resultado.
+    .help = El topic lo ha perdido, el job lo ha descartado por tardío o se perdió el resultado de su ventana.
+build-fix-transactional-sink = Usar un sink transaccional en { $to }
+    .help = Los resultados solo se confirman al completarse un checkpoint. Además, el consumidor debe usar read_committed.
+build-fix-read-committed = Leer solo resultados confirmados de { $to }
+    .help = El consumidor omite las transacciones abortadas, pero recibe cada resultado solo tras el siguiente checkpoint.
+build-fix-transaction-timeout = Subir el timeout de transacción de { $to } a { $value }
+    .help = Así una transacción sobrevive a una caída más larga de { $from }, pero bloquea a los consumidores durante ese tiempo.

@@ -129,6 +129,10 @@ fn add(design: &mut Design, offer: &Offer) -> Result<String, String> {
         if matches!(offer.system, "postgresql" | "mysql") {
             part.params.insert("failover".to_owned(), "timeout".into());
         }
+        // Flink takes no checkpoints by default, and without them a job does not survive a failure.
+        if offer.category == Category::Processor {
+            part.params.insert("checkpoint_interval".to_owned(), "5s".into());
+        }
         part
     };
     let unused = (1..).map(numbered).find(|part| design.part(&part.name).is_none());
@@ -201,7 +205,9 @@ fn match_outbox_queues(design: &mut Design) {
 fn remove(design: &mut Design, name: &str) {
     design.parts.retain(|part| part.name != name);
     for part in &mut design.parts {
-        part.calls.take_if(|callee| callee == name);
+        for field in [&mut part.calls, &mut part.reads_from, &mut part.writes_to] {
+            field.take_if(|other| other == name);
+        }
         part.steps.retain(|step| step.to != name);
         for step in &mut part.steps {
             step.fallback.take_if(|fallback| fallback == name);

@@ -25,7 +25,10 @@ pub fn edges(design: &Design) -> Vec<Edge> {
         None => edges.push(Edge { from, to, steps: step.into_iter().collect() }),
     };
     for (index, part) in design.parts.iter().enumerate() {
-        if let Some(callee) = part.calls.as_ref().and_then(index_of) {
+        if let Some(topic) = part.reads_from.as_ref().and_then(index_of) {
+            add(topic, index, None);
+        }
+        if let Some(callee) = part.calls.as_ref().or(part.writes_to.as_ref()).and_then(index_of) {
             add(index, callee, None);
         }
         for (number, step) in (1..).zip(&part.steps) {

@@ -27,6 +27,9 @@ pub fn next_step(design: &Design) -> Option<Suggestion> {
             edit: Edit::Connect { from: from.name.clone(), to: to.name.clone() },
         });
     }
+    if let Some(suggestion) = pipeline_step(design).filter(|_| find(Category::Service).is_some()) {
+        return Some(suggestion);
+    }
     // Users can call an external API without a service.
     let calls_api = edges.iter().any(|edge| category_of(&design.parts[edge.to]) == Category::Api);
     let category = match (find(Category::Users), find(Category::Service)) {
@@ -47,14 +50,37 @@ pub fn next_step(design: &Design) -> Option<Suggestion> {
     })
 }
 
+/// Suggests the part that a stream processor lacks: its input topic, its output topic, or the consumer of that.
+fn pipeline_step(design: &Design) -> Option<Suggestion> {
+    design.parts.iter().filter(|part| category_of(part) == Category::Processor).find_map(|job| {
+        let has_consumer = |topic: &String| design.parts.iter().any(|part| part.input() == Some(topic));
+        let (message_id, category, caller) = match (&job.reads_from, &job.writes_to) {
+            (None, _) => ("build-next-input-topic", Category::Queue, None),
+            (_, None) => ("build-next-output-topic", Category::Queue, Some(job.name.clone())),
+            (_, Some(topic)) if !has_consumer(topic) => {
+                ("build-next-consumer", Category::Service, Some(topic.clone()))
+            }
+            _ => return None,
+        };
+        let offer = kinds::offers(category).next()?;
+        Some(Suggestion {
+            text: translate(message_id, &[("job", job.label().to_owned())]),
+            action: translate("build-add", &[("what", offer.label())]),
+            edit: Edit::Add { offer, caller },
+        })
+    })
+}
+
 /// Finds a part that nothing calls or that has nothing to call, and its most likely partner.
 fn missing_connection<'a>(design: &'a Design, edges: &[Edge]) -> Option<(&'a Part, &'a Part)> {
-    use Category::{Api, Balancer, Cache, Cdn, Cluster, Queue, Service, Store, Users};
+    use Category::{Api, Balancer, Cache, Cdn, Cluster, Processor, Queue, Service, Store, Users};
     let parts = |category: Category| {
         design.parts.iter().enumerate().filter(move |(_, part)| category_of(part) == category)
     };
     let has_caller = |part: usize| edges.iter().any(|edge| edge.to == part);
     let has_callee = |part: usize| edges.iter().any(|edge| edge.from == part);
+    let awaits_output = parts(Processor).any(|(_, job)| job.writes_to.is_none());
+    let has_input_topic = parts(Queue).any(|(queue, _)| has_caller(queue));
     // In the order in which a request passes through them.
     let pairs = [
         (Users, Cdn),
@@ -70,6 +96,8 @@ fn missing_connection<'a>(design: &'a Design, edges: &[Edge]) -> Option<(&'a Par
         (Service, Store),
         (Service, Api),
         (Service, Queue),
+        (Queue, Processor),
+        (Processor, Queue),
         (Queue, Service),
         (Service, Service),
     ];
@@ -77,8 +105,12 @@ fn missing_connection<'a>(design: &'a Design, edges: &[Edge]) -> Option<(&'a Par
         parts(source).flat_map(move |from| parts(target).map(move |to| (source, from, to)))
     });
     let mut missing = candidates.filter(|(source, (from, _), (to, target))| match source {
-        Service if category_of(target) == Service => has_caller(*from) && !is_connected(*to, edges),
+        Service if category_of(target) == Service => {
+            !awaits_output && has_caller(*from) && !is_connected(*to, edges)
+        }
         Cluster => !has_callee(*from),
+        // A job's second topic is for its results.
+        Service if category_of(target) == Queue && awaits_output => !has_caller(*to) && !has_input_topic,
         Service => !has_caller(*to),
         _ => !has_callee(*from) && !has_caller(*to),
     });

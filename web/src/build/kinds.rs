@@ -25,7 +25,7 @@ const fn offer(category: Category, system: &'static str, product: &'static str) 
 }
 
 /// Every offer. The first of each category is its default.
-static OFFERS: [Offer; 18] = [
+static OFFERS: [Offer; 19] = [
     offer(Category::Users, "users", ""),
     offer(Category::Cdn, "cdn", ""),
     offer(Category::Balancer, "haproxy", "HAProxy"),
@@ -42,6 +42,7 @@ static OFFERS: [Offer; 18] = [
     offer(Category::Store, "etcd", "etcd"),
     offer(Category::Queue, "kafka", "Kafka"),
     offer(Category::Queue, "rabbitmq", "RabbitMQ"),
+    offer(Category::Processor, "flink", "Flink"),
     offer(Category::Api, "api", ""),
     offer(Category::Cluster, "kubernetes", ""),
 ];
@@ -55,7 +56,7 @@ pub struct Kind {
 }
 
 /// The categories, in the order of the palette.
-pub static KINDS: [Kind; 9] = [
+pub static KINDS: [Kind; 10] = [
     Kind { category: Category::Users, icon: "i-users", name: "users" },
     Kind { category: Category::Cdn, icon: "i-cdn", name: "cdn" },
     Kind { category: Category::Balancer, icon: "i-balance", name: "lb" },
@@ -63,6 +64,7 @@ pub static KINDS: [Kind; 9] = [
     Kind { category: Category::Cache, icon: "i-bolt", name: "cache" },
     Kind { category: Category::Store, icon: "i-store", name: "db" },
     Kind { category: Category::Queue, icon: "i-queue", name: "queue" },
+    Kind { category: Category::Processor, icon: "i-dataflow", name: "flink" },
     Kind { category: Category::Api, icon: "i-api", name: "api" },
     Kind { category: Category::Cluster, icon: "i-containers", name: "k8s" },
 ];

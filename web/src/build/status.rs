@@ -144,17 +144,21 @@ impl Status {
         has_changed
     }
 
-    /// Assigns charges to the payment provider, stale reads to the cache, and lost writes to the part that lost them.
+    /// Assigns charges to the payment provider, stale reads to the cache, duplicate and missing records to the
+    /// consumer, and lost writes to the part that lost them.
     fn locate_findings(&self, experiment: &Experiment, run: &Run<'_>) -> Vec<(usize, Subject, u64)> {
         let parts = &self.design.parts;
         let provider = (0..parts.len()).find(|part| run.design().effect_of(*part) == Some(Effect::Charge));
         let lookup = parts.iter().flat_map(|part| &part.steps).find(|step| step.kind == StepKind::LookAside);
         let cache = lookup.and_then(|step| parts.iter().position(|part| part.name == step.to));
+        let consumer = run.design().pipelines().next().map(|pipeline| pipeline.consumer);
         let mut findings = Vec::new();
         for (part, subject, finding) in [
             (provider, Subject::ChargedTwice, Finding::ChargedTwice),
             (provider, Subject::Unshipped, Finding::Unshipped),
             (cache, Subject::StaleRead, Finding::StaleRead),
+            (consumer, Subject::CountedTwice, Finding::CountedTwice),
+            (consumer, Subject::Missing, Finding::Missing),
         ] {
             findings.extend(part.map(|part| (part, subject, run.findings(finding).count() as u64)));
         }
@@ -187,11 +191,10 @@ impl Status {
                 continue;
             }
             // Load balancers, clusters and queues record no calls of their own, but their targets do.
-            let is_passive = matches!(
-                category_of(&self.design.parts[edge.from]),
-                Category::Balancer | Category::Cluster | Category::Queue
-            );
+            let source = category_of(&self.design.parts[edge.from]);
+            let is_passive = matches!(source, Category::Balancer | Category::Cluster | Category::Queue);
             let is_on_edge = |span: &&Span| match span.kind {
+                SpanKind::Serve if source == Category::Processor => usize::from(span.part) == edge.from,
                 SpanKind::Serve => is_passive && usize::from(span.part) == edge.to,
                 SpanKind::Attempt => {
                     (usize::from(span.part), usize::from(span.target)) == (edge.from, edge.to)
@@ -211,7 +214,7 @@ impl Status {
     }
 }
 
-/// Describes the version, the locks, the outbox rows or the compensations of a part, whichever it has.
+/// Describes the version, the locks, the outbox rows, the compensations or the records of a part, whichever it has.
 fn holding(run: &Run<'_>, part: usize, stats: &PartStats) -> Option<(String, bool)> {
     if let Some(version) = run.version(part) {
         let message_id = if version.is_stale { "build-holds-stale" } else { "build-holds-version" };
@@ -221,10 +224,19 @@ fn holding(run: &Run<'_>, part: usize, stats: &PartStats) -> Option<(String, boo
         Some(Effect::Charge) => "build-holds-refunds",
         _ => "build-holds-undone",
     };
+    let reread = run.job_totals(part).reread;
+    let jobs = (0..run.design().parts.len()).filter(|job| run.design().parts[*job].writes_to == Some(part));
+    let records_id = match run.design().parts[part].consumes() {
+        Some(_) => "build-holds-received",
+        None => "build-holds-published",
+    };
     let counts = [
         ("build-holds-locks", run.locks(part) as u64),
         ("build-holds-outbox", run.outbox_rows(part)),
         (undone_id, stats.totals.undone),
+        (records_id, run.pipeline_records(part).unwrap_or(0)),
+        ("build-holds-reread", reread),
+        ("build-holds-written", jobs.map(|job| run.job_totals(job).written).sum()),
     ];
     let (message_id, count) = counts.into_iter().find(|(_, count)| *count > 0)?;
     Some((translate_count(message_id, count), false))

@@ -94,6 +94,22 @@ fn every_offer_can_be_added_wired_and_removed() {
 }
 
 #[test]
+fn the_guide_completes_a_pipeline_around_flink() {
+    let mut scenario = open(EMPTY_DESIGN);
+    add(&mut scenario, Category::Processor);
+    follow_guide(&mut scenario);
+    let mut status = Status::default();
+    status.refresh(&run_for(&scenario, 3), 0.0);
+    let wires: Vec<String> = (status.edges.iter())
+        .map(|edge| format!("{} {}", status.design.parts[edge.from].name, status.design.parts[edge.to].name))
+        .collect();
+    for wire in ["service queue", "queue flink", "flink queue2", "queue2 service2"] {
+        assert!(wires.iter().any(|other| other == wire), "{wires:?}");
+    }
+    assert_eq!((status.dots.len(), status.bottleneck), (wires.len(), None), "{}", status.headline);
+}
+
+#[test]
 fn a_wire_that_makes_no_sense_is_refused_with_both_names() {
     let mut scenario = open(EMPTY_DESIGN);
     add(&mut scenario, Category::Users);

@@ -1,7 +1,7 @@
 //! The verdict strip of a design, and the verdicts of single parts.
 
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
-use netsplit_lab::run::design::CHARGED_ONCE;
+use netsplit_lab::run::design::{CHARGED_ONCE, EXACTLY_ONCE};
 use netsplit_lab::{CheckResult, Experiment, Grade};
 
 use super::model::BuildMsg;
@@ -66,9 +66,10 @@ fn findings_cell(experiment: &Experiment) -> (VerdictCell, Option<Subject>) {
         );
     }
     let promises = experiment.design().map(|run| run.design().promises()).unwrap_or_default();
-    let charges = promises.iter().any(|promise| promise.id == CHARGED_ONCE);
-    let (tone, title, detail) = match (promises.is_empty(), charges) {
+    let has = |id: &str| promises.iter().any(|promise| promise.id == id);
+    let (tone, title, detail) = match (promises.is_empty(), has(CHARGED_ONCE)) {
         (true, _) => (Tone::Plain, "build-no-checks", "build-nothing-to-check"),
+        _ if has(EXACTLY_ONCE) => (Tone::Ok, "build-exactly-once", "build-no-duplicates"),
         (false, true) => (Tone::Ok, "build-charged-once", "build-nothing-lost"),
         (false, false) => (Tone::Ok, "build-no-data-lost", "build-writes-kept"),
     };

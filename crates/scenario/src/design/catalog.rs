@@ -28,6 +28,8 @@ pub enum Category {
     Queue,
     /// A Kubernetes cluster, whose pods run the service that it calls.
     Cluster,
+    /// A stream processor, whose job reads one Kafka topic and writes to another.
+    Processor,
 }
 
 impl Category {
@@ -43,13 +45,14 @@ impl Category {
             Self::Store => "store",
             Self::Queue => "queue",
             Self::Cluster => "cluster",
+            Self::Processor => "processor",
         }
     }
 
     /// Looks up a category by its id.
     pub fn from_id(id: &str) -> Option<Self> {
-        use Category::{Api, Balancer, Cache, Cdn, Cluster, Queue, Service, Store, Users};
-        [Users, Service, Cache, Cdn, Api, Balancer, Store, Queue, Cluster]
+        use Category::{Api, Balancer, Cache, Cdn, Cluster, Processor, Queue, Service, Store, Users};
+        [Users, Service, Cache, Cdn, Api, Balancer, Store, Queue, Cluster, Processor]
             .into_iter()
             .find(|category| category.id() == id)
     }
@@ -89,6 +92,11 @@ impl PartDecl {
     /// Returns whether the system can have the function of any of these categories.
     pub fn is_any(&self, categories: &[Category]) -> bool {
         categories.iter().any(|other| *other == self.category || Some(*other) == self.second_category)
+    }
+
+    /// Returns whether a stream processor can read from the system and write to it.
+    pub fn is_topic(&self) -> bool {
+        self.algorithm.id == "kafka"
     }
 
     /// Returns the range of [`Part::nodes`], or `None` for a load balancer, whose backends are the instances

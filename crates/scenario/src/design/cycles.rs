@@ -15,9 +15,14 @@ fn edges(design: &Design) -> Vec<Edge<'_>> {
     let mut edges = Vec::new();
     for (index, part) in design.parts.iter().enumerate() {
         let from = part.name.as_str();
-        if let Some(to) = &part.calls {
-            edges.push(Edge { from, to, path: format!("{SYSTEMS}[{index}].calls") });
-        }
+        let path = |field: &str| format!("{SYSTEMS}[{index}].{field}");
+        edges.extend(part.calls.as_deref().map(|to| Edge { from, to, path: path("calls") }));
+        edges.extend(part.writes_to.as_deref().map(|to| Edge { from, to, path: path("writes_to") }));
+        edges.extend(part.reads_from.as_deref().map(|topic| Edge {
+            from: topic,
+            to: from,
+            path: path("reads_from"),
+        }));
         for (number, step) in part.steps.iter().enumerate() {
             let fields = [
                 ("to", Some(&step.to)),

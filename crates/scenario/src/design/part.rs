@@ -31,6 +31,10 @@ pub struct Part {
     pub calls: Option<String>,
     /// A service's steps for each request, in order.
     pub steps: Vec<Step>,
+    /// The Kafka part that a stream processor reads.
+    pub reads_from: Option<String>,
+    /// The Kafka part to which a stream processor writes its results.
+    pub writes_to: Option<String>,
 }
 
 impl Part {
@@ -48,6 +52,11 @@ impl Part {
     pub fn consume_step(&self) -> Option<&Step> {
         self.steps.iter().find(|step| step.kind == StepKind::Consume)
     }
+
+    /// Returns the name of the queue from which a service or a stream processor takes its work.
+    pub fn input(&self) -> Option<&String> {
+        self.consume_step().map(|step| &step.to).or(self.reads_from.as_ref())
+    }
 }
 
 impl Record for Part {
@@ -62,6 +71,8 @@ impl Record for Part {
         visitor.optional("machines", &mut self.machines);
         visitor.optional("calls", &mut self.calls);
         visitor.optional("steps", &mut self.steps);
+        visitor.optional("reads_from", &mut self.reads_from);
+        visitor.optional("writes_to", &mut self.writes_to);
     }
 }
 

@@ -13,6 +13,7 @@ impl Design {
     ///   read, which then runs only on a miss. A second connection to a store writes, and a second one to a
     ///   cache invalidates.
     /// - A connection from a queue makes the service `to` consume from it.
+    /// - A stream processor reads from the queue that is connected to it, and writes to the one that it is connected to.
     ///
     /// To ask whether a connection is possible, call this on a clone.
     ///
@@ -41,6 +42,10 @@ impl Design {
                 changed = target.clone();
                 changed.steps.insert(0, Step::new(StepKind::Consume, from));
             }
+            Category::Queue if target_decl.category == Category::Processor => {
+                changed = Part { reads_from: Some(from.to_owned()), ..target.clone() };
+            }
+            Category::Processor => changed.writes_to = Some(to.to_owned()),
             Category::Queue => return Err(ProblemMessage::new("problem-wire-consumer", &names)),
             category if category.callees().is_empty() => {
                 return Err(ProblemMessage::new("problem-wire-passive", &names));
@@ -74,6 +79,14 @@ impl Design {
             let path = format!("{SYSTEMS}[{index}]");
             if let Some(callee) = &part.calls {
                 problems.extend(wiring.check_calls(&format!("{path}.calls"), part, decl, callee).err());
+            }
+            if let Some(name) = &part.reads_from {
+                let path = format!("{path}.reads_from");
+                let topic = wiring.check_topic(&path, part, name);
+                problems.extend(topic.and_then(|topic| wiring.check_only_consumer(&path, part, topic)).err());
+            }
+            if let Some(name) = &part.writes_to {
+                problems.extend(wiring.check_topic(&format!("{path}.writes_to"), part, name).err());
             }
             if let Some(cluster) = self.cluster_of(catalog, &part.name)
                 && decl.category == Category::Service
@@ -183,6 +196,17 @@ impl<'a> Wiring<'a> {
         self.check_target(path, part, callee, decl.category.callees(), message_id).map(drop)
     }
 
+    /// Checks that a stream processor can use the part `name`.
+    fn check_topic(&self, path: &str, job: &Part, name: &str) -> Result<&'a Part, Problem> {
+        let (topic, decl) = self.find(path, name)?;
+        let names = [("from", job.label()), ("to", topic.label())];
+        if decl.is_topic() {
+            Ok(topic)
+        } else {
+            Err(conflict(path, "problem-wire-topic", &names, "the name of a Kafka part"))
+        }
+    }
+
     fn check_step(&self, path: &str, part: &Part, index: usize) -> Result<(), Problem> {
         let step = &part.steps[index];
         let field = |name: &str| format!("{path}.{name}");
@@ -240,11 +264,14 @@ impl<'a> Wiring<'a> {
             let names = [("from", part.label())];
             return Err(conflict(&format!("{path}.do"), "problem-wire-consume-first", &names, ""));
         }
-        let consumes = |other: &&Part| other.consume_step().is_some_and(|step| step.to == queue.name);
-        match self.design.parts.iter().find(consumes) {
+        self.check_only_consumer(&format!("{path}.to"), part, queue)
+    }
+
+    fn check_only_consumer(&self, path: &str, part: &Part, queue: &Part) -> Result<(), Problem> {
+        match self.design.parts.iter().find(|other| other.input() == Some(&queue.name)) {
             Some(first) if first.name != part.name => {
                 let names = [("from", part.label()), ("to", queue.label()), ("first", first.label())];
-                Err(conflict(&format!("{path}.to"), "problem-wire-two-consumers", &names, "another queue"))
+                Err(conflict(path, "problem-wire-two-consumers", &names, "another queue"))
             }
             _ => Ok(()),
         }

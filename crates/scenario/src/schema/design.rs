@@ -61,6 +61,10 @@ fn part(decl: &PartDecl, catalog: &DesignCatalog) -> Value {
         fields["nodes"] =
             json!({"type": "integer", "minimum": count.min, "maximum": count.max, "default": count.default});
     }
+    if decl.category == Category::Processor {
+        fields["reads_from"] = part_name.clone();
+        fields["writes_to"] = part_name.clone();
+    }
     if !decl.category.callees().is_empty() {
         fields["calls"] = part_name;
     }

@@ -91,6 +91,7 @@ fn basics(page: &Page<'_>, part: &Part, form: &Form<'_>) -> El {
     let (nodes_label, calls_label) = match category_of(part) {
         Category::Service => ("build-instances", "build-calls-label"),
         Category::Cluster => ("build-worker-nodes", "build-runs-label"),
+        Category::Processor => ("build-task-managers", "build-calls-label"),
         _ => ("label-nodes", "build-calls-label"),
     };
     let nodes = count.filter(|_| cluster.is_none()).map(|count| {
@@ -119,8 +120,21 @@ fn basics(page: &Page<'_>, part: &Part, form: &Form<'_>) -> El {
     fragment()
         .child(form.text("title", &translate("build-name-label", &[]), part.label().to_owned()))
         .child(calls)
+        .child((category_of(part) == Category::Processor).then(|| topics(page, part, form)))
         .child((category_of(part) == Category::Service).then(|| deployment(page, part, cluster)))
         .child(nodes)
+}
+
+/// Renders the choice of the topics that a stream processor reads and writes.
+fn topics(page: &Page<'_>, job: &Part, form: &Form<'_>) -> El {
+    let options = steps::part_options(page, job, &[Category::Queue], true);
+    let fields = [
+        ("reads_from", "build-reads-from", &job.reads_from),
+        ("writes_to", "build-writes-to", &job.writes_to),
+    ];
+    fragment().children(fields.map(|(id, label_id, topic)| {
+        form.choice(id, &translate(label_id, &[]), &options, topic.as_deref().unwrap_or_default())
+    }))
 }
 
 /// Renders the button that deploys a service on Kubernetes, or that selects the cluster on which it runs.

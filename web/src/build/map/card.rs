@@ -151,10 +151,10 @@ impl Card<'_> {
                 (load >= HIGH_LOAD).then_some("c-warn"),
             ),
             None => {
-                let label = if category_of(part) == Category::Users {
-                    raw_message("build-requests")
-                } else {
-                    raw_message("build-calls")
+                let label = match category_of(part) {
+                    Category::Users => raw_message("build-requests"),
+                    Category::Processor => raw_message("build-records"),
+                    _ => raw_message("build-calls"),
                 };
                 figure(Some(format::count(stats.rate.round() as u64)), label, None)
             }

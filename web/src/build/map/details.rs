@@ -87,6 +87,8 @@ pub(super) fn badge(status: &Status, part: usize) -> Option<El> {
             Subject::ChargedTwice => "build-badge-charged-twice",
             Subject::Lost => "build-badge-lost",
             Subject::Unshipped => "build-badge-unshipped",
+            Subject::CountedTwice => "build-badge-duplicates",
+            Subject::Missing => "build-badge-missing",
             _ => "build-badge-stale",
         };
         return Some(el("p").class("build-badge bad").child(translate_count(message_id, *count)));

@@ -28,10 +28,11 @@ pub(super) fn annotated_part(page: &Page<'_>, status: &Status) -> Option<usize> 
     status.design.parts.iter().position(|part| part.name == name)
 }
 
-/// Returns the database or queue that a moment is about, if its callout points at one of that part's nodes.
+/// Returns the database, queue or stream processor that a moment is about, if its callout points at one of that part's nodes.
 pub fn part_to_open<'a>(subjects: &'a [String], design: &Design) -> Option<&'a str> {
     let (name, _) = subjects.first()?.split_once('.')?;
-    matches!(category_of(design.part(name)?), Category::Store | Category::Queue).then_some(name)
+    matches!(category_of(design.part(name)?), Category::Store | Category::Queue | Category::Processor)
+        .then_some(name)
 }
 
 /// Renders the callout next to a part's card. A narrow map has no room there, and keeps a strip of the card free.

@@ -2,7 +2,9 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::run::design::{ACKNOWLEDGED_KEPT, CHARGED_ONCE, Effect, FRESH_CACHE, PAID_SHIPPED};
+use netsplit_lab::run::design::{
+    ACKNOWLEDGED_KEPT, CHARGED_ONCE, EXACTLY_ONCE, Effect, FRESH_CACHE, PAID_SHIPPED,
+};
 use netsplit_lab::scenario::design::Category;
 
 use super::Subject;
@@ -18,11 +20,13 @@ use crate::widgets::icons::icon;
 use crate::widgets::svg::run_marker_icon;
 
 /// Each end-to-end problem, with the guarantee that it violates and the id of its label.
-const PROBLEMS: [(Subject, &str, &str); 4] = [
+const PROBLEMS: [(Subject, &str, &str); 6] = [
     (Subject::ChargedTwice, CHARGED_ONCE, "build-count-charged-twice"),
     (Subject::Unshipped, PAID_SHIPPED, "build-count-unshipped"),
     (Subject::Lost, ACKNOWLEDGED_KEPT, "build-count-lost"),
     (Subject::StaleRead, FRESH_CACHE, "build-count-stale"),
+    (Subject::CountedTwice, EXACTLY_ONCE, "build-count-duplicates"),
+    (Subject::Missing, EXACTLY_ONCE, "build-count-missing"),
 ];
 
 /// One total of one run.

@@ -1,7 +1,7 @@
 //! Says why a request went wrong, or what it spent its time on.
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::run::design::{Effect, Ending, SegmentKind, SpanKind};
+use netsplit_lab::run::design::{Action, Effect, Ending, SegmentKind, SpanKind};
 
 use super::waterfall::Row;
 use super::{Case, Subject};
@@ -38,6 +38,7 @@ pub(super) fn reasons(case: &Case<'_>) -> Vec<Reason> {
         explainer.explain_delay(index);
         explainer.explain_ending(index);
         explainer.explain_effect(index);
+        explainer.explain_record(index);
     }
     let mut reasons = explainer.reasons;
     netsplit_lab::small::sort_by_key(&mut reasons, |reason| reason.at);
@@ -141,6 +142,29 @@ impl Explainer<'_> {
             // This follows a timeout that happens at the same instant.
             (reason.is_harm, reason.at) = (true, span.end + 1);
         }
+    }
+
+    /// Follows a duplicate or missing record through its topic, its job and its consumer.
+    fn explain_record(&mut self, index: usize) {
+        let case = self.case;
+        let row = &case.rows[index];
+        let is_alike = |other: &Row| (other.part(), other.span.action) == (row.part(), row.span.action);
+        let is_repeat = case.rows.iter().any(|other| is_alike(other) && other.end() < row.end());
+        let has_result = case.rows.iter().any(|other| case.is_job(other));
+        let (name, is_harm) = match (case.subject, row.span.action, case.is_job(row)) {
+            (Subject::CountedTwice, _, true) => (if is_repeat { "recomputed" } else { "computed" }, false),
+            (Subject::CountedTwice, Action::Consume, _) if is_repeat => ("received-again", true),
+            (Subject::Missing, _, true) => ("undelivered", true),
+            (Subject::Missing, Action::Publish, _) if row.is_acknowledged_write() => {
+                if has_result {
+                    ("acknowledged", false)
+                } else {
+                    ("no-result", true)
+                }
+            }
+            _ => return,
+        };
+        self.add(index, Anchor::End, name, &[("time", format::time(row.span.end))]).is_harm = is_harm;
     }
 
     fn explain_effect(&mut self, index: usize) {

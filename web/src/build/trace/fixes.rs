@@ -14,6 +14,8 @@ use crate::setup::params::describe_value;
 const MAX_FIXES: usize = 4;
 /// The number of consecutive failures after which a suggested circuit breaker opens.
 const BREAKER_FAILURES: u64 = 5;
+/// The longest transaction timeout that Kafka accepts by default (`transaction.max.timeout.ms`), in nanoseconds.
+const MAX_TRANSACTION_TIMEOUT: u64 = 900_000_000_000;
 /// The settings that keep acknowledged writes in the databases and brokers that have them, as `(parameter, value,
 /// name of the message)`.
 const DURABLE_SETTINGS: [(&str, &str, &str); 7] = [
@@ -76,7 +78,7 @@ impl Advisor<'_> {
             Subject::ChargedTwice if is_charge => {
                 self.add(&step, "idempotency_key", true.into(), "idempotency");
                 if row.has_timed_out() {
-                    self.scale_timeout(&step, |timeout| timeout * 3, "timeout");
+                    self.scale_timeout(&step, "timeout", |timeout| timeout * 3, "timeout");
                     self.add(&step, "retries", 0.into(), "no-retries");
                 }
             }
@@ -94,6 +96,7 @@ impl Advisor<'_> {
                     }
                 }
             }
+            Subject::CountedTwice | Subject::Missing if case.is_job(row) => _ = self.advise_job(&target),
             Subject::Failed | Subject::Slow => {
                 if row.has_timed_out() {
                     self.fail_fast(&step);
@@ -104,6 +107,24 @@ impl Advisor<'_> {
             }
             _ => {}
         }
+    }
+
+    /// Suggests the next of the settings that exactly-once output needs.
+    fn advise_job(&mut self, job: &Place) -> Option<()> {
+        let parts = &self.case.design.parts;
+        let index =
+            parts.iter().position(|part| Some(&part.name) == parts[job.parts[1]].writes_to.as_ref())?;
+        let topic = Place { prefix: parts[index].name.clone(), parts: [job.parts[1], index] };
+        let is_transactional = self.param(job, "sink")?.default == "transactional";
+        match self.case.subject {
+            Subject::Missing if is_transactional => {
+                self.scale_timeout(&topic, "transaction", |_| MAX_TRANSACTION_TIMEOUT, "transaction-timeout");
+            }
+            Subject::Missing => {}
+            _ if is_transactional => self.add(&topic, "isolation", "read_committed".into(), "read-committed"),
+            _ => self.add(job, "sink", "transactional".into(), "transactional-sink"),
+        }
+        Some(())
     }
 
     fn step(&self, parts: [usize; 2], index: usize) -> Place {
@@ -127,13 +148,13 @@ impl Advisor<'_> {
         if self.param(step, "breaker").is_some_and(|decl| decl.default.as_u64() == Some(0)) {
             self.add(step, "breaker", BREAKER_FAILURES.into(), "breaker");
         }
-        self.scale_timeout(step, |timeout| timeout / 5, "short-timeout");
+        self.scale_timeout(step, "timeout", |timeout| timeout / 5, "short-timeout");
     }
 
-    fn scale_timeout(&mut self, step: &Place, scale: fn(u64) -> u64, name: &str) {
-        let timeout = self.param(step, "timeout").and_then(|decl| from_value::<Duration>(&decl.default).ok());
+    fn scale_timeout(&mut self, place: &Place, id: &str, scale: fn(u64) -> u64, name: &str) {
+        let timeout = self.param(place, id).and_then(|decl| from_value::<Duration>(&decl.default).ok());
         if let Some(timeout) = timeout {
-            self.add(step, "timeout", to_value(&Duration(scale(timeout.nanos()))), name);
+            self.add(place, id, to_value(&Duration(scale(timeout.nanos()))), name);
         }
     }
 

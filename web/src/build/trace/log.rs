@@ -48,7 +48,7 @@ pub struct RequestLog {
     /// The time of each order's first charge, in ascending order.
     paid_at: Vec<u64>,
     /// The requests with each of [`Subject::FINDINGS`] at the cursor.
-    found: [Vec<u32>; 4],
+    found: [Vec<u32>; Subject::FINDINGS.len()],
     losses: Vec<LostRequest>,
     /// A sample of `found`.
     pub flagged: Vec<Sample>,

@@ -45,6 +45,10 @@ pub enum Subject {
     Lost,
     Unshipped,
     StaleRead,
+    /// The consumer of a stream processor's results received its record again.
+    CountedTwice,
+    /// That consumer never received its record.
+    Missing,
     Failed,
     /// Nothing went wrong, so only its response time is of interest.
     Slow,
@@ -52,7 +56,8 @@ pub enum Subject {
 
 impl Subject {
     /// The end-to-end problems, most serious first.
-    pub const FINDINGS: [Self; 4] = [Self::ChargedTwice, Self::Lost, Self::Unshipped, Self::StaleRead];
+    pub const FINDINGS: [Self; 6] =
+        [Self::ChargedTwice, Self::Lost, Self::Missing, Self::CountedTwice, Self::Unshipped, Self::StaleRead];
 
     /// Returns the numbers of the requests with this property, with the most relevant last.
     pub fn requests(self, experiment: &Experiment) -> Vec<u32> {
@@ -62,6 +67,8 @@ impl Subject {
             Self::ChargedTwice => found(Finding::ChargedTwice),
             Self::Unshipped => found(Finding::Unshipped),
             Self::StaleRead => found(Finding::StaleRead),
+            Self::CountedTwice => found(Finding::CountedTwice),
+            Self::Missing => found(Finding::Missing),
             Self::Lost => experiment.lost_requests().iter().map(|lost| lost.request).collect(),
             Self::Failed | Self::Slow => {
                 // At the end of a run, the verdict is about all of it.
@@ -83,6 +90,8 @@ impl Subject {
             Self::Lost => "build-found-lost",
             Self::Unshipped => "build-found-unshipped",
             Self::StaleRead => "build-found-stale",
+            Self::CountedTwice => "build-found-duplicates",
+            Self::Missing => "build-found-missing",
             Self::Failed => "build-slowest-failures",
             Self::Slow => "build-slowest-successes",
         };
@@ -113,6 +122,10 @@ impl Case<'_> {
     fn step_to_bottleneck(&self, row: &Row) -> Option<(usize, usize)> {
         let name = &self.design.parts[self.bottleneck?].name;
         self.design.parts[row.part()].steps.iter().position(|step| step.to == *name).zip(self.bottleneck)
+    }
+
+    fn is_job(&self, row: &Row) -> bool {
+        self.design.parts[row.part()].reads_from.is_some()
     }
 
     /// Returns whether a row is an acknowledged write that was lost later.
@@ -170,7 +183,9 @@ impl TraceSheet {
             finding.unwrap_or(if root.ending.is_failure() { Subject::Failed } else { Subject::Slow });
         let mut similar = finding.map_or_else(|| subject.requests(experiment), |it| log.found(it).to_vec());
         let count = similar.len();
-        similar.drain(..count.saturating_sub(MAX_REQUESTS));
+        // All duplicates in one window count for its first request.
+        similar.dedup();
+        similar.drain(..similar.len().saturating_sub(MAX_REQUESTS));
 
         let rows = waterfall::rows(&trace, experiment, design);
         let loss = log.loss_of(request);

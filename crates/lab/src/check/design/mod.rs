@@ -17,7 +17,7 @@ use crate::check::promises::{CheckResult, Evidence, Scope, run_checks};
 use crate::check::terms::checkable_ids;
 use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
-use crate::i18n::text::translate;
+use crate::i18n::text::{render_text, translate};
 use crate::run::design::{ACKNOWLEDGED_KEPT, Finding};
 use crate::run::experiment::Experiment;
 use crate::run::timeline::entry::{EntryKind, Origin};
@@ -110,11 +110,11 @@ pub(super) fn end_to_end_evidence(design: &Experiment, id: &str) -> Option<Evide
     }
     // Only the first case of each finding is reported as a violation, so count the others here.
     let evidence = evidence_for_promise(design, id)?;
-    let finding = Finding::ALL.iter().find(|finding| finding.promise() == id)?;
-    Some(Evidence {
-        count: evidence.count.max(design.design()?.findings(*finding).count() as u64),
-        ..evidence
-    })
+    let run = design.design()?;
+    let findings = Finding::ALL.iter().filter(|finding| finding.promise() == id);
+    let cases =
+        findings.map(|finding| run.findings(*finding).count() as u64).reduce(|sum, count| sum + count)?;
+    Some(Evidence { count: evidence.count.max(cases), ..evidence })
 }
 
 fn lost_request_evidence(design: &Experiment) -> Evidence {
@@ -142,6 +142,9 @@ fn lost_request_evidence(design: &Experiment) -> Evidence {
 /// The parts' warnings about their settings.
 pub(super) fn part_warnings(design: &Experiment) -> Vec<String> {
     let mut warnings = missing_shard_warnings(design);
+    if let Some(run) = design.design() {
+        warnings.extend(run.design().job_warnings().iter().map(|text| render_text(text, |_| String::new())));
+    }
     for name in design.member_names() {
         let own = design.part(name).map(|part| part.diagnostics().setting_warnings()).unwrap_or_default();
         warnings.extend(own.into_iter().map(|warning| with_part_title(design, name, warning)));

@@ -114,7 +114,9 @@ fn design_report(experiment: &Experiment, run: Run<'_>) -> DesignReport {
     let bottleneck = run.bottleneck();
     let mut affected_requests = BTreeMap::new();
     let mut add = |promise: &str, requests: &mut dyn Iterator<Item = u32>| {
-        let requests: Vec<u32> = requests.take(MAX_LISTED_REQUESTS).collect();
+        // Duplicates and missing records violate the same guarantee.
+        let earlier: Vec<u32> = affected_requests.remove(promise).unwrap_or_default();
+        let requests: Vec<u32> = earlier.into_iter().chain(requests).take(MAX_LISTED_REQUESTS).collect();
         if !requests.is_empty() {
             affected_requests.insert(promise.to_owned(), requests);
         }

@@ -35,6 +35,13 @@ pub(in crate::run) fn build(scenario: &Scenario) -> (BuiltSystem, DesignState) {
         if spec.cluster_of(index).is_some() {
             spec.parts[index].nodes = processes.nodes.len() as u32;
         }
+        if let Some((algorithm, member)) = &systems[index] {
+            let part = &mut spec.parts[index];
+            part.settings = resolve_settings(algorithm.params, &[&member.system.params]);
+            if part.category == Category::Processor {
+                part.nodes = member.system.nodes.unwrap_or(algorithm.nodes.2);
+            }
+        }
     }
 
     let mut members = Vec::new();
@@ -43,7 +50,8 @@ pub(in crate::run) fn build(scenario: &Scenario) -> (BuiltSystem, DesignState) {
         let Some((algorithm, mut member)) = system else { continue };
         let (name, needs) = (spec.parts[index].name.clone(), spec.member_needs(index, algorithm));
         apply_needs(&mut member, &name, &needs);
-        let settings = resolve_settings(algorithm.params, &[&member.system.params]);
+        let mut settings = resolve_settings(algorithm.params, &[&member.system.params]);
+        settings.set_attachment(needs.attachment);
         members.push(MemberSetup { name, algorithm, settings, scenario: member });
         workloads.push(needs.workload);
     }
@@ -51,6 +59,9 @@ pub(in crate::run) fn build(scenario: &Scenario) -> (BuiltSystem, DesignState) {
         let build = |(member, workload): (&MemberSetup, &_)| {
             let mut setup = system_setup(&member.scenario, member.algorithm);
             setup.workload.clone_from(workload);
+            if !member.settings.attachment().is_empty() {
+                setup.settings.set_attachment(member.settings.attachment().to_vec());
+            }
             // A design offers no action that adds a node.
             setup.spares = 0;
             let built = setup::build_from(&member.scenario, member.algorithm, setup);
@@ -88,6 +99,8 @@ fn to_part(design: &Design, part: &Part, member_category: Option<Category>) -> s
     converted.nodes = part.nodes.unwrap_or(converted.nodes);
     converted.settings = resolve_settings(kind.map_or(&[], |kind| kind.params), &[&part.params]);
     converted.calls = part.calls.as_ref().and_then(index_of);
+    converted.reads_from = part.reads_from.as_ref().and_then(index_of);
+    converted.writes_to = part.writes_to.as_ref().and_then(index_of);
     converted.steps = part.steps.iter().filter_map(to_step).collect();
     converted.restart_time = part.restart_time.0;
     converted

@@ -32,7 +32,8 @@ pub use netsplit_protocols::systems::design::report::{
     Bottleneck, PartStats, Segment, SegmentKind, Trace, Version, Workers,
 };
 pub use netsplit_protocols::systems::design::{
-    ACKNOWLEDGED_KEPT, Action, CHARGED_ONCE, Ending, FRESH_CACHE, Finding, PAID_SHIPPED, Run, Span, SpanKind,
+    ACKNOWLEDGED_KEPT, Action, CHARGED_ONCE, EXACTLY_ONCE, Ending, FRESH_CACHE, Finding, PAID_SHIPPED, Run,
+    Span, SpanKind,
 };
 
 /// Calls a function through a pointer that the compiler cannot resolve, which lets `xtask::split` move the function

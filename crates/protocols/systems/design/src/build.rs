@@ -14,6 +14,7 @@ use netsplit_sim::{Cluster, NodeId, Simulation, draw};
 
 use crate::ledger::Ledger;
 use crate::node::api::Api;
+use crate::node::bridge::Bridge;
 use crate::node::cache::{Cache, Shard};
 use crate::node::caller::Caller;
 use crate::node::cdn::Edge;
@@ -179,6 +180,16 @@ impl Builder<'_> {
                 nodes.map(|_| Role::Api(Api::new(ApiConfig::of(settings), salt))).collect()
             }
             Category::Service => nodes.map(|node| Role::Service(self.service(index, node))).collect(),
+            Category::Processor => {
+                let member = |part: Option<usize>| self.layout.members[part?];
+                let (input, output) = (member(part.reads_from), member(part.writes_to));
+                let bridge = member(Some(index)).map(|job| Bridge { job, input, output });
+                let is_worker =
+                    |node: u32| design.node_names(index).any(|name| name == self.metas[node as usize].name);
+                nodes
+                    .map(|node| bridge.filter(|_| is_worker(node)).map_or(Role::StandIn, Role::Bridge))
+                    .collect()
+            }
             Category::Balancer | Category::Store | Category::Queue | Category::Cluster => {
                 nodes.map(|_| Role::StandIn).collect()
             }

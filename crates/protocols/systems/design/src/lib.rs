@@ -12,7 +12,9 @@ mod ledger;
 mod message;
 mod node;
 pub mod params;
+mod pipeline;
 mod promises;
+mod record_board;
 pub mod report;
 mod scene;
 mod sparse;
@@ -26,7 +28,8 @@ use netsplit_sim::declare::{ActionKind, Layout, NodeRole};
 pub use build::{BuiltMember, build};
 pub use ledger::span::{Action, Ending, Span, SpanKind};
 pub use ledger::{Finding, Totals};
-pub use promises::{ACKNOWLEDGED_KEPT, CHARGED_ONCE, FRESH_CACHE, PAID_SHIPPED};
+pub use pipeline::Pipeline;
+pub use promises::{ACKNOWLEDGED_KEPT, CHARGED_ONCE, EXACTLY_ONCE, FRESH_CACHE, PAID_SHIPPED};
 pub use report::Run;
 pub use spec::{Category, Design, PART_KINDS, PartKind};
 
@@ -45,7 +48,7 @@ pub static DESIGN: Algorithm = Algorithm {
     id: "design",
     pattern: &ARCHITECTURE,
     nodes: (0, 0, 0),
-    // Indexed by `Category`. The last four are for the stand-ins of existing systems' servers.
+    // Indexed by `Category`. The last five are for the stand-ins of existing systems' servers.
     roles: &[
         NodeRole { id: "users", prefix: "c", tier: 0, client: true },
         NodeRole { id: "service", prefix: "n", tier: 3, client: false },
@@ -56,6 +59,7 @@ pub static DESIGN: Algorithm = Algorithm {
         NodeRole { id: "store", prefix: "n", tier: 4, client: false },
         NodeRole { id: "queue", prefix: "n", tier: 4, client: false },
         NodeRole { id: "cluster", prefix: "n", tier: 2, client: false },
+        NodeRole { id: "processor", prefix: "n", tier: 4, client: false },
     ],
     operations: &[Object::WORK],
     messages: message::Kind::KINDS,
@@ -69,6 +73,7 @@ pub static DESIGN: Algorithm = Algorithm {
         Invariant::equivalent_to(CHARGED_ONCE, CHARGED_ONCE),
         Invariant::equivalent_to(PAID_SHIPPED, PAID_SHIPPED),
         Invariant::equivalent_to(FRESH_CACHE, FRESH_CACHE),
+        Invariant::equivalent_to(EXACTLY_ONCE, EXACTLY_ONCE),
     ],
     build: |setup| build(&Design::default(), setup, Vec::new()),
     ..Algorithm::DEFAULTS

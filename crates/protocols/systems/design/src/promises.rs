@@ -13,17 +13,20 @@ pub const PAID_SHIPPED: &str = "paid_shipped";
 pub const FRESH_CACHE: &str = "fresh_cache";
 /// No write is lost after the user was told that it succeeded.
 pub const ACKNOWLEDGED_KEPT: &str = "acknowledged_kept";
+/// The consumer of a stream processor's results receives each acknowledged input record exactly once.
+pub const EXACTLY_ONCE: &str = "exactly_once_end_to_end";
 
 const fn unpromised(id: &'static str, aspect: Aspect, assuming: &'static [Condition]) -> Promise {
     Promise { id, aspect, promised: false, assuming, sentence: "" }
 }
 
-/// A design can only make the last three likely, because a crash between two steps can always violate them.
-pub(crate) const ALL: [Promise; 4] = [
+/// A design can only make the last four likely, because a crash between two steps can always violate them.
+pub(crate) const ALL: [Promise; 5] = [
     unpromised(CHARGED_ONCE, Aspect::Consistency, &[Condition::NoDiskLost]),
     unpromised(PAID_SHIPPED, Aspect::Consistency, &[]),
     unpromised(FRESH_CACHE, Aspect::Consistency, &[]),
     unpromised(ACKNOWLEDGED_KEPT, Aspect::Durability, &[]),
+    unpromised(EXACTLY_ONCE, Aspect::Consistency, &[]),
 ];
 
 impl Design {
@@ -35,6 +38,7 @@ impl Design {
             CHARGED_ONCE => self.has_effect(Effect::Charge),
             PAID_SHIPPED => self.has_effect(Effect::Charge) && self.has_effect(Effect::Ship),
             FRESH_CACHE => self.has_cache_without_expiry() && has_step(&[Verb::Write]),
+            EXACTLY_ONCE => self.pipelines().next().is_some(),
             _ => has_step(&[Verb::Write, Verb::Publish, Verb::Outbox]),
         };
         let promise = |promise: Promise| Promise {
@@ -44,7 +48,7 @@ impl Design {
         ALL.into_iter().filter(applies).map(promise).collect()
     }
 
-    fn steps(&self) -> impl Iterator<Item = &Step> {
+    pub(crate) fn steps(&self) -> impl Iterator<Item = &Step> {
         self.parts.iter().flat_map(|part| &part.steps)
     }
 

@@ -1,4 +1,5 @@
-//! The design's metrics, and its picture in exports: a box per part, and a table of their statistics.
+//! The design's metrics, and its picture in exports: a box per part, and a table of their statistics. A design
+//! with a pipeline has a [board of its records](record_board) instead.
 //!
 //! Stories can spotlight nodes, and each part's box by the part's name.
 
@@ -8,10 +9,10 @@ use netsplit_sim::scene::{
 use netsplit_sim::text;
 use netsplit_sim::view::ClusterView;
 
-use crate::Measured;
 use crate::ledger::Finding;
 use crate::report::{PartStats, Run};
 use crate::spec::{Category, Design};
+use crate::{Measured, record_board};
 
 impl Design {
     /// Returns each part's column in a picture: the length of the longest chain of calls and messages to it.
@@ -22,9 +23,8 @@ impl Design {
         for _ in &self.parts {
             for (index, part) in self.parts.iter().enumerate() {
                 let calls = part.calls.into_iter().chain(part.steps.iter().flat_map(|step| step.targets()));
-                for (from, to) in
-                    calls.map(|to| (index, to)).chain(part.consumes().map(|queue| (queue, index)))
-                {
+                let input = part.consumes().or(part.reads_from).map(|queue| (queue, index));
+                for (from, to) in calls.chain(part.writes_to).map(|to| (index, to)).chain(input) {
                     columns[to] = columns[to].max(columns[from] + 1);
                 }
             }
@@ -99,6 +99,9 @@ pub(crate) fn build(run: &Run<'_>) -> Scene {
         Chip::new(text!("scene-design-legend-bottleneck")),
         Chip::new(text!("scene-design-legend-part")).fill(Fill::Tinted),
     ];
+    if let Some(delivery) = run.ledger().streams.deliveries.first() {
+        record_board::draw(run, delivery, &mut scene);
+    }
     scene.counters = counters(run);
     scene
 }
@@ -121,6 +124,8 @@ fn counters(run: &Run<'_>) -> Vec<Counter> {
                 Finding::ChargedTwice => text!("scene-design-charged-twice"),
                 Finding::Unshipped => text!("scene-design-unshipped"),
                 Finding::StaleRead => text!("scene-design-stale-reads"),
+                Finding::CountedTwice => text!("scene-design-duplicates"),
+                Finding::Missing => text!("scene-design-missing"),
             };
             Counter::problem(label, count, Tone::Bad)
         },

@@ -17,6 +17,8 @@ const CLIENT_HEAD_START: Nanos = 10 * MICROSECOND;
 
 /// The prefix of a cluster's worker nodes.
 const WORKER_PREFIX: &str = "worker";
+/// The prefix of a stream processor's workers.
+const TASK_MANAGER_PREFIX: &str = "tm";
 
 /// The purpose of a part, which determines how it can be wired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,6 +42,8 @@ pub enum Category {
     Queue,
     /// A Kubernetes cluster, whose pods run the service that it calls.
     Cluster,
+    /// An existing stream processor, whose job reads one topic and writes to another.
+    Processor,
 }
 
 impl Category {
@@ -49,6 +53,7 @@ impl Category {
         match algorithm.id {
             "kafka" | "rabbitmq" => Some(Self::Queue),
             "kubernetes" => Some(Self::Cluster),
+            "flink" => Some(Self::Processor),
             "single_leader"
             | "async_primary_backup"
             | "mongodb"
@@ -74,6 +79,7 @@ impl Category {
             Self::Store => "store",
             Self::Queue => "queue",
             Self::Cluster => "cluster",
+            Self::Processor => "processor",
         }
     }
 }
@@ -206,9 +212,9 @@ pub struct Part {
     /// Its category.
     pub category: Category,
     /// The number of its nodes. An existing system has the nodes that it was built with. A service on a cluster
-    /// has one for each of the cluster's worker nodes.
+    /// has one for each of the cluster's worker nodes. For a stream processor, it counts only the workers.
     pub nodes: u32,
-    /// Values for the parameters of its [`PartKind`]. Missing ones have their defaults.
+    /// Values for the parameters of its [`PartKind`] or its existing system. Missing ones have their defaults.
     pub settings: Settings,
     /// The part to which users, a CDN, a load balancer or a cluster send their requests.
     pub calls: Option<usize>,
@@ -216,6 +222,10 @@ pub struct Part {
     pub steps: Vec<Step>,
     /// The time that one of its processes needs to start after a crash.
     pub restart_time: Nanos,
+    /// The topic that a stream processor reads.
+    pub reads_from: Option<usize>,
+    /// The topic to which a stream processor writes.
+    pub writes_to: Option<usize>,
 }
 
 impl Part {
@@ -232,6 +242,8 @@ impl Part {
             calls: None,
             steps: Vec::new(),
             restart_time: 0,
+            reads_from: None,
+            writes_to: None,
         }
     }
 
@@ -279,6 +291,8 @@ pub struct MemberNeeds {
     /// For each of its nodes that belongs to another part's process, `(its name, that process's name)`. Such a
     /// node has to be in the zone of that process.
     pub attached: Vec<(String, String)>,
+    /// The [attachment](Settings::set_attachment) of its settings.
+    pub attachment: Vec<u64>,
 }
 
 impl Design {
@@ -294,10 +308,11 @@ impl Design {
         self.parts.iter().position(|part| part.category == Category::Cluster && part.calls == Some(service))
     }
 
-    /// Returns the full names of the nodes of a part that this crate simulates.
+    /// Returns the full names of the nodes of a part that this crate simulates, or of a stream processor's workers.
     pub(crate) fn node_names(&self, part: usize) -> impl Iterator<Item = String> + Clone {
         let (owner, prefix) = match self.cluster_of(part) {
             Some(cluster) => (cluster, WORKER_PREFIX),
+            None if self.parts[part].category == Category::Processor => (part, TASK_MANAGER_PREFIX),
             None => (part, self.parts[part].kind().map_or("", |kind| kind.prefix)),
         };
         (1..=self.parts[part].nodes).map(move |number| format!("{}.{prefix}{number}", self.parts[owner].name))
@@ -327,7 +342,8 @@ impl Design {
             stop: 0,
             ..Workload::default()
         };
-        let mut needs = MemberNeeds { workload, nodes: None, params: Vec::new(), attached };
+        let mut needs =
+            MemberNeeds { workload, nodes: None, params: Vec::new(), attached, attachment: Vec::new() };
         match self.parts[index].category {
             Category::Balancer => {
                 let backends =
@@ -358,7 +374,9 @@ impl Design {
                 let consumers = named("k", self.consumer_hosts(index, algorithm));
                 needs.params = vec![("consumers", Value::Int(consumers.len() as i64))];
                 needs.attached.extend(consumers);
+                self.add_connector_needs(index, &mut needs);
             }
+            Category::Processor => self.add_job_needs(index, &mut needs),
             _ => {}
         }
         needs

@@ -86,10 +86,20 @@ impl Context {
         }
         let is_service = decl.category == Category::Service;
         let mut is_connectable = true;
-        for (field, is_allowed) in [("calls", !decl.category.callees().is_empty()), ("steps", is_service)] {
+        let is_processor = decl.category == Category::Processor;
+        for (field, is_allowed) in [
+            ("calls", !decl.category.callees().is_empty()),
+            ("steps", is_service),
+            ("reads_from", is_processor),
+            ("writes_to", is_processor),
+        ] {
             let Some((value, path)) = lookup(field) else { continue };
             if !is_allowed {
-                let id = if is_service { "problem-design-service-calls" } else { "problem-design-field" };
+                let id = match field {
+                    "calls" if is_service => "problem-design-service-calls",
+                    "calls" | "steps" if is_processor => "problem-design-job-topics",
+                    _ => "problem-design-field",
+                };
                 let message = ProblemMessage::new(id, &[("system", system), ("name", field)]);
                 validator.report("conflict", &path, message, &format!("no \"{field}\" field"));
                 is_connectable = false;

@@ -1,4 +1,5 @@
-//! Checks the end-to-end guarantees: double charges, paid orders that are not shipped, and stale caches.
+//! Checks the end-to-end guarantees: double charges, paid orders that are not shipped, and stale caches. It
+//! also keeps the cases that `streams` finds.
 
 use std::collections::VecDeque;
 
@@ -10,7 +11,7 @@ use netsplit_sim::watch::Violation;
 use super::Request;
 use super::span::{Ending, Span};
 use crate::params::{ApiConfig, Effect};
-use crate::promises::{CHARGED_ONCE, FRESH_CACHE, PAID_SHIPPED};
+use crate::promises::{CHARGED_ONCE, EXACTLY_ONCE, FRESH_CACHE, PAID_SHIPPED};
 use crate::sparse::Sparse;
 use crate::spec::Design;
 
@@ -27,11 +28,16 @@ pub enum Finding {
     Unshipped,
     /// A cache entry without an expiry returned a value that was overwritten more than 5 s earlier.
     StaleRead,
+    /// The consumer of a stream processor's results received a record again. Each repetition is one case.
+    CountedTwice,
+    /// That consumer will never receive a record that the input topic acknowledged.
+    Missing,
 }
 
 impl Finding {
     /// Every kind of finding.
-    pub const ALL: &[Self] = &[Self::ChargedTwice, Self::Unshipped, Self::StaleRead];
+    pub const ALL: &[Self] =
+        &[Self::ChargedTwice, Self::Unshipped, Self::StaleRead, Self::CountedTwice, Self::Missing];
 
     /// Returns the id of the guarantee that it violates.
     #[must_use]
@@ -40,14 +46,18 @@ impl Finding {
             Self::ChargedTwice => CHARGED_ONCE,
             Self::Unshipped => PAID_SHIPPED,
             Self::StaleRead => FRESH_CACHE,
+            Self::CountedTwice | Self::Missing => EXACTLY_ONCE,
         }
     }
 
-    const fn text_id(self) -> &'static str {
+    const fn text_id(self, case: &Case) -> &'static str {
         match self {
             Self::ChargedTwice => "breach-design-charged-twice",
             Self::Unshipped => "breach-design-unshipped",
             Self::StaleRead => "breach-design-stale",
+            Self::CountedTwice if case.is_redelivery => "breach-design-redelivered",
+            Self::CountedTwice => "breach-design-counted-twice",
+            Self::Missing => "breach-design-missing",
         }
     }
 }
@@ -57,9 +67,17 @@ impl Finding {
 pub(crate) struct Case {
     pub order: u64,
     pub at: Nanos,
-    node: u32,
+    pub node: u32,
     /// How long the order has waited, or how long the value has been outdated.
-    age: Nanos,
+    pub age: Nanos,
+    /// Whether a duplicate comes from the consumer fetching one result twice, and not from the job.
+    pub is_redelivery: bool,
+}
+
+impl Case {
+    pub(super) fn new(order: u64, at: Nanos, node: u32) -> Self {
+        Self { order, at, node, age: 0, is_redelivery: false }
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -97,8 +115,8 @@ pub(crate) struct Findings {
     /// When each version was overwritten by a write that began after it was acknowledged, or 0.
     overwritten: Sparse<Nanos>,
     /// Indexed by [`Finding`].
-    cases: [Chunked<Case>; 3],
-    is_reported: [bool; 3],
+    cases: [Chunked<Case>; Finding::ALL.len()],
+    is_reported: [bool; Finding::ALL.len()],
 }
 
 fn store_key(store: usize, key: u64) -> u64 {
@@ -110,13 +128,17 @@ impl Findings {
         Self { ships: design.has_effect(Effect::Ship), ..Self::default() }
     }
 
+    pub(super) fn add(&mut self, finding: Finding, case: Case) {
+        self.cases[finding as usize].push(case);
+    }
+
     pub(super) fn api_answered(&mut self, design: &Design, span: &Span) {
         if !matches!(span.ending, Ending::Effect | Ending::Undone) {
             return;
         }
         let config = ApiConfig::of(&design.parts[usize::from(span.part)].settings);
         let account = self.accounts.get_mut(span.order);
-        let case = Case { order: span.order, at: span.end, node: span.node, age: 0 };
+        let case = Case::new(span.order, span.end, span.node);
         match (config.effect, span.ending) {
             (Effect::Charge, Ending::Effect) => {
                 account.charges = account.charges.saturating_add(1);
@@ -152,12 +174,7 @@ impl Findings {
             _ => self.overwritten.get(version),
         };
         if overwritten > 0 && now > overwritten + INVALIDATION_GRACE {
-            self.cases[Finding::StaleRead as usize].push(Case {
-                order,
-                at: now,
-                node,
-                age: now - overwritten,
-            });
+            self.add(Finding::StaleRead, Case { age: now - overwritten, ..Case::new(order, now, node) });
         }
     }
 
@@ -174,7 +191,7 @@ impl Findings {
             let index = *finding as usize;
             if let (false, Some(case)) = (self.is_reported[index], self.cases[index].get(0)) {
                 self.is_reported[index] = true;
-                let text = Text::new(finding.text_id()).with("request", requests.get(case.order).number);
+                let text = Text::new(finding.text_id(case)).with("request", requests.get(case.order).number);
                 let text = text.with("age", Arg::Time(case.age));
                 violations.push(Violation::new(finding.promise(), &[case.node as usize], text));
             }

@@ -57,10 +57,14 @@ pub(crate) struct Meter {
 
 impl Meter {
     pub(super) fn begin(&mut self, span: &Span) {
-        self.totals.calls += 1;
         self.totals.retries += u64::from(span.attempt > 0);
-        while self.starts.pop_front_if(|start| *start + WINDOW <= span.start).is_some() {}
-        self.starts.push_back(span.start);
+        self.count_start(span.start);
+    }
+
+    pub(super) fn count_start(&mut self, now: Nanos) {
+        self.totals.calls += 1;
+        while self.starts.pop_front_if(|start| *start + WINDOW <= now).is_some() {}
+        self.starts.push_back(now);
     }
 
     pub(super) fn end(&mut self, span: &Span) {

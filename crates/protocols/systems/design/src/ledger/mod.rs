@@ -1,24 +1,30 @@
 //! The ledger: an observer's record of every request. Nodes report to it, but can never read it.
 
+mod delivery;
 mod findings;
 mod meter;
 pub(crate) mod span;
+mod streams;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use netsplit_parts::connector::Window;
 use netsplit_sim::chunked::Chunked;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::watch::Violation;
 
 use crate::build::Layout;
+use crate::message::Order;
 use crate::sparse::Sparse;
 use crate::spec::Category;
+pub(crate) use delivery::{Delivery, Ranges};
 pub use findings::Finding;
 use findings::Findings;
 pub use meter::Totals;
 pub(crate) use meter::{Meter, WINDOW};
-use span::{Ending, Span, SpanKind};
+use span::{Action, Ending, Span, SpanKind};
+use streams::Streams;
 
 /// Something that a node reports while it handles an event.
 #[derive(Clone, Copy, Debug)]
@@ -40,6 +46,22 @@ pub(crate) enum Report {
         key: u64,
         order: u64,
         version: u64,
+    },
+    /// A queue acknowledged the message of this open attempt.
+    Published {
+        attempt: u64,
+        key: u64,
+    },
+    /// A job fetched a record.
+    Read {
+        order: Order,
+        created: Nanos,
+    },
+    /// A job wrote a result. The span's `dequeued` is when the job read the record, and the span ends now.
+    Computed {
+        span: Span,
+        key: u64,
+        window: Option<Window>,
     },
 }
 
@@ -66,6 +88,7 @@ pub(crate) struct Ledger {
     /// One meter per part.
     pub meters: Vec<Meter>,
     pub findings: Findings,
+    pub streams: Streams,
     /// The store and the request of each acknowledged write, if users ask for only one key.
     pub single_key_writes: Option<Chunked<(usize, u64)>>,
     /// The incarnation of each node when it was last seen.
@@ -81,6 +104,7 @@ impl Ledger {
             ids: Chunked::default(),
             meters: vec![Meter::default(); layout.design.parts.len()],
             findings: Findings::new(&layout.design),
+            streams: Streams::new(&layout.design),
             single_key_writes: (layout.design.keys() == 1).then(Chunked::default),
             incarnations: vec![0; layout.part_of.len()],
             layout,
@@ -109,6 +133,31 @@ impl Ledger {
             Report::Hit { store, key, order, version } => {
                 self.findings.hit(store, key, order, version, node, now)
             }
+            Report::Published { attempt, key } => {
+                if let Some(attempt) = self.open.get(&attempt) {
+                    self.streams.acknowledged(&self.layout.design, attempt, key, now);
+                }
+            }
+            Report::Read { order, created } => {
+                let job = usize::from(self.layout.part_of[node as usize]);
+                self.meters[job].count_start(now);
+                if let Some(topic) = self.layout.design.parts[job].reads_from {
+                    self.streams.read(job, topic, order, created, now);
+                }
+            }
+            Report::Computed { span, key, window } => self.computed(Span { node, ..span }, key, window, now),
+        }
+    }
+
+    /// Adds the span of a job's result. It starts when the record was created, so the wait in the topic counts as queued.
+    fn computed(&mut self, span: Span, key: u64, window: Option<Window>, now: Nanos) {
+        let part = self.layout.part_of[span.node as usize];
+        let mut span = Span { part, target: part, is_background: true, is_delegated: true, ..span };
+        span.start = self.streams.computed(&span, key, window);
+        self.open.insert(span.id, span);
+        self.end(span.id, Ending::Ok, now);
+        if let Some(topic) = self.layout.design.parts[usize::from(part)].writes_to {
+            self.meters[topic].count_start(now);
         }
     }
 
@@ -134,6 +183,9 @@ impl Ledger {
         if is_metered(&span) {
             self.meters[usize::from(span.target)].begin(&span);
         }
+        if span.action == Action::Consume {
+            self.streams.received(&span, &mut self.findings);
+        }
         self.open.insert(span.id, span);
     }
 
@@ -148,6 +200,9 @@ impl Ledger {
         let is_abandoned = span.kind == SpanKind::Attempt && ending == Ending::Crashed;
         if is_metered(&span) && !is_abandoned {
             self.meters[usize::from(span.target)].end(&span);
+        }
+        if span.action == Action::Consume && ending.is_failure() {
+            self.streams.failed(&span);
         }
         if span.kind == SpanKind::Serve {
             let part = usize::from(span.part);
@@ -164,7 +219,11 @@ impl Ledger {
             + self.ids.heap()
             + self.requests.heap()
             + self.single_key_writes.as_ref().map_or(0, Chunked::heap);
-        self.open.len() * size_of::<(u64, Span)>() + lists + meters + self.findings.heap()
+        self.open.len() * size_of::<(u64, Span)>()
+            + lists
+            + meters
+            + self.findings.heap()
+            + self.streams.heap()
     }
 }
 

@@ -16,6 +16,7 @@ use netsplit_sim::view::Text;
 use super::coordinator::Decision;
 use super::route::{Destination, Route};
 use super::{Io, Timer, outbox};
+use crate::ledger::Report;
 use crate::ledger::span::{Action, Ending, Span, SpanKind};
 use crate::message::{Answer, Ask, Order, Stored, Wire};
 
@@ -198,6 +199,9 @@ impl Caller {
             return;
         };
         io.ctx.cancel(deadline);
+        if call.ask == Ask::Publish && answer.is_ok() {
+            io.report(Report::Published { attempt: ticket, key: call.order.key });
+        }
         io.end(ticket, Ending::of(answer));
         let now = io.ctx.elapsed();
         let route = &mut self.routes[call.route];

@@ -1,6 +1,7 @@
 //! [`Process`]: a node of the front, which dispatches each event to its kind of part.
 
 pub(crate) mod api;
+pub(crate) mod bridge;
 pub(crate) mod cache;
 pub(crate) mod caller;
 pub(crate) mod cdn;
@@ -14,10 +15,11 @@ pub(crate) mod route;
 pub(crate) mod service;
 pub(crate) mod users;
 
-use netsplit_sim::composite::{Composite, Host, Input};
+use netsplit_sim::composite::{self, Composite, Host, Input, Words};
 use netsplit_sim::core::Core;
 use netsplit_sim::node::{Action, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView};
 use netsplit_sim::watch::Violation;
 use netsplit_sim::{Ctx, Node, NodeId, digest};
@@ -59,10 +61,14 @@ impl Io<'_, '_> {
         (u64::from(self.ctx.me().0) + 1) << 44 | u64::from(self.ctx.incarnation() & 0xfff) << 32 | number
     }
 
+    pub(crate) fn next_span_id(&mut self) -> u64 {
+        *self.spans += 1;
+        self.unique(*self.spans)
+    }
+
     /// Opens a span and returns its id.
     pub(crate) fn begin(&mut self, span: Span) -> u64 {
-        *self.spans += 1;
-        let id = self.unique(*self.spans);
+        let id = self.next_span_id();
         self.report(Report::Begin(Span { id, ..span }));
         id
     }
@@ -83,6 +89,8 @@ pub(crate) enum Role {
     Cache(cache::Cache),
     Cdn(cdn::Edge),
     Api(api::Api),
+    /// The stand-in of a stream processor's worker.
+    Bridge(bridge::Bridge),
     /// Represents a server of an existing system, so that faults and actions can name it.
     StandIn,
 }
@@ -93,7 +101,7 @@ impl Role {
             Self::Users(users) => Some(&mut users.caller),
             Self::Service(service) => Some(&mut service.caller),
             Self::Cdn(edge) => Some(&mut edge.caller),
-            Self::Cache(_) | Self::Api(_) | Self::StandIn => None,
+            Self::Cache(_) | Self::Api(_) | Self::Bridge(_) | Self::StandIn => None,
         }
     }
 
@@ -103,7 +111,7 @@ impl Role {
             Self::Cache(cache) => Some(&cache.pool),
             Self::Cdn(edge) => Some(&edge.pool),
             Self::Api(api) => Some(&api.pool),
-            Self::Users(_) | Self::StandIn => None,
+            Self::Users(_) | Self::Bridge(_) | Self::StandIn => None,
         }
     }
 
@@ -113,7 +121,7 @@ impl Role {
             Self::Cache(cache) => Some(&mut cache.pool),
             Self::Cdn(edge) => Some(&mut edge.pool),
             Self::Api(api) => Some(&mut api.pool),
-            Self::Users(_) | Self::StandIn => None,
+            Self::Users(_) | Self::Bridge(_) | Self::StandIn => None,
         }
     }
 
@@ -130,7 +138,7 @@ impl Role {
             Self::Cache(cache) => cache.serve(task, io),
             Self::Cdn(edge) => edge.serve(task, io),
             Self::Api(api) => api.serve(task, io),
-            Self::Users(_) | Self::StandIn => {}
+            Self::Users(_) | Self::Bridge(_) | Self::StandIn => {}
         }
     }
 
@@ -141,7 +149,7 @@ impl Role {
                 Self::Users(users) => users.call_ended(&ended, io),
                 Self::Service(service) => service.call_ended(&ended, io),
                 Self::Cdn(edge) => edge.call_ended(&ended, io),
-                Self::Cache(_) | Self::Api(_) | Self::StandIn => {}
+                Self::Cache(_) | Self::Api(_) | Self::Bridge(_) | Self::StandIn => {}
             }
         }
     }
@@ -183,7 +191,7 @@ impl Node for Process {
             Role::Service(service) => service.start(disk, io),
             Role::Cache(cache) => cache.start(io),
             Role::Api(api) => api.start(disk),
-            Role::Cdn(_) | Role::StandIn => {}
+            Role::Cdn(_) | Role::Bridge(_) | Role::StandIn => {}
         });
     }
 
@@ -222,7 +230,7 @@ impl Node for Process {
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
         match &mut self.role {
             // The server that it stands for performs the action.
-            Role::StandIn => return action.node.is_some(),
+            Role::Bridge(_) | Role::StandIn => return action.node.is_some(),
             Role::Cache(cache) if action.id == PURGE => cache.purge(),
             Role::Cdn(edge) if action.id == PURGE => edge.purge(),
             _ => return false,
@@ -243,7 +251,7 @@ impl Node for Process {
             Role::Cache(cache) => cache.heap(),
             Role::Cdn(edge) => edge.heap(),
             Role::Api(api) => api.heap(),
-            Role::StandIn => 0,
+            Role::Bridge(_) | Role::StandIn => 0,
         };
         own + self.role.pool().map_or(0, Pool::heap)
     }
@@ -254,7 +262,7 @@ impl Node for Process {
             Role::Service(_) => NodeView::new(Body::Backend, "role-design-service"),
             Role::Cache(_) => NodeView::new(Body::Backend, "role-design-cache"),
             Role::Cdn(_) => NodeView::new(Body::Backend, "role-design-cdn"),
-            Role::Api(_) | Role::StandIn => NodeView::new(Body::Backend, "role-design-api"),
+            Role::Api(_) | Role::Bridge(_) | Role::StandIn => NodeView::new(Body::Backend, "role-design-api"),
         };
         if let Some(pool) = self.role.pool().filter(|_| detail >= Detail::Card) {
             view.items.push(Item::Queue(pool.busy(), pool.queued(), pool.queue_limit()));
@@ -284,6 +292,20 @@ impl Host for Process {
             Role::Service(service) if is_running => service.pool.add_container(key),
             Role::Service(service) => service.container_exited(key, io),
             _ => {}
+        });
+    }
+
+    fn signaled(
+        &mut self,
+        member: u32,
+        words: Words,
+        body: Option<(composite::Body, Nanos)>,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        self.handle(ctx, &mut |role, io| {
+            if let Role::Bridge(bridge) = role {
+                bridge.pass(member, words, body, io);
+            }
         });
     }
 

@@ -85,6 +85,14 @@ impl Run<'_> {
                 break;
             }
         }
+        if parts[part].category == Category::Processor {
+            let (part, sentence) = self.explain_lag(part, &stats);
+            return Bottleneck {
+                part: Some(part),
+                blocked: None,
+                sentence: sentence.with("part", title(part)),
+            };
+        }
         let PartStats { load, errors, queued, nodes_up, nodes, rate, .. } = stats[part];
         let sentence = match blocked {
             Some((service, step)) if !is_saturated(&stats[part]) => {

@@ -6,6 +6,7 @@
 mod bottleneck;
 mod holdings;
 mod stats;
+mod streams;
 mod trace;
 
 use std::ops::Range;
@@ -15,13 +16,14 @@ use netsplit_sim::composite::{Composite, Member};
 use netsplit_sim::time::Nanos;
 
 use crate::ledger::span::{Span, SpanKind};
-use crate::ledger::{Finding, Ledger};
+use crate::ledger::{Delivery, Finding, Ledger};
 use crate::message::Stored;
 use crate::node::Process;
 use crate::spec::Design;
 pub use bottleneck::Bottleneck;
 pub use holdings::Version;
 pub use stats::{PartStats, Workers};
+pub use streams::JobTotals;
 pub use trace::{Segment, SegmentKind, Trace};
 
 /// A view of a design's simulation at its current time.
@@ -106,10 +108,19 @@ impl<'a> Run<'a> {
         self.ledger().ids.get(request.checked_sub(1)? as usize).copied()
     }
 
-    /// Iterates over the requests with a finding, oldest first, as `(number, time of the finding)`.
+    /// Iterates over the requests with a finding, oldest first, as `(number, time of the finding)`. For a missing
+    /// record, it is the time of the acknowledgment.
     pub fn findings(&self, finding: Finding) -> impl Iterator<Item = (u32, Nanos)> + use<'a> {
         let ledger = self.ledger();
-        ledger.findings.cases(finding).map(|case| (ledger.requests.get(case.order).number, case.at))
+        // The findings have only the first missing record, because the others can still turn up.
+        let cases =
+            (finding != Finding::Missing).then(|| ledger.findings.cases(finding)).into_iter().flatten();
+        let deliveries = ledger.streams.deliveries.iter().filter(|_| finding == Finding::Missing);
+        let mut missing: Vec<_> =
+            deliveries.flat_map(Delivery::missing).map(|(order, at, _)| (order, at)).collect();
+        netsplit_sim::small::sort_by_key(&mut missing, |(_, at)| *at);
+        let all = cases.map(|case| (case.order, case.at)).chain(missing);
+        all.map(|(order, at)| (ledger.requests.get(order).number, at))
     }
 
     /// Iterates over the spans that have not ended, such as the calls in flight.

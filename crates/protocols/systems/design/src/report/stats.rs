@@ -29,7 +29,7 @@ pub struct PartStats {
     pub errors: Option<f64>,
     /// The fraction of lookups that were hits, for a cache or a CDN.
     pub hit_rate: Option<f64>,
-    /// The number of calls that are waiting for a worker.
+    /// The number of calls that are waiting for a worker. For a stream processor, it is that of its unread records.
     pub queued: u32,
     /// The number of its nodes that are running and not paused.
     pub nodes_up: u32,
@@ -92,6 +92,9 @@ impl Run<'_> {
         // Requests do not pass through a cluster's control plane.
         if self.design().parts[part].category == Category::Cluster {
             return (None, 0);
+        }
+        if self.design().parts[part].category == Category::Processor {
+            return (None, self.ledger().streams.jobs[part].unread.len() as u32);
         }
         if let Some(member) = self.member(part) {
             let core = member.simulation().core();

@@ -1,0 +1,58 @@
+//! The board of a design with a pipeline: which records were published, read and received, and which of them twice.
+//!
+//! Stories can spotlight `reread`, `duplicates` and `missing`.
+
+use netsplit_sim::scene::{Board, Chip, Fill, Header, Note, Scene, Span, Tone, Track, Tracks, count};
+use netsplit_sim::text;
+
+use crate::ledger::{Delivery, Finding, Ranges};
+use crate::report::Run;
+
+/// The color of a record that is handled once.
+const HUE: u32 = 2;
+/// The axis grows in steps of this many records.
+const AXIS_STEP: u64 = 100;
+
+pub(crate) fn draw(run: &Run<'_>, delivery: &Delivery, scene: &mut Scene) {
+    let pipeline = delivery.pipeline;
+    let row = |part: usize, note: String, ranges: &Ranges| {
+        let mut row = Track::new(Header::new(run.design().parts[part].title.clone()).note(note));
+        ranges.0.iter().for_each(|(from, to)| row.push(Span::bar(*from, *to).hue(HUE)));
+        row
+    };
+    let published = u64::from(delivery.published);
+    let input = row(pipeline.input, text!("scene-design-published"), &Ranges(vec![(0, published)]));
+    let mut job = row(pipeline.job, text!("scene-design-read"), &delivery.read_once);
+    let mut consumer = row(pipeline.consumer, text!("scene-design-received"), &delivery.received_once);
+
+    let reread = run.job_totals(pipeline.job).reread;
+    let note = Note::new(text!("scene-design-reread-note", count = count(reread)), Tone::Warning);
+    mark(&mut job, &delivery.read_again, &|span| span.id("reread").tone(Tone::Warning), note);
+    let duplicates = run.findings(Finding::CountedTwice).count() as u64;
+    let note = Note::new(text!("scene-design-duplicates-note", count = count(duplicates)), Tone::Bad);
+    mark(&mut consumer, &delivery.received_again, &|span| span.id("duplicates").tone(Tone::Bad), note);
+    let mut gaps = Ranges::default();
+    let missing = delivery.missing().map(|(.., number)| gaps.add(number)).count() as u64;
+    let note = Note::new(text!("scene-design-missing-note", count = count(missing)), Tone::Bad);
+    mark(&mut consumer, &gaps, &|span| span.id("missing").fill(Fill::Lost), note);
+
+    let mut board =
+        Tracks::new(text!("scene-design-records"), 0, (published + 1).next_multiple_of(AXIS_STEP))
+            .axis(text!("scene-design-record-number"));
+    board.rows = vec![input, job, consumer];
+    scene.board = Some(Board::Logs(board));
+    scene.legend = vec![
+        Chip::new(text!("scene-design-legend-once")).hue(HUE),
+        Chip::new(text!("scene-design-legend-reread")).tone(Tone::Warning),
+        Chip::new(text!("scene-design-legend-duplicate")).tone(Tone::Bad),
+        Chip::new(text!("scene-design-missing")).fill(Fill::Lost),
+    ];
+}
+
+/// Draws ranges over a row, and gives it the note if there are any.
+fn mark(row: &mut Track, ranges: &Ranges, style: &dyn Fn(Span) -> Span, note: Note) {
+    ranges.0.iter().for_each(|(from, to)| row.push(style(Span::bar(*from, *to))));
+    if !ranges.0.is_empty() {
+        row.note = note;
+    }
+}
