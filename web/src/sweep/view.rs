@@ -3,7 +3,8 @@
 //! `SeedResult::against` lists the properties that a run violated, whether or not the system promises them.
 
 use netsplit_lab::batch::sweep::{
-    Histogram, SeedResult, Spread, check_title, metric_names, round_histogram, seeds_by_verdict, spread_of,
+    Histogram, SeedResult, Spread, check_title, metric_names, rate_of, round_histogram, seeds_by_verdict,
+    spread_of,
 };
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::present::breakpoint_choices::metric_choices;
@@ -214,7 +215,10 @@ fn results_view(
     };
     // A fraction makes no sense for a system's integer metric, such as a Raft term, so hide the mean.
     // The views below skip a mean that is NaN.
-    if data.is_integer && system_metrics.iter().any(|(id, _)| *id == metric) {
+    if data.is_integer
+        && rate_of(results, &metric).is_none()
+        && system_metrics.iter().any(|(id, _)| *id == metric)
+    {
         spread.median = spread.median.floor();
         spread.mean = f64::NAN;
     }

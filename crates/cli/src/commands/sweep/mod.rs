@@ -5,14 +5,16 @@
 
 pub(super) mod part_file;
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::ops::Range;
 use std::path::PathBuf;
 
 use clap::Args;
 use netsplit_lab::Experiment;
-use netsplit_lab::batch::sweep::{self, SeedResult, Sweep};
+use netsplit_lab::batch::sweep::{self, Rate, SeedResult, Sweep};
 use rayon::prelude::*;
+use serde::Serialize;
 
 use crate::args::{ParamOverrides, ScenarioArg, parse_seed_range};
 use crate::input::LoadedScenario;
@@ -21,6 +23,9 @@ use crate::{Failure, output};
 use part_file::{Header, PartWriter};
 
 const MAX_SEEDS: u64 = 1_000_000;
+
+/// The metrics that are rates, by name.
+type Rates<'a> = BTreeMap<&'a str, Rate>;
 
 #[derive(Args)]
 pub(crate) struct SweepArgs {
@@ -82,7 +87,21 @@ pub(crate) fn run(args: &SweepArgs) -> Result<(), Failure> {
 }
 
 pub(super) fn print_summary(summary: &Sweep, as_json: bool) -> Result<(), Failure> {
-    if as_json { output::print_json(summary) } else { output::print_line(format_table(summary).trim_end()) }
+    #[derive(Serialize)]
+    struct Json<'a> {
+        #[serde(flatten)]
+        summary: &'a Sweep,
+        #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+        rates: Rates<'a>,
+    }
+
+    let rate = |metric| Some((metric, sweep::rate_of(&summary.seeds, metric)?));
+    let rates: Rates<'_> = summary.spreads.keys().map(String::as_str).filter_map(rate).collect();
+    if as_json {
+        output::print_json(&Json { summary, rates })
+    } else {
+        output::print_line((format_table(summary) + &format_rates(&rates)).trim_end())
+    }
 }
 
 /// Fails if any seed violated one of the promises in the scenario's `expect` field.
@@ -129,6 +148,22 @@ fn format_table(summary: &Sweep) -> String {
             })
             .collect();
         let _ = writeln!(out, "{promise}: {}", grades.join(", "));
+    }
+    out
+}
+
+/// Formats one line per rate, as a percentage with its standard error.
+fn format_rates(rates: &Rates<'_>) -> String {
+    let mut out = String::new();
+    for (metric, rate) in rates {
+        let error = rate.standard_error.map(|error| format!(" ± {:.4}% (standard error)", error * 100.0));
+        let _ = writeln!(
+            out,
+            "{metric}: {:.4}%{} over {} samples",
+            rate.mean * 100.0,
+            error.unwrap_or_default(),
+            rate.samples
+        );
     }
     out
 }

@@ -4,6 +4,7 @@
 //! parallelize. Each result depends only on the scenario and the seed, and results are combined in seed
 //! order, so the number of threads makes no difference. [`SweepRunner`] is for callers that must not block.
 
+mod rates;
 mod statistics;
 
 use std::collections::BTreeMap;
@@ -19,8 +20,8 @@ use crate::present::report::Verdict;
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::setup::part_name;
-use statistics::compute_spread;
 
+pub use rates::{Rate, rate_of};
 pub use statistics::{
     Histogram, Spread, histogram, metric_names, round_histogram, seeds_by_verdict, spread_of,
 };
@@ -236,10 +237,7 @@ pub fn check_title(experiment: &Experiment, id: &str) -> String {
 #[must_use]
 pub fn aggregate(mut seeds: Vec<SeedResult>) -> Sweep {
     seeds.sort_by_key(|result| result.seed);
-    let mut values_by_metric: BTreeMap<String, Vec<f64>> = BTreeMap::new();
-    for (name, value) in seeds.iter().flat_map(|result| &result.values) {
-        values_by_metric.entry(name.clone()).or_default().push(*value);
-    }
+    let spread = |name: String| spread_of(&seeds, &name).map(|spread| (name, spread));
     let mut verdicts: BTreeMap<String, BTreeMap<String, u64>> = BTreeMap::new();
     for (promise, grade) in seeds.iter().flat_map(|result| &result.verdicts) {
         *verdicts.entry(promise.clone()).or_default().entry(grade.clone()).or_default() += 1;
@@ -248,7 +246,7 @@ pub fn aggregate(mut seeds: Vec<SeedResult>) -> Sweep {
         verdicts,
         from: seeds.first().map_or(0, |result| result.seed),
         to: seeds.last().map_or(0, |result| result.seed + 1),
-        spreads: values_by_metric.into_iter().map(|(name, values)| (name, compute_spread(values))).collect(),
+        spreads: metric_names(&seeds).into_iter().filter_map(spread).collect(),
         seeds,
     }
 }

@@ -2,14 +2,14 @@
 
 use serde::Serialize;
 
-use crate::batch::sweep::SeedResult;
+use crate::batch::sweep::{SeedResult, rate_of};
 
 /// The distribution of one metric over the seeds.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Spread {
     /// The number of seeds that have a value for the metric.
     pub count: u64,
-    /// The arithmetic mean.
+    /// The arithmetic mean. For a [rate](crate::batch::sweep::Rate), each seed is weighted by its number of trials.
     pub mean: f64,
     /// The smallest value.
     pub min: f64,
@@ -128,7 +128,8 @@ fn round_bar_width(range: f64, bar_count: f64) -> f64 {
 #[must_use]
 pub fn spread_of(results: &[SeedResult], metric: &str) -> Option<Spread> {
     let values: Vec<f64> = results.iter().filter_map(|result| result.values.get(metric).copied()).collect();
-    (!values.is_empty()).then(|| compute_spread(values))
+    let spread = (!values.is_empty()).then(|| compute_spread(values))?;
+    Some(Spread { mean: rate_of(results, metric).map_or(spread.mean, |rate| rate.mean), ..spread })
 }
 
 /// Groups the seeds by the grade of one promise, as `(grade id, seeds)` in order of first appearance.
@@ -146,7 +147,7 @@ pub fn seeds_by_verdict(results: &[SeedResult], promise: &str) -> Vec<(String, V
 }
 
 /// Summarizes `values`, which must not be empty.
-pub(super) fn compute_spread(mut values: Vec<f64>) -> Spread {
+fn compute_spread(mut values: Vec<f64>) -> Spread {
     // Floating-point addition is not associative. Sum in seed order, before sorting.
     let sum: f64 = values.iter().sum();
     values.sort_by(f64::total_cmp);
