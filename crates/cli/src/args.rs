@@ -70,6 +70,11 @@ impl ParamOverrides {
         let validated = scenario::validate(document, catalog())
             .map_err(|problems| Failure::invalid_scenario("--set", &problems))?;
         scenario.system.params.extend(validated.system.params);
+        // A list of values stands for that many nodes, each with an override.
+        if let Some(nodes) = validated.system.nodes {
+            scenario.system.nodes = Some(nodes);
+            scenario.system.overrides = validated.system.overrides;
+        }
         Ok(())
     }
 }

@@ -62,6 +62,8 @@ pub const CHAOS_KINDS: usize = 64;
 pub const CHAOS_RATE: f64 = 1_000.0;
 /// The length of a run, and therefore any time within it: 24 hours.
 pub const DURATION: Duration = Duration(24 * 3_600 * 1_000_000_000);
+/// The same for a [slow system](is_slow_system): 100 days. Every time up to that is exact in a JavaScript number.
+pub const LONG_DURATION: Duration = Duration(100 * DURATION.0);
 /// The number of moments in a story.
 pub const MOMENTS: usize = 64;
 /// The length of a moment's label or a lesson's topic, in characters.
@@ -94,3 +96,13 @@ pub const SCRAPES: u64 = 10_000;
 pub const RULES: usize = 20;
 /// The maximum number of buckets in a latency histogram.
 pub const BUCKETS: usize = 30;
+
+/// Returns whether minutes pass between an algorithm's steps, so that its runs last hours or weeks.
+pub fn is_slow_system(algorithm: &str) -> bool {
+    algorithm == "bitcoin"
+}
+
+/// Returns the limit on the length of a run of this algorithm.
+pub fn max_duration(algorithm: &str) -> Duration {
+    if is_slow_system(algorithm) { LONG_DURATION } else { DURATION }
+}

@@ -1,4 +1,5 @@
 # Warnungen zu einem gültigen Dokument.
+warning-short-run = Der Lauf endet nach { $end }, wahrscheinlich vor dem ersten Block. Setze eine längere Dauer (duration), etwa "24h".
 warning-late = { $path } ist für { $at } geplant, aber der Lauf endet bei { $end }. Wähle einen früheren Zeitpunkt oder erhöhe "duration".
 warning-no-leader = { $path } zielt auf den Leader, aber { $system } hat nie einen. Die Störung bleibt daher ohne Wirkung. Nenne stattdessen einen Knoten.
 warning-metric = { $path } kann nie eintreten: { $system } hat keine Metrik „{ $name }“.

@@ -1,4 +1,5 @@
 # Warnings about a valid document.
+warning-short-run = The run ends after { $end }, probably before the first block is found. Set a longer duration, such as "24h".
 warning-late = { $path } is scheduled for { $at }, but the run ends at { $end }. Move it earlier or increase "duration".
 warning-no-leader = { $path } targets the leader, but { $system } never has one, so the fault has no effect. Name a node instead.
 warning-metric = { $path } can never be true, because { $system } has no metric "{ $name }".

@@ -1,4 +1,5 @@
 # Advertencias sobre un documento válido.
+warning-short-run = La ejecución termina tras { $end }, probablemente antes del primer bloque. Pon una duración (duration) mayor, como "24h".
 warning-late = { $path } está programado para { $at }, pero la ejecución termina en { $end }. Adelántalo o aumenta "duration".
 warning-no-leader = { $path } apunta al líder, pero { $system } nunca tiene uno, así que el fallo no tiene efecto. Indica un nodo en su lugar.
 warning-metric = { $path } nunca puede cumplirse: { $system } no tiene la métrica «{ $name }».

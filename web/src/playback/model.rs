@@ -26,6 +26,8 @@ pub struct Playback {
     /// Whether the speed is chosen by the lookahead, a copy of the run that simulates ahead of the cursor. It
     /// is off once the user, a link or the host page sets a speed.
     pub auto_speed: bool,
+    /// The factor by which the range of speeds is shifted for this system.
+    pub scale: f64,
     /// Whether playback moves in discrete steps instead of animating.
     pub reduced_motion: bool,
     /// The fraction of a nanosecond left over from the previous frame.
@@ -51,6 +53,7 @@ impl Playback {
             playing: false,
             speed: clamp_speed(speed),
             auto_speed: false,
+            scale: 1.0,
             reduced_motion: false,
             carry_ns: 0.0,
             since_step_ms: 0.0,
@@ -63,9 +66,11 @@ impl Playback {
     }
 
     /// Creates a paused playback with a document's speed. Without one, the speed is automatic, and
-    /// `default_speed` applies until the lookahead has a result.
-    pub fn from_document(speed: Option<f64>, default_speed: f64) -> Self {
-        Self { auto_speed: speed.is_none(), ..Self::new(speed.unwrap_or(default_speed)) }
+    /// `default_speed` applies until the lookahead has a result. `scale` shifts the range of speeds.
+    pub fn from_document(speed: Option<f64>, default_speed: f64, scale: f64) -> Self {
+        let mut playback = Self { scale, ..Self::new(default_speed) };
+        playback.set_speed(speed.unwrap_or(default_speed));
+        Self { auto_speed: speed.is_none(), ..playback }
     }
 
     /// Returns the cursor position after `wall_ms` of playback from `now_ns`, capped at `end_ns`.
@@ -118,18 +123,26 @@ impl Playback {
 
     /// Sets a fixed speed and turns off automatic speed.
     pub fn set_speed(&mut self, speed: f64) {
-        self.speed = clamp_speed(speed);
+        self.speed = clamp_speed(speed / self.scale) * self.scale;
         self.auto_speed = false;
         self.reset_lag_stats();
     }
 
-    /// Copies the speed, and whether it is automatic.
+    /// Copies the speed, and whether it is automatic, unless the other system has a different range of speeds.
     pub fn copy_speed_from(&mut self, other: &Self) {
-        (self.speed, self.auto_speed) = (other.speed, other.auto_speed);
+        if self.scale.total_cmp(&other.scale).is_eq() {
+            (self.speed, self.auto_speed) = (other.speed, other.auto_speed);
+        }
     }
 
     /// Displays an automatic speed as the nearest round speed.
     pub fn display_auto_speed(&mut self, speed: f64) {
+        if self.scale > 1.0 {
+            // One significant digit keeps a speed such as 600, which is one block a second.
+            let unit = math::pow(10.0, math::log10(speed).floor());
+            self.speed = (speed / unit).round() * unit;
+            return;
+        }
         let distance = |round: &f64| math::log10(round / speed).abs();
         if let Some(nearest) = round_speeds().min_by(|a, b| distance(a).total_cmp(&distance(b))) {
             self.speed = nearest;
@@ -150,12 +163,12 @@ impl Playback {
 
     /// Switches to the next round speed above the current one.
     pub fn speed_up(&mut self) {
-        self.set_speed(next_faster(self.speed));
+        self.set_speed(next_faster(self.speed / self.scale) * self.scale);
     }
 
     /// Switches to the next round speed below the current one.
     pub fn slow_down(&mut self) {
-        self.set_speed(next_slower(self.speed));
+        self.set_speed(next_slower(self.speed / self.scale) * self.scale);
     }
 }
 

@@ -10,6 +10,8 @@ const MAX_SPEED: f64 = 100.0;
 const TOLERANCE: f64 = 1e-6;
 /// The distance, in decades, within which the slider snaps to a round speed.
 const SNAP_DISTANCE: f64 = 0.035;
+/// The factor by which the range of speeds shifts for a system whose runs last hours or weeks.
+pub const SLOW_SYSTEM_SCALE: f64 = 1000.0;
 /// The slider's maximum position.
 pub const SLIDER_STEPS: f64 = 1000.0;
 

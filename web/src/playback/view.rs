@@ -193,14 +193,14 @@ fn landmark_stepper(run: &Run, dispatch: &Callback<Msg>) -> El {
 
 /// Builds the speed slider, and the dropdown that replaces it in narrow layouts.
 fn speed_control(playback: &Playback, dispatch: &Callback<Msg>) -> El {
-    let Playback { speed, auto_speed, .. } = *playback;
-    let position = speed::to_slider(speed);
+    let Playback { speed, auto_speed, scale, .. } = *playback;
+    let position = speed::to_slider(speed / scale);
     let on_input = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: InputEvent| {
             // Position 600 is real time.
             let position = parse_number(&input_value(&event)).unwrap_or(600.0);
-            dispatch.emit(PlaybackMsg::SetSpeed(speed::from_slider(position)).into());
+            dispatch.emit(PlaybackMsg::SetSpeed(speed::from_slider(position) * scale).into());
         })
     };
     let text = format::relative_speed(speed);
@@ -224,7 +224,12 @@ fn speed_control(playback: &Playback, dispatch: &Callback<Msg>) -> El {
             .attr("text-anchor", "middle")
             .child(label)
     };
-    let ticks = [".001", ".01", ".1", "1", "10", "100"].into_iter().enumerate();
+    let ticks = if scale > 1.0 {
+        ["1", "10", "100", "1k", "10k", "100k"]
+    } else {
+        [".001", ".01", ".1", "1", "10", "100"]
+    };
+    let ticks = ticks.into_iter().enumerate();
     let ruler = el("svg").attr("viewBox", "0 0 176 20").attr("aria-hidden", true).children(ticks.map(tick));
     let select = el("select")
         .class("select sm")
@@ -233,7 +238,7 @@ fn speed_control(playback: &Playback, dispatch: &Callback<Msg>) -> El {
             parse_number(&text).map_or(PlaybackMsg::SetAutoSpeed(true), PlaybackMsg::SetSpeed)
         })
         .child(option("auto".to_owned(), translate("pace-runs", &[]), auto_speed))
-        .children(speed::round_speeds().map(|round| {
+        .children(speed::round_speeds().map(|round| round * scale).map(|round| {
             let selected = !auto_speed && (round - speed).abs() < round * 0.01;
             option(round.to_string(), format::speed(round), selected)
         }));

@@ -70,7 +70,8 @@ impl SetupMsg {
             }
             Self::SetSeed(text) => scenario.seed = Seed::from_text(text.trim()),
             Self::DoubleDuration => {
-                scenario.duration = Duration((scenario.duration.nanos() * 2).min(limits::DURATION.nanos()));
+                let limit = limits::max_duration(&scenario.system.algorithm);
+                scenario.duration = Duration(scenario.duration.nanos() * 2).min(limit);
             }
         }
     }

@@ -1,28 +1,34 @@
 //! Formats times, numbers and speeds in the current language. The examples show English output.
 
-use netsplit_lab::i18n::numbers::{decimal_separator, format_decimal, group_digits};
+use netsplit_lab::i18n::numbers::{
+    DAY, HOUR, decimal_separator, format_decimal, format_long_time, format_time, group_digits,
+};
 use netsplit_lab::i18n::text::{translate, translate_count};
 
 use super::math;
 
 pub use netsplit_lab::i18n::numbers::format_count as count;
 
-/// Formats a time as "00:12.480", or as "1:02:03.480" from one hour on.
+/// Formats a time as "00:12.480", as "1:02:03.480" from one hour on, or as "2 d 1:02:03" from two days on.
 pub fn clock(ns: u64) -> String {
     let ms = ns / 1_000_000;
-    let (hours, minutes, seconds, ms) = (ms / 3_600_000, ms / 60_000 % 60, ms / 1000 % 60, ms % 1000);
-    if hours > 0 {
-        format!("{hours}:{minutes:02}:{seconds:02}{}{ms:03}", decimal_separator())
+    let (minutes, seconds, ms) = (ms / 60_000, ms / 1000 % 60, ms % 1000);
+    if ns >= 2 * DAY {
+        format_long_time(ns)
+    } else if ns >= HOUR {
+        format_time(ns)
     } else {
         format!("{minutes:02}:{seconds:02}{}{ms:03}", decimal_separator())
     }
 }
 
-/// Formats a time as "12.48 s", or as "3 min 2 s" from two minutes on.
+/// Formats a time as "12.48 s", as "3 min 2 s" from two minutes on, or as "3:40:02" from one hour on.
 pub fn time(ns: u64) -> String {
     if ns < 120_000_000_000 {
         let hundredths = (ns + 5_000_000) / 10_000_000;
         format!("{}{}{:02} s", hundredths / 100, decimal_separator(), hundredths % 100)
+    } else if ns >= HOUR {
+        format_long_time(ns)
     } else {
         let seconds = ns / 1_000_000_000;
         format!("{} min {} s", seconds / 60, seconds % 60)
@@ -31,7 +37,7 @@ pub fn time(ns: u64) -> String {
 
 /// Formats a time to the millisecond: "12.480 s".
 pub fn precise_time(ns: u64) -> String {
-    format!("{} s", format_decimal(ns as f64 / 1e9, 3))
+    if ns >= HOUR { format_time(ns) } else { format!("{} s", format_decimal(ns as f64 / 1e9, 3)) }
 }
 
 /// Formats a duration in a suitable unit: "850 ns", "1.5 ms", "12.5 s".
@@ -50,7 +56,9 @@ pub fn duration_parts(ns: u64) -> (String, &'static str) {
         1_000..1_000_000 => (1e3, "µs"),
         1_000_000..1_000_000_000 => (1e6, "ms"),
         1_000_000_000..120_000_000_000 => (1e9, "s"),
-        _ => (60e9, "min"),
+        _ if ns < 2 * HOUR => (60e9, "min"),
+        _ if ns < 2 * DAY => (HOUR as f64, "h"),
+        _ => (DAY as f64, "d"),
     };
     (number(ns as f64 / unit_ns), unit)
 }
@@ -140,6 +148,7 @@ mod tests {
         assert_eq!(precise_time(12_480_000_000), "12.480 s");
         assert_eq!(time(182_000_000_000), "3 min 2 s");
         assert_eq!(duration(1_500_000), "1.5 ms");
+        assert_eq!([time(3 * HOUR), duration(3 * HOUR), duration(14 * DAY)], ["3:00:00", "3 h", "14 d"]);
         assert_eq!(duration(850), "850 ns");
     }
 

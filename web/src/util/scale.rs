@@ -4,6 +4,9 @@ use super::math;
 
 /// A hard limit on the result of [`time_ticks`].
 const MAX_TIME_TICKS: usize = 64;
+/// The steps between ticks on a long time axis, in minutes: from 15 s to four weeks.
+const CLOCK_STEPS: [f64; 15] =
+    [0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0, 240.0, 480.0, 1440.0, 2880.0, 10_080.0, 20_160.0, 40_320.0];
 
 /// Returns the smallest step of 1, 2 or 5 times a power of ten that covers `range` in at most `max_steps`
 /// steps.
@@ -42,20 +45,11 @@ pub fn time_ticks(from: u64, to: u64, max_steps: usize) -> Vec<u64> {
     let minute = 60e9;
     // Steps above 10 s follow the clock (15 s, 30 s, 1 min) instead of powers of ten.
     let step = if range / max_steps.max(1) as f64 > 10e9 {
-        [
-            15e9,
-            30e9,
-            minute,
-            2.0 * minute,
-            5.0 * minute,
-            10.0 * minute,
-            30.0 * minute,
-            60.0 * minute,
-            240.0 * minute,
-        ]
-        .into_iter()
-        .find(|step| range / step <= max_steps as f64)
-        .unwrap_or(480.0 * minute)
+        CLOCK_STEPS
+            .iter()
+            .map(|minutes| minutes * minute)
+            .find(|step| range / step <= max_steps as f64)
+            .unwrap_or(range)
     } else {
         round_step(range, max_steps)
     }

@@ -1,10 +1,13 @@
 //! Default scenarios, and other properties that follow from the choice of system.
 
 use netsplit_protocols::registry::{self, Algorithm, Hues};
-use netsplit_scenario::{Distribution, Duration, Mode, Scenario, Transport, design};
+use netsplit_scenario::{Distribution, Duration, Mode, Scenario, Transport, design, limits};
 use netsplit_sim::network;
 
-use crate::catalog::params::value_to_json;
+use crate::catalog::params::{resolve_settings, value_to_json};
+
+/// The length of a slow system's default scenario.
+const SLOW_SYSTEM_DURATION: Duration = Duration::from_secs(24 * 3600);
 
 /// A starter scenario for an algorithm, with its default settings and a workload that shows it in action.
 #[must_use]
@@ -25,6 +28,9 @@ pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
     if [registry::OPERATIONS.id, registry::DATA_PROCESSING.id].contains(&pattern) {
         scenario.view.speed = Some(1.0);
     }
+    if limits::is_slow_system(algorithm) {
+        scenario.duration = SLOW_SYSTEM_DURATION;
+    }
     if start.rate > 0.0 {
         scenario.workload.mode = Mode::Open;
         scenario.workload.rate = start.rate;
@@ -32,6 +38,16 @@ pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
         scenario.workload.think = Distribution::Exponential { mean: Duration(20_000_000) };
     }
     scenario
+}
+
+/// The mean time between the steps of a [slow system](limits::is_slow_system) (ns), or 0 for any other system.
+pub(crate) fn step_interval(scenario: &Scenario) -> u64 {
+    let system = &scenario.system;
+    let algorithm =
+        registry::find(&system.pattern, &system.algorithm).filter(|found| limits::is_slow_system(found.id));
+    algorithm.map_or(0, |algorithm| {
+        resolve_settings(algorithm.params, &[&system.params]).duration("block_interval")
+    })
 }
 
 /// The transport that `auto` means for an algorithm.

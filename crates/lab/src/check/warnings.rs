@@ -3,6 +3,7 @@
 use netsplit_protocols::registry::Leader;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Scenario};
 
+use crate::catalog::defaults::step_interval;
 use crate::check::design::part_warnings;
 use crate::i18n::text;
 use crate::run::design::on_demand;
@@ -31,6 +32,12 @@ impl Diagnostics<'_> {
     pub fn document_warnings(&self) -> Vec<String> {
         let mut warnings = self.setting_warnings();
         warnings.extend(late_entry_warnings(&self.experiment.scenario));
+        if self.experiment.duration() < step_interval(&self.experiment.scenario) {
+            warnings.push(text::translate(
+                "warning-short-run",
+                &[("end", self.experiment.scenario.duration.to_string())],
+            ));
+        }
         if self.experiment.scenario.has_manifest() {
             warnings.extend(on_demand!(kubernetes::manifest_warnings(&self.experiment.scenario)));
         }

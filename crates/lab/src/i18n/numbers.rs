@@ -5,6 +5,12 @@
 
 use std::sync::OnceLock;
 
+const MINUTE: u64 = 60_000_000_000;
+/// One hour in nanoseconds. Later times are formatted like a clock.
+pub const HOUR: u64 = 60 * MINUTE;
+/// One day in nanoseconds.
+pub const DAY: u64 = 24 * HOUR;
+
 /// A language's number format and plural rules.
 #[derive(Clone, Debug)]
 pub struct NumberFormat {
@@ -101,14 +107,16 @@ impl NumberFormat {
     }
 }
 
-/// Formats a duration with up to three decimals, such as "250 µs", "1.5 ms" or "12.48 s".
+/// Formats a duration with up to three decimals, such as "250 µs", "1.5 ms" or "12.48 s". Beyond an hour, it
+/// has two units, as in "3 h 20 min" or "14 d 6 h".
 #[must_use]
 pub fn format_duration(nanos: u64) -> String {
     let (unit, symbol) = match nanos {
         0..1_000 => return format!("{nanos} ns"),
         1_000..1_000_000 => (1_000u64, "µs"),
         1_000_000..1_000_000_000 => (1_000_000, "ms"),
-        _ => (1_000_000_000, "s"),
+        1_000_000_000..=HOUR => (1_000_000_000, "s"),
+        _ => return format_long_duration(nanos),
     };
     // Rounding to the nearest thousandth can give 1000, which carries over into the whole part.
     let thousandths = (nanos % unit * 1000 + unit / 2) / unit;
@@ -120,10 +128,36 @@ pub fn format_duration(nanos: u64) -> String {
     format!("{whole}{}{} {symbol}", decimal_separator(), format!("{fraction:03}").trim_end_matches('0'))
 }
 
-/// Formats a time in seconds with exactly three decimals, such as "12.480 s".
+fn format_long_duration(nanos: u64) -> String {
+    let (large, large_unit, small, small_unit) = if nanos < 2 * DAY {
+        (nanos / HOUR, "h", nanos % HOUR / MINUTE, "min")
+    } else {
+        (nanos / DAY, "d", nanos % DAY / HOUR, "h")
+    };
+    if small == 0 {
+        format!("{large} {large_unit}")
+    } else {
+        format!("{large} {large_unit} {small} {small_unit}")
+    }
+}
+
+/// Formats a time to the millisecond: "12.480 s", or "3:40:02.480" from one hour on.
 #[must_use]
 pub fn format_time(nanos: u64) -> String {
-    format!("{}{}{:03} s", nanos / 1_000_000_000, decimal_separator(), nanos / 1_000_000 % 1000)
+    let (separator, millis) = (decimal_separator(), nanos / 1_000_000 % 1000);
+    if nanos < HOUR {
+        format!("{}{separator}{millis:03} s", nanos / 1_000_000_000)
+    } else {
+        format!("{}{separator}{millis:03}", format_long_time(nanos))
+    }
+}
+
+/// Formats a time to the second: "3:40:02", or "12 d 3:40:02" from two days on.
+#[must_use]
+pub fn format_long_time(nanos: u64) -> String {
+    let (days, rest) =
+        if nanos < 2 * DAY { (String::new(), nanos) } else { (format!("{} d ", nanos / DAY), nanos % DAY) };
+    format!("{days}{}:{:02}:{:02}", rest / HOUR, rest / MINUTE % 60, rest / 1_000_000_000 % 60)
 }
 
 /// Returns the active language's decimal separator.
@@ -192,6 +226,16 @@ mod tests {
             assert_eq!((&*GERMAN.normalize(typed), &*ENGLISH.normalize(typed)), (german, english), "{typed}");
         }
         assert_eq!(FRENCH.normalize("1 234,5 µs"), "1234.5µs");
+    }
+
+    #[test]
+    fn long_times_use_hours_and_days() {
+        let time = 3 * HOUR + 40 * MINUTE + 2_480_000_000;
+        assert_eq!([time, 12 * DAY + time].map(format_time), ["3:40:02.480", "12 d 3:40:02.480"]);
+        assert_eq!(
+            [HOUR, time, DAY, 14 * DAY + time].map(format_duration),
+            ["3600 s", "3 h 40 min", "24 h", "14 d 3 h"]
+        );
     }
 
     #[test]

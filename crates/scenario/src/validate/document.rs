@@ -43,7 +43,7 @@ impl<'a> Validator<'a> {
         let min_duration = Duration::from_nanos(1);
         let run_end = map
             .get("duration")
-            .and_then(|value| self.check_duration("duration", value, min_duration, limits::DURATION))
+            .and_then(|value| self.check_duration("duration", value, min_duration, self.max_time()))
             .unwrap_or(v1::DURATION);
 
         self.collect_names(map);

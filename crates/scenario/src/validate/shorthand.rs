@@ -1,8 +1,8 @@
 //! Expands shorthands into their canonical form before a document is checked.
 //!
-//! The shorthands are a system given only by name, presets, product names for systems and settings, and
-//! durations such as `"1m30s"`. A canonical document passes through unchanged. Links and saved files are
-//! written from the result, so they never contain shorthands.
+//! The shorthands are a system given only by name, presets, product names for systems and settings, a
+//! list of values for the nodes, and durations such as `"1m30s"`. A canonical document passes through unchanged. Links
+//! and saved files are written from the result, so they never contain shorthands.
 //!
 //! A *pattern* is a problem area, such as leader election, that groups algorithms. A *preset* is a named set
 //! of parameter values that reproduces a real product's defaults.
@@ -20,6 +20,9 @@ pub(super) const PRESET: &str = "preset";
 
 /// Fields that hold names or user data. Their values are left alone even if they look like durations.
 const VERBATIM_FIELDS: [&str; 9] = ["title", "seed", "key", "value", "becomes", "name", "zone", "from", "to"];
+
+/// The parameter that may be a list with one value per node.
+const PER_NODE_PARAM: &str = "hash_rate";
 
 /// An algorithm and the pattern that it belongs to.
 type SystemRef<'a> = (&'a PatternDecl, &'a LazyAlgorithm);
@@ -133,6 +136,7 @@ impl<'a> Validator<'a> {
         map.insert("pattern".to_owned(), pattern.id.as_str().into());
         map.insert("algorithm".to_owned(), algorithm.id.as_str().into());
 
+        expand_per_node_list(map, algorithm);
         if let Some(params) = map.get_mut("params") {
             self.rename_settings(&field_path(path, "params"), params, algorithm);
         }
@@ -152,6 +156,25 @@ impl<'a> Validator<'a> {
             apply_preset(map, preset);
         }
         Some(selected)
+    }
+}
+
+/// Rewrites a list of values as overrides for the first nodes. Unless `system` sets the number of nodes, the list does.
+fn expand_per_node_list(system: &mut Map<String, Value>, algorithm: &LazyAlgorithm) {
+    let Some(params) = system.get_mut("params").and_then(Value::as_object_mut) else { return };
+    let Some(values) = params.get(PER_NODE_PARAM).and_then(Value::as_array).cloned() else { return };
+    let is_declared = algorithm.params.iter().any(|param| param.id == PER_NODE_PARAM);
+    let Some(role) = algorithm.roles.first().filter(|_| is_declared && !values.is_empty()) else { return };
+    params.remove(PER_NODE_PARAM);
+    system.entry("nodes").or_insert(values.len().into());
+    let Some(overrides) = system.entry("overrides").or_insert(Map::new().into()).as_object_mut() else {
+        return;
+    };
+    for (index, value) in values.into_iter().enumerate() {
+        let node = overrides.entry(format!("{}{}", role.prefix, index + 1)).or_insert(Map::new().into());
+        if let Some(node) = node.as_object_mut() {
+            node.entry(PER_NODE_PARAM).or_insert(value);
+        }
     }
 }
 

@@ -207,7 +207,7 @@ impl Validator<'_> {
             self.check_bool(&field_path(path, "host"), value);
         }
         if let Some(value) = map.get("each") {
-            self.check_duration(&field_path(path, "each"), value, Duration::from_nanos(1), limits::DURATION);
+            self.check_duration(&field_path(path, "each"), value, Duration::from_nanos(1), self.max_time());
         }
     }
 

@@ -254,9 +254,14 @@ impl<'a> Validator<'a> {
         Some(parsed)
     }
 
+    /// Returns the limit on the length of a run of the system in scope.
+    pub(super) fn max_time(&self) -> Duration {
+        limits::max_duration(self.scope.algorithm.map_or("", |algorithm| &algorithm.id))
+    }
+
     /// Checks a point in time within a run.
     pub(super) fn check_time(&mut self, path: &str, value: &Value) -> Option<Duration> {
-        self.check_duration(path, value, Duration::ZERO, limits::DURATION)
+        self.check_duration(path, value, Duration::ZERO, self.max_time())
     }
 
     /// Checks that the value names an existing node.

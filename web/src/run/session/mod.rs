@@ -41,7 +41,7 @@ use self::narration::Narration;
 use self::second_run::SecondRun;
 use crate::compare::difference::Difference;
 use crate::playback::model::Playback;
-use crate::playback::speed::default_for_latency;
+use crate::playback::speed::{SLOW_SYSTEM_SCALE, default_for_latency};
 use crate::setup::distributions;
 use crate::story::lookahead::{Lookahead, WaitCondition};
 
@@ -156,6 +156,7 @@ impl Session {
             playback: Playback::from_document(
                 scenario.view.speed.or(real_time),
                 default_for_latency(latency),
+                if limits::is_slow_system(&scenario.system.algorithm) { SLOW_SYSTEM_SCALE } else { 1.0 },
             ),
             lookahead: None,
             seek_target: None,
@@ -277,6 +278,7 @@ impl Session {
 
     /// Returns whether the run has reached its duration and that duration can be increased.
     pub fn can_extend(&self) -> bool {
-        self.now() >= self.duration() && self.duration() < limits::DURATION.nanos()
+        self.now() >= self.duration()
+            && self.duration() < limits::max_duration(&self.scenario.system.algorithm).nanos()
     }
 }

@@ -8,6 +8,7 @@ use serde_json::Value;
 use super::dice::Dice;
 use super::events::Event;
 use super::goals::Attack;
+use crate::catalog::defaults::step_interval;
 use crate::run::experiment::Experiment;
 use crate::run::setup::part_name;
 
@@ -25,6 +26,8 @@ pub(super) struct FaultMaker<'a> {
     focus: Option<String>,
     /// The typical duration of a fault (ns).
     scale: u64,
+    /// The longest delay that a fault may add (ns).
+    max_delay: u64,
     /// The share of faults that hit the leader, and of those that last only a moment, in percent.
     leader_percent: u64,
     brief_percent: u64,
@@ -64,6 +67,7 @@ impl<'a> FaultMaker<'a> {
             clients: others,
             focus,
             scale,
+            max_delay: step_interval(experiment.document()).max(10 * SECOND),
             leader_percent: *dice.pick(&[0, 30, 60]),
             brief_percent: *dice.pick(&[0, 20, 70]),
             last_victim: None,
@@ -181,7 +185,7 @@ impl<'a> FaultMaker<'a> {
     }
 
     fn pick_params(&self, kind: &str, dice: &mut Dice) -> Vec<(&'static str, Value)> {
-        let delay = dice.log_uniform(10 * MILLISECOND, (2 * self.scale).min(10 * SECOND));
+        let delay = dice.log_uniform(10 * MILLISECOND, (2 * self.scale).min(self.max_delay));
         let delay = Value::from(whole_millis(delay).to_string());
         let offset = Value::from(whole_millis(dice.log_uniform(10 * MILLISECOND, 60 * SECOND)).to_string());
         let probability = Value::from(*dice.pick(&[0.1, 0.3, 0.5, 0.8]));

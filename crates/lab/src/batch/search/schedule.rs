@@ -19,6 +19,7 @@ use super::dice::Dice;
 use super::events::Event;
 use super::goals::Attack;
 use super::random_fault::FaultMaker;
+use crate::catalog::defaults::step_interval;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
 
@@ -30,6 +31,8 @@ const DEEPENING_SEEDS: [u64; 2] = [40, 400];
 
 /// The shortest time that a run continues after the start of the search and after its last scripted entry.
 const MIN_WINDOW: u64 = 4 * SECOND;
+/// The same for a slow system, in its steps.
+const MIN_WINDOW_STEPS: u64 = 12;
 
 /// Some faults cause a storm of messages. A run ends early once it has this many times the usual number of
 /// events, plus [`EXTRA_EVENTS`].
@@ -89,7 +92,8 @@ fn pick_duration(search: &Search, seed: u64, dice: &mut Dice) -> u64 {
         .chain(operations.iter().map(|operation| operation.at.0))
         .chain([workload.start.0]);
     let start = times.filter(|time| *time < duration.0).fold(search.from, u64::max);
-    let mut draw = || dice.log_uniform(MIN_WINDOW, 2 * (duration.0 - start));
+    let min_window = MIN_WINDOW.max(MIN_WINDOW_STEPS * step_interval(&search.base));
+    let mut draw = || dice.log_uniform(min_window, 2 * (duration.0 - start));
     // The first runs are shorter still, so that an easy violation takes only seconds to find.
     let window = if seed < DEEPENING_SEEDS[1] { draw().min(draw()) } else { draw() };
     (start + window).next_multiple_of(SECOND).min(duration.0)

@@ -23,7 +23,7 @@ pub fn to_spec(experiment: &Experiment, breakpoint: &Breakpoint) -> Option<Break
     let mut spec = BreakpointSpec { off: !breakpoint.on, ..BreakpointSpec::default() };
     match &breakpoint.at {
         StopCondition::At(time) => {
-            if *time == 0 || Duration(*time) > limits::DURATION {
+            if *time == 0 || Duration(*time) > limits::max_duration(&experiment.scenario.system.algorithm) {
                 return None;
             }
             spec.at = Some(Duration(*time));

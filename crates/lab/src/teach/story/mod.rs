@@ -18,6 +18,7 @@ mod stills;
 use netsplit_scenario::{BreakpointSpec, Problems, Scenario};
 use netsplit_sim::{NodeId, small};
 
+use crate::catalog::defaults::step_interval;
 use crate::check::client_impact::{ClientImpact, client_impact, is_answered_at, outages};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
@@ -183,6 +184,7 @@ impl Lookahead {
             is_complete,
             end: experiment.duration(),
             message_delay: typical_message_delay(experiment),
+            step_interval: step_interval(document),
             are_clients_idle: &are_clients_idle,
             outages,
         })

@@ -88,6 +88,8 @@ pub(super) struct PlanInput<'a> {
     pub end: u64,
     /// The typical one-way latency between servers.
     pub message_delay: u64,
+    /// The mean time between the steps of a slow system, or 0. Normal playback shows one step a second.
+    pub step_interval: u64,
     /// Whether no client operation starts or ends between two times.
     pub are_clients_idle: &'a dyn Fn(u64, u64) -> bool,
     pub outages: Vec<Period>,
@@ -117,6 +119,11 @@ impl PlanInput<'_> {
         (self.message_delay as f64 / 1e9 / seconds).min(1.0)
     }
 
+    /// The speed at which a slow system takes one step a second.
+    fn step_speed(&self) -> f64 {
+        self.step_interval as f64 / 1e9
+    }
+
     fn min_speed(&self) -> f64 {
         self.speed_for_flight(MAX_FLIGHT_SECONDS)
     }
@@ -142,7 +149,7 @@ impl PlanInput<'_> {
                 Segment {
                     from: covered_until,
                     to: self.end,
-                    speed: self.speed_for_flight(NORMAL_FLIGHT_SECONDS),
+                    speed: self.speed_for_flight(NORMAL_FLIGHT_SECONDS).max(self.step_speed()),
                     slow: false,
                     why: translate("pace-usual", &[]),
                 }
@@ -213,12 +220,16 @@ impl PlanInput<'_> {
     }
 
     fn fast_forward(&self, from: u64, to: u64) -> Segment {
-        let (seconds, reason_id) = if (self.are_clients_idle)(from, to) {
+        let (seconds, reason_id) = if self.step_interval == 0 && (self.are_clients_idle)(from, to) {
             (IDLE_FAST_FORWARD_SECONDS, "pace-silent")
         } else {
             (FAST_FORWARD_SECONDS, "pace-quiet")
         };
-        let speed = (to - from) as f64 / 1e9 / seconds;
+        let mut speed = (to - from) as f64 / 1e9 / seconds;
+        // A slow system's steps stay visible, unless a story's budget speeds them up later.
+        if self.step_interval > 0 {
+            speed = speed.min(self.step_speed());
+        }
         let normal_speed = self.speed_for_flight(NORMAL_FLIGHT_SECONDS);
         // A speed close to normal needs no explanation.
         let why = if speed > 2.0 * normal_speed { translate(reason_id, &[]) } else { String::new() };
