@@ -5,8 +5,8 @@ use netsplit_sim::scene::{Board, Dataflow, Fill, Tone};
 use super::queue::{HEADING_HEIGHT, phase_areas};
 use super::{Needs, Remarks, headers, select};
 use crate::geometry::{Rect, point};
-use crate::metrics::bold;
-use crate::painter::Painter;
+use crate::metrics::{bold, regular};
+use crate::painter::{Align, Painter};
 use crate::shape::Color;
 
 const MIN_TASK_HEIGHT: f64 = 16.0;
@@ -29,6 +29,10 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
     for (phase_index, (phase, column)) in dataflow.phases.iter().zip(columns).enumerate() {
         painter.dimmed = false;
         headers::draw_phase(painter, &phase.header, Rect { height: HEADING_HEIGHT - 3.0, ..column });
+        let label = painter.translate(&phase.input);
+        let heading = Rect { y: column.y, height: HEADING_HEIGHT - 3.0, ..area };
+        let before_column = (point(column.x - 12.0, heading.center().y), Align::Right);
+        painter.placed(heading, &[before_column], regular(11.0), Color::FAINT, &label);
         let body =
             Rect { width: column.width.min(MAX_TASK_SIZE.0), ..column.trim(0.0, HEADING_HEIGHT, 0.0, 0.0) };
         let is_important = |index: usize| {

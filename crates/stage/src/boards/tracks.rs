@@ -1,5 +1,7 @@
 //! Draws boards whose rows share an axis: logs, key spaces and clocks.
 
+mod lanes;
+
 use netsplit_sim::scene::{Board, Fill, Graph, Span, SpanForm, Track, Tracks, Transfer};
 
 use super::axis::{Axis, Unit};
@@ -23,13 +25,25 @@ const ROOMY_GRAPH_HEIGHT: f64 = 160.0;
 const GRAPH_AXIS_WIDTH: f64 = 58.0;
 /// Cells are merged so that each is at least this wide.
 const MIN_CELL_WIDTH: f64 = 9.0;
+/// More lanes than this get thinner instead of asking for more space.
+const MAX_ROOMY_LANES: usize = 10;
+/// The height below which all lanes together should not be squeezed, unless they are few.
+const MIN_LANES_HEIGHT: f64 = 146.0;
 
 pub(super) fn needs(tracks: &Tracks) -> Needs {
-    let height = |row_height: f64| MARKER_STRIP + AXIS_STRIP + tracks.rows.len() as f64 * row_height;
+    let rows = match tracks.lanes as usize {
+        0 => tracks.rows.len(),
+        lanes => (tracks.rows.len() * lanes).min(MAX_ROOMY_LANES),
+    };
+    let height = |row_height: f64| MARKER_STRIP + AXIS_STRIP + rows as f64 * row_height;
+    let min_row_height = match tracks.lanes {
+        0 => MIN_ROW_HEIGHT,
+        _ => (MIN_LANES_HEIGHT / rows as f64).min(ROOMY_ROW_HEIGHT - 3.0),
+    };
     let graph_count = tracks.graphs.len() as f64;
     Needs {
         roomy_height: (height(ROOMY_ROW_HEIGHT) + ROOMY_GRAPH_HEIGHT * graph_count.min(1.0)).max(150.0),
-        min_height: height(MIN_ROW_HEIGHT) + MIN_GRAPH_HEIGHT * graph_count,
+        min_height: height(min_row_height) + MIN_GRAPH_HEIGHT * graph_count,
         width: 520.0,
     }
 }
@@ -58,14 +72,16 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
         headers::is_subject(painter, &track.header)
             || track.spans.iter().any(|span| painter.is_subject(&span.id))
     };
-    let capacity = (rows_area.height / MIN_ROW_HEIGHT + 0.01) as usize;
+    let has_lanes = tracks.lanes > 0;
+    let capacity = if has_lanes { usize::MAX } else { (rows_area.height / MIN_ROW_HEIGHT + 0.01) as usize };
     let visible = select(tracks.rows.len(), capacity, &|index| is_subject(&tracks.rows[index]));
-    let row_height = (rows_area.height / visible.len().max(1) as f64).min(MAX_ROW_HEIGHT);
+    let max_row_height = MAX_ROW_HEIGHT * f64::from(tracks.lanes.max(1));
+    let row_height = (rows_area.height / visible.len().max(1) as f64).min(max_row_height);
 
     let names: Vec<_> = visible.iter().map(|index| &tracks.rows[*index].header).collect();
     let name_width = headers::column_width(painter, &names, area.width);
     let name_width = if graph_area.is_some() { name_width.max(GRAPH_AXIS_WIDTH) } else { name_width };
-    let note_width = if area.width >= 700.0 && unit != Unit::Keys { 104.0 } else { 4.0 };
+    let note_width = if area.width >= 700.0 && unit != Unit::Keys && !has_lanes { 104.0 } else { 4.0 };
     let plot = Rect {
         height: row_height * visible.len() as f64,
         ..rows_area.trim(name_width, 0.0, note_width, 0.0)
@@ -76,11 +92,15 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
         let draw_graphs: fn(&mut Painter<'_>, &[Graph], &Axis, Rect) = graph::draw;
         std::hint::black_box(draw_graphs)(painter, &tracks.graphs, &axis, area);
     }
+    if has_lanes {
+        let draw_lanes: fn(&mut Painter<'_>, &Tracks, &Axis, f64) = lanes::draw;
+        std::hint::black_box(draw_lanes)(painter, tracks, &axis, area.x);
+    }
     // Key spaces leave room between their rows for the arrows of a transfer.
     let gap = if unit == Unit::Keys { (row_height * 0.4).min(row_height - 14.0) } else { row_height * 0.16 };
     let bar_height = (row_height - gap).min(MAX_BAR_HEIGHT);
     let row_area = |index: usize| {
-        let order = visible.iter().position(|visible| *visible == index)?;
+        let order = visible.iter().position(|visible| *visible == index).filter(|_| !has_lanes)?;
         Some(rect(
             area.x,
             plot.y + row_height * (order as f64 + 0.5) - bar_height / 2.0,
