@@ -159,6 +159,10 @@ fn assert_survives(algorithm: &Algorithm) {
         "{:24} {runs:>6} runs: {} answered, {} failed, {} answered after the faults",
         algorithm.id, total.answered, total.failed, total.answered_after_recovery
     );
+    // A system without operations has its own tests of progress.
+    if algorithm.operations.is_empty() {
+        return;
+    }
     // An algorithm that does nothing would violate no invariant either.
     assert!(total.answered > 100 * runs, "{}: {} answered", algorithm.id, total.answered);
     assert!(total.answered_after_recovery > 40 * runs, "{}: no answers after the faults", algorithm.id);

@@ -2,6 +2,7 @@
 
 use netsplit_protocols::systems::kubernetes::command::ACTIONS;
 use netsplit_protocols::systems::kubernetes::spec::MAX_REPLICAS;
+use netsplit_protocols::systems::spark::KILL_EXECUTOR;
 use netsplit_scenario::catalogue::{Control, ParamDecl, ParamKind};
 use netsplit_scenario::{Action, Scenario, initial_manifest, limits};
 use serde_json::Value;
@@ -62,8 +63,12 @@ pub(crate) fn uses_kubectl(scenario: &Scenario) -> bool {
         || scenario.branches.iter().any(|branch| has_command(&branch.actions))
 }
 
-/// Returns whether an action that takes a node accepts this one. `kubectl` commands apply only to workers.
+/// Returns whether an action that takes a node accepts this one. `kubectl` commands apply only to workers, and
+/// only Spark's hosts have an executor.
 #[must_use]
 pub fn accepts_node(kind: &str, node: &str) -> bool {
+    if kind == KILL_EXECUTOR {
+        return node.starts_with("host");
+    }
     !is_kubectl_kind(kind) || node.starts_with("worker")
 }

@@ -57,7 +57,9 @@ fn the_gallery_matches_its_golden_hashes() {
             report.events, operations.ok, operations.failed, operations.timed_out, report.metrics.own
         );
         assert!(report.events > 50, "{id}: hardly anything happens");
-        assert!(operations.ok > 0, "{id}: no operation is ok");
+        // A batch job has tasks instead of clients.
+        let finished_tasks = report.metrics.own.get("tasks_finished").copied().unwrap_or_default();
+        assert!(operations.ok > 0 || finished_tasks > 0.0, "{id}: no operation is ok");
         assert!(report.no_effect.is_empty(), "{id}: without effect: {:?}", report.no_effect);
         assert!(
             experiment.event_log().page(None, 1000, 0).rows.iter().all(|entry| !entry.sentence.is_empty()),

@@ -49,6 +49,23 @@ impl Service {
     }
 }
 
+/// Whether a batch job has finished, or is still running because it is long even without faults. Returns `None` for
+/// a system that runs no such job.
+fn batch_job_has_recovered(experiment: &Experiment, document: &Value) -> Option<bool> {
+    let finished_jobs =
+        |experiment: &Experiment| experiment.report().metrics.own.get("jobs_finished").copied();
+    let system = &experiment.document().system;
+    let series = netsplit_protocols::registry::find(&system.pattern, &system.algorithm)?.series;
+    series.iter().find(|series| series.id == "jobs_finished")?;
+    let is_long = || {
+        let mut document = document.clone();
+        document["faults"] = json!([]);
+        finished_jobs(&documents::run_until(&document, experiment.duration() / 3)) == Some(0.0)
+    };
+    let is_last_window = experiment.now() + WINDOW > experiment.duration();
+    Some(finished_jobs(experiment)? > 0.0 || is_last_window && experiment.remedy().is_none() && is_long())
+}
+
 pub(super) fn check(document: &Value) -> Result<(), String> {
     let scenario = documents::validate(document);
     let perfect = Service { success: 1.0, clients: scenario.workload.clients as usize };
@@ -59,7 +76,8 @@ pub(super) fn check(document: &Value) -> Result<(), String> {
     let recovered = loop {
         let service = Service::of_last_window(&experiment);
         let usual = || *baseline.get_or_init(|| Service::without_faults(document, healed + MIN_CALM));
-        if service.is_as_good_as(perfect) || service.is_as_good_as(usual()) {
+        let is_served = || service.is_as_good_as(perfect) || service.is_as_good_as(usual());
+        if batch_job_has_recovered(&experiment, document).unwrap_or_else(is_served) {
             break Ok(());
         }
         if experiment.now() + WINDOW > experiment.duration() {

@@ -1,0 +1,123 @@
+//! Spark's guarantees, and the checks that decide them after every event.
+
+use std::sync::Arc;
+
+use netsplit_parts::record::Invariant;
+use netsplit_sim::NodeId;
+use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
+use netsplit_sim::view::Text;
+use netsplit_sim::watch::{Violation, Watch};
+
+use crate::driver::Driver;
+use crate::input::KEYS;
+use crate::member::{Member, Members};
+use crate::message::{ExecutorId, JobId, TaskId};
+use crate::params::Program;
+use crate::plan::Plan;
+use crate::store::Store;
+
+const CORRECT_RESULT: &str = "correct_result";
+const COMMITTED_ONCE: &str = "committed_once";
+const IGNORES_LATE_RESULTS: &str = "ignores_late_results";
+const SURVIVES_DRIVER_LOSS: &str = "survives_driver_loss";
+
+pub(crate) const INVARIANTS: &[Invariant] = &[
+    Invariant::equivalent_to(CORRECT_RESULT, CORRECT_RESULT),
+    Invariant::equivalent_to(COMMITTED_ONCE, COMMITTED_ONCE),
+    Invariant::equivalent_to(IGNORES_LATE_RESULTS, IGNORES_LATE_RESULTS),
+    Invariant::equivalent_to(SURVIVES_DRIVER_LOSS, SURVIVES_DRIVER_LOSS),
+];
+
+pub(crate) fn promises(_: &Settings) -> Vec<Promise> {
+    let promise =
+        |id, assuming| Promise { id, aspect: Aspect::Consistency, promised: true, assuming, sentence: "" };
+    vec![
+        promise(CORRECT_RESULT, &[Condition::NoDiskLost]),
+        promise(COMMITTED_ONCE, &[Condition::NoDiskLost]),
+        promise(IGNORES_LATE_RESULTS, &[]),
+        Promise { aspect: Aspect::Durability, promised: false, ..promise(SURVIVES_DRIVER_LOSS, &[]) },
+    ]
+}
+
+/// Computes the value of each key in one pass over the input, without any of the job's operators.
+fn expected_result(plan: &Plan) -> Arc<[u64]> {
+    let mut values = vec![0; KEYS as usize];
+    for record in (0..plan.input.partitions).flat_map(|partition| plan.input.records(partition)) {
+        let (key, value) = match plan.program {
+            Program::WordCount => (record.key, 1),
+            Program::Join => (plan.input.region_of(record.key), record.amount),
+        };
+        values[usize::from(key)] += u64::from(value);
+    }
+    values.into()
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Invariants {
+    expected: Option<Arc<[u64]>>,
+    checked_job: JobId,
+    /// The executors that were registered before the driver's latest event.
+    registered: Vec<Option<ExecutorId>>,
+    last_accepted: Option<(TaskId, ExecutorId)>,
+    open_job: Option<JobId>,
+    /// Violations that have yet to be reported, because each event can report only one.
+    unreported: Vec<Violation>,
+}
+
+impl Invariants {
+    fn report(&mut self, invariant: &'static str, node: NodeId, text: Text) {
+        self.unreported.insert(0, Violation { invariant, nodes: vec![node], text });
+    }
+
+    fn check_output(&mut self, store: &Store) {
+        let (plan, files) = (&store.env.plan, &store.files);
+        if files.published_job <= self.checked_job {
+            return;
+        }
+        self.checked_job = files.published_job;
+        let mut file_counts = vec![0_u32; plan.stage(plan.result_stage()).tasks as usize];
+        files.published.keys().for_each(|name| file_counts[name.partition as usize] += 1);
+        if let Some((partition, count)) = (0_u32..).zip(file_counts).find(|(_, count)| *count != 1) {
+            let text = Text::new("breach-spark-files").with("partition", partition).with("count", count);
+            self.report(COMMITTED_ONCE, store.env.store(), text);
+        }
+
+        let mut actual = vec![0; KEYS as usize];
+        files.rows().for_each(|row| actual[usize::from(row.key)] += u64::from(row.value));
+        let expected = self.expected.get_or_insert_with(|| expected_result(plan));
+        if let Some(key) = (0..actual.len()).find(|key| actual[*key] != expected[*key]) {
+            let text = Text::new("breach-spark-result").with("key", plan.key_name(key as u16));
+            let text = text.with("actual", actual[key]).with("expected", expected[key]);
+            self.report(CORRECT_RESULT, store.env.store(), text);
+        }
+    }
+
+    fn check_accepted_result(&mut self, driver: &Driver) {
+        if std::mem::replace(&mut self.last_accepted, driver.last_accepted) != driver.last_accepted
+            && let Some((_, executor)) = driver.last_accepted
+            && !self.registered.contains(&Some(executor))
+        {
+            let text = Text::new("breach-spark-late-result").with("host", executor.host);
+            self.report(IGNORES_LATE_RESULTS, driver.env.driver(), text);
+        }
+        self.registered.clear();
+        self.registered.extend(driver.executors.iter().map(|executor| executor.map(|executor| executor.id)));
+    }
+}
+
+impl Watch<Member> for Invariants {
+    fn after(&mut self, nodes: &[Member], node: NodeId, _: &[bool]) -> Option<Violation> {
+        let Members { store, driver, .. } = Members::of(nodes);
+        if node == driver.env.store() {
+            self.check_output(store);
+        } else if node == driver.env.driver() {
+            self.check_accepted_result(driver);
+        }
+        // A job that ends in any other way keeps its id until the next one starts.
+        if self.open_job.is_some_and(|job| job != driver.job.id) {
+            self.report(SURVIVES_DRIVER_LOSS, driver.env.driver(), Text::new("breach-spark-driver"));
+        }
+        self.open_job = driver.has_job().then_some(driver.job.id);
+        self.unreported.pop()
+    }
+}

@@ -1,0 +1,148 @@
+//! The main board: each attempt as a bar on the core that ran it, with the stages above.
+
+use netsplit_sim::scene::{
+    Bracket, Fill, Header, Marker, Note, SceneContext, Span, Tone, Track, Tracks, count, duration,
+};
+use netsplit_sim::text;
+use netsplit_sim::time::Nanos;
+
+use super::{JobView, Look};
+use crate::history::{Attempt, AttemptKind, AttemptState, JobEnd};
+use crate::host::Task;
+use crate::member::{Members, host_name};
+use crate::message::TaskId;
+use crate::plan::Plan;
+
+/// With more attempts than this, bars are too small for a name, so only the unusual ones get a label.
+const MAX_NAMED_ATTEMPTS: usize = 400;
+/// A stage attempt gets a bracket only if it is longer than the axis divided by this.
+const MAX_BRACKETS: u64 = 25;
+/// The id by which a story points at the attempt that has run longest.
+const LONGEST: &str = "longest";
+
+pub(super) fn board(members: Members<'_>, job: &JobView<'_>, context: &SceneContext<'_>) -> Tracks {
+    let cores = || members.hosts().map(|(_, host)| host.env.config.cores);
+    let from = job.history.started_at;
+    let mut board = Tracks::new(text!("scene-spark-timeline"), from, from + axis_length(job, cores().sum()));
+    board.lanes = cores().max().unwrap_or(1);
+    if board.lanes > 1 {
+        board.subtitle = text!("scene-spark-lanes");
+    }
+    let header = |node| Header::node(node).label(host_name(node)).id(format!("{}-tasks", host_name(node)));
+    board.rows = members.hosts().map(|(node, _)| Track::new(header(node))).collect();
+
+    for outage in &job.history.outages {
+        let bar = Span::bar(outage.from.max(from), outage.to.unwrap_or(job.now).min(job.now)).id("outage");
+        for lane in 0..board.lanes {
+            let label = if lane == 0 { text!("scene-spark-executor-lost") } else { String::new() };
+            board.rows[outage.of.index()].push(bar.clone().lane(lane).fill(Fill::Hatched).label(label));
+        }
+    }
+    let names_all = job.history.attempts.len() <= MAX_NAMED_ATTEMPTS;
+    let longest = longest_attempt(job).filter(|_| context.is_subject(LONGEST));
+    for (task, period) in job.history.attempts.iter() {
+        let (attempt, state) = (period.of.0, job.state(period.of.1));
+        let look = Look::of(attempt.kind, state);
+        let style = look.chip(job.plan.stage(attempt.stage).operator);
+        let fill = if state == AttemptState::Running { Fill::Tinted } else { style.fill };
+        let id = if longest == Some(*task) { LONGEST.to_owned() } else { style.id };
+        let mut bar = Span::bar(period.from, period.to.unwrap_or(job.now)).lane(attempt.core).id(id);
+        if names_all || look != Look::Normal {
+            let running = members.task(attempt.host, *task).filter(|_| state == AttemptState::Running);
+            bar.label = label(job.plan, &attempt, state, running, context);
+        }
+        board.rows[attempt.host.index()].spans.push(bar.hue(style.hue).fill(fill).tone(style.tone));
+    }
+    board.brackets = stage_brackets(job);
+    board.brackets.retain(|bracket| bracket.to > bracket.from + (board.to - from) / MAX_BRACKETS);
+    board.markers.extend(job.end.map(|end| {
+        let (label, tone) = match end {
+            JobEnd::Succeeded => (text!("scene-spark-finished"), Tone::Good),
+            JobEnd::Aborted => (text!("scene-spark-aborted"), Tone::Bad),
+            JobEnd::DriverLost => (text!("scene-spark-driver-lost"), Tone::Bad),
+        };
+        Marker::pointer(job.now, label).id("end").tone(tone)
+    }));
+    board
+}
+
+fn longest_attempt(job: &JobView<'_>) -> Option<TaskId> {
+    let attempts = job.history.attempts.iter();
+    attempts
+        .max_by_key(|(_, period)| period.to.unwrap_or(job.now).saturating_sub(period.from))
+        .map(|(task, _)| *task)
+}
+
+/// Leaves room for a job without trouble, and grows in steps if this one takes longer.
+fn axis_length(job: &JobView<'_>, cores: u32) -> Nanos {
+    let plan = job.plan;
+    let map_tasks: u32 =
+        plan.stages.iter().filter(|stage| stage.parents.is_empty()).map(|stage| stage.tasks).sum();
+    let reduce_tasks =
+        plan.stages.iter().find(|stage| !stage.parents.is_empty()).map_or(0, |stage| stage.tasks);
+    let waves = |tasks: u32| u64::from(tasks.div_ceil(cores));
+    let mut length = (waves(map_tasks) * plan.map_time + waves(reduce_tasks) * plan.reduce_time) / 8 * 9;
+    while length < job.elapsed() + job.elapsed() / 50 {
+        length += length / 4;
+    }
+    length
+}
+
+fn label(
+    plan: &Plan,
+    attempt: &Attempt,
+    state: AttemptState,
+    running: Option<&Task>,
+    context: &SceneContext<'_>,
+) -> String {
+    let task = plan.task_name(attempt.stage, attempt.partition);
+    if let Some(host) = running.and_then(|running| running.blocked_by(context.status(attempt.host.0).elapsed))
+    {
+        return text!("scene-spark-task-blocked", task = task, host = host_name(host.0));
+    }
+    // Only the partitions that come from a shuffle differ in size.
+    let shows_rows = !plan.stage(attempt.stage).parents.is_empty();
+    match Look::of(attempt.kind, state) {
+        Look::Normal => match (state, running) {
+            (AttemptState::Succeeded(rows @ 2..), _) if shows_rows => {
+                text!("scene-spark-task-rows", task = task, rows = count(u64::from(rows)))
+            }
+            (_, Some(running)) => {
+                text!("scene-spark-task-running", task = task, percent = running.percent_done())
+            }
+            _ => task,
+        },
+        Look::Lost => text!("scene-spark-task-lost", task = task),
+        Look::Failed if state == AttemptState::FetchFailed => {
+            text!("scene-spark-task-fetch-failed", task = task)
+        }
+        Look::Failed => text!("scene-spark-task-failed", task = task),
+        Look::Redone => text!("scene-spark-task-redone", task = task),
+        Look::Copy => text!("scene-spark-task-copy", task = task),
+        Look::Canceled if attempt.kind == AttemptKind::Speculative => {
+            text!("scene-spark-copy-canceled", task = task)
+        }
+        Look::Canceled => text!("scene-spark-task-canceled", task = task),
+    }
+}
+
+/// Marks each stage attempt. One that overlaps an earlier one gets only the part that remains.
+fn stage_brackets(job: &JobView<'_>) -> Vec<Bracket> {
+    let mut brackets = Vec::new();
+    let mut covered = 0;
+    for attempt in &job.history.stages {
+        let (stage, to) = (job.plan.stage(attempt.of.stage).operator.name(), attempt.to.unwrap_or(job.now));
+        let time = duration(to.saturating_sub(attempt.from));
+        let (id, note) = if attempt.of.is_retry {
+            let label = text!("scene-spark-stage-again", stage = stage, time = time);
+            (format!("{stage}-again"), Note::new(label, Tone::Warning))
+        } else {
+            (format!("{stage}-stage"), text!("scene-spark-stage", stage = stage, time = time).into())
+        };
+        brackets.push(Bracket::new(id, attempt.from.max(covered), to, note));
+        covered = covered.max(to);
+    }
+    // The longest get their labels first.
+    netsplit_sim::small::sort_by_key(&mut brackets, |bracket| !bracket.to.saturating_sub(bracket.from));
+    brackets
+}

@@ -1,0 +1,154 @@
+//! The nodes in the inspector, the series in the charts, and the bands on the timeline.
+
+use netsplit_parts::declare::gauge;
+use netsplit_parts::measures;
+use netsplit_sim::node::NodeStatus;
+use netsplit_sim::small;
+use netsplit_sim::time::SECOND;
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, Remedy, Text, localized};
+
+use crate::SUBMIT_JOB;
+use crate::driver::{Driver, JobState};
+use crate::history::JobEnd;
+use crate::host::{Host, Task, Wait};
+use crate::member::{Members, host_name};
+use crate::operators::Row;
+use crate::scene::stage_hue;
+use crate::store::Store;
+
+pub(crate) const STAGE_LANE: &str = "stages";
+/// The timeline lane for executors that are down. The page counts its bands as active faults.
+pub(crate) const FAILURE_LANE: &str = "process_faults";
+const FAILURE_HUE: u32 = 2;
+/// The inspector lists this many of the result's rows.
+const TOP_ROWS: usize = 8;
+
+measures! {
+    /// `job_duration` is that of the latest successful job, in seconds. The counts cover all jobs.
+    pub(crate) struct Metrics {
+        tasks_running: gauge(),
+        tasks_finished: gauge(),
+        tasks_redone: gauge().in_chart("extra-work"),
+        tasks_failed: gauge().in_chart("extra-work"),
+        speculative_copies: gauge().in_chart("extra-work"),
+        job_duration: gauge(),
+        jobs_finished: gauge().in_chart("batch-jobs"),
+        jobs_failed: gauge().in_chart("batch-jobs"),
+    }
+}
+
+pub(crate) fn overview(members: Members<'_>, is_up: &[bool]) -> ClusterView {
+    let driver = members.driver;
+    let totals = driver.history.totals;
+    let unfinished_jobs = totals.jobs_started.saturating_sub(totals.jobs_finished);
+    let metrics = Metrics {
+        tasks_running: driver.running.len() as f64,
+        tasks_finished: f64::from(totals.tasks_finished),
+        tasks_redone: f64::from(totals.tasks_redone),
+        tasks_failed: f64::from(totals.tasks_failed),
+        speculative_copies: f64::from(totals.speculative_copies),
+        job_duration: totals.job_duration.map_or(f64::NAN, |duration| duration as f64 / SECOND as f64),
+        jobs_finished: f64::from(totals.jobs_finished),
+        jobs_failed: f64::from(unfinished_jobs.saturating_sub(u32::from(driver.has_job()))),
+    };
+    let running = driver.history.stages.iter().filter(|attempt| attempt.to.is_none() && driver.has_job());
+    let operators = running.map(|attempt| driver.env.plan.stage(attempt.of.stage).operator);
+    let stages = operators.map(|operator| (STAGE_LANE, operator.name().to_owned(), stage_hue(operator)));
+    // A crashed host is already on the timeline as a fault.
+    let down = members.hosts().filter(|(node, host)| is_up[*node as usize] && host.executor.is_none());
+    let failures = down.map(|(node, _)| {
+        (FAILURE_LANE, localized("phrase-spark-no-executor", &[("host", &host_name(node))]), FAILURE_HUE)
+    });
+    let remedy = remedy(driver).filter(|_| is_up[driver.env.driver().index()]);
+    ClusterView {
+        bands: stages.chain(failures).collect(),
+        values: metrics.values(),
+        remedy,
+        ..ClusterView::default()
+    }
+}
+
+fn remedy(driver: &Driver) -> Option<Remedy> {
+    let text = match driver.history.end {
+        _ if driver.job.state != JobState::Idle => return None,
+        Some((_, JobEnd::Succeeded)) if !driver.env.config.repeat => return None,
+        Some((_, JobEnd::Aborted)) => Text::new("spark-remedy-aborted"),
+        _ => Text::new("spark-remedy-restarted"),
+    };
+    Some(Remedy { text, action: SUBMIT_JOB, node: None })
+}
+
+pub(crate) fn driver(driver: &Driver, status: &NodeStatus, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Balancer, "role-spark-driver");
+    if detail == Detail::Dot {
+        return view;
+    }
+    let totals = driver.history.totals;
+    view.caption = localized("phrase-spark-job", &[("job", &totals.jobs_started)]);
+    view.items.push(Item::Fact("spark-tasks-finished", totals.tasks_finished.to_string()));
+    view.items.push(Item::Fact("spark-tasks-redone", totals.tasks_redone.to_string()));
+    if detail == Detail::Full && status.up {
+        view.items.push(Item::Fact("spark-executors", driver.executors.iter().flatten().count().to_string()));
+        view.items.push(Item::Fact("spark-epoch", driver.job.epoch.to_string()));
+        let attempts = driver.history.stages.iter().map(|attempt| {
+            let operator = driver.env.plan.stage(attempt.of.stage).operator;
+            let tasks = localized("phrase-spark-tasks", &[("count", &attempt.of.tasks)]);
+            (operator.name().to_owned(), tasks, stage_hue(operator))
+        });
+        view.items.push(Item::Table("spark-stage-attempts", attempts.collect()));
+    }
+    view
+}
+
+fn task_row(host: &Host, task: &Task) -> (String, String, u32) {
+    let (plan, description) = (&host.env.plan, task.description);
+    let source = task.source().map(|source| host_name(source.executor.host.0)).unwrap_or_default();
+    let state = match task.wait {
+        Wait::Nothing => localized("phrase-spark-percent", &[("percent", &task.percent_done())]),
+        Wait::Locations | Wait::Liveness | Wait::CommitPermission => localized("phrase-spark-asking", &[]),
+        Wait::Blocks | Wait::FetchRetry => localized("phrase-spark-fetching", &[("host", &source)]),
+        Wait::Disk | Wait::OutputWrite | Wait::Commit => localized("phrase-spark-writing", &[]),
+    };
+    (
+        plan.task_name(description.stage, description.partition),
+        state,
+        stage_hue(plan.stage(description.stage).operator),
+    )
+}
+
+pub(crate) fn host(host: &Host, status: &NodeStatus, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Backend, "role-spark-host");
+    if detail == Detail::Dot {
+        return view;
+    }
+    view.caption = localized("phrase-spark-tasks", &[("count", &host.tasks.len())]);
+    view.items.push(Item::Fact("spark-map-files", host.files.len().to_string()));
+    if detail == Detail::Full && status.up {
+        view.items.push(Item::Fact("spark-served-files", host.served_file_count().to_string()));
+        view.items
+            .push(Item::Table("spark-tasks", host.tasks.values().map(|task| task_row(host, task)).collect()));
+    }
+    view
+}
+
+pub(crate) fn store(store: &Store, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Backend, "role-spark-store");
+    if detail == Detail::Dot {
+        return view;
+    }
+    let files = &store.files;
+    view.caption = localized("phrase-spark-files", &[("count", &files.published.len())]);
+    view.items.push(Item::Fact("spark-committed-files", files.committed.len().to_string()));
+    view.items.push(Item::Fact("spark-result-rows", files.rows().count().to_string()));
+    if detail == Detail::Full && files.published_job > 0 {
+        view.items.push(Item::Fact("spark-checksum", format!("{:08X}", files.checksum())));
+        let mut rows: Vec<Row> = files.rows().copied().collect();
+        small::sort_by_key(&mut rows, |row| u64::from(!row.value) << u16::BITS | u64::from(row.key));
+        let top = rows
+            .iter()
+            .take(TOP_ROWS)
+            .map(|row| (store.env.plan.key_name(row.key), row.value.to_string(), 0));
+        view.items.push(Item::Table("spark-top-rows", top.collect()));
+    }
+    view
+}
