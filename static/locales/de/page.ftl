@@ -66,6 +66,7 @@ cell-answered = { $count ->
    *[other] { $count } Anfragen beantwortet
 }
 cell-answered-short = { $count } beantwortet
+cell-holding = Bisher keine Garantie verletzt
 cell-failed = { $count ->
     [0] Keine fehlgeschlagen.
    *[other] { $count } fehlgeschlagen oder mit Timeout.

@@ -61,6 +61,7 @@ cell-answered = { $count ->
    *[other] { $count } requests answered
 }
 cell-answered-short = { $count } answered
+cell-holding = No guarantee violated so far
 cell-failed = { $count ->
     [0] None failed.
    *[other] { $count } failed or timed out.

@@ -69,6 +69,7 @@ cell-answered = { $count ->
    *[other] { $count } peticiones respondidas
 }
 cell-answered-short = { $count } con respuesta
+cell-holding = Ninguna garantía violada hasta ahora
 cell-failed = { $count ->
     [0] Ninguna falló.
    *[other] { $count } con fallo o timeout.

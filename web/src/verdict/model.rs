@@ -4,11 +4,12 @@
 //! cell counts operations instead.
 
 use netsplit_lab::check::invariants::ViolationText;
+use netsplit_lab::i18n::labels::promise_outcome;
 use netsplit_lab::i18n::numbers::format_count;
 use netsplit_lab::i18n::text::{invariant_name, translate, translate_count};
 use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::{
-    Band, Consistency, FaultBlock, Frame, Grade, InvariantViolation, LinkFrame, PartitionFrame,
+    Band, Consistency, FaultBlock, Frame, Grade, Instance, InvariantViolation, LinkFrame, PartitionFrame,
 };
 
 use crate::util::format;
@@ -170,6 +171,20 @@ fn consistency_cell(consistency: &Consistency) -> VerdictCell {
         short_title,
         detail: consistency.sentence.clone(),
         grade_label_id: grade_label_id(consistency.grade),
+    }
+}
+
+/// Builds the correctness cell of a system without clients, while none of its invariants has been violated.
+pub fn guarantees_cell(instance: &Instance) -> VerdictCell {
+    let promised = instance.promises().into_iter().filter(|promise| promise.promised);
+    let outcomes = promised.filter_map(|promise| promise_outcome(instance.algorithm(), promise.id, true));
+    VerdictCell {
+        tone: Tone::Ok,
+        icon: "i-ok",
+        title: translate("cell-holding", &[]),
+        short_title: translate_count("cell-violations", 0),
+        detail: outcomes.map(|outcome| format!("{outcome}.")).collect::<Vec<_>>().join(" "),
+        grade_label_id: "",
     }
 }
 

@@ -1,11 +1,12 @@
-//! Renders the verdict bar under the stage. Its three cells always appear in the same order.
+//! Renders the verdict bar under the stage. Its cells always appear in the same order.
 
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::{Consistency, FaultType, Grade, InvariantViolation};
 use yew::prelude::*;
 
 use super::model::{
-    Tone, VerdictCell, invariant_cell, is_fault_active, verdict_cells, with_lost_writes, with_process_faults,
+    Tone, VerdictCell, guarantees_cell, invariant_cell, is_fault_active, verdict_cells, with_lost_writes,
+    with_process_faults,
 };
 use crate::app::msg::Msg;
 use crate::run::actions::RunMsg;
@@ -28,9 +29,12 @@ pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         fragment().child(" ").child(el("button").class("link").emit_on_click(dispatch, msg).child(label))
     };
 
+    // A system without clients, such as a batch job, has no requests to count.
+    let instance = run.session.as_ref().map(|session| session.experiment().instance());
+    let clientless = instance.filter(|instance| instance.algorithm().operations.is_empty());
     let (invariant_index, correctness) = match latest_invariant_cell(run) {
         Some((index, cell)) => (Some(index), cell),
-        None => (None, consistency_cell),
+        None => (None, clientless.map_or(consistency_cell, guarantees_cell)),
     };
 
     // "Show why" leads to the violation that the first cell reports, unless the sheet that explains
@@ -55,10 +59,14 @@ pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     // A partition is not the system's failure, so the network cell never raises an alarm.
     let alarm_class = |cell: &VerdictCell| if cell.tone == Tone::Bad { "alarm" } else { "" };
     el("section")
-        .class("verdict")
+        .class(if clientless.is_some() { "verdict clientless" } else { "verdict" })
         .attr("aria-label", raw_message("label-verdict"))
         .child(cell_view(ui, dispatch, &correctness, why_link).class(alarm_class(&correctness)))
-        .child(cell_view(ui, dispatch, &availability, cost_link).class(alarm_class(&availability)))
+        .child(
+            clientless
+                .is_none()
+                .then(|| cell_view(ui, dispatch, &availability, cost_link).class(alarm_class(&availability))),
+        )
         .child(cell_view(ui, dispatch, &network, heal_link).class(""))
 }
 
