@@ -1,0 +1,371 @@
+flink = Apache Flink
+    .summary = Ein Streaming-Job zählt Klicks pro Seite. Mit Checkpoints stellt er nach einem Ausfall seinen Zustand wieder her, und Watermarks sagen ihm, wann ein Fenster vollständig ist.
+flink-group-input = Eingabe
+flink-group-time = Event-Time
+flink-group-checkpoints = Checkpoints und Transaktionen
+flink-group-flow = Puffer und Tempo
+flink-group-restarts = Neustarts
+flink-param-aggregation = Aggregation
+    .help = Ob die Zähler ein Ergebnis pro Seite und Fenster ausgeben oder für jeden Klick einen neuen Zählerstand.
+    .windows = Tumbling Windows
+    .running = Laufende Zählung
+flink-param-sink = Senke
+    .help = Eine einfache Senke zeigt Ergebnisse sofort und wiederholt nach einem Neustart einige. Eine transaktionale Senke committet sie, sobald ein Checkpoint abgeschlossen ist (sink.delivery-guarantee).
+    .plain = Einfach (at least once)
+    .transactional = Transaktional (exactly once)
+flink-param-checkpoint-interval = Checkpoint-Intervall (0 = aus)
+    .help = Wie oft der Job seinen Zustand sichert (execution.checkpointing.interval).
+flink-param-sources = Parallelität der Quelle
+    .help = Die Zahl der Tasks, die die Eingabe lesen. parallelism.default setzt sie für alle drei Operatoren.
+flink-param-counters = Parallelität des Zählers
+    .help = Die Zahl der Tasks, die zählen. Jeder ist für einen Teil der Seiten zuständig.
+flink-param-sinks = Parallelität der Senke
+    .help = Die Zahl der Tasks, die die Ergebnisse schreiben.
+flink-param-rate = Klicks pro Sekunde
+    .help = Die Eingaberate aller Partitionen zusammen.
+flink-param-pages = Seiten
+    .help = Die Zahl der verschiedenen Schlüssel.
+flink-param-partitions = Partitionen
+    .help = Die Partitionen des Eingabe-Logs werden auf die Quellen verteilt. Jede hat ihren eigenen Offset und ihre eigene Watermark.
+flink-param-disorder = Maximale Verspätung eines Klicks
+    .help = Ein Klick erreicht das Log bis zu dieser Zeit nach seiner Event-Time. Daher kommen Klicks ungeordnet an.
+flink-param-straggler-every = Abstand der Nachzügler (0 = keine)
+    .help = Einer von so vielen Klicks ist ein Nachzügler, etwa von einem Handy, das offline war.
+flink-param-straggler-delay = Verspätung der Nachzügler
+    .help = Wie lange nach seiner Event-Time ein Nachzügler das Log erreicht.
+flink-param-silent-partitions = Stille Partitionen
+    .help = So viele der letzten Partitionen erhalten keine Klicks.
+flink-param-silent-from = Beginn der Stille
+    .help = Die Zeit, ab der die stillen Partitionen keine Klicks mehr erhalten.
+flink-param-window = Fenstergröße
+    .help = Die Länge jedes Tumbling Windows in Event-Time.
+flink-param-out-of-orderness = Out-of-Orderness-Grenze
+    .help = Die Watermark bleibt so weit hinter der neuesten Event-Time (forBoundedOutOfOrderness).
+flink-param-allowed-lateness = Erlaubte Verspätung
+    .help = Wie lange ein Fenster nach dem Auslösen erhalten bleibt. Jeder verspätete Klick erzeugt dann ein aktualisiertes Ergebnis (allowedLateness).
+flink-param-idle-timeout = Idle-Timeout (0 = aus)
+    .help = Eine Partition, die so lange keine Datensätze hat, hält die Watermark nicht mehr auf (withIdleness).
+flink-param-watermark-interval = Watermark-Intervall
+    .help = Wie oft eine Quelle ihre Watermark sendet (pipeline.auto-watermark-interval).
+flink-param-unaligned = Unaligned Checkpoints
+    .help = Barrieren überholen gepufferte Datensätze, die dann Teil des Checkpoints werden (execution.checkpointing.unaligned.enabled).
+flink-param-checkpoint-timeout = Checkpoint-Timeout
+    .help = Ein Checkpoint läuft ab, wenn er länger dauert (execution.checkpointing.timeout).
+flink-param-tolerable-failures = Tolerierte Checkpoint-Fehler
+    .help = Schlagen mehr Checkpoints in Folge fehl, kommt es zum Failover des Jobs (execution.checkpointing.tolerable-failed-checkpoints).
+flink-param-snapshot-time = Upload-Dauer eines Snapshots
+    .help = Wie lange ein Task braucht, um seinen Snapshot hochzuladen. Währenddessen verarbeitet er weiter Datensätze.
+flink-param-transaction-timeout = Transaktions-Timeout
+    .help = Der Speicher bricht eine Transaktion so lange nach ihrem ersten Write ab (transaction.timeout.ms).
+flink-param-record-time = CPU-Zeit pro Datensatz
+    .help = Wie lange ein Task für einen Datensatz braucht. Die Störung „Langsamer Knoten“ vervielfacht diese Zeit.
+flink-param-buffer-size = Datensätze pro Puffer
+    .help = Die Netzwerkpuffer von Flink fassen 32 KB, also etwa 1.000 kleine Datensätze.
+flink-param-buffers = Puffer pro Kanal
+    .help = Sender und Empfänger halten jeweils so viele. Der Empfänger vergibt einen Credit pro freiem Puffer.
+flink-param-buffer-timeout = Puffer-Timeout
+    .help = Ein Puffer wird nach dieser Zeit gesendet, auch wenn er nicht voll ist (execution.buffer-timeout.interval).
+flink-param-restart-strategy = Neustartstrategie
+    .help = Standardmäßig startet ein Job mit Checkpoints nach exponentiell wachsender Wartezeit neu, und ein Job ohne sie schlägt fehl (restart-strategy.type).
+    .default = Standard
+    .none = Kein Neustart
+    .fixed_delay = Feste Wartezeit
+    .exponential_delay = Exponentielle Wartezeit
+    .failure_rate = Fehlerrate
+flink-param-restart-delay = Wartezeit vor dem Neustart
+    .help = Die Pause vor einem Neustart. Bei exponentieller Wartezeit ist dies die erste.
+flink-param-restart-attempts = Maximale Neustarts
+    .help = Die Grenze insgesamt bei fester Wartezeit oder pro Intervall bei der Fehlerrate. Die exponentielle Wartezeit hat keine Grenze.
+flink-param-failure-interval = Intervall der Fehlerrate
+    .help = Der Zeitraum, in dem die Strategie „Fehlerrate“ Fehler zählt.
+flink-param-backoff-multiplier = Backoff-Faktor
+    .help = Die exponentielle Wartezeit wächst mit jedem Fehler um diesen Faktor.
+flink-param-max-backoff = Maximaler Backoff
+    .help = Die Obergrenze der exponentiellen Wartezeit.
+flink-param-backoff-jitter = Backoff-Jitter
+    .help = Die exponentielle Wartezeit schwankt zufällig um bis zu diesen Anteil.
+flink-param-backoff-reset = Zeit bis zum Backoff-Reset
+    .help = Die exponentielle Wartezeit beginnt von vorn, wenn der Job so lange ohne Fehler gelaufen ist.
+flink-param-heartbeat-interval = Heartbeat-Intervall
+    .help = Wie oft der JobManager jeden TaskManager abfragt (heartbeat.interval).
+flink-param-heartbeat-timeout = Heartbeat-Timeout
+    .help = Ein Task schlägt fehl, wenn sein TaskManager und der JobManager so lange keinen Kontakt haben (heartbeat.timeout).
+flink-param-broken =
+    .help = Baut in Flink einen Bug ein, den du finden kannst.
+    .first_barrier = Snapshot bei der ersten Barriere
+    .late_offsets = Offsets werden nach dem Snapshot gelesen
+    .early_commit = Commit vor Abschluss des Checkpoints
+    .max_watermark = Die Watermark ist das Maximum
+flink-series-input-lag = Rückstand der Eingabe
+    .unit = Datensätze
+flink-series-results = Sichtbare Ergebnisse
+flink-series-pending-results = Nicht committete Ergebnisse
+flink-series-replayed-records = Erneut gelesene Datensätze
+flink-series-duplicates = Doppelte Ergebnisse
+flink-series-lost-results = Verlorene Ergebnisse
+flink-series-late-records = Verworfene verspätete Datensätze
+flink-series-checkpoint-duration = Checkpoint-Dauer
+    .unit = ms
+flink-series-completed-checkpoints = Abgeschlossene Checkpoints
+flink-series-failed-checkpoints = Fehlgeschlagene Checkpoints
+flink-series-job-restarts = Neustarts des Jobs
+chart-flink-recovery = Kosten der Wiederherstellung
+chart-flink-job = Checkpoints und Neustarts
+flink-lane-job = Job
+flink-action-submit-job = Job erneut einreichen
+flink-promise-exactly-once-state = Nach einem Neustart enthält der Zustand genau die Datensätze vor den Barrieren des Checkpoints.
+flink-promise-exactly-once-output = Kein Ergebnis wird zweimal sichtbar.
+flink-promise-plain-output = Nach einem Neustart schreibt eine einfache Senke die Ergebnisse seit dem letzten Checkpoint erneut.
+flink-promise-complete-output = Die Ausgabe überspringt kein Ergebnis, außer wenn dessen Transaktion abgelaufen ist.
+flink-promise-commits-in-time = Dauert ein Ausfall länger als der Transaktions-Timeout, verwirft der Speicher vorbereitete Ergebnisse, und sie gehen verloren.
+flink-promise-watermark-order = Solange ein Zähler läuft, sinkt seine Watermark nie und überholt nie die eines aktiven Eingangs.
+flink-promise-counts-late-records = Ein Datensatz wird verworfen, wenn sein Fenster schon gelöscht ist. Welche Datensätze zu spät sind, hängt vom Timing ab. Ein Neustart kann die Zählung daher ändern.
+flink-promise-live = Wenn ein Task ausfällt oder zurückfällt, liest der ganze Job keine Eingabe mehr.
+flink-outcome-exactly-once-state = Der Zustand zählt jeden Datensatz einmal
+    .not = Der wiederhergestellte Zustand ist falsch
+flink-outcome-exactly-once-output = Kein Ergebnis erscheint doppelt
+    .not = Ergebnisse erscheinen doppelt
+flink-outcome-complete-output = Kein Ergebnis wird übersprungen
+    .not = Ergebnisse werden übersprungen
+flink-outcome-commits-in-time = Jeder Commit kommt rechtzeitig
+    .not = Ergebnisse gehen durch einen Timeout verloren
+flink-outcome-watermark-order = Watermarks warten auf jeden Eingang
+    .not = Eine Watermark ist falsch
+flink-outcome-counts-late-records = Kein Datensatz wird verworfen
+    .not = Verspätete Datensätze werden verworfen
+members-flink = Flink skaliert einen Job durch einen Neustart. Ändere stattdessen die Parallelität in den Einstellungen.
+
+role-flink-job-manager = JobManager
+role-flink-source = Quell-Task
+role-flink-counter = Zähler-Task
+role-flink-sink = Senken-Task
+role-flink-log = Eingabe-Log
+role-flink-store = Ausgabespeicher
+phrase-flink-checkpoint = Checkpoint { $number }
+phrase-flink-unreachable = nicht erreichbar
+phrase-flink-partitions =
+    { $count ->
+        [one] { $count } Partition
+       *[other] { $count } Partitionen
+    }
+phrase-flink-results =
+    { $count ->
+        [one] { $count } Ergebnis
+       *[other] { $count } Ergebnisse
+    }
+flink-last-checkpoint = Letzter abgeschlossener Checkpoint
+flink-restart-count = Neustarts des Jobs
+flink-tasks = Tasks
+flink-busy = Auslastung
+flink-backpressured = Zeit unter Backpressure
+flink-last-barrier = Letzte Barriere
+flink-watermark = Watermark
+flink-offsets = Offset je Partition
+flink-dropped = Verworfene verspätete Datensätze
+flink-windows = Klicks je Fenster
+flink-counts = Zählerstand je Seite
+flink-pre-committed = Vorbereitete Transaktionen
+flink-replayed = Erneut gelesene Datensätze
+flink-lag = Ungelesene Datensätze
+flink-log-offsets = Lese- und End-Offset je Partition
+flink-duplicates = Doppelte Ergebnisse
+flink-pending = Nicht committete Ergebnisse
+flink-checksum = Prüfsumme der Ausgabe
+flink-latest = Letzter Zählerstand je Seite
+flink-deploys = startet den Job mit leerem Zustand
+flink-restores = startet den Job von Checkpoint { $checkpoint }
+flink-job-runs = sieht, dass alle Tasks laufen
+flink-task-failed = erfährt, dass { $task } fehlgeschlagen ist
+flink-heartbeat-timeout = gibt { $task } auf, weil dessen Heartbeat ausbleibt
+flink-unreachable = gibt { $task } auf, weil Aufrufe dorthin fehlschlagen
+flink-task-manager-restarted = erfährt, dass { $task } neu gestartet ist und seinen Zustand verloren hat
+flink-restarts = bricht alle Tasks ab und startet den Job in { $delay } neu
+flink-job-fails = lässt den Job fehlschlagen, weil die Neustartstrategie keinen weiteren Neustart erlaubt
+flink-triggers = löst Checkpoint { $checkpoint } aus
+flink-completes = schließt Checkpoint { $checkpoint } nach { $duration } ab
+flink-expires = verwirft Checkpoint { $checkpoint }, weil er nach { $timeout } abgelaufen ist
+flink-cannot-store = kann Checkpoint { $checkpoint } nicht speichern, weil die Platte voll ist
+flink-cancels = bricht seinen Task ab
+flink-fails-channel = schlägt fehl, weil der Kanal zu { $peer } abgebrochen ist
+flink-fails-heartbeat = schlägt fehl, weil die Heartbeats des JobManagers ausbleiben
+flink-fails-write = schlägt fehl, weil der Speicher einen Write abgelehnt hat
+flink-reads = liest Partition { $partition } ab Offset { $offset }
+flink-marks-idle = markiert Partition { $partition } nach { $timeout } ohne Datensatz als inaktiv
+flink-blocks = blockiert den Eingang von { $peer }, bis Barriere { $checkpoint } an den anderen ankommt
+flink-snapshots = erstellt den Snapshot für Checkpoint { $checkpoint }
+flink-fires = gibt die Zählerstände des Fensters von { $from } bis { $to } aus
+flink-drops =
+    { $count ->
+        [one] verwirft einen verspäteten Datensatz, weil die Watermark bei { $watermark } steht
+       *[other] verwirft { $count } verspätete Datensätze, weil die Watermark bei { $watermark } steht
+    }
+flink-pre-commits = hat die Transaktion für Checkpoint { $checkpoint } vorbereitet
+flink-commits = hat eine Transaktion committet
+flink-commit-fails = kann eine abgelaufene Transaktion nicht committen, sodass ihre Ergebnisse verloren sind
+flink-transaction-timed-out = bricht eine abgelaufene Transaktion ab
+flink-remedy = Der Job ist fehlgeschlagen, und seine Neustartstrategie startet ihn nicht neu. Reiche ihn erneut ein: Er setzt beim letzten Checkpoint fort oder beginnt ohne Checkpoint von vorn.
+flink-warning-no-commit = Eine transaktionale Senke committet nur, wenn ein Checkpoint abgeschlossen ist. Setze ein Checkpoint-Intervall, sonst wird nie ein Ergebnis sichtbar.
+flink-warning-unaligned = Unaligned Checkpoints haben ohne Checkpoint-Intervall keine Wirkung.
+flink-warning-transaction = Transaktionen laufen ab, bevor ihr Checkpoint fertig sein kann. Wähle den Transaktions-Timeout deutlich länger als das Checkpoint-Intervall.
+flink-warning-checkpoint = Der Checkpoint-Timeout ist nicht länger als die Upload-Dauer eines Snapshots, daher läuft jeder Checkpoint ab.
+flink-warning-heartbeat = Der Heartbeat-Timeout ist nicht länger als das Heartbeat-Intervall, daher schlagen gesunde Tasks fehl.
+flink-warning-backoff = Der maximale Backoff liegt unter der Wartezeit vor dem Neustart, daher wächst sie nie.
+flink-warning-sources = Es gibt mehr Quellen als Partitionen. Eine Quelle ohne Partition hat keine Watermark, daher schließt ohne Idle-Timeout kein Fenster.
+flink-warning-silent = Es gibt mehr stille Partitionen als Partitionen.
+flink-warning-datagrams = Flink braucht Stream-Verbindungen. Mit Datagrammen lässt ein verlorener oder vertauschter Puffer den Job fehlschlagen.
+invariant-exactly-once-state = Exactly-once-Zustand
+invariant-exactly-once-output = Exactly-once-Ausgabe
+invariant-complete-output = vollständige Ausgabe
+invariant-commits-in-time = Commits vor dem Timeout
+invariant-watermark-order = Reihenfolge der Watermarks
+invariant-counts-late-records = Zählung verspäteter Datensätze
+breach-flink-skipped =
+    { $count ->
+        [one] der Job startet von Checkpoint { $checkpoint }, dem ein Datensatz fehlt, den { $task } nicht erneut sendet
+       *[other] der Job startet von Checkpoint { $checkpoint }, dem { $count } Datensätze fehlen, die { $task } nicht erneut sendet
+    }
+breach-flink-counted-twice =
+    { $count ->
+        [one] der Job startet von Checkpoint { $checkpoint }, der einen Datensatz enthält, den { $task } erneut sendet
+       *[other] der Job startet von Checkpoint { $checkpoint }, der { $count } Datensätze enthält, die { $task } erneut sendet
+    }
+breach-flink-duplicate = ein Ergebnis wird zum zweiten Mal sichtbar
+breach-flink-gap = ein Ergebnis wird sichtbar, aber ein früheres für seine Seite fehlt
+breach-flink-lost =
+    { $count ->
+        [one] ein Ergebnis ist verloren, weil seine Transaktion vor dem Commit ablief
+       *[other] { $count } Ergebnisse sind verloren, weil ihre Transaktion vor dem Commit ablief
+    }
+breach-flink-watermark-falls = die Watermark sinkt von { $other } auf { $watermark }
+breach-flink-watermark-ahead = die Watermark steht bei { $watermark }, obwohl ein aktiver Eingang erst bei { $other } ist
+breach-flink-late = ein Datensatz kommt an, nachdem sein Fenster gelöscht ist, und wird verworfen
+
+scene-flink-source = Quelle
+scene-flink-counter = Zähler
+scene-flink-sink = Senke
+scene-flink-source-task = Quelle { $number }
+scene-flink-counter-task = Zähler { $number }
+scene-flink-sink-task = Senke { $number }
+scene-flink-log = Eingabe-Log
+scene-flink-store = Ausgabespeicher
+scene-flink-reads = liest Klicks
+scene-flink-window-size = Fenster: { $size }
+scene-flink-running-count = zählt laufend
+scene-flink-transactional = transaktional
+scene-flink-plain = einfach
+scene-flink-job-running = Läuft
+scene-flink-job-checkpoint = Läuft, Checkpoint { $number } in Arbeit
+scene-flink-job-restarted =
+    { $count ->
+        [one] Läuft, nach { $count } Neustart
+       *[other] Läuft, nach { $count } Neustarts
+    }
+scene-flink-job-failed = Fehlgeschlagen, kein Neustart
+scene-flink-job-expired = Neustart, Checkpoint abgelaufen
+scene-flink-job-restarting = Neustart, Task fehlgeschlagen
+scene-flink-job-waiting = Job steht, wartet auf { $task }
+scene-flink-job-deploying = Startet Tasks
+scene-flink-lag = { $records } ungelesen
+scene-flink-log-size =
+    { $count ->
+        [one] { $count } Klick
+       *[other] { $count } Klicks
+    }
+scene-flink-store-visible = { $visible } sichtbar
+scene-flink-store-pending = { $visible } sichtbar, { $pending } nicht committet
+scene-flink-store-duplicates =
+    { $count ->
+        [one] { $count } Duplikat
+       *[other] { $count } Duplikate
+    }
+scene-flink-store-lost = { $lost } verloren
+scene-flink-busy = Ausgelastet
+scene-flink-backpressured = Backpressure
+scene-flink-failed-channel = Fehler, { $peer } ist weg
+scene-flink-failed-heartbeat = Fehler, kein Heartbeat
+scene-flink-failed-write = Fehler, Write abgelehnt
+scene-flink-canceled = Abgebrochen
+scene-flink-not-deployed = Kein Task
+scene-flink-aligning = Wartet, { $arrived } von { $all } Barrieren
+scene-flink-snapshot-taken = Snapshot erstellt
+scene-flink-no-barrier = Keine Barriere
+scene-flink-restored = Geladen, Checkpoint { $number }
+scene-flink-dropped = { $records } verworfen
+scene-flink-counted = { $records } gezählt
+scene-flink-written = { $records } geschrieben
+scene-flink-read = { $records } gelesen
+scene-flink-idle = Inaktiv
+scene-flink-no-partition = Keine Partition
+scene-flink-silent = Still, { $time } ohne Klicks
+scene-flink-records = Datensätze
+scene-flink-ahead = Vor der Barriere
+scene-flink-behind = Nach der Barriere
+scene-flink-overtaken = Überholt
+scene-flink-watermark = Watermark
+scene-flink-barrier = Checkpoint-Barriere
+scene-flink-scale =
+    { $count ->
+        [one] Ein Quadrat ist ein Datensatz
+       *[other] Ein Quadrat: bis zu { $count } Datensätze
+    }
+scene-flink-blocked = Blockiert, die Barriere ist da
+scene-flink-saved = { $records } überholt, im Checkpoint gesichert
+scene-flink-waits-behind = { $records } davor, die Barriere wartet
+scene-flink-full = Voll, der Sender muss warten
+scene-flink-results = Sichtbare Ergebnisse
+scene-flink-watermark-lag = Watermark-Rückstand
+scene-flink-replayed = Erneut gelesen
+scene-flink-late = Zu spät, verworfen
+scene-flink-duplicates = Duplikate
+scene-flink-lost-results = Verlorene Ergebnisse
+scene-flink-checkpoints = Checkpoints
+scene-flink-checkpoint = Checkpoint { $number }
+scene-flink-took = Checkpoint { $number }, Dauer
+scene-flink-expired-after = Checkpoint { $number }, abgelaufen
+scene-flink-aborted-after = Checkpoint { $number }, verworfen
+scene-flink-running-for = Checkpoint { $number }, bisher
+scene-flink-first = alle { $interval }, bisher keiner
+scene-flink-off = ausgeschaltet
+scene-flink-in-progress = { $done } von { $all } Tasks fertig, läuft nach { $timeout } ab
+scene-flink-storing = alle Tasks fertig, wird gespeichert
+scene-flink-completed = abgeschlossen, jeder Task hat einen Snapshot
+scene-flink-completed-with =
+    { $count ->
+        [one] abgeschlossen, mit { $count } Datensatz aus Puffern
+       *[other] abgeschlossen, mit { $count } Datensätzen aus Puffern
+    }
+scene-flink-expired = nach { $timeout } abgelaufen
+scene-flink-checkpoint-aborted = abgebrochen
+scene-flink-no-snapshot = kein Snapshot
+scene-flink-awaits-barrier = noch keine Barriere
+scene-flink-aligning-for = wartet seit { $time }
+scene-flink-uploading = sichert den Snapshot
+scene-flink-event-time = Event-Time bei Zähler { $number }
+scene-flink-window-rule = die niedrigste Watermark zählt, sie schließt jedes Fenster, das sie passiert hat
+scene-flink-state-gone = der Task läuft nicht
+scene-flink-windows = Fenster
+scene-flink-open-window = Offenes Fenster
+scene-flink-watermark-at = Watermark { $time }
+scene-flink-lowest = Watermark { $time }, die niedrigste
+scene-flink-no-watermark = Noch keine Watermark
+scene-flink-ignored = Inaktiv, wird ignoriert
+scene-flink-open = Offen
+scene-flink-fired = Ausgelöst, bleibt
+scene-flink-closed = Geschlossen
+scene-flink-clicks =
+    { $count ->
+        [one] { $count } Klick
+       *[other] { $count } Klicks
+    }
+scene-flink-late-counted = { $records } verspätet, gezählt
+scene-flink-output = Ergebnisse im Speicher
+scene-flink-commit-rule = verborgen, bis ihr Checkpoint abgeschlossen ist
+scene-flink-plain-rule = sichtbar, sobald sie geschrieben sind
+scene-flink-no-results = noch keine Ergebnisse
+scene-flink-visible = Sichtbar
+scene-flink-since = Seit Checkpoint { $number }
+scene-flink-pending = Nicht committet
+scene-flink-pre-committed = Vorbereitet
+scene-flink-timed-out = Abgelaufen
+scene-flink-aborted = Verworfen
+scene-flink-lost = Verloren

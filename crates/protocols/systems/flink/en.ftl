@@ -1,0 +1,371 @@
+flink = Apache Flink
+    .summary = A streaming job counts clicks per page. Checkpoints let it recover its state after a failure, and watermarks tell it when a window is complete.
+flink-group-input = Input
+flink-group-time = Event time
+flink-group-checkpoints = Checkpoints and transactions
+flink-group-flow = Buffers and speed
+flink-group-restarts = Restarts
+flink-param-aggregation = Aggregation
+    .help = Whether the counters emit one result per page and window, or an updated count for every click.
+    .windows = Tumbling windows
+    .running = Running count
+flink-param-sink = Sink
+    .help = A plain sink shows results at once, and repeats some after a restart. A transactional sink commits them when a checkpoint completes (sink.delivery-guarantee).
+    .plain = Plain (at least once)
+    .transactional = Transactional (exactly once)
+flink-param-checkpoint-interval = Checkpoint interval (0 = off)
+    .help = How often the job saves its state (execution.checkpointing.interval).
+flink-param-sources = Source parallelism
+    .help = The number of tasks that read the input. parallelism.default sets this for all three operators.
+flink-param-counters = Counter parallelism
+    .help = The number of tasks that count. Each one owns some of the pages.
+flink-param-sinks = Sink parallelism
+    .help = The number of tasks that write the results.
+flink-param-rate = Clicks per second
+    .help = The input rate of all partitions together.
+flink-param-pages = Pages
+    .help = The number of distinct keys.
+flink-param-partitions = Partitions
+    .help = The partitions of the input log are divided among the sources. Each has its own offset and watermark.
+flink-param-disorder = Maximum click delay
+    .help = A click reaches the log up to this long after its event time, so clicks arrive out of order.
+flink-param-straggler-every = Straggler interval (0 = none)
+    .help = One in this many clicks is a straggler, such as a click from a phone that was offline.
+flink-param-straggler-delay = Straggler delay
+    .help = How long after its event time a straggler reaches the log.
+flink-param-silent-partitions = Silent partitions
+    .help = This many of the last partitions get no clicks.
+flink-param-silent-from = Start of the silence
+    .help = The time from which the silent partitions get no clicks.
+flink-param-window = Window size
+    .help = The length of each tumbling window, in event time.
+flink-param-out-of-orderness = Out-of-orderness bound
+    .help = The watermark stays this far behind the newest event time (forBoundedOutOfOrderness).
+flink-param-allowed-lateness = Allowed lateness
+    .help = How long a window is kept after it fires. Each late click then produces an updated result (allowedLateness).
+flink-param-idle-timeout = Idle timeout (0 = off)
+    .help = A partition without records for this long no longer holds back the watermark (withIdleness).
+flink-param-watermark-interval = Watermark interval
+    .help = How often a source emits its watermark (pipeline.auto-watermark-interval).
+flink-param-unaligned = Unaligned checkpoints
+    .help = Barriers overtake buffered records, which become part of the checkpoint (execution.checkpointing.unaligned.enabled).
+flink-param-checkpoint-timeout = Checkpoint timeout
+    .help = A checkpoint expires if it takes longer than this (execution.checkpointing.timeout).
+flink-param-tolerable-failures = Tolerable failed checkpoints
+    .help = If more checkpoints than this fail in a row, the job fails over (execution.checkpointing.tolerable-failed-checkpoints).
+flink-param-snapshot-time = Snapshot upload time
+    .help = How long a task takes to upload its snapshot. It keeps processing records meanwhile.
+flink-param-transaction-timeout = Transaction timeout
+    .help = The store aborts a transaction this long after its first write (transaction.timeout.ms).
+flink-param-record-time = CPU time per record
+    .help = How long a task takes to process one record. The "Slow node" fault multiplies this time.
+flink-param-buffer-size = Records per buffer
+    .help = Flink's network buffers have 32 KB, which is about 1,000 small records.
+flink-param-buffers = Buffers per channel
+    .help = The sender and the receiver each hold this many. The receiver grants one credit per free buffer.
+flink-param-buffer-timeout = Buffer timeout
+    .help = A buffer is sent after this time even if it is not full (execution.buffer-timeout.interval).
+flink-param-restart-strategy = Restart strategy
+    .help = By default, a job with checkpoints restarts with an exponential delay, and a job without them fails (restart-strategy.type).
+    .default = Default
+    .none = No restart
+    .fixed_delay = Fixed delay
+    .exponential_delay = Exponential delay
+    .failure_rate = Failure rate
+flink-param-restart-delay = Restart delay
+    .help = The wait before a restart. With an exponential delay, this is the first one.
+flink-param-restart-attempts = Maximum restarts
+    .help = The limit in total for a fixed delay, or per interval for a failure rate. An exponential delay has no limit.
+flink-param-failure-interval = Failure rate interval
+    .help = The period in which the failure rate strategy counts failures.
+flink-param-backoff-multiplier = Backoff multiplier
+    .help = An exponential delay grows by this factor with each failure.
+flink-param-max-backoff = Maximum backoff
+    .help = The upper limit of an exponential delay.
+flink-param-backoff-jitter = Backoff jitter
+    .help = An exponential delay varies at random by up to this fraction.
+flink-param-backoff-reset = Backoff reset time
+    .help = An exponential delay starts over once the job has run this long without a failure.
+flink-param-heartbeat-interval = Heartbeat interval
+    .help = How often the JobManager checks on each TaskManager (heartbeat.interval).
+flink-param-heartbeat-timeout = Heartbeat timeout
+    .help = A task fails if its TaskManager and the JobManager lose contact for this long (heartbeat.timeout).
+flink-param-broken =
+    .help = Plants a bug in Flink for you to find.
+    .first_barrier = Snapshot at the first barrier
+    .late_offsets = Offsets are read after the snapshot
+    .early_commit = Commit before the checkpoint completes
+    .max_watermark = The watermark is the maximum
+flink-series-input-lag = Input lag
+    .unit = records
+flink-series-results = Visible results
+flink-series-pending-results = Uncommitted results
+flink-series-replayed-records = Replayed records
+flink-series-duplicates = Duplicate results
+flink-series-lost-results = Lost results
+flink-series-late-records = Dropped late records
+flink-series-checkpoint-duration = Checkpoint duration
+    .unit = ms
+flink-series-completed-checkpoints = Completed checkpoints
+flink-series-failed-checkpoints = Failed checkpoints
+flink-series-job-restarts = Job restarts
+chart-flink-recovery = Cost of recovery
+chart-flink-job = Checkpoints and restarts
+flink-lane-job = Job
+flink-action-submit-job = Submit the job again
+flink-promise-exactly-once-state = After a restart, the state reflects exactly the records before the checkpoint's barriers.
+flink-promise-exactly-once-output = No result becomes visible twice.
+flink-promise-plain-output = After a restart, a plain sink writes the results since the last checkpoint again.
+flink-promise-complete-output = The output skips no result, unless that result's transaction has timed out.
+flink-promise-commits-in-time = If an outage outlasts the transaction timeout, the store aborts pre-committed results, and they are lost.
+flink-promise-watermark-order = While a counter runs, its watermark never falls, and never passes that of an active input.
+flink-promise-counts-late-records = A record is dropped if its window is already gone. Which records are late depends on timing, so a restart can change the counts.
+flink-promise-live = If one task fails or falls behind, the whole job stops reading its input.
+flink-outcome-exactly-once-state = The state counts each record once
+    .not = The restored state is wrong
+flink-outcome-exactly-once-output = No result appears twice
+    .not = Results appear twice
+flink-outcome-complete-output = No result is skipped
+    .not = Results are skipped
+flink-outcome-commits-in-time = Every commit comes in time
+    .not = Results are lost to a timeout
+flink-outcome-watermark-order = Watermarks wait for every input
+    .not = A watermark is wrong
+flink-outcome-counts-late-records = No record is dropped
+    .not = Late records are dropped
+members-flink = Flink rescales a job by restarting it. Change the parallelism in the settings instead.
+
+role-flink-job-manager = JobManager
+role-flink-source = Source task
+role-flink-counter = Counter task
+role-flink-sink = Sink task
+role-flink-log = Input log
+role-flink-store = Output store
+phrase-flink-checkpoint = Checkpoint { $number }
+phrase-flink-unreachable = unreachable
+phrase-flink-partitions =
+    { $count ->
+        [one] { $count } partition
+       *[other] { $count } partitions
+    }
+phrase-flink-results =
+    { $count ->
+        [one] { $count } result
+       *[other] { $count } results
+    }
+flink-last-checkpoint = Last completed checkpoint
+flink-restart-count = Job restarts
+flink-tasks = Tasks
+flink-busy = Busy time
+flink-backpressured = Backpressured time
+flink-last-barrier = Last barrier
+flink-watermark = Watermark
+flink-offsets = Offset in each partition
+flink-dropped = Dropped late records
+flink-windows = Clicks in each window
+flink-counts = Count for each page
+flink-pre-committed = Pre-committed transactions
+flink-replayed = Replayed records
+flink-lag = Unread records
+flink-log-offsets = Read and end offset of each partition
+flink-duplicates = Duplicate results
+flink-pending = Uncommitted results
+flink-checksum = Checksum of the output
+flink-latest = Latest count for each page
+flink-deploys = deploys the job with empty state
+flink-restores = deploys the job from checkpoint { $checkpoint }
+flink-job-runs = sees that all tasks are running
+flink-task-failed = learns that { $task } has failed
+flink-heartbeat-timeout = gives up on { $task }, because its heartbeat has timed out
+flink-unreachable = gives up on { $task }, because calls to it fail
+flink-task-manager-restarted = learns that { $task } has restarted and lost its state
+flink-restarts = cancels all tasks, and will restart the job in { $delay }
+flink-job-fails = fails the job, because the restart strategy allows no further restart
+flink-triggers = triggers checkpoint { $checkpoint }
+flink-completes = completes checkpoint { $checkpoint } after { $duration }
+flink-expires = discards checkpoint { $checkpoint }, because it has expired after { $timeout }
+flink-cannot-store = cannot store checkpoint { $checkpoint }, because the disk is full
+flink-cancels = cancels its task
+flink-fails-channel = fails, because its channel with { $peer } is broken
+flink-fails-heartbeat = fails, because the JobManager's heartbeats have stopped
+flink-fails-write = fails, because the store has rejected a write
+flink-reads = reads partition { $partition } from offset { $offset }
+flink-marks-idle = marks partition { $partition } as idle after { $timeout } without a record
+flink-blocks = blocks the input from { $peer } until barrier { $checkpoint } arrives on the others
+flink-snapshots = takes its snapshot for checkpoint { $checkpoint }
+flink-fires = emits the counts of the window from { $from } to { $to }
+flink-drops =
+    { $count ->
+        [one] drops a late record, because the watermark is at { $watermark }
+       *[other] drops { $count } late records, because the watermark is at { $watermark }
+    }
+flink-pre-commits = has pre-committed its transaction for checkpoint { $checkpoint }
+flink-commits = has committed a transaction
+flink-commit-fails = cannot commit a transaction that has timed out, so its results are lost
+flink-transaction-timed-out = aborts a transaction that has timed out
+flink-remedy = The job has failed, and its restart strategy will not restart it. Submit it again: it resumes from its last checkpoint, or starts over if it has none.
+flink-warning-no-commit = A transactional sink commits only when a checkpoint completes. Set a checkpoint interval, or no result will ever be visible.
+flink-warning-unaligned = Unaligned checkpoints have no effect without a checkpoint interval.
+flink-warning-transaction = Transactions time out before their checkpoint can complete. Make the transaction timeout much longer than the checkpoint interval.
+flink-warning-checkpoint = The checkpoint timeout is not longer than a snapshot's upload time, so every checkpoint expires.
+flink-warning-heartbeat = The heartbeat timeout is not longer than the heartbeat interval, so healthy tasks fail.
+flink-warning-backoff = The maximum backoff is below the restart delay, so the delay never grows.
+flink-warning-sources = There are more sources than partitions. A source without a partition has no watermark, so no window closes unless you set an idle timeout.
+flink-warning-silent = There are more silent partitions than partitions.
+flink-warning-datagrams = Flink needs stream links. With datagrams, a lost or reordered buffer fails the job.
+invariant-exactly-once-state = exactly-once state
+invariant-exactly-once-output = exactly-once output
+invariant-complete-output = complete output
+invariant-commits-in-time = commits before the timeout
+invariant-watermark-order = watermark order
+invariant-counts-late-records = counting of late records
+breach-flink-skipped =
+    { $count ->
+        [one] the job restarts from checkpoint { $checkpoint }, which lacks a record that { $task } will not send again
+       *[other] the job restarts from checkpoint { $checkpoint }, which lacks { $count } records that { $task } will not send again
+    }
+breach-flink-counted-twice =
+    { $count ->
+        [one] the job restarts from checkpoint { $checkpoint }, which includes a record that { $task } will send again
+       *[other] the job restarts from checkpoint { $checkpoint }, which includes { $count } records that { $task } will send again
+    }
+breach-flink-duplicate = a result becomes visible for the second time
+breach-flink-gap = a result becomes visible, but an earlier one for its page is missing
+breach-flink-lost =
+    { $count ->
+        [one] a result is lost, because its transaction timed out before the commit
+       *[other] { $count } results are lost, because their transaction timed out before the commit
+    }
+breach-flink-watermark-falls = the watermark falls from { $other } to { $watermark }
+breach-flink-watermark-ahead = the watermark is at { $watermark }, although an active input is only at { $other }
+breach-flink-late = a record arrives after its window is gone, and is dropped
+
+scene-flink-source = Source
+scene-flink-counter = Counter
+scene-flink-sink = Sink
+scene-flink-source-task = Source { $number }
+scene-flink-counter-task = Counter { $number }
+scene-flink-sink-task = Sink { $number }
+scene-flink-log = Input log
+scene-flink-store = Output store
+scene-flink-reads = reads clicks
+scene-flink-window-size = { $size } windows
+scene-flink-running-count = running count
+scene-flink-transactional = transactional
+scene-flink-plain = plain
+scene-flink-job-running = Running
+scene-flink-job-checkpoint = Running, checkpoint { $number } in progress
+scene-flink-job-restarted =
+    { $count ->
+        [one] Running, after { $count } restart
+       *[other] Running, after { $count } restarts
+    }
+scene-flink-job-failed = Job failed, no restart
+scene-flink-job-expired = Restarting, a checkpoint expired
+scene-flink-job-restarting = Restarting, a task failed
+scene-flink-job-waiting = Job is down, waiting for { $task }
+scene-flink-job-deploying = Deploying
+scene-flink-lag = { $records } unread
+scene-flink-log-size =
+    { $count ->
+        [one] { $count } click
+       *[other] { $count } clicks
+    }
+scene-flink-store-visible = { $visible } visible
+scene-flink-store-pending = { $visible } visible, { $pending } uncommitted
+scene-flink-store-duplicates =
+    { $count ->
+        [one] { $count } duplicate
+       *[other] { $count } duplicates
+    }
+scene-flink-store-lost = { $lost } lost
+scene-flink-busy = Busy
+scene-flink-backpressured = Backpressured
+scene-flink-failed-channel = Failed, lost { $peer }
+scene-flink-failed-heartbeat = Failed, no heartbeat
+scene-flink-failed-write = Failed, write rejected
+scene-flink-canceled = Canceled
+scene-flink-not-deployed = No task
+scene-flink-aligning = Aligning, { $arrived } of { $all } barriers
+scene-flink-snapshot-taken = Snapshot taken
+scene-flink-no-barrier = No barrier yet
+scene-flink-restored = Restored, checkpoint { $number }
+scene-flink-dropped = { $records } dropped
+scene-flink-counted = { $records } counted
+scene-flink-written = { $records } written
+scene-flink-read = { $records } read
+scene-flink-idle = Idle
+scene-flink-no-partition = No partition
+scene-flink-silent = Silent, { $time } without clicks
+scene-flink-records = Records
+scene-flink-ahead = Before the barrier
+scene-flink-behind = After the barrier
+scene-flink-overtaken = Overtaken
+scene-flink-watermark = Watermark
+scene-flink-barrier = Checkpoint barrier
+scene-flink-scale =
+    { $count ->
+        [one] One square is one record
+       *[other] One square is up to { $count } records
+    }
+scene-flink-blocked = Blocked, its barrier has arrived
+scene-flink-saved = { $records } overtaken, saved in the checkpoint
+scene-flink-waits-behind = { $records } ahead, the barrier waits
+scene-flink-full = Full, so the sender has to wait
+scene-flink-results = Visible results
+scene-flink-watermark-lag = Watermark lag
+scene-flink-replayed = Replayed records
+scene-flink-late = Dropped as late
+scene-flink-duplicates = Duplicates
+scene-flink-lost-results = Lost results
+scene-flink-checkpoints = Checkpoints
+scene-flink-checkpoint = Checkpoint { $number }
+scene-flink-took = Checkpoint { $number } took
+scene-flink-expired-after = Checkpoint { $number }, expired
+scene-flink-aborted-after = Checkpoint { $number }, aborted
+scene-flink-running-for = Checkpoint { $number }, so far
+scene-flink-first = one every { $interval }, none so far
+scene-flink-off = turned off
+scene-flink-in-progress = { $done } of { $all } tasks done, expires after { $timeout }
+scene-flink-storing = all tasks done, being stored
+scene-flink-completed = complete, every task has a snapshot
+scene-flink-completed-with =
+    { $count ->
+        [one] complete, with { $count } in-flight record
+       *[other] complete, with { $count } in-flight records
+    }
+scene-flink-expired = expired after { $timeout }
+scene-flink-checkpoint-aborted = aborted
+scene-flink-no-snapshot = no snapshot
+scene-flink-awaits-barrier = no barrier yet
+scene-flink-aligning-for = aligning for { $time }
+scene-flink-uploading = saving its snapshot
+scene-flink-event-time = Event time at Counter { $number }
+scene-flink-window-rule = the lowest watermark decides, and closes each window that it has passed
+scene-flink-state-gone = the task is not running
+scene-flink-windows = Windows
+scene-flink-open-window = Open window
+scene-flink-watermark-at = Watermark { $time }
+scene-flink-lowest = Watermark { $time }, the lowest
+scene-flink-no-watermark = No watermark yet
+scene-flink-ignored = Idle, so it is ignored
+scene-flink-open = Open
+scene-flink-fired = Fired, kept
+scene-flink-closed = Closed
+scene-flink-clicks =
+    { $count ->
+        [one] { $count } click
+       *[other] { $count } clicks
+    }
+scene-flink-late-counted = { $records } late, counted
+scene-flink-output = Results in the store
+scene-flink-commit-rule = hidden until their checkpoint completes
+scene-flink-plain-rule = visible as soon as they are written
+scene-flink-no-results = no results yet
+scene-flink-visible = Visible
+scene-flink-since = Since checkpoint { $number }
+scene-flink-pending = Uncommitted
+scene-flink-pre-committed = Pre-committed
+scene-flink-timed-out = Timed out
+scene-flink-aborted = Aborted
+scene-flink-lost = Lost

@@ -2,7 +2,8 @@
 //!
 //! `plan` chooses a level of detail and a grid for each group, `place` turns that plan into positions, and the
 //! other modules draw. Positions depend only on the groups and on the kinds of their nodes, so nodes stay where
-//! they are while their states change. A scene with machines has a layout of its own, in `machines`.
+//! they are while their states change. Scenes with machines or a streaming job have their own
+//! layouts, in `machines` and `stream`.
 
 mod band;
 mod boxes;
@@ -14,6 +15,7 @@ mod outlines;
 mod partition;
 mod place;
 mod plan;
+pub(crate) mod stream;
 
 use std::hint::black_box;
 
@@ -27,6 +29,9 @@ pub(crate) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
     if !snapshot.scene.machines.is_empty() {
         // Indirect calls let the page download `machines` with the first system that needs it.
         return black_box::<fn(&Snapshot, Rect) -> f64>(machines::lost_detail)(snapshot, area);
+    }
+    if snapshot.scene.stream.is_some() {
+        return black_box::<fn(Rect) -> f64>(stream::lost_detail)(area);
     }
     plan::choose(snapshot, band::split(snapshot, area).1).lost_detail
 }
@@ -47,6 +52,11 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     let (snapshot, area) = (painter.snapshot, picture.map_area);
     if !snapshot.scene.machines.is_empty() {
         return black_box::<fn(&mut Painter<'_>, &Options, &mut Picture)>(machines::draw)(
+            painter, options, picture,
+        );
+    }
+    if snapshot.scene.stream.is_some() {
+        return black_box::<fn(&mut Painter<'_>, &Options, &mut Picture)>(stream::draw)(
             painter, options, picture,
         );
     }

@@ -14,6 +14,7 @@ use crate::snapshot::Partition;
 
 const DIRECTIONS: u32 = 48;
 const TOOTH_HEIGHT: f64 = 7.0;
+const FENCE_TOOTH_HEIGHT: f64 = 4.0;
 const TOOTH_LENGTH: f64 = 8.0;
 /// The Voronoi diagram takes cubic time, so a larger cluster gets no line unless a straight one fits.
 const MAX_VORONOI_NODES: usize = 80;
@@ -64,11 +65,30 @@ pub(super) fn draw(
     boundaries
 }
 
+/// Draws a zigzag line around each node that is not on a partition's largest side, for a map whose cards
+/// are too close together for a line across it.
+pub(super) fn fence_off_smaller_sides(painter: &mut Painter<'_>, picture: &Picture) {
+    for partition in &painter.snapshot.partitions {
+        let largest = (0..partition.sides.len()).max_by_key(|side| partition.sides[*side].len());
+        for node in &picture.nodes {
+            if partition.side_of(node.id).is_none_or(|side| Some(side) == largest) {
+                continue;
+            }
+            let Rect { x, y, .. } = node.body;
+            let (right, bottom) = (node.body.right(), node.body.bottom());
+            let corners = [point(x, y), point(right, y), point(right, bottom), point(x, bottom), point(x, y)];
+            let edges = corners.windows(2).map(|ends| zigzag([ends[0], ends[1]], FENCE_TOOTH_HEIGHT));
+            painter.draw(Figure::Paths(edges.collect()), None, Some(Color::BAD.stroke(1.6)));
+            painter.anchor("partition", node.body);
+        }
+    }
+}
+
 fn longest(segments: &[Segment]) -> Option<Segment> {
     segments.iter().copied().reduce(|a, b| if b[0].distance(b[1]) > a[0].distance(a[1]) { b } else { a })
 }
 
-pub(super) fn zigzag([from, to]: Segment, tooth_height: f64) -> Vec<Point> {
+fn zigzag([from, to]: Segment, tooth_height: f64) -> Vec<Point> {
     let teeth = (from.distance(to) / TOOTH_LENGTH).ceil().max(1.0) as u32;
     let corner = |index: u32| {
         let across =

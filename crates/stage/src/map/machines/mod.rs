@@ -12,16 +12,13 @@ mod tests;
 mod tiles;
 
 use super::{lines, move_nodes, partition};
-use crate::geometry::{Rect, point};
+use crate::geometry::Rect;
 use crate::painter::Painter;
 use crate::picture::{Options, Picture};
-use crate::shape::{Color, Figure};
 use crate::snapshot::Snapshot;
 
 /// In a smaller map, the cards around the machines start to lose their states.
 const ROOMY_SIZE: (f64, f64) = (640.0, 260.0);
-/// The height of the teeth in the zigzag line around a node that is cut off.
-const TOOTH_HEIGHT: f64 = 4.0;
 
 pub(super) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
     let shortfall = |actual: f64, roomy: f64| (1.0 - actual / roomy).max(0.0);
@@ -55,7 +52,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
         }
     }
     if options.drawn_partitions.is_empty() {
-        fence_off_smaller_sides(painter, picture);
+        partition::fence_off_smaller_sides(painter, picture);
     } else {
         partition::draw(painter, options, picture, body_area);
     }
@@ -63,23 +60,4 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     let strokes: Vec<_> = lines.iter().map(|line| line.route.points()).collect();
     let bodies: Vec<Rect> = picture.nodes.iter().map(|node| node.body).collect();
     painter.back_crossed_text(first_foreground_shape, &strokes, &bodies);
-}
-
-/// Draws a zigzag line around each node that is not on a partition's largest side. The boxes are too close
-/// together for a line across the map.
-fn fence_off_smaller_sides(painter: &mut Painter<'_>, picture: &Picture) {
-    for partition in &painter.snapshot.partitions {
-        let largest = (0..partition.sides.len()).max_by_key(|side| partition.sides[*side].len());
-        for node in &picture.nodes {
-            if partition.side_of(node.id).is_none_or(|side| Some(side) == largest) {
-                continue;
-            }
-            let Rect { x, y, .. } = node.body;
-            let (right, bottom) = (node.body.right(), node.body.bottom());
-            let corners = [point(x, y), point(right, y), point(right, bottom), point(x, bottom), point(x, y)];
-            let edges = corners.windows(2).map(|ends| partition::zigzag([ends[0], ends[1]], TOOTH_HEIGHT));
-            painter.draw(Figure::Paths(edges.collect()), None, Some(Color::BAD.stroke(1.6)));
-            painter.anchor("partition", node.body);
-        }
-    }
 }

@@ -1,0 +1,52 @@
+//! The names of the settings in Flink's configuration, and in its Kafka connector.
+
+use netsplit_parts::aliases::{Alias, alias};
+use netsplit_sim::declare::Value;
+
+const STRATEGIES: &[(&str, Value)] = &[
+    ("disable", Value::Choice("none")),
+    ("off", Value::Choice("none")),
+    ("fixed-delay", Value::Choice("fixed_delay")),
+    ("exponential-delay", Value::Choice("exponential_delay")),
+    ("failure-rate", Value::Choice("failure_rate")),
+];
+
+const GUARANTEES: &[(&str, Value)] =
+    &[("at-least-once", Value::Choice("plain")), ("exactly-once", Value::Choice("transactional"))];
+
+/// Flink reads a duration without a unit as milliseconds.
+const fn time(name: &'static str, param: &'static str) -> Alias {
+    alias(name, param).unit("ms")
+}
+
+pub(crate) const ALIASES: &[Alias] = &[
+    alias("parallelism.default", "sources"),
+    alias("parallelism.default", "counters"),
+    alias("parallelism.default", "sinks"),
+    alias("sink.delivery-guarantee", "sink").values(GUARANTEES),
+    time("transaction.timeout.ms", "transaction_timeout"),
+    time("execution.checkpointing.interval", "checkpoint_interval"),
+    time("execution.checkpointing.timeout", "checkpoint_timeout"),
+    alias("execution.checkpointing.unaligned.enabled", "unaligned"),
+    alias("execution.checkpointing.unaligned", "unaligned"),
+    alias("execution.checkpointing.tolerable-failed-checkpoints", "tolerable_failures"),
+    time("pipeline.auto-watermark-interval", "watermark_interval").nonzero(),
+    time("table.exec.source.idle-timeout", "idle_timeout"),
+    time("execution.buffer-timeout.interval", "buffer_timeout"),
+    time("execution.buffer-timeout", "buffer_timeout"),
+    alias("taskmanager.network.memory.max-buffers-per-channel", "buffers"),
+    alias("restart-strategy.type", "restart_strategy").values(STRATEGIES),
+    alias("restart-strategy", "restart_strategy").values(STRATEGIES),
+    alias("restart-strategy.fixed-delay.attempts", "restart_attempts"),
+    time("restart-strategy.fixed-delay.delay", "restart_delay"),
+    alias("restart-strategy.failure-rate.max-failures-per-interval", "restart_attempts"),
+    time("restart-strategy.failure-rate.failure-rate-interval", "failure_interval"),
+    time("restart-strategy.failure-rate.delay", "restart_delay"),
+    time("restart-strategy.exponential-delay.initial-backoff", "restart_delay"),
+    time("restart-strategy.exponential-delay.max-backoff", "max_backoff"),
+    alias("restart-strategy.exponential-delay.backoff-multiplier", "backoff_multiplier"),
+    alias("restart-strategy.exponential-delay.jitter-factor", "backoff_jitter"),
+    time("restart-strategy.exponential-delay.reset-backoff-threshold", "backoff_reset"),
+    time("heartbeat.interval", "heartbeat_interval"),
+    time("heartbeat.timeout", "heartbeat_timeout"),
+];

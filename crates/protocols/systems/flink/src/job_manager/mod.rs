@@ -1,0 +1,207 @@
+//! The JobManager: deploys the tasks, and restarts all of them when one fails.
+//!
+//! `slots` tracks the TaskManagers, `checkpoints` is the checkpoint coordinator, and `restarts` has the restart
+//! strategies. The JobManager's disk stands for the checkpoint storage and the high-availability store.
+
+mod checkpoints;
+mod restarts;
+mod slots;
+
+use std::sync::Arc;
+
+use netsplit_sim::draw::Purpose;
+use netsplit_sim::node::TimerId;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Arg, Text};
+use netsplit_sim::{NodeId, digest};
+
+pub(crate) use self::checkpoints::{Checkpoint, CheckpointStatus, Checkpoints};
+use self::restarts::Failures;
+pub(crate) use self::slots::{Slot, SlotState};
+use crate::message::{Attempt, Message};
+use crate::params::Config;
+use crate::process::{self, Context, Disk, Write, persist};
+use crate::topology::{node_of_slot, slot_of};
+
+pub(crate) const SUBMIT_JOB: &str = "submit_job";
+const JITTER: Purpose = Purpose::named("flink.jitter");
+/// The ticket of a sync that nothing waits for. Other tickets are the ids of checkpoints.
+const NO_TICKET: u64 = 0;
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Timer {
+    Heartbeat,
+    /// The TaskManager of this slot has not answered.
+    HeartbeatTimeout(usize),
+    RestartDelay(Attempt),
+    CheckpointInterval(Attempt),
+    CheckpointTimeout(u64),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum JobState {
+    /// The job starts as soon as every TaskManager is reachable and free.
+    WaitingForSlots,
+    Deploying,
+    Running,
+    /// The restart delay is running.
+    Restarting,
+    /// The restart strategy has given up.
+    Failed,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct JobManager {
+    pub config: Arc<Config>,
+    pub state: JobState,
+    pub attempt: Attempt,
+    /// One for each task.
+    pub slots: Vec<Slot>,
+    pub checkpoints: Checkpoints,
+    failures: Failures,
+    pub restarts: u32,
+}
+
+impl JobManager {
+    pub fn new(config: &Arc<Config>) -> Self {
+        Self {
+            config: Arc::clone(config),
+            state: JobState::WaitingForSlots,
+            attempt: 0,
+            slots: config.tasks().map(|_| Slot::default()).collect(),
+            checkpoints: Checkpoints::default(),
+            failures: Failures::default(),
+            restarts: 0,
+        }
+    }
+
+    pub fn recall(&mut self, disk: &Disk) {
+        self.checkpoints = Checkpoints::restored(disk.checkpoint.clone());
+        if disk.has_job_failed {
+            self.state = JobState::Failed;
+        }
+    }
+
+    pub fn start(&mut self, ctx: &mut Context<'_>) {
+        self.attempt = u64::from(ctx.incarnation()) << 32;
+        self.send_heartbeats(ctx);
+    }
+
+    pub fn receive(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
+        match message {
+            Message::RegisterTaskManager(report)
+            | Message::HeartbeatResponse(report)
+            | Message::UpdateTaskExecutionState(report) => self.handle_report(slot_of(from), report, ctx),
+            Message::AcknowledgeCheckpoint { attempt, checkpoint, snapshot } if attempt == self.attempt => {
+                self.handle_ack(slot_of(from), checkpoint, snapshot, ctx);
+            }
+            _ => {}
+        }
+        self.schedule(ctx);
+    }
+
+    pub fn timer(&mut self, timer: Timer, ctx: &mut Context<'_>) {
+        match timer {
+            Timer::Heartbeat => self.send_heartbeats(ctx),
+            Timer::HeartbeatTimeout(slot) => self.lose_slot(slot, "flink-heartbeat-timeout", ctx),
+            Timer::RestartDelay(attempt) if attempt == self.attempt && self.state == JobState::Restarting => {
+                self.state = JobState::WaitingForSlots;
+            }
+            Timer::CheckpointInterval(attempt)
+                if attempt == self.attempt && self.state == JobState::Running =>
+            {
+                set_timer(self.config.checkpoint_interval, timer, ctx);
+                self.request_checkpoint(ctx);
+            }
+            Timer::CheckpointTimeout(checkpoint) => self.expire_checkpoint(checkpoint, ctx),
+            Timer::RestartDelay(_) | Timer::CheckpointInterval(_) => {}
+        }
+        self.schedule(ctx);
+    }
+
+    /// Deploys the job, or declares it running, if its slots are ready for that.
+    fn schedule(&mut self, ctx: &mut Context<'_>) {
+        let all_are = |state: SlotState| self.slots.iter().all(|slot| slot.is_alive && slot.state == state);
+        match self.state {
+            // A checkpoint that reaches the disk after a restart from an older one would refer to aborted transactions.
+            JobState::WaitingForSlots if all_are(SlotState::Free) && !self.checkpoints.is_storing() => {
+                self.deploy(ctx)
+            }
+            JobState::Deploying if all_are(SlotState::Running) => {
+                self.state = JobState::Running;
+                ctx.note(|| Text::new("flink-job-runs"));
+                if self.config.has_checkpoints() {
+                    set_timer(self.config.checkpoint_interval, Timer::CheckpointInterval(self.attempt), ctx);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn deploy(&mut self, ctx: &mut Context<'_>) {
+        self.attempt += 1;
+        self.state = JobState::Deploying;
+        match &self.checkpoints.last_completed {
+            Some(checkpoint) => ctx.notable(|| Text::new("flink-restores").with("checkpoint", checkpoint.id)),
+            None => ctx.note(|| Text::new("flink-deploys")),
+        }
+        for slot in 0..self.slots.len() {
+            self.slots[slot].state = SlotState::Deploying;
+            self.submit_task(slot, ctx);
+        }
+    }
+
+    fn submit_task(&self, slot: usize, ctx: &mut Context<'_>) {
+        let checkpoint = self.checkpoints.last_completed.as_ref();
+        let restored =
+            checkpoint.and_then(|checkpoint| Some((checkpoint.id, Arc::clone(checkpoint.snapshot(slot)?))));
+        let (attempt, incarnation) = (self.attempt, self.slots[slot].incarnation);
+        ctx.send(node_of_slot(slot), Message::SubmitTask { attempt, incarnation, restored });
+    }
+
+    /// Cancels all tasks, and asks the restart strategy what comes next.
+    fn fail_over(&mut self, ctx: &mut Context<'_>) {
+        self.checkpoints.abort();
+        for (index, slot) in
+            self.slots.iter_mut().enumerate().filter(|(_, slot)| slot.state != SlotState::Free)
+        {
+            slot.state = SlotState::Canceling;
+            ctx.send(node_of_slot(index), Message::CancelTask(self.attempt));
+        }
+        match self.failures.restart_delay(&self.config, ctx.elapsed(), ctx.draw(JITTER, self.attempt)) {
+            Some(delay) => {
+                self.state = JobState::Restarting;
+                self.restarts += 1;
+                set_timer(delay, Timer::RestartDelay(self.attempt), ctx);
+                ctx.notable(|| Text::new("flink-restarts").with("delay", Arg::Time(delay)));
+            }
+            None => {
+                self.state = JobState::Failed;
+                persist(Write::HasJobFailed(true), NO_TICKET, ctx);
+                ctx.notable(|| Text::new("flink-job-fails"));
+            }
+        }
+    }
+
+    /// Submits a failed job again, from its last completed checkpoint. Returns false if the job has not failed.
+    pub fn submit_again(&mut self, ctx: &mut Context<'_>) -> bool {
+        if self.state != JobState::Failed {
+            return false;
+        }
+        self.state = JobState::WaitingForSlots;
+        self.failures = Failures::default();
+        persist(Write::HasJobFailed(false), NO_TICKET, ctx);
+        self.schedule(ctx);
+        true
+    }
+
+    pub fn digest(&self) -> u64 {
+        let slots: Vec<_> =
+            self.slots.iter().map(|slot| (slot.state, slot.is_alive, slot.incarnation)).collect();
+        digest::hashed(&(self.state, self.attempt, slots, &self.checkpoints, &self.failures))
+    }
+}
+
+fn set_timer(delay: Nanos, timer: Timer, ctx: &mut Context<'_>) -> TimerId {
+    ctx.set_timer(delay, process::Timer::JobManager(timer))
+}

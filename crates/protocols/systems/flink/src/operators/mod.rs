@@ -1,0 +1,118 @@
+//! The job's three operators, and their state.
+//!
+//! `reader` does all reading from the log, and `writer` all writing to the store.
+
+mod counter;
+mod reader;
+mod sink;
+mod source;
+mod valve;
+mod windows;
+mod writer;
+
+use std::sync::Arc;
+
+pub(crate) use self::counter::{Counter, CounterState};
+use self::sink::Sink;
+pub(crate) use self::source::Source;
+use self::source::SplitState;
+pub(crate) use self::windows::Summary;
+use crate::message::{Attempt, Failure, Message, Transaction};
+use crate::params::Config;
+use crate::process::Context;
+use crate::topology::{OperatorKind, TaskId};
+
+#[derive(Clone, Debug)]
+pub(crate) enum Operator {
+    Source(Source),
+    Counter(Counter),
+    Sink(Sink),
+}
+
+/// What an operator contributes to a checkpoint. As in Flink, that includes no watermark.
+#[derive(Clone, Debug, Hash)]
+pub(crate) enum OperatorState {
+    Source(Vec<SplitState>),
+    Counter(CounterState),
+    /// The transactions that are pre-committed, and may not be committed yet.
+    Sink(Vec<Transaction>),
+}
+
+impl OperatorState {
+    pub fn heap(&self) -> usize {
+        if let Self::Counter(state) = self { state.heap() } else { 0 }
+    }
+}
+
+impl Operator {
+    pub fn open(
+        config: &Arc<Config>,
+        task: TaskId,
+        attempt: Attempt,
+        restored: Option<&OperatorState>,
+        ctx: &mut Context<'_>,
+    ) -> Self {
+        let initial = || match task.operator {
+            OperatorKind::Source => {
+                OperatorState::Source(config.partitions_of(task.index).map(SplitState::new).collect())
+            }
+            OperatorKind::Counter => OperatorState::Counter(CounterState::default()),
+            OperatorKind::Sink => OperatorState::Sink(Vec::new()),
+        };
+        match restored.cloned().unwrap_or_else(initial) {
+            OperatorState::Source(splits) => Self::Source(Source::open(config, attempt, splits, ctx)),
+            OperatorState::Counter(state) => Self::Counter(Counter::new(config, state)),
+            OperatorState::Sink(transactions) => {
+                Self::Sink(Sink::open(config, task.index, attempt, transactions, ctx))
+            }
+        }
+    }
+
+    pub fn as_source(&self) -> Option<&Source> {
+        if let Self::Source(source) = self { Some(source) } else { None }
+    }
+
+    pub fn as_counter(&self) -> Option<&Counter> {
+        if let Self::Counter(counter) = self { Some(counter) } else { None }
+    }
+
+    pub fn snapshot(&self) -> OperatorState {
+        match self {
+            Self::Source(source) => {
+                OperatorState::Source(source.splits.iter().map(|split| split.state).collect())
+            }
+            Self::Counter(counter) => OperatorState::Counter(counter.state.clone()),
+            Self::Sink(sink) => OperatorState::Sink(sink.pre_committed().collect()),
+        }
+    }
+
+    /// Handles an answer from the log or the store, or a completed checkpoint. Returns the checkpoint whose flush
+    /// has ended, if any.
+    pub fn receive(&mut self, message: Message, ctx: &mut Context<'_>) -> Result<Option<u64>, Failure> {
+        match (self, message) {
+            (Self::Sink(sink), Message::NotifyCheckpointComplete { checkpoint, .. }) => {
+                sink.commit(checkpoint, ctx)
+            }
+            (Self::Sink(sink), message) => return sink.receive(&message, ctx),
+            (Self::Source(source), message) => source.receive(message, ctx),
+            (Self::Counter(_), _) => {}
+        }
+        Ok(None)
+    }
+
+    pub fn retry(&mut self, ctx: &mut Context<'_>) {
+        match self {
+            Self::Source(source) => source.reader.retry(ctx),
+            Self::Sink(sink) => sink.writer.retry(ctx),
+            Self::Counter(_) => {}
+        }
+    }
+
+    pub fn heap(&self) -> usize {
+        match self {
+            Self::Source(source) => source.splits.iter().map(source::Split::heap).sum(),
+            Self::Counter(counter) => counter.state.heap(),
+            Self::Sink(_) => 0,
+        }
+    }
+}

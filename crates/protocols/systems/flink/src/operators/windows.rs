@@ -1,0 +1,85 @@
+//! The state of one tumbling window.
+
+use netsplit_sim::scene::DisplayOnly;
+use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
+
+use crate::record::Record;
+
+const MAX_SAMPLES: usize = 48;
+const MAX_DROPPED_SAMPLES: usize = 6;
+
+/// What the picture shows of a window.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Summary {
+    pub clicks: u64,
+    /// The event times of every `2^thinning`-th click.
+    pub samples: Vec<Nanos>,
+    thinning: u32,
+    /// The number of clicks that were counted after the window had fired.
+    pub late: u64,
+    pub dropped: u64,
+    /// The event times of the first dropped clicks.
+    pub dropped_samples: Vec<Nanos>,
+}
+
+impl Summary {
+    fn add(&mut self, time: Nanos) {
+        if self.clicks.trailing_zeros() >= self.thinning {
+            self.samples.push(time);
+        }
+        if self.samples.len() == MAX_SAMPLES {
+            self.samples = self.samples.iter().copied().step_by(2).collect();
+            self.thinning += 1;
+        }
+        self.clicks += 1;
+    }
+
+    pub(super) fn add_dropped(&mut self, time: Nanos) {
+        self.dropped += 1;
+        if self.dropped_samples.len() < MAX_DROPPED_SAMPLES {
+            self.dropped_samples.push(time);
+        }
+    }
+}
+
+/// One key's part of a window.
+#[derive(Clone, Copy, Debug, Default, Hash)]
+struct Pane {
+    count: u64,
+    /// Whether the count has changed since its last result.
+    is_due: bool,
+}
+
+#[derive(Clone, Debug, Default, Hash)]
+pub(crate) struct Window {
+    panes: Map<u64, Pane>,
+    /// Whether any pane is due.
+    pub(super) is_due: bool,
+    pub summary: DisplayOnly<Summary>,
+}
+
+impl Window {
+    /// Counts a click, and returns its key's count. If the window has fired, the caller emits that count at once.
+    pub(super) fn add(&mut self, click: &Record, has_fired: bool) -> u64 {
+        let pane = self.panes.get_or_insert_with(click.key, Pane::default);
+        pane.count += 1;
+        pane.is_due = !has_fired;
+        self.is_due |= !has_fired;
+        self.summary.0.add(click.time);
+        self.summary.0.late += u64::from(has_fired);
+        pane.count
+    }
+
+    /// Returns `(key, count)` for each pane that is due.
+    pub(super) fn fire(&mut self) -> impl Iterator<Item = (u64, u64)> {
+        self.is_due = false;
+        self.panes
+            .iter_mut()
+            .filter_map(|(key, pane)| std::mem::take(&mut pane.is_due).then_some((*key, pane.count)))
+    }
+
+    pub(super) fn heap(&self) -> usize {
+        self.panes.len() * size_of::<(u64, Pane)>() + self.summary.0.samples.len() * size_of::<Nanos>()
+    }
+}

@@ -1,0 +1,138 @@
+//! The picture: the job's tasks and channels, above its event time or its output, and its latest checkpoint.
+
+mod channels;
+mod checkpoints;
+mod event_time;
+mod output;
+mod tasks;
+
+use netsplit_sim::scene::{
+    Board, BoardKind, Chip, Counter, NodeLabel, Note, Scene, SceneContext, Tone, count, duration,
+};
+use netsplit_sim::text;
+
+use crate::job_manager::{CheckpointStatus, JobState, SlotState};
+use crate::process::Job;
+use crate::store::Fate;
+use crate::topology::{JOB_MANAGER, OperatorKind, TaskId, node_of_slot};
+
+const RECORD_HUE: u32 = 1;
+const BARRIER_HUE: u32 = 6;
+
+pub(crate) fn build(job: Job<'_>, context: &SceneContext<'_>) -> Scene {
+    let config = &job.manager.config;
+    let mut scene = Scene::default();
+    scene.stream = Some(tasks::graph(job, context));
+    scene.labels.extend(config.tasks().map(|task| tasks::label(job, task, context)));
+    scene.labels.push(NodeLabel::new(JOB_MANAGER.0, "JobManager".to_owned()).state(job_state(job, context)));
+    scene.labels.extend(external_labels(job));
+
+    let shows_event_time = config.has_windows() && !context.wants(BoardKind::Logs);
+    let output = job.ledger().map(|ledger| output::panel(job, ledger));
+    let mut panels: Vec<_> =
+        shows_event_time.then(|| event_time::panel(job, context)).into_iter().chain(output).collect();
+    if config.has_checkpoints() || panels.is_empty() {
+        panels.truncate(1);
+        let position = if context.wants(BoardKind::Dataflow) { 0 } else { panels.len() };
+        panels.insert(position, checkpoints::panel(job, context));
+    }
+    scene.board = Some(Board::Panels(panels));
+
+    scene.legend.push(Chip::new(text!("scene-flink-records")).hue(RECORD_HUE));
+    scene
+        .legend
+        .extend(config.has_checkpoints().then(|| Chip::new(text!("scene-flink-barrier")).hue(BARRIER_HUE)));
+    scene.legend.extend(if shows_event_time { event_time::legend() } else { output::legend(config) });
+    scene.counters = counters(job, shows_event_time, context);
+    scene
+}
+
+/// Returns a task's name in the picture, such as "Counter 2".
+fn title(task: TaskId) -> String {
+    let id = ["scene-flink-source-task", "scene-flink-counter-task", "scene-flink-sink-task"]
+        [task.operator as usize];
+    text!(id, number = task.index + 1)
+}
+
+fn job_state(job: Job<'_>, context: &SceneContext<'_>) -> Note {
+    let (manager, checkpoints) = (job.manager, &job.manager.checkpoints);
+    let awaited = manager.slots.iter().position(|slot| !slot.is_alive || slot.state != SlotState::Free);
+    let has_expired =
+        checkpoints.latest.as_ref().is_some_and(|latest| latest.status == CheckpointStatus::Expired);
+    match (manager.state, checkpoints.pending(), awaited) {
+        _ if !context.is_up(JOB_MANAGER.0) => Note::default(),
+        (JobState::Running, Some(pending), _) => {
+            text!("scene-flink-job-checkpoint", number = pending.id).into()
+        }
+        (JobState::Running, None, _) if manager.restarts > 0 => {
+            text!("scene-flink-job-restarted", count = manager.restarts).into()
+        }
+        (JobState::Running, ..) => text!("scene-flink-job-running").into(),
+        (JobState::Failed, ..) => Note::new(text!("scene-flink-job-failed"), Tone::Bad),
+        (JobState::Restarting, ..) if has_expired => Note::new(text!("scene-flink-job-expired"), Tone::Bad),
+        (JobState::Restarting, ..) => Note::new(text!("scene-flink-job-restarting"), Tone::Warning),
+        (JobState::WaitingForSlots, _, Some(slot)) => Note::new(
+            text!("scene-flink-job-waiting", task = context.name(node_of_slot(slot).0)),
+            Tone::Warning,
+        ),
+        (JobState::WaitingForSlots | JobState::Deploying, ..) => text!("scene-flink-job-deploying").into(),
+    }
+}
+
+fn external_labels(job: Job<'_>) -> impl Iterator<Item = NodeLabel> {
+    let config = &job.manager.config;
+    let log = job.log().map(|log| {
+        // A lag of up to a second's worth of records is just the batching.
+        let state = match log.lag() {
+            lag if lag > config.rate => {
+                Note::new(text!("scene-flink-lag", records = count(lag)), Tone::Warning)
+            }
+            _ => text!("scene-flink-log-size", count = count(log.offsets().map(|(_, end)| end).sum())).into(),
+        };
+        NodeLabel::new(config.log().0, text!("scene-flink-log")).state(state)
+    });
+    let store = job.ledger().map(|ledger| {
+        let state = match (ledger.total(Fate::Lost), ledger.total(Fate::Duplicate), ledger.pending()) {
+            (0, 0, 0) => text!("scene-flink-store-visible", visible = count(ledger.visible())).into(),
+            (0, 0, pending) => text!(
+                "scene-flink-store-pending",
+                visible = count(ledger.visible()),
+                pending = count(pending)
+            )
+            .into(),
+            (0, duplicates, _) => {
+                Note::new(text!("scene-flink-store-duplicates", count = count(duplicates)), Tone::Warning)
+            }
+            (lost, ..) => Note::new(text!("scene-flink-store-lost", lost = count(lost)), Tone::Bad),
+        };
+        NodeLabel::new(config.store().0, text!("scene-flink-store")).state(state)
+    });
+    log.into_iter().chain(store)
+}
+
+fn counters(job: Job<'_>, shows_event_time: bool, context: &SceneContext<'_>) -> Vec<Counter> {
+    let config = &job.manager.config;
+    let total = |fate| job.ledger().map_or(0, |ledger| ledger.total(fate));
+    let first = if config.has_checkpoints() {
+        checkpoints::counter(job, context)
+    } else {
+        Counter::count(text!("scene-flink-results"), total(Fate::Visible) + total(Fate::Duplicate))
+    };
+    let replayed = job.log().map_or(0, |log| log.replayed);
+    let second = if shows_event_time && replayed == 0 {
+        let counters =
+            config.tasks_of(OperatorKind::Counter).filter_map(|task| job.task(task)?.operator.as_counter());
+        let lag = counters.map(|counter| context.now().saturating_sub(counter.valve.watermark)).max();
+        Counter::new(text!("scene-flink-watermark-lag"), lag.map_or("–".to_owned(), duration))
+    } else {
+        Counter::count(text!("scene-flink-replayed"), replayed)
+    };
+    let third = match (total(Fate::Lost), total(Fate::Duplicate)) {
+        (0, 0) if shows_event_time => {
+            Counter::problem(text!("scene-flink-late"), job.late_records(), Tone::Bad)
+        }
+        (0, duplicates) => Counter::problem(text!("scene-flink-duplicates"), duplicates, Tone::Warning),
+        (lost, _) => Counter::problem(text!("scene-flink-lost-results"), lost, Tone::Bad),
+    };
+    vec![first, second, third]
+}

@@ -1,0 +1,142 @@
+//! A TaskManager with one slot. It outlives the attempts of its task.
+
+use std::sync::Arc;
+
+use netsplit_sim::node::TimerId;
+use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::Text;
+use netsplit_sim::{NodeId, digest};
+
+use super::Task;
+use crate::message::{Attempt, Failure, Message, Report, TaskState};
+use crate::params::Config;
+use crate::process::{Context, Timer};
+use crate::topology::{JOB_MANAGER, TaskId};
+
+#[derive(Clone, Debug)]
+pub(crate) struct TaskManager {
+    pub config: Arc<Config>,
+    pub id: TaskId,
+    pub record_time: Nanos,
+    pub attempt: Attempt,
+    pub state: TaskState,
+    pub task: Option<Box<Task>>,
+    /// The credit limits from receivers whose attempt was deployed before this task's.
+    early_credits: Map<NodeId, (Attempt, u64)>,
+    heartbeat_timeout: Option<TimerId>,
+}
+
+impl TaskManager {
+    pub fn new(config: &Arc<Config>, id: TaskId, record_time: Nanos) -> Self {
+        Self {
+            config: Arc::clone(config),
+            id,
+            record_time,
+            attempt: 0,
+            state: TaskState::NotDeployed,
+            task: None,
+            early_credits: Map::new(),
+            heartbeat_timeout: None,
+        }
+    }
+
+    fn report(&self, kind: fn(Report) -> Message, ctx: &mut Context<'_>) {
+        let report = Report { incarnation: ctx.incarnation(), attempt: self.attempt, state: self.state };
+        ctx.send(JOB_MANAGER, kind(report));
+    }
+
+    pub fn start(&self, ctx: &mut Context<'_>) {
+        self.report(Message::RegisterTaskManager, ctx);
+    }
+
+    fn expect_heartbeat(&mut self, ctx: &mut Context<'_>) {
+        let timeout = ctx.set_timer(self.config.heartbeat_timeout, Timer::HeartbeatTimeout);
+        if let Some(previous) = self.heartbeat_timeout.replace(timeout) {
+            ctx.cancel(previous);
+        }
+    }
+
+    pub fn receive(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
+        match message {
+            Message::Heartbeat => {
+                self.expect_heartbeat(ctx);
+                self.report(Message::HeartbeatResponse, ctx);
+            }
+            Message::SubmitTask { attempt, incarnation, restored } => {
+                if attempt > self.attempt && incarnation == ctx.incarnation() {
+                    (self.attempt, self.state) = (attempt, TaskState::Running);
+                    self.task = Some(Box::new(Task::start(self, self.id, restored, ctx)));
+                    self.expect_heartbeat(ctx);
+                    self.use_early_credits(ctx);
+                }
+                self.report(Message::UpdateTaskExecutionState, ctx);
+            }
+            Message::CancelTask(attempt) if attempt >= self.attempt => {
+                if attempt > self.attempt || self.task.is_some() {
+                    (self.attempt, self.state, self.task) = (attempt, TaskState::Canceled, None);
+                    ctx.note(|| Text::new("flink-cancels"));
+                }
+                self.report(Message::UpdateTaskExecutionState, ctx);
+            }
+            Message::AddCredit { attempt, limit } if attempt > self.attempt => {
+                self.early_credits.insert(from, (attempt, limit));
+            }
+            message if message.task_attempt() == Some(self.attempt) => {
+                self.with_task(ctx, |task, ctx| task.receive(from, message, ctx));
+            }
+            _ => {}
+        }
+    }
+
+    fn use_early_credits(&mut self, ctx: &mut Context<'_>) {
+        let credits = self.early_credits.clone();
+        self.with_task(ctx, |task, _| {
+            for (receiver, (_, limit)) in credits.iter().filter(|(_, (attempt, _))| *attempt == task.attempt)
+            {
+                task.outputs.add_credit(*receiver, *limit);
+            }
+            Ok(())
+        });
+    }
+
+    pub fn timer(&mut self, timer: Timer, ctx: &mut Context<'_>) {
+        match timer {
+            Timer::Task(attempt, timer) if attempt == self.attempt => self.with_task(ctx, |task, ctx| {
+                task.timer(timer, ctx);
+                Ok(())
+            }),
+            Timer::HeartbeatTimeout => self.with_task(ctx, |_, _| Err(Failure::JobManagerLost)),
+            _ => {}
+        }
+    }
+
+    /// A broken channel fails the task. Calls to the log and the store are retried instead.
+    pub fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
+        self.with_task(ctx, |task, _| {
+            let has_channel = task.input_from(peer).is_some() || task.outputs.to(peer).is_some();
+            if has_channel { Err(Failure::Channel(peer)) } else { Ok(()) }
+        });
+    }
+
+    /// Lets the task, if there is one, handle an event. It then either continues or fails.
+    fn with_task(
+        &mut self,
+        ctx: &mut Context<'_>,
+        handle: impl FnOnce(&mut Task, &mut Context<'_>) -> Result<(), Failure>,
+    ) {
+        let Some(task) = &mut self.task else { return };
+        let Err(failure) = handle(task, ctx) else { return task.run(ctx) };
+        (self.state, self.task) = (TaskState::Failed(failure), None);
+        ctx.note(|| match failure {
+            Failure::Channel(peer) => Text::new("flink-fails-channel").with("peer", peer),
+            Failure::JobManagerLost => Text::new("flink-fails-heartbeat"),
+            Failure::Write => Text::new("flink-fails-write"),
+        });
+        self.report(Message::UpdateTaskExecutionState, ctx);
+    }
+
+    pub fn digest(&self) -> u64 {
+        digest::hashed(&(self.attempt, self.state, self.task.as_ref().map(|task| task.digest())))
+    }
+}

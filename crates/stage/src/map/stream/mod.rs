@@ -1,0 +1,110 @@
+//! The map of a streaming job: a box of task cards for each operator, and the channels between them.
+//!
+//! Records flow to the right, or downward on a phone. `layout` places the boxes and the cards, `channels` draws the
+//! lanes between them, and `items` fills each lane.
+
+mod cards;
+mod channels;
+mod describe;
+mod items;
+mod layout;
+
+use netsplit_sim::scene::{Operator, StreamGraph};
+
+pub(crate) use self::describe::describe;
+use self::layout::Layout;
+use super::{move_nodes, partition};
+use crate::geometry::{Rect, point};
+use crate::metrics::{bold, regular};
+use crate::painter::{Align, Painter};
+use crate::picture::{BoxPlace, Options, Picture};
+use crate::shape::Color;
+use crate::snapshot::LinkState;
+
+pub(super) fn lost_detail(area: Rect) -> f64 {
+    let roomy_height = if layout::flows_down(area) { 330.0 } else { 270.0 };
+    let shortfall = |actual: f64, roomy: f64| (1.0 - actual / roomy).max(0.0);
+    6.0 * shortfall(area.width, 1100.0) + 3.0 * shortfall(area.height, roomy_height)
+}
+
+pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
+    let (snapshot, area) = (painter.snapshot, picture.map_area);
+    let Some(graph) = &snapshot.scene.stream else { return };
+    let mut layout = Layout::new(snapshot, graph, area);
+    move_nodes(&mut layout.nodes, options, area);
+    picture.nodes.clone_from(&layout.nodes);
+
+    painter.may_dim = false;
+    for (operator, frame) in graph.operators.iter().zip(&layout.boxes) {
+        picture.boxes.push(draw_box(painter, operator, *frame, layout.header_height));
+    }
+    draw_input_and_output(painter, graph, &layout);
+    draw_faulty_links(painter, graph, picture);
+
+    painter.may_dim = graph.channels.iter().any(|channel| painter.is_subject(&channel.id));
+    let lanes = channels::draw(painter, graph, &layout);
+    picture.lines.extend(graph.channels.iter().map(|channel| (channel.from, channel.to)));
+    painter.focus(true);
+    for place in &layout.nodes {
+        let Some(actor) = snapshot.actor(place.id) else { continue };
+        let mut tasks = graph.operators.iter().flat_map(|operator| &operator.tasks);
+        match tasks.find(|task| task.node == place.id) {
+            Some(task) => cards::draw_task(painter, actor, task, place.body),
+            None => cards::draw_other(painter, actor, place.body),
+        }
+    }
+    if options.drawn_partitions.is_empty() {
+        partition::fence_off_smaller_sides(painter, picture);
+    } else {
+        partition::draw(painter, options, picture, area);
+    }
+    channels::draw_labels(painter, graph, &layout, &lanes);
+}
+
+fn draw_box(painter: &mut Painter<'_>, operator: &Operator, area: Rect, header_height: f64) -> BoxPlace {
+    let id = operator.header.id.clone();
+    let border = if painter.is_subject(&id) { Color::INK } else { Color::LINE };
+    painter.panel(area, 9.0, Color::SURFACE, border.stroke(1.0));
+    let (label, header) = (painter.translate(&operator.header.label), Rect { height: header_height, ..area });
+    let at = point(area.x + 10.0, header.center().y + 1.0);
+    if header_height > 0.0
+        && let Some(title) =
+            painter.fitted(at, Align::Left, area.width - 14.0, bold(12.5), Color::INK, &label)
+    {
+        let (at, note) = (point(title.right() + 5.0, at.y), painter.translate(&operator.header.note.text));
+        painter.fitted(at, Align::Left, area.right() - at.x - 4.0, regular(11.0), Color::MUTED, &note);
+    }
+    painter.anchor(&id, area);
+    BoxPlace { id, label, area, header, nodes: operator.tasks.iter().map(|task| task.node).collect() }
+}
+
+/// Draws an arrow from the input's card to the first box, and one from the last box to the output's card.
+fn draw_input_and_output(painter: &mut Painter<'_>, graph: &StreamGraph, layout: &Layout) {
+    for (node, frame) in [(graph.input, layout.boxes.first()), (graph.output, layout.boxes.last())] {
+        let (Some(card), Some(frame)) = (node.and_then(|node| layout.body(node)), frame) else { continue };
+        let on_card = card.trim(30.0, 0.0, 30.0, 0.0).nearest(frame.center());
+        let mut ends = vec![on_card, frame.nearest(on_card)];
+        if node == graph.output {
+            ends.reverse();
+        }
+        painter.arrow(ends, 1.4, Color::STRONG_LINE);
+    }
+}
+
+/// Draws the links that a fault affects, except those that have a channel.
+fn draw_faulty_links(painter: &mut Painter<'_>, graph: &StreamGraph, picture: &mut Picture) {
+    for link in &painter.snapshot.links {
+        let is_faulty = matches!(link.state, LinkState::Cut | LinkState::Degraded(_));
+        if !is_faulty || graph.channels.iter().any(|channel| link.joins(channel.from, channel.to)) {
+            continue;
+        }
+        let Some(route) = picture.route(link.ends.0, link.ends.1) else { continue };
+        if link.state == LinkState::Cut {
+            painter.line(route.points(), Color::BAD.stroke(1.3).dotted());
+            painter.cross(route.point_at(0.5), 4.5, Color::BAD);
+        } else {
+            painter.line(route.points(), Color::BAD.stroke(1.0).faded(0.5).dashed());
+        }
+        picture.lines.push(link.ends);
+    }
+}
