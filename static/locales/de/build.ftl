@@ -230,7 +230,6 @@ build-about-processor = Flink, zwischen zwei Kafka-Topics
 build-next-input-topic = Füge als Nächstes Kafka hinzu, damit { $job } ein Topic lesen kann.
 build-next-output-topic = Füge als Nächstes ein weiteres Kafka für die Ergebnisse von { $job } hinzu.
 build-next-consumer = Füge als Nächstes einen Dienst hinzu, der die Ergebnisse von { $job } konsumiert.
-build-task-managers = TaskManager
 build-reads-from = Liest aus
 build-writes-to = Schreibt in
 build-records = Records/s

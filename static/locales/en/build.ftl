@@ -230,7 +230,6 @@ build-about-processor = Flink, between two Kafka topics
 build-next-input-topic = Next, add Kafka, so that { $job } has a topic to read.
 build-next-output-topic = Next, add another Kafka for the results of { $job }.
 build-next-consumer = Next, add a service that consumes the results of { $job }.
-build-task-managers = TaskManagers
 build-reads-from = Reads from
 build-writes-to = Writes to
 build-records = records/s

@@ -230,7 +230,6 @@ build-about-processor = Flink, entre dos topics de Kafka
 build-next-input-topic = Ahora añade Kafka para que { $job } tenga un topic que leer.
 build-next-output-topic = Ahora añade otro Kafka para los resultados de { $job }.
 build-next-consumer = Ahora añade un servicio que consuma los resultados de { $job }.
-build-task-managers = TaskManagers
 build-reads-from = Lee de
 build-writes-to = Escribe en
 build-records = registros/s

@@ -132,6 +132,8 @@ fn add(design: &mut Design, offer: &Offer) -> Result<String, String> {
         // Flink takes no checkpoints by default, and without them a job does not survive a failure.
         if offer.category == Category::Processor {
             part.params.insert("checkpoint_interval".to_owned(), "5s".into());
+            // One result for each record lets the user trace a request all the way.
+            part.params.insert("aggregation".to_owned(), "running".into());
         }
         part
     };

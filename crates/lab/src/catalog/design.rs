@@ -39,6 +39,20 @@ const CONSUMER_PARAMS: &[&str] = &["consumers", "processing", "readers"];
 const REPLACED_ROLES: [&str; 4] = ["backend", "database", "consumer", "reader"];
 /// A cluster's parameters that describe its demo application. In a design, the deployed service takes its place.
 const APPLICATION_PARAMS: &[&str] = &["request_time", "database_writes"];
+/// A stream processor's parameters that describe its built-in input and output. In a design, two topics take their place.
+const TOPIC_PARAMS: &[&str] = &[
+    "rate",
+    "pages",
+    "partitions",
+    "disorder",
+    "straggler_every",
+    "straggler_delay",
+    "silent_partitions",
+    "silent_from",
+    "transaction_timeout",
+];
+/// The roles of that input and output.
+const TOPIC_ROLES: [&str; 2] = ["log", "store"];
 /// The store that can also serve as a look-aside cache.
 const CACHE_STORE: &str = "redis_cluster";
 
@@ -98,6 +112,7 @@ fn declare_member(algorithm: &'static Algorithm) -> Option<PartDecl> {
         let mut decl = declare_algorithm(algorithm);
         decl.roles
             .retain(|role| category == Category::Cluster || !REPLACED_ROLES.contains(&role.id.as_str()));
+        decl.roles.retain(|role| category != Category::Processor || !TOPIC_ROLES.contains(&role.id.as_str()));
         // A design has a fixed set of nodes, and a load balancer's actions add and remove backends.
         decl.actions.retain(|action| action.node != NodeUse::New && category != Category::Balancer);
         if category == Category::Balancer {
@@ -111,6 +126,7 @@ fn declare_member(algorithm: &'static Algorithm) -> Option<PartDecl> {
         Category::Balancer => BACKEND_PARAMS,
         Category::Queue => CONSUMER_PARAMS,
         Category::Cluster => APPLICATION_PARAMS,
+        Category::Processor => TOPIC_PARAMS,
         _ => &[],
     };
     let declared_ids = algorithm.params.iter().map(|param| param.id);

@@ -110,7 +110,10 @@ fn the_web_shop_serves_its_users_and_ships_their_orders() {
 fn every_permitted_system_works_as_a_part() {
     let designs = catalog().designs().expect("the catalog accepts designs");
     let mut cases = vec![("redis_cluster".to_owned(), "cache")];
-    for part in designs.parts().iter().filter(|part| part.pattern.is_some()) {
+    // A stream processor takes no calls, and has tests of its own.
+    for part in
+        designs.parts().iter().filter(|part| part.pattern.is_some() && part.category.id() != "processor")
+    {
         cases.extend(part.names().map(|name| (name.to_owned(), part.category.id())));
     }
     for system in

@@ -91,7 +91,6 @@ fn basics(page: &Page<'_>, part: &Part, form: &Form<'_>) -> El {
     let (nodes_label, calls_label) = match category_of(part) {
         Category::Service => ("build-instances", "build-calls-label"),
         Category::Cluster => ("build-worker-nodes", "build-runs-label"),
-        Category::Processor => ("build-task-managers", "build-calls-label"),
         _ => ("label-nodes", "build-calls-label"),
     };
     let nodes = count.filter(|_| cluster.is_none()).map(|count| {

@@ -36,11 +36,7 @@ pub(in crate::run) fn build(scenario: &Scenario) -> (BuiltSystem, DesignState) {
             spec.parts[index].nodes = processes.nodes.len() as u32;
         }
         if let Some((algorithm, member)) = &systems[index] {
-            let part = &mut spec.parts[index];
-            part.settings = resolve_settings(algorithm.params, &[&member.system.params]);
-            if part.category == Category::Processor {
-                part.nodes = member.system.nodes.unwrap_or(algorithm.nodes.2);
-            }
+            spec.parts[index].settings = resolve_settings(algorithm.params, &[&member.system.params]);
         }
     }
 

@@ -25,6 +25,7 @@ use crate::node::service::Service;
 use crate::node::users::Users;
 use crate::node::{Process, Role};
 use crate::params::{ApiConfig, CacheConfig, CdnConfig, ServiceConfig, StepConfig, UsersConfig};
+use crate::pipeline::End;
 use crate::spec::{Category, Design};
 
 /// An existing system, built as [`Design::member_needs`] asks.
@@ -181,14 +182,17 @@ impl Builder<'_> {
             }
             Category::Service => nodes.map(|node| Role::Service(self.service(index, node))).collect(),
             Category::Processor => {
-                let member = |part: Option<usize>| self.layout.members[part?];
-                let (input, output) = (member(part.reads_from), member(part.writes_to));
-                let bridge = member(Some(index)).map(|job| Bridge { job, input, output });
-                let is_worker =
-                    |node: u32| design.node_names(index).any(|name| name == self.metas[node as usize].name);
-                nodes
-                    .map(|node| bridge.filter(|_| is_worker(node)).map_or(Role::StandIn, Role::Bridge))
-                    .collect()
+                let bridge = |node: u32| {
+                    let has_node = |end: &End| {
+                        design.task_names(index, *end).any(|name| name == self.metas[node as usize].name)
+                    };
+                    let topic = End::BOTH.into_iter().find(has_node)?.topic(part);
+                    Some(Bridge {
+                        job: self.layout.members[index]?,
+                        topic: topic.and_then(|topic| self.layout.members[topic]),
+                    })
+                };
+                nodes.map(|node| bridge(node).map_or(Role::StandIn, Role::Bridge)).collect()
             }
             Category::Balancer | Category::Store | Category::Queue | Category::Cluster => {
                 nodes.map(|_| Role::StandIn).collect()

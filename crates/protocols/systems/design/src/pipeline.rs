@@ -1,6 +1,7 @@
 //! Stream processors in a design: what they need from their topics, and which paths can be checked end to end.
 
 use netsplit_parts::connector::{Connectors, Topics};
+use netsplit_sim::declare::Value;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
@@ -18,10 +19,28 @@ pub struct Pipeline {
     pub consumer: usize,
 }
 
+/// The end of a job at which it reads, or at which it writes.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum End {
+    Source,
+    Sink,
+}
+
+impl End {
+    pub(crate) const BOTH: [Self; 2] = [Self::Source, Self::Sink];
+
+    pub(crate) fn topic(self, job: &Part) -> Option<usize> {
+        match self {
+            Self::Source => job.reads_from,
+            Self::Sink => job.writes_to,
+        }
+    }
+}
+
 impl Part {
     /// Returns the length of a job's windows, or 0 if it has one result for each record.
     pub(crate) fn window(&self) -> Nanos {
-        self.settings.duration("window")
+        if self.settings.choice("aggregation") == "windows" { self.settings.duration("window") } else { 0 }
     }
 
     /// Returns the checkpoint interval of a job whose sink is transactional.
@@ -77,24 +96,36 @@ impl Design {
         warnings
     }
 
+    /// Returns the full names of the nodes that run a job's sources or its sinks.
+    pub(crate) fn task_names(&self, job: usize, end: End) -> impl Iterator<Item = String> {
+        let (prefix, count) = match end {
+            End::Source => ("source", "sources"),
+            End::Sink => ("sink", "sinks"),
+        };
+        let job = &self.parts[job];
+        (1..=job.settings.int(count)).map(move |number| format!("{}.{prefix}{number}", job.name))
+    }
+
     /// Tells a job about its input topic.
     pub(crate) fn add_job_needs(&self, job: usize, needs: &mut MemberNeeds) {
         let input = self.parts[job].reads_from.map(|topic| &self.parts[topic]);
         let partitions = input.map_or(1, |topic| topic.settings.int("partitions") as u32);
+        // The job's warnings see only the parameter, whose range is smaller than a topic's.
+        needs.params = vec![("partitions", Value::Int(partitions.into()))];
         needs.attachment = Topics { partitions, job: job as u8 }.attachment();
     }
 
-    /// Gives a topic one connector for each worker of the jobs that read it or write to it.
+    /// Gives a topic one connector for each source that reads it, and for each sink that writes to it.
     pub(crate) fn add_connector_needs(&self, topic: usize, needs: &mut MemberNeeds) {
-        let mut attach = |prefix: &str, topic_of: fn(&Part) -> Option<usize>| {
-            let jobs = (0..self.parts.len()).filter(|job| topic_of(&self.parts[*job]) == Some(topic));
+        let mut attach = |prefix: &str, end: End| {
+            let jobs = (0..self.parts.len()).filter(|job| end.topic(&self.parts[*job]) == Some(topic));
             let before = needs.attached.len();
-            let workers = (1..).zip(jobs.flat_map(|job| self.node_names(job)));
-            needs.attached.extend(workers.map(|(number, worker)| (format!("{prefix}{number}"), worker)));
+            let tasks = (1..).zip(jobs.flat_map(|job| self.task_names(job, end)));
+            needs.attached.extend(tasks.map(|(number, task)| (format!("{prefix}{number}"), task)));
             (needs.attached.len() - before) as u32
         };
-        let sources = attach(Connectors::SOURCE_PREFIX, |job| job.reads_from);
-        let sinks = attach(Connectors::SINK_PREFIX, |job| job.writes_to);
+        let sources = attach(Connectors::SOURCE_PREFIX, End::Source);
+        let sinks = attach(Connectors::SINK_PREFIX, End::Sink);
         needs.attachment = Connectors { sources, sinks }.attachment();
     }
 }

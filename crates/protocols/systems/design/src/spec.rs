@@ -17,8 +17,6 @@ const CLIENT_HEAD_START: Nanos = 10 * MICROSECOND;
 
 /// The prefix of a cluster's worker nodes.
 const WORKER_PREFIX: &str = "worker";
-/// The prefix of a stream processor's workers.
-const TASK_MANAGER_PREFIX: &str = "tm";
 
 /// The purpose of a part, which determines how it can be wired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -212,7 +210,7 @@ pub struct Part {
     /// Its category.
     pub category: Category,
     /// The number of its nodes. An existing system has the nodes that it was built with. A service on a cluster
-    /// has one for each of the cluster's worker nodes. For a stream processor, it counts only the workers.
+    /// has one for each of the cluster's worker nodes.
     pub nodes: u32,
     /// Values for the parameters of its [`PartKind`] or its existing system. Missing ones have their defaults.
     pub settings: Settings,
@@ -308,11 +306,10 @@ impl Design {
         self.parts.iter().position(|part| part.category == Category::Cluster && part.calls == Some(service))
     }
 
-    /// Returns the full names of the nodes of a part that this crate simulates, or of a stream processor's workers.
+    /// Returns the full names of the nodes of a part that this crate simulates.
     pub(crate) fn node_names(&self, part: usize) -> impl Iterator<Item = String> + Clone {
         let (owner, prefix) = match self.cluster_of(part) {
             Some(cluster) => (cluster, WORKER_PREFIX),
-            None if self.parts[part].category == Category::Processor => (part, TASK_MANAGER_PREFIX),
             None => (part, self.parts[part].kind().map_or("", |kind| kind.prefix)),
         };
         (1..=self.parts[part].nodes).map(move |number| format!("{}.{prefix}{number}", self.parts[owner].name))

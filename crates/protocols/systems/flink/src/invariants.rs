@@ -1,5 +1,6 @@
 //! Flink's guarantees, and the checks that decide them. Each check looks only at the node that has handled an event.
 
+use netsplit_parts::connector::Topics;
 use netsplit_parts::record::Invariant;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
@@ -56,6 +57,12 @@ pub(crate) fn promises(settings: &Settings) -> Vec<Promise> {
         promises.push(promise(COUNTS_LATE_RECORDS, Aspect::Consistency, false));
     }
     promises.push(promise("live", Aspect::Liveness, false));
+    if Topics::of(settings).is_some() {
+        // Without the log and the store, only the design can judge the input and the output.
+        promises.retain(|promise| {
+            [EXACTLY_ONCE_STATE, WATERMARK_ORDER, COUNTS_LATE_RECORDS].contains(&promise.id)
+        });
+    }
     promises
 }
 

@@ -14,6 +14,8 @@
 //! | `operators` | Watermarks, windows, two-phase commit | `StatusWatermarkValve`, `WindowOperator`, the Kafka connector's `KafkaCommitter` |
 //! | `log`, `store` | The external systems | |
 //!
+//! In a design, two Kafka topics take the place of the log and the store. See `operators::kafka`.
+//!
 //! `fidelity.json` lists the sources of the defaults, the assumptions and the omissions.
 
 mod aliases;
@@ -33,6 +35,7 @@ mod view;
 
 use std::sync::Arc;
 
+use netsplit_parts::connector::Topics;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole, Value};
@@ -97,7 +100,9 @@ const ROLES: &[NodeRole] = &[
 ];
 
 fn build(setup: &Setup) -> Box<dyn Simulation> {
-    let config = Arc::new(Config::of(&setup.settings));
+    let (config, topics) = (Config::of(&setup.settings), Topics::of(&setup.settings));
+    let partitions = topics.map_or(config.partitions, |topics| topics.partitions);
+    let config = Arc::new(Config { partitions, ..config });
     let meta = |id: &str, index: u32| {
         let role = ROLES.iter().position(|role| role.id == id).unwrap_or_default();
         setup.meta(format!("{id}{}", index + 1), role as u8)
@@ -106,9 +111,11 @@ fn build(setup: &Setup) -> Box<dyn Simulation> {
     for task in config.tasks() {
         let meta = meta(task.operator.id(), task.index);
         let record_time = Config::of(setup.settings_of(&meta.name)).record_time;
-        nodes.push((meta, Process::TaskManager(TaskManager::new(&config, task, record_time))));
+        nodes.push((meta, Process::TaskManager(TaskManager::new(&config, task, record_time, topics))));
     }
-    nodes.push((meta("log", 0), Process::Log(Log::new(&config, setup.seed))));
-    nodes.push((meta("store", 0), Process::Store(Store::new(&config))));
+    if topics.is_none() {
+        nodes.push((meta("log", 0), Process::Log(Log::new(&config, setup.seed))));
+        nodes.push((meta("store", 0), Process::Store(Store::new(&config))));
+    }
     Box::new(Cluster::new(setup.seed, setup.network.clone(), nodes))
 }

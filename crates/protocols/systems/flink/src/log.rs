@@ -83,6 +83,7 @@ impl Log {
             time: arrival.saturating_sub(delay),
             number: offset,
             count: 1,
+            token: 0,
         }
     }
 

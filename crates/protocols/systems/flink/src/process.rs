@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use netsplit_sim::composite::Signal;
 use netsplit_sim::node::{Action, NodeStatus, Storage};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::Nanos;
@@ -190,6 +191,9 @@ impl Node for Process {
     fn act(&mut self, action: &Action, ctx: &mut Context<'_>) -> bool {
         match self {
             Self::JobManager(manager) => action.id == job_manager::SUBMIT_JOB && manager.submit_again(ctx),
+            Self::TaskManager(manager) => {
+                Signal::from_action(action).map(|signal| manager.respond(signal, ctx)).is_some()
+            }
             _ => false,
         }
     }

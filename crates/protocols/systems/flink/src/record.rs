@@ -16,6 +16,8 @@ pub(crate) struct Record {
     pub number: u64,
     /// The number of clicks that it stands for.
     pub count: u64,
+    /// In a design, stands for the contents of a click, or of a result's first click.
+    pub token: u64,
 }
 
 /// A batch that snapshots and messages share.

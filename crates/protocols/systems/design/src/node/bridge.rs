@@ -1,6 +1,6 @@
-//! A worker of a stream processor, which also contains a client of each of the job's topics.
+//! The process of a job's source or sink, which also contains a client of its topic.
 //!
-//! The worker and the clients are nodes of three different members. This process passes the requests and responses of
+//! The task and the client are nodes of two different members. This process passes the requests and responses of
 //! [`netsplit_parts::connector`] between them, and reports each record and result to the ledger.
 
 use netsplit_parts::connector::{Record, Request, Response};
@@ -12,12 +12,12 @@ use crate::ledger::Report;
 use crate::ledger::span::{Action, Span, SpanKind};
 use crate::message::{Order, Stored};
 
-/// The indices of the three members. The job may lack either topic.
+/// The indices of the two members.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Bridge {
     pub job: u32,
-    pub input: Option<u32>,
-    pub output: Option<u32>,
+    /// `None` if this end of the job is not connected.
+    pub topic: Option<u32>,
 }
 
 impl Bridge {
@@ -41,17 +41,13 @@ impl Bridge {
         } else {
             None
         };
-        let topics = match request {
-            Request::Fetch { .. } => [self.input, None],
-            Request::Close => [self.input, self.output],
-            _ => [None, self.output],
-        };
-        for topic in topics.into_iter().flatten() {
-            io.ctx.signal_member(topic, signal.words, body);
-        }
-        // A job without an output topic discards its results.
-        if request == Request::Flush && self.output.is_none() {
-            io.ctx.signal_member(self.job, Response::Flushed(None).encode(client).words, None);
+        match self.topic {
+            Some(topic) => io.ctx.signal_member(topic, signal.words, body),
+            // A job without an output topic discards its results.
+            None if request == Request::Flush => {
+                io.ctx.signal_member(self.job, Response::Flushed(None).encode(client).words, None);
+            }
+            None => {}
         }
     }
 

@@ -89,7 +89,7 @@ pub(crate) enum Role {
     Cache(cache::Cache),
     Cdn(cdn::Edge),
     Api(api::Api),
-    /// The stand-in of a stream processor's worker.
+    /// The stand-in of a stream processor's source or sink.
     Bridge(bridge::Bridge),
     /// Represents a server of an existing system, so that faults and actions can name it.
     StandIn,

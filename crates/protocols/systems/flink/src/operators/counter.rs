@@ -11,7 +11,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
 use super::valve::Valve;
-use super::windows::{Summary, Window};
+use super::windows::{Pane, Summary, Window};
 use crate::params::{Config, PlantedBug};
 use crate::process::Context;
 use crate::record::{Element, Record};
@@ -92,13 +92,14 @@ impl Counter {
             return state.discarded_window(start).add_dropped(click.time);
         }
         let has_fired = end <= watermark;
-        let count =
+        let Pane { count, token, .. } =
             Arc::make_mut(state.windows.get_or_insert_with(start, Arc::default)).add(click, has_fired);
         if has_fired {
             outputs.emit(Record {
                 time: start,
                 number: next_number(&mut state.results, click.key),
                 count,
+                token,
                 ..*click
             });
         }
@@ -122,12 +123,13 @@ impl Counter {
                         .with("from", Arg::Time(start))
                         .with("to", Arg::Time(start + size))
                 });
-                for (key, count) in Arc::make_mut(window).fire() {
+                for (key, Pane { count, token, .. }) in Arc::make_mut(window).fire() {
                     outputs.emit(Record {
                         key,
                         time: start,
                         number: next_number(&mut state.results, key),
                         count,
+                        token,
                     });
                 }
             }

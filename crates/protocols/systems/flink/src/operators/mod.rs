@@ -1,8 +1,9 @@
 //! The job's three operators, and their state.
 //!
-//! `reader` does all reading from the log, and `writer` all writing to the store.
+//! `reader` does all reading from the log, and `writer` all writing to the store. In a design, `kafka` does both.
 
 mod counter;
+pub(crate) mod kafka;
 mod reader;
 mod sink;
 mod source;
@@ -12,7 +13,10 @@ mod writer;
 
 use std::sync::Arc;
 
+use netsplit_parts::connector::Response;
+
 pub(crate) use self::counter::{Counter, CounterState};
+use self::kafka::Connection;
 use self::sink::Sink;
 pub(crate) use self::source::Source;
 use self::source::SplitState;
@@ -50,6 +54,7 @@ impl Operator {
         task: TaskId,
         attempt: Attempt,
         restored: Option<&OperatorState>,
+        kafka: Option<Connection>,
         ctx: &mut Context<'_>,
     ) -> Self {
         let initial = || match task.operator {
@@ -60,10 +65,12 @@ impl Operator {
             OperatorKind::Sink => OperatorState::Sink(Vec::new()),
         };
         match restored.cloned().unwrap_or_else(initial) {
-            OperatorState::Source(splits) => Self::Source(Source::open(config, attempt, splits, ctx)),
+            OperatorState::Source(splits) => {
+                Self::Source(Source::open(config, attempt, splits, kafka.is_some(), ctx))
+            }
             OperatorState::Counter(state) => Self::Counter(Counter::new(config, state)),
             OperatorState::Sink(transactions) => {
-                Self::Sink(Sink::open(config, task.index, attempt, transactions, ctx))
+                Self::Sink(Sink::open(config, task.index, attempt, transactions, kafka, ctx))
             }
         }
     }
@@ -96,6 +103,16 @@ impl Operator {
             (Self::Sink(sink), message) => return sink.receive(&message, ctx),
             (Self::Source(source), message) => source.receive(message, ctx),
             (Self::Counter(_), _) => {}
+        }
+        Ok(None)
+    }
+
+    /// Like [`Self::receive`], for a response from Kafka.
+    pub fn respond(&mut self, response: Response, ctx: &mut Context<'_>) -> Result<Option<u64>, Failure> {
+        match self {
+            Self::Sink(sink) => return sink.respond(response, ctx),
+            Self::Source(source) => source.respond(response, ctx),
+            Self::Counter(_) => {}
         }
         Ok(None)
     }

@@ -5,8 +5,10 @@
 
 use std::sync::Arc;
 
+use netsplit_parts::connector::Response;
 use netsplit_sim::view::Text;
 
+use super::kafka::{Connection, KafkaWriter, Output};
 use super::writer::{Writer, WriterEvent};
 use crate::message::{Attempt, Failure, Message, Transaction};
 use crate::params::{Config, PlantedBug};
@@ -22,7 +24,7 @@ struct Committable {
 #[derive(Clone, Debug)]
 pub(crate) struct Sink {
     commits_early: bool,
-    pub writer: Writer,
+    pub writer: Output,
     committables: Vec<Committable>,
 }
 
@@ -32,9 +34,13 @@ impl Sink {
         index: u32,
         attempt: Attempt,
         restored: Vec<Transaction>,
+        kafka: Option<Connection>,
         ctx: &mut Context<'_>,
     ) -> Self {
-        let mut writer = Writer::new(config, index, attempt);
+        let mut writer = match kafka {
+            Some(connection) => Output::Kafka(KafkaWriter::new(config, index, attempt, connection)),
+            None => Output::Store(Writer::new(config, index, attempt)),
+        };
         restored.iter().for_each(|transaction| writer.commit(*transaction, ctx));
         if config.is_transactional() {
             writer.abort_lingering(ctx);
@@ -67,8 +73,25 @@ impl Sink {
         message: &Message,
         ctx: &mut Context<'_>,
     ) -> Result<Option<u64>, Failure> {
+        let Output::Store(writer) = &mut self.writer else { return Ok(None) };
+        let events = writer.receive(message, ctx);
+        self.handle(events, ctx)
+    }
+
+    /// Like [`Self::receive`], for a response from Kafka.
+    pub(super) fn respond(
+        &mut self,
+        response: Response,
+        ctx: &mut Context<'_>,
+    ) -> Result<Option<u64>, Failure> {
+        let Output::Kafka(writer) = &mut self.writer else { return Ok(None) };
+        let events = Vec::from_iter(writer.respond(response));
+        self.handle(events, ctx)
+    }
+
+    fn handle(&mut self, events: Vec<WriterEvent>, ctx: &mut Context<'_>) -> Result<Option<u64>, Failure> {
         let mut flushed = None;
-        for event in self.writer.receive(message, ctx) {
+        for event in events {
             match event {
                 WriterEvent::Flushed(checkpoint, transaction) => {
                     flushed = Some(checkpoint);

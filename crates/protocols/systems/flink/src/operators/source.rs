@@ -2,9 +2,11 @@
 
 use std::sync::Arc;
 
+use netsplit_parts::connector::Response;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
+use super::kafka::{Input, KafkaReader};
 use super::reader::{Fetched, Reader};
 use super::valve::Valve;
 use crate::message::{Attempt, Message};
@@ -55,7 +57,7 @@ impl Split {
 #[derive(Clone, Debug)]
 pub(crate) struct Source {
     config: Arc<Config>,
-    pub(super) reader: Reader,
+    pub(super) reader: Input,
     pub splits: Vec<Split>,
     /// Has one input for each split.
     pub valve: Valve,
@@ -67,6 +69,7 @@ impl Source {
         config: &Arc<Config>,
         attempt: Attempt,
         states: Vec<SplitState>,
+        reads_kafka: bool,
         ctx: &mut Context<'_>,
     ) -> Self {
         let split = |state: SplitState| Split {
@@ -79,7 +82,11 @@ impl Source {
         };
         let mut source = Self {
             config: Arc::clone(config),
-            reader: Reader::new(config.log(), attempt),
+            reader: if reads_kafka {
+                Input::Kafka(KafkaReader::new(attempt))
+            } else {
+                Input::Log(Reader::new(config.log(), attempt))
+            },
             valve: Valve::new(states.len()),
             splits: states.into_iter().map(split).collect(),
             is_idle: false,
@@ -104,7 +111,22 @@ impl Source {
     }
 
     pub(super) fn receive(&mut self, message: Message, ctx: &mut Context<'_>) {
-        let Some(Fetched { partition, records, next }) = self.reader.receive(message) else { return };
+        if let Input::Log(reader) = &mut self.reader
+            && let Some(fetched) = reader.receive(message)
+        {
+            self.add_fetched(fetched, ctx);
+        }
+    }
+
+    pub(super) fn respond(&mut self, response: Response, ctx: &mut Context<'_>) {
+        if let Input::Kafka(reader) = &mut self.reader
+            && let Some(fetched) = reader.respond(response)
+        {
+            self.add_fetched(fetched, ctx);
+        }
+    }
+
+    fn add_fetched(&mut self, Fetched { partition, records, next }: Fetched, ctx: &mut Context<'_>) {
         let Some(index) = self.splits.iter().position(|split| split.state.partition == partition) else {
             return;
         };

@@ -45,8 +45,10 @@ impl Summary {
 
 /// One key's part of a window.
 #[derive(Clone, Copy, Debug, Default, Hash)]
-struct Pane {
-    count: u64,
+pub(super) struct Pane {
+    pub count: u64,
+    /// The token of its first click.
+    pub token: u64,
     /// Whether the count has changed since its last result.
     is_due: bool,
 }
@@ -60,23 +62,24 @@ pub(crate) struct Window {
 }
 
 impl Window {
-    /// Counts a click, and returns its key's count. If the window has fired, the caller emits that count at once.
-    pub(super) fn add(&mut self, click: &Record, has_fired: bool) -> u64 {
-        let pane = self.panes.get_or_insert_with(click.key, Pane::default);
+    /// Counts a click, and returns its key's pane. If the window has fired, the caller emits its count at once.
+    pub(super) fn add(&mut self, click: &Record, has_fired: bool) -> Pane {
+        let pane =
+            self.panes.get_or_insert_with(click.key, || Pane { token: click.token, ..Pane::default() });
         pane.count += 1;
         pane.is_due = !has_fired;
         self.is_due |= !has_fired;
         self.summary.0.add(click.time);
         self.summary.0.late += u64::from(has_fired);
-        pane.count
+        *pane
     }
 
-    /// Returns `(key, count)` for each pane that is due.
-    pub(super) fn fire(&mut self) -> impl Iterator<Item = (u64, u64)> {
+    /// Returns each pane that is due, with its key.
+    pub(super) fn fire(&mut self) -> impl Iterator<Item = (u64, Pane)> {
         self.is_due = false;
         self.panes
             .iter_mut()
-            .filter_map(|(key, pane)| std::mem::take(&mut pane.is_due).then_some((*key, pane.count)))
+            .filter_map(|(key, pane)| std::mem::take(&mut pane.is_due).then_some((*key, *pane)))
     }
 
     pub(super) fn heap(&self) -> usize {

@@ -42,8 +42,16 @@ pub(crate) fn build(job: Job<'_>, context: &SceneContext<'_>) -> Scene {
     scene
         .legend
         .extend(config.has_checkpoints().then(|| Chip::new(text!("scene-flink-barrier")).hue(BARRIER_HUE)));
-    scene.legend.extend(if shows_event_time { event_time::legend() } else { output::legend(config) });
-    scene.counters = counters(job, shows_event_time, context);
+    if shows_event_time {
+        scene.legend.extend(event_time::legend());
+    } else if job.ledger().is_some() {
+        scene.legend.extend(output::legend(config));
+    }
+    scene.counters = match job.ledger() {
+        Some(_) => counters(job, shows_event_time, context),
+        // In a design, the topics and the consumer have the other counts.
+        None => Vec::from_iter(config.has_checkpoints().then(|| checkpoints::counter(job, context))),
+    };
     scene
 }
 

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use netsplit_parts::connector::{Request, Response, Topics};
+use netsplit_sim::composite::Signal;
 use netsplit_sim::node::TimerId;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
@@ -10,6 +12,7 @@ use netsplit_sim::{NodeId, digest};
 
 use super::Task;
 use crate::message::{Attempt, Failure, Message, Report, TaskState};
+use crate::operators::kafka;
 use crate::params::Config;
 use crate::process::{Context, Timer};
 use crate::topology::{JOB_MANAGER, TaskId};
@@ -19,6 +22,8 @@ pub(crate) struct TaskManager {
     pub config: Arc<Config>,
     pub id: TaskId,
     pub record_time: Nanos,
+    /// `None` unless the job runs in a design.
+    pub topics: Option<Topics>,
     pub attempt: Attempt,
     pub state: TaskState,
     pub task: Option<Box<Task>>,
@@ -28,11 +33,12 @@ pub(crate) struct TaskManager {
 }
 
 impl TaskManager {
-    pub fn new(config: &Arc<Config>, id: TaskId, record_time: Nanos) -> Self {
+    pub fn new(config: &Arc<Config>, id: TaskId, record_time: Nanos, topics: Option<Topics>) -> Self {
         Self {
             config: Arc::clone(config),
             id,
             record_time,
+            topics,
             attempt: 0,
             state: TaskState::NotDeployed,
             task: None,
@@ -65,6 +71,7 @@ impl TaskManager {
             }
             Message::SubmitTask { attempt, incarnation, restored } => {
                 if attempt > self.attempt && incarnation == ctx.incarnation() {
+                    self.close_task(ctx);
                     (self.attempt, self.state) = (attempt, TaskState::Running);
                     self.task = Some(Box::new(Task::start(self, self.id, restored, ctx)));
                     self.expect_heartbeat(ctx);
@@ -74,7 +81,8 @@ impl TaskManager {
             }
             Message::CancelTask(attempt) if attempt >= self.attempt => {
                 if attempt > self.attempt || self.task.is_some() {
-                    (self.attempt, self.state, self.task) = (attempt, TaskState::Canceled, None);
+                    self.close_task(ctx);
+                    (self.attempt, self.state) = (attempt, TaskState::Canceled);
                     ctx.note(|| Text::new("flink-cancels"));
                 }
                 self.report(Message::UpdateTaskExecutionState, ctx);
@@ -86,6 +94,26 @@ impl TaskManager {
                 self.with_task(ctx, |task, ctx| task.receive(from, message, ctx));
             }
             _ => {}
+        }
+    }
+
+    /// Handles a response from the Kafka client in this process.
+    pub fn respond(&mut self, signal: Signal, ctx: &mut Context<'_>) {
+        let (attempt, response) = Response::decode(signal);
+        if attempt == self.attempt {
+            self.with_task(ctx, |task, ctx| {
+                if let Some(checkpoint) = task.operator.respond(response, ctx)? {
+                    task.handle_flushed(checkpoint, ctx);
+                }
+                Ok(())
+            });
+        }
+    }
+
+    /// Ends the task, if there is one, and closes its Kafka client.
+    fn close_task(&mut self, ctx: &mut Context<'_>) {
+        if let Some(task) = self.task.take().filter(|_| self.topics.is_some()) {
+            kafka::call(task.attempt, Request::Close, ctx);
         }
     }
 
@@ -127,7 +155,8 @@ impl TaskManager {
     ) {
         let Some(task) = &mut self.task else { return };
         let Err(failure) = handle(task, ctx) else { return task.run(ctx) };
-        (self.state, self.task) = (TaskState::Failed(failure), None);
+        self.close_task(ctx);
+        self.state = TaskState::Failed(failure);
         ctx.note(|| match failure {
             Failure::Channel(peer) => Text::new("flink-fails-channel").with("peer", peer),
             Failure::JobManagerLost => Text::new("flink-fails-heartbeat"),

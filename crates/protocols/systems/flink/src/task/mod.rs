@@ -23,6 +23,7 @@ use self::meter::{Activity, Meter};
 pub(crate) use self::output::{OutputChannel, Outputs};
 use crate::message::{Attempt, Failure, Message};
 use crate::operators::Operator;
+use crate::operators::kafka::Connection;
 use crate::params::Config;
 use crate::process::{Context, Timer, set_task_timer};
 use crate::record::{Buffer, Element};
@@ -82,13 +83,22 @@ impl Task {
             )
         };
         let inputs: Vec<InputChannel> = config.upstream(id).enumerate().map(input).collect();
+        let checkpoint = restored.as_ref().map_or(0, |(checkpoint, _)| *checkpoint);
+        let kafka = manager.topics.map(|topics| Connection { job: topics.job, restored: checkpoint });
         set_task_timer(attempt, RETRY_INTERVAL, TaskTimer::Retry, ctx);
         Self {
             config: Arc::clone(config),
             attempt,
             record_time: manager.record_time,
             outputs: Outputs::new(config, id, attempt, snapshot),
-            operator: Operator::open(config, id, attempt, snapshot.map(|snapshot| &snapshot.operator), ctx),
+            operator: Operator::open(
+                config,
+                id,
+                attempt,
+                snapshot.map(|snapshot| &snapshot.operator),
+                kafka,
+                ctx,
+            ),
             barriers: Barriers::new(inputs.len()),
             inputs,
             is_working: false,
