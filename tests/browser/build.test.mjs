@@ -145,6 +145,21 @@ test('a phone wires by touch, and an embed shows the map without the editor', as
   embed.errors.none();
 });
 
+test('the guide connects Flink to two topics and a consumer, and its card opens', async () => {
+  const { page, errors } = await site.page();
+  const systems = [SHOP.systems[0], { name: 'shop', system: 'service' }];
+  await page.goto(`${site.server.url}${linkTo({ ...SHOP, systems })}`);
+  await ready(page);
+  await page.locator('[data-system=flink]').click();
+  for (const name of ['Add Kafka', 'Connect shop to Kafka', 'Connect Kafka to Flink', 'Add Kafka', 'Add Service']) {
+    await button(page, name).click();
+  }
+  await page.getByText('Exactly once so far').first().waitFor();
+  await button(page, 'Look inside Flink').click();
+  await page.locator('.build-interior [data-name="flink.sink1"]').waitFor();
+  errors.none();
+});
+
 test('one click deploys a service on Kubernetes, which is downloaded only then', async () => {
   const { page, errors } = await site.page();
   const parts = new Set();

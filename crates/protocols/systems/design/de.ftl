@@ -245,6 +245,7 @@ scene-design-received = erhalten
 scene-design-reread-note = { $count } erneut gelesen
 scene-design-duplicates-note = { $count } doppelt erhalten
 scene-design-missing-note = fehlend: { $count }
+scene-design-waiting-note = { $count } warten
 scene-design-legend-once = Einmal verarbeitet
 scene-design-legend-reread = Nach einem Neustart erneut gelesen
 scene-design-legend-duplicate = Doppelt erhalten

@@ -245,6 +245,7 @@ scene-design-received = received
 scene-design-reread-note = { $count } read again
 scene-design-duplicates-note = { $count } received twice
 scene-design-missing-note = { $count } missing
+scene-design-waiting-note = { $count } waiting
 scene-design-legend-once = Handled once
 scene-design-legend-reread = Read again after a restart
 scene-design-legend-duplicate = Received twice

@@ -245,6 +245,7 @@ scene-design-received = recibidos
 scene-design-reread-note = releídos: { $count }
 scene-design-duplicates-note = duplicados: { $count }
 scene-design-missing-note = perdidos: { $count }
+scene-design-waiting-note = { $count } en espera
 scene-design-legend-once = Procesado una vez
 scene-design-legend-reread = Releído tras un reinicio
 scene-design-legend-duplicate = Recibido dos veces

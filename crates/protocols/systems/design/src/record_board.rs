@@ -1,6 +1,6 @@
 //! The board of a design with a pipeline: which records were published, read and received, and which of them twice.
 //!
-//! Stories can spotlight `reread`, `duplicates` and `missing`.
+//! Stories can spotlight `waiting`, `reread`, `duplicates` and `missing`.
 
 use netsplit_sim::scene::{Board, Chip, Fill, Header, Note, Scene, Span, Tone, Track, Tracks, count};
 use netsplit_sim::text;
@@ -12,15 +12,22 @@ use crate::report::Run;
 const HUE: u32 = 2;
 /// The axis grows in steps of this many records.
 const AXIS_STEP: u64 = 100;
+/// A part that keeps up is always a few records behind.
+const NOTABLE_BACKLOG: u64 = 20;
 
 pub(crate) fn draw(run: &Run<'_>, delivery: &Delivery, scene: &mut Scene) {
     let pipeline = delivery.pipeline;
+    let published = u64::from(delivery.published);
     let row = |part: usize, note: String, ranges: &Ranges| {
         let mut row = Track::new(Header::new(run.design().parts[part].title.clone()).note(note));
         ranges.0.iter().for_each(|(from, to)| row.push(Span::bar(*from, *to).hue(HUE)));
+        let reached = ranges.0.iter().map(|(_, to)| *to).max().unwrap_or(0);
+        if published >= reached + NOTABLE_BACKLOG {
+            let label = text!("scene-design-waiting-note", count = count(published - reached));
+            row.push(Span::bar(reached, published).id("waiting").fill(Fill::Pending).label(label));
+        }
         row
     };
-    let published = u64::from(delivery.published);
     let input = row(pipeline.input, text!("scene-design-published"), &Ranges(vec![(0, published)]));
     let mut job = row(pipeline.job, text!("scene-design-read"), &delivery.read_once);
     let mut consumer = row(pipeline.consumer, text!("scene-design-received"), &delivery.received_once);

@@ -1,5 +1,6 @@
 //! Integration tests of designs. They form one program, so that it is linked only once.
 
+mod flink;
 mod kubernetes;
 mod laws;
 mod patterns;

@@ -232,3 +232,15 @@ fn a_rollout_abandons_paid_orders_unless_pods_wait_before_they_exit() {
     assert_eq!(runs.each_ref().map(|run| totals(run, "users").failed), [79, 0]);
     assert_story_mentions("orders-rollout", "19 customers");
 }
+
+#[test]
+fn a_flink_crash_bills_clicks_twice_unless_the_results_are_transactional() {
+    let [plain, transactional] = run_both("clicks-billed-twice");
+    assert_eq!([&plain, &transactional].map(|run| found(run, Finding::CountedTwice)), [79, 0]);
+    for experiment in [&plain, &transactional] {
+        assert_eq!(run_of(experiment).job_totals(index_of(experiment, "flink")).reread, 86);
+        assert_eq!(found(experiment, Finding::Missing), 0);
+    }
+    assert_story_mentions("clicks-billed-twice", "reads 86 clicks again");
+    assert_document_says("clicks-billed-twice", "79 clicks were billed twice");
+}
