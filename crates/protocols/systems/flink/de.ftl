@@ -342,6 +342,7 @@ scene-flink-aligning-for = wartet seit { $time }
 scene-flink-uploading = sichert den Snapshot
 scene-flink-event-time = Event-Time bei Zähler { $number }
 scene-flink-window-rule = die niedrigste Watermark zählt, sie schließt jedes Fenster, das sie passiert hat
+scene-flink-saved-state = läuft nicht, dies ist sein Zustand in Checkpoint { $number }
 scene-flink-state-gone = der Task läuft nicht
 scene-flink-windows = Fenster
 scene-flink-open-window = Offenes Fenster

@@ -342,6 +342,7 @@ scene-flink-aligning-for = aligning for { $time }
 scene-flink-uploading = saving its snapshot
 scene-flink-event-time = Event time at Counter { $number }
 scene-flink-window-rule = the lowest watermark decides, and closes each window that it has passed
+scene-flink-saved-state = not running, this is its state in checkpoint { $number }
 scene-flink-state-gone = the task is not running
 scene-flink-windows = Windows
 scene-flink-open-window = Open window

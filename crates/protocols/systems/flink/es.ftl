@@ -342,6 +342,7 @@ scene-flink-aligning-for = alineando { $time }
 scene-flink-uploading = guardando su snapshot
 scene-flink-event-time = Tiempo de evento en Contador { $number }
 scene-flink-window-rule = decide el watermark más bajo, que cierra cada ventana que ha superado
+scene-flink-saved-state = parado, este es su estado en el checkpoint { $number }
 scene-flink-state-gone = la tarea no está en marcha
 scene-flink-windows = Ventanas
 scene-flink-open-window = Ventana abierta

@@ -9,11 +9,11 @@ use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, Remedy, Text
 use crate::job_manager::{JobManager, JobState, SUBMIT_JOB, SlotState};
 use crate::log::Log;
 use crate::message::TaskState;
-use crate::operators::{Operator, OperatorState};
+use crate::operators::{CounterState, Operator, OperatorState};
 use crate::process::{Job, Process};
 use crate::store::{Fate, Ledger};
 use crate::task::{Task, TaskManager};
-use crate::topology::{JOB_MANAGER, OperatorKind, node_of_slot, slot_of};
+use crate::topology::{JOB_MANAGER, OperatorKind, TaskId, node_of_slot, slot_of};
 
 pub(crate) const JOB_LANE: &str = "job";
 const MAX_TABLE_ROWS: usize = 12;
@@ -26,29 +26,34 @@ measures! {
         input_lag: gauge(),
         results: total(),
         pending_results: gauge(),
-        replayed_records: gauge().in_chart("flink_recovery"),
-        duplicates: gauge().in_chart("flink_recovery"),
-        lost_results: gauge().in_chart("flink_recovery"),
+        replayed_records: gauge().in_chart("flink-recovery"),
+        duplicates: gauge().in_chart("flink-recovery"),
+        lost_results: gauge().in_chart("flink-recovery"),
         late_records: gauge(),
         checkpoint_duration: gauge(),
-        completed_checkpoints: gauge().in_chart("flink_job"),
-        failed_checkpoints: gauge().in_chart("flink_job"),
-        job_restarts: gauge().in_chart("flink_job"),
+        completed_checkpoints: gauge().in_chart("flink-job"),
+        failed_checkpoints: gauge().in_chart("flink-job"),
+        job_restarts: gauge().in_chart("flink-job"),
     }
 }
 
-impl Job<'_> {
+impl<'a> Job<'a> {
+    /// Returns the id of the last completed checkpoint, and a counter's state in it.
+    pub fn saved_counter(self, task: TaskId) -> Option<(u64, &'a CounterState)> {
+        let checkpoint = self.manager.checkpoints.last_completed.as_ref()?;
+        match &checkpoint.snapshot(slot_of(self.manager.config.node_of(task)))?.operator {
+            OperatorState::Counter(state) => Some((checkpoint.id, state)),
+            _ => None,
+        }
+    }
+
     /// Returns the number of dropped records. For a counter that is not running, it comes from the last checkpoint.
     pub fn late_records(self) -> u64 {
-        let (config, checkpoint) = (&self.manager.config, self.manager.checkpoints.last_completed.as_ref());
-        let dropped = |task| match self.task(task) {
+        let dropped = |id| match self.task(id) {
             Some(task) => Some(task.operator.as_counter()?.state.dropped),
-            None => match &checkpoint?.snapshot(slot_of(config.node_of(task)))?.operator {
-                OperatorState::Counter(state) => Some(state.dropped),
-                _ => None,
-            },
+            None => Some(self.saved_counter(id)?.1.dropped),
         };
-        config.tasks_of(OperatorKind::Counter).filter_map(dropped).sum()
+        self.manager.config.tasks_of(OperatorKind::Counter).filter_map(dropped).sum()
     }
 }
 

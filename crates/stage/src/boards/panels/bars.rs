@@ -1,6 +1,6 @@
 //! Draws rows of segments on a common scale, each followed by its remark.
 
-use netsplit_sim::scene::{Bar, Chip, Fill};
+use netsplit_sim::scene::{Bar, Chip, Fill, Note};
 
 use super::{ROW_FONT, draw_names, name_width};
 use crate::geometry::{Rect, point, rect};
@@ -43,6 +43,8 @@ impl Row<'_> {
 
 pub(super) fn draw(painter: &mut Painter<'_>, bars: &[Bar], area: Rect) {
     let names = name_width(painter, bars, area);
+    let height = area.height.min(MAX_ROW_HEIGHT * bars.len() as f64);
+    let area = Rect::around(area.center(), area.width, height);
     let mut rows = Vec::new();
     for (bar, area) in draw_names(painter, bars, area, names, MAX_ROW_HEIGHT) {
         let note = ROW_FONT.width(&painter.translate(&bar.note.text));
@@ -76,7 +78,7 @@ fn draw_row(painter: &mut Painter<'_>, row: &Row<'_>, scale: f64) {
     let mut x = area.x;
     for ((_, chip), width) in row.bar.segments.iter().zip(row.widths(scale)) {
         let height =
-            if chip.label.is_empty() { PLAIN_HEIGHT } else { (area.height * 0.86).clamp(12.5, 38.0) };
+            if chip.label.is_empty() { PLAIN_HEIGHT } else { (area.height * 0.86).clamp(12.5, 44.0) };
         let segment = rect(x, y - height / 2.0, width - SEGMENT_GAP.min(width / 2.0), height);
         if chip.fill == Fill::Missing {
             painter
@@ -86,6 +88,7 @@ fn draw_row(painter: &mut Painter<'_>, row: &Row<'_>, scale: f64) {
         }
         x += width;
     }
-    let note = painter.note(point(x + 3.0, y), area.right() - x - 3.0, ROW_FONT, &row.bar.note);
+    let note = Note::new(painter.translate(&row.bar.note.text), row.bar.note.tone);
+    let note = painter.note(point(x + 3.0, y), area.right() - x - 3.0, ROW_FONT, &note);
     painter.anchor(&row.bar.header.id, rect(area.x, y - 6.0, note.right() - area.x, 12.0));
 }

@@ -14,6 +14,8 @@ const AXIS_HEIGHT: f64 = 14.0;
 const MAX_ROW_HEIGHT: f64 = 23.0;
 const TEXT_HEIGHT: f64 = 14.0;
 const MAX_WINDOW_HEIGHT: f64 = 84.0;
+/// Up to this many events are drawn in one row, where a gap stands out.
+const MAX_SPARSE_EVENTS: usize = 15;
 
 pub(super) fn draw(painter: &mut Painter<'_>, rows: &[Bar], time: &EventTime, area: Rect) {
     let label = painter.translate(&time.label);
@@ -64,13 +66,14 @@ pub(super) fn draw(painter: &mut Painter<'_>, rows: &[Bar], time: &EventTime, ar
         let at = time.from + index * time.size;
         let position = point(x_of(at), windows.bottom() + AXIS_HEIGHT / 2.0 + 2.0);
         let places = [(position, Align::Center), (position, Align::Right)];
-        let text = painter.translate(&duration(at));
+        let text = if at == 0 { "0".to_owned() } else { painter.translate(&duration(at)) };
         painter.placed(area.trim(0.0, 0.0, 0.0, -3.0), &places, regular(11.0), Color::FAINT, &text);
     }
 }
 
 /// Draws an arrow that is solid if it decides the operator's watermark, and dashed if it is pending.
 fn draw_watermark(painter: &mut Painter<'_>, row: &Bar, line: Rect, tip: f64) {
+    let tip = tip.max(line.x + 7.0);
     let fill = row.segments.last().map_or(Fill::Faded, |(_, chip)| chip.fill);
     let (y, font) = (line.center().y, if fill == Fill::Solid { bold(ROW_FONT.size) } else { ROW_FONT });
     let (color, stroke) = match fill {
@@ -89,7 +92,7 @@ fn draw_watermark(painter: &mut Painter<'_>, row: &Bar, line: Rect, tip: f64) {
     };
     let end = text.filter(|_| !is_after).map_or(tip - 6.0, |text| text.x - 3.0);
     painter.line(vec![point(line.x, y), point(end.max(line.x), y)], stroke);
-    let tip = point(tip.max(line.x + 7.0), y);
+    let tip = point(tip, y);
     painter.arrowhead(tip.offset(-1.0, 0.0), tip, 10.0, color);
     let head = Rect::around(tip.offset(-5.0, 0.0), 10.0, 10.0);
     painter.taken.push(head);
@@ -113,11 +116,11 @@ fn draw_window(painter: &mut Painter<'_>, window: &TimeWindow, area: Rect, x_of:
     painter.panel(area, 5.0, color.at(if window.chip.fill == Fill::Tinted { 0.1 } else { 0.0 }), border);
     let lines = text_lines(painter, window, area.trim(4.0, 0.0, 2.0, 0.0));
     let cloud = area.trim(3.0, 5.0, 3.0, TEXT_HEIGHT * lines + 4.0);
-    let has_note = !window.note.text.is_empty();
-    let (mut dots, radius) = (Vec::new(), if window.events.len() > 15 { 1.6 } else { 2.6 });
+    let is_sparse = window.events.len() <= MAX_SPARSE_EVENTS;
+    let (mut dots, radius) = (Vec::new(), if is_sparse { 2.6 } else { 1.6 });
     for (at, tone) in window.events.iter().filter(|_| cloud.height > 0.0) {
         // The height means nothing. It only keeps the dots apart.
-        let height = if has_note { 1.0 } else { draw::unit(draw::mix(*at)) };
+        let height = if is_sparse { 0.9 } else { draw::unit(draw::mix(*at)) };
         let center = cloud.nearest(point(x_of(*at), cloud.y + cloud.height * height));
         if *tone == Tone::Bad {
             painter.cross(point(center.x, cloud.y + 3.0), 4.0, Color::BAD);

@@ -113,7 +113,10 @@ pub(super) fn draw_task(painter: &mut Painter<'_>, actor: &Actor, task: &StreamT
     let (left, y) = if is_tall { (room.x, line(0.83).y) } else { (title_end, line(title_y).y) };
     let right = room.right() - if actor.has_fault() && !is_tall { 4.0 } else { 0.0 };
     let width = right - left - bold(11.0).width(&percent) - 3.0;
-    if body.height >= STATE_HEIGHT && width >= 0.0 {
+    if is_tall && task.load.tone != Tone::Normal && SMALL_FONT.width(&label) > width {
+        // The bar shows the amount anyway.
+        painter.fitted(point(left, y), Align::Left, room.width, SMALL_FONT, color, &label);
+    } else if body.height >= STATE_HEIGHT && width >= 0.0 {
         painter.text(point(right, y), Align::Right, bold(11.0), color, &percent);
         let (x, align) = if is_tall { (left, Align::Left) } else { (left + width, Align::Right) };
         painter.fitted(point(x, y), align, width, SMALL_FONT, color, &label);

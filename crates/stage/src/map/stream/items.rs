@@ -2,7 +2,6 @@
 
 use netsplit_sim::scene::{ChannelItem, StreamGraph};
 
-use super::layout::Layout;
 use crate::boards::round_step;
 use crate::geometry::{Point, Rect, point};
 use crate::metrics::{bold, regular};
@@ -23,7 +22,7 @@ pub(super) fn barrier_color() -> Color {
 
 /// Returns a round number of records per square at which a full channel fits into its lane.
 pub(super) fn records_per_square(capacity: u64, lane: Rect) -> u64 {
-    let pitch = if lane.width > 190.0 { 9.0 } else { 5.5 };
+    let pitch = if lane.width > 190.0 { 9.0 } else { 6.5 };
     round_step(capacity as f64 / (lane.width / pitch).max(1.0))
 }
 
@@ -54,7 +53,6 @@ fn symbols(items: &[ChannelItem], per_square: u64, max_squares: u64) -> Vec<Chan
 /// Draws a channel's items into its lane, starting at the receiver's end.
 pub(super) fn draw(
     painter: &mut Painter<'_>,
-    layout: &Layout,
     items: &[ChannelItem],
     lane: Rect,
     per_square: u64,
@@ -67,23 +65,21 @@ pub(super) fn draw(
     let barrier_width = BARRIER_WIDTH.min(lane.width / 2.0 / barriers.max(1) as f64);
     let slots = (symbols.len() - barriers).max(full as usize) as f64;
     let pitch = (lane.width - 4.0 - barriers as f64 * barrier_width).max(0.0) / slots;
-    let size = (pitch * 0.72).min(lane.height * 0.58);
+    let size = (pitch * 0.72).min(lane.height * 0.52);
     let mut x = lane.right() - 2.0;
     for item in &symbols {
         let width = if is_barrier(item) { barrier_width } else { pitch };
-        let center = layout.at(x - width / 2.0, lane.center().y);
+        let center = point(x - width / 2.0, lane.center().y);
         x -= width;
         match item {
             ChannelItem::Barrier(number) => {
-                let tag = layout.orient(Rect::around(
-                    point(x + width / 2.0, lane.center().y),
-                    width - 1.0,
-                    lane.height * 1.2,
-                ));
-                draw_barrier(painter, tag, *number);
+                draw_barrier(painter, Rect::around(center, width - 1.0, lane.height * 1.2), *number);
             }
-            _ => draw_symbol(painter, *item, center, size, layout.at(1.0, 0.0)),
+            _ => draw_symbol(painter, *item, center, size),
         }
+    }
+    if !painter.dimmed && !symbols.is_empty() {
+        painter.taken.push(lane.trim(x - lane.x, 0.0, 0.0, 0.0));
     }
 }
 
@@ -98,8 +94,8 @@ fn draw_barrier(painter: &mut Painter<'_>, tag: Rect, number: u64) {
     painter.anchor("barrier", tag);
 }
 
-/// Draws a square of records, or a watermark that points in `direction`.
-fn draw_symbol(painter: &mut Painter<'_>, item: ChannelItem, center: Point, size: f64, direction: Point) {
+/// Draws a square of records, or a watermark.
+fn draw_symbol(painter: &mut Painter<'_>, item: ChannelItem, center: Point, size: f64) {
     let (square, corner) = (Rect::around(center, size, size), size / 5.0);
     match item {
         ChannelItem::Ahead(_) => painter.fill(square, corner, Color::of_hue(RECORD_HUE, true)),
@@ -107,7 +103,7 @@ fn draw_symbol(painter: &mut Painter<'_>, item: ChannelItem, center: Point, size
         ChannelItem::Overtaken(_) => {
             painter.panel(square.grow(-0.5), corner, barrier_color().at(0.4), barrier_color().stroke(1.1));
         }
-        _ => painter.arrowhead(center, center.step(direction, size * 0.55, 0.0), size * 1.1, Color::GOOD),
+        _ => painter.arrowhead(center, center.offset(size * 0.55, 0.0), size * 1.1, Color::GOOD),
     }
 }
 
@@ -129,7 +125,7 @@ pub(super) fn draw_legend(painter: &mut Painter<'_>, graph: &StreamGraph, strip:
     }
     for (item, label, offset) in entries {
         let at = strip.center().offset(offset - total / 2.0 + 8.0, 0.0);
-        draw_symbol(painter, item, at, 10.0, point(1.0, 0.0));
+        draw_symbol(painter, item, at, 10.0);
         painter.taken.push(Rect::around(at, 10.0, 10.0));
         painter.text(at.offset(9.0, 0.0), Align::Left, font, Color::MUTED, &label);
     }

@@ -1,11 +1,11 @@
 //! Places the operators' boxes, their tasks and the other nodes.
 //!
-//! Boxes and lanes are worked out as if records flowed to the right. [`Layout::orient`] then swaps the axes of a map
+//! Boxes are worked out as if records flowed to the right. [`Layout::orient`] then swaps the axes of a map
 //! that flows down.
 
 use netsplit_sim::scene::{Operator, StreamGraph};
 
-use crate::geometry::{Point, Rect, point, rect};
+use crate::geometry::{Rect, rect};
 use crate::picture::{NodePlace, Ports};
 use crate::snapshot::Snapshot;
 
@@ -13,7 +13,7 @@ const MIN_WIDTH_TO_FLOW_RIGHT: f64 = 560.0;
 const MAX_TASK_HEIGHT: f64 = 76.0;
 const MAX_EDGE_CARD_WIDTH: f64 = 380.0;
 /// How much more space the channels get between two operators if they fan out.
-const FAN_WEIGHT: f64 = 1.5;
+const FAN_WEIGHT: f64 = 1.6;
 
 pub(super) fn flows_down(area: Rect) -> bool {
     area.width < MIN_WIDTH_TO_FLOW_RIGHT
@@ -45,7 +45,7 @@ impl Layout {
         let others = snapshot.actors.iter().map(|actor| actor.id);
         let others = others.filter(|id| !is_task(*id) && ![graph.input, graph.output].contains(&Some(*id)));
         let mut top: Vec<u32> = graph.input.into_iter().chain(others).collect();
-        let height = (area.height * if layout.flows_down { 0.075 } else { 0.13 }).min(26.0);
+        let height = (area.height * if layout.flows_down { 0.07 } else { 0.13 }).min(26.0);
         let step = height * 1.45;
         let mut body = area.trim(0.0, step, 0.0, 0.0);
         match graph.output {
@@ -61,13 +61,8 @@ impl Layout {
     }
 
     /// Converts between the screen and a map that flows to the right, in either direction.
-    pub fn orient(&self, area: Rect) -> Rect {
+    fn orient(&self, area: Rect) -> Rect {
         if self.flows_down { rect(area.y, area.x, area.height, area.width) } else { area }
-    }
-
-    /// Like [`Self::orient`], for a point.
-    pub fn at(&self, along: f64, across: f64) -> Point {
-        if self.flows_down { point(across, along) } else { point(along, across) }
     }
 
     pub fn body(&self, node: u32) -> Option<Rect> {
@@ -98,7 +93,7 @@ impl Layout {
         };
         let weight = |pair: &[Operator]| if fans_out(pair) { FAN_WEIGHT } else { 1.0 };
         let (width, padding) = if self.flows_down {
-            ((area.width * 0.19).min(44.0), 2.0)
+            ((area.width * 0.19).min(38.0), 2.0)
         } else {
             self.header_height =
                 if area.height >= 125.0 { (area.height * 0.11).clamp(19.0, 26.0) } else { 0.0 };
@@ -121,7 +116,7 @@ impl Layout {
     fn add_tasks(&mut self, operator: &Operator, area: Rect) {
         let pitch = area.height / operator.tasks.len() as f64;
         let (max_height, ports) = if self.flows_down {
-            (260.0, Ports::TopAndBottom)
+            (f64::MAX, Ports::TopAndBottom)
         } else {
             (MAX_TASK_HEIGHT, Ports::LeftAndRight)
         };

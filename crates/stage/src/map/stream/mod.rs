@@ -1,12 +1,13 @@
 //! The map of a streaming job: a box of task cards for each operator, and the channels between them.
 //!
-//! Records flow to the right, or downward on a phone. `layout` places the boxes and the cards, `channels` draws the
-//! lanes between them, and `items` fills each lane.
+//! Records flow to the right, or downward on a phone. `layout` places the boxes and the cards, and `lanes` the
+//! channels between them. `channels` draws those, and `items` fills them.
 
 mod cards;
 mod channels;
 mod describe;
 mod items;
+mod lanes;
 mod layout;
 
 use netsplit_sim::scene::{Operator, StreamGraph};
@@ -22,9 +23,9 @@ use crate::shape::Color;
 use crate::snapshot::LinkState;
 
 pub(super) fn lost_detail(area: Rect) -> f64 {
-    let roomy_height = if layout::flows_down(area) { 330.0 } else { 270.0 };
+    let (roomy_height, weight) = if layout::flows_down(area) { (340.0, 6.0) } else { (270.0, 3.0) };
     let shortfall = |actual: f64, roomy: f64| (1.0 - actual / roomy).max(0.0);
-    6.0 * shortfall(area.width, 1100.0) + 3.0 * shortfall(area.height, roomy_height)
+    6.0 * shortfall(area.width, 1100.0) + weight * shortfall(area.height, roomy_height)
 }
 
 pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {

@@ -92,7 +92,7 @@ fn progress(
     let (config, age) = (&job.manager.config, age(job, checkpoint, context));
     let node = config.node_of(id);
     if let Some((took, _)) = checkpoint.acks[slot_of(node)] {
-        return (vec![(took, Chip::default())], Note::new(duration(took), Tone::Good));
+        return (vec![(took, Chip::default().fill(Fill::Faded))], Note::new(duration(took), Tone::Good));
     }
     let waited = |time: Nanos| (time, Chip::default().fill(Fill::Missing));
     match job.task(id).filter(|task| task.barriers.checkpoint == checkpoint.id) {

@@ -8,7 +8,7 @@ use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::{RECORD_HUE, title};
-use crate::operators::{Counter, Summary};
+use crate::operators::{Counter, CounterState, Summary};
 use crate::params::Config;
 use crate::process::Job;
 use crate::topology::{OperatorKind, TaskId};
@@ -46,12 +46,20 @@ pub(super) fn panel(job: Job<'_>, context: &SceneContext<'_>) -> Panel {
         text!("scene-flink-event-time", number = id.index + 1),
     );
     let panel = Panel::new("event-time", BoardKind::Clocks, heading, rows.collect());
-    match counter {
-        Some(counter) => {
-            panel.subtitle(text!("scene-flink-window-rule")).event_time(Some(windows(config, counter)))
-        }
-        None => panel.subtitle(text!("scene-flink-state-gone")),
+    if let Some(counter) = counter {
+        return panel.subtitle(text!("scene-flink-window-rule")).event_time(Some(windows(
+            config,
+            &counter.state,
+            counter.valve.watermark,
+        )));
     }
+    let (subtitle, windows) = match job.saved_counter(id) {
+        Some((checkpoint, state)) => {
+            (text!("scene-flink-saved-state", number = checkpoint), windows(config, state, 0))
+        }
+        None => (text!("scene-flink-state-gone"), windows(config, &CounterState::default(), 0)),
+    };
+    panel.subtitle(subtitle).event_time(Some(windows))
 }
 
 fn watermark(header: Header, counter: Option<&Counter>, index: usize) -> Bar {
@@ -73,8 +81,8 @@ fn watermark(header: Header, counter: Option<&Counter>, index: usize) -> Bar {
     Bar::new(header, vec![(input.watermark, Chip::default().fill(fill))]).note(text)
 }
 
-fn windows(config: &Config, counter: &Counter) -> EventTime {
-    let (state, size, watermark) = (&counter.state, config.window, counter.valve.watermark);
+fn windows(config: &Config, state: &CounterState, watermark: Nanos) -> EventTime {
+    let size = config.window;
     // After a restart, the restored windows are far ahead of the watermark.
     let oldest = state.windows.keys().next().copied().filter(|_| watermark == 0);
     let first = (oldest.unwrap_or(watermark) / size).saturating_sub(PAST_WINDOWS);

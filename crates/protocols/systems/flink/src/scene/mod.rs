@@ -31,9 +31,10 @@ pub(crate) fn build(job: Job<'_>, context: &SceneContext<'_>) -> Scene {
     let output = job.ledger().map(|ledger| output::panel(job, ledger));
     let mut panels: Vec<_> =
         shows_event_time.then(|| event_time::panel(job, context)).into_iter().chain(output).collect();
-    if config.has_checkpoints() || panels.is_empty() {
+    let wants_checkpoint = config.has_checkpoints() && context.wants(BoardKind::Dataflow);
+    if wants_checkpoint || job.manager.checkpoints.latest.is_some() || panels.is_empty() {
         panels.truncate(1);
-        let position = if context.wants(BoardKind::Dataflow) { 0 } else { panels.len() };
+        let position = if wants_checkpoint { 0 } else { panels.len() };
         panels.insert(position, checkpoints::panel(job, context));
     }
     scene.board = Some(Board::Panels(panels));

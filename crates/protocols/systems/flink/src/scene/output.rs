@@ -60,7 +60,9 @@ fn segments(job: Job<'_>, task: TaskId, sink: &SinkLedger) -> Vec<(u64, Chip)> {
     let snapshot = checkpoint.and_then(|checkpoint| checkpoint.snapshot(slot_of(config.node_of(task))));
     let covered =
         snapshot.map_or(u64::MAX, |snapshot| snapshot.inputs.iter().map(|input| input.position).sum());
-    let mut uncovered = sink.total(Fate::Visible).saturating_sub(covered);
+    // Once a restart has repeated them, the duplicates tell that story.
+    let has_duplicates = sink.total(Fate::Duplicate) > 0;
+    let mut uncovered = if has_duplicates { 0 } else { sink.total(Fate::Visible).saturating_sub(covered) };
     let since = text!("scene-flink-since", number = checkpoint.map_or(0, |checkpoint| checkpoint.id));
     let since = Chip::new(since).id("since-checkpoint").hue(RECORD_HUE).fill(Fill::Tinted);
 

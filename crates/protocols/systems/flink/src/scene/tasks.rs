@@ -70,7 +70,7 @@ fn card(job: Job<'_>, id: TaskId, context: &SceneContext<'_>) -> StreamTask {
 
 pub(super) fn label(job: Job<'_>, id: TaskId, context: &SceneContext<'_>) -> NodeLabel {
     let node = job.manager.config.node_of(id).0;
-    let failed = |text| Note::new(text, Tone::Bad);
+    let failed = |text| Note::new(text, Tone::Warning);
     let state = match (job.task(id), job.task_manager(id).state) {
         (Some(task), _) => running_state(job, task, context.status(node).elapsed),
         (_, TaskState::Failed(Failure::Channel(peer))) => {
