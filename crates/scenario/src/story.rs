@@ -11,6 +11,11 @@ use crate::record::{FieldVisitor, Record, from_value, to_value};
 use serde_json::{Map, Value, json};
 
 /// The ids of the boards, which are the pictures of a system's data.
+pub const BOARD_IDS: &[&str] =
+    &["logs", "key_space", "placement", "queue", "clocks", "versions", "views", "dataflow", "chain"];
+
+/// The first eight of [`BOARD_IDS`].
+#[deprecated(note = "use `BOARD_IDS`, which lists every board")]
 pub const BOARDS: [&str; 8] =
     ["logs", "key_space", "placement", "queue", "clocks", "versions", "views", "dataflow"];
 
@@ -25,7 +30,7 @@ pub struct Spotlight {
     pub subjects: Vec<String>,
     /// A few words that point at the first subject. May be empty.
     pub callout: String,
-    /// One of [`BOARDS`], or `None` for the system's first board.
+    /// One of [`BOARD_IDS`], or `None` for the system's first board.
     pub board: Option<String>,
     /// Whether this is the moment that best shows the story's point.
     pub decisive: bool,

@@ -113,10 +113,13 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
         Board::Inventory(_) => needs.roomy_height * 1.35,
         _ => needs.roomy_height * 1.6,
     };
-    if area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE && !options.stacks {
+    if area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE && !options.stacks && !matches!(board, Board::Chain(_)) {
         candidates.extend([0.6, 0.5, 0.42].map(|share| beside(area, share, max_height)));
     }
-    let is_wide = matches!(board, Board::Logs(_) | Board::KeySpace(_) | Board::Clocks(_) | Board::Queue(_));
+    let is_wide = matches!(
+        board,
+        Board::Logs(_) | Board::KeySpace(_) | Board::Clocks(_) | Board::Queue(_) | Board::Chain(_)
+    );
     let cost = |split: &Split| {
         let board = split.board.unwrap_or_default();
         let shortfall = |needed: f64, actual: f64| (1.0 - actual / needed).max(0.0);

@@ -1,8 +1,8 @@
 //! Puts a board into words, for screen readers.
 
 use netsplit_sim::scene::{
-    Board, Chip, Fill, Header, Inventory, Machine, Phase, Process, Span, SpanForm, Table, Tone, Tracks, Tray,
-    count, decimal, time,
+    Block, Board, Chain, Chip, Fill, Header, Inventory, Machine, Phase, Process, Span, SpanForm, Table, Tone,
+    Tracks, Tray, count, decimal, time,
 };
 use netsplit_sim::text;
 
@@ -10,6 +10,8 @@ use crate::snapshot::Snapshot;
 
 /// Further spans or items of a row are only counted.
 const MAX_SPANS: usize = 12;
+/// A time axis that reaches further than this (ns) is described in days.
+const DAY: u64 = 86_400_000_000_000;
 
 /// Describes the board: first its title, and then one line for each row, marker or phase, and for each machine
 /// on the map. Returns nothing if there is no board.
@@ -21,6 +23,9 @@ pub fn describe_board(snapshot: &Snapshot) -> Vec<String> {
     let mut lines = vec![words.join(&[title, subtitle])];
     lines.extend(match board {
         Board::Logs(tracks) => words.tracks(tracks, &count),
+        Board::Clocks(tracks) if tracks.to > DAY => {
+            words.tracks(tracks, &|at| format!("{} d", decimal(at as f64 / DAY as f64, 1)))
+        }
         Board::Clocks(tracks) => words.tracks(tracks, &time),
         Board::KeySpace(tracks) | Board::Ring(tracks) => {
             let length = tracks.to.saturating_sub(tracks.from).max(1) as f64;
@@ -30,26 +35,38 @@ pub fn describe_board(snapshot: &Snapshot) -> Vec<String> {
         }
         Board::Placement(table) | Board::Versions(table) | Board::Views(table) => words.table(table),
         Board::Inventory(lists) => lists.iter().flat_map(|list| words.inventory(list)).skip(1).collect(),
+        Board::Chain(chain) => words.chain(chain),
         Board::Queue(queue) => words.phases(&queue.phases, &|tray| words.tray(tray)),
         Board::Dataflow(dataflow) => words.phases(&dataflow.phases, &|task| words.chip(task)),
         _ => Vec::new(),
     });
+    if matches!(board, Board::Panels(_)) {
+        words.append(crate::boards::panels::describe, &mut lines);
+    }
     // A placeholder row has neither a name nor contents.
     lines.retain(|line| line != ": ");
     if lines.len() == 1 {
         lines.push(words.join(&[&text!("scene-board-empty")]));
     }
     lines.extend(snapshot.scene.machines.iter().filter_map(|machine| words.machine(machine)));
+    if snapshot.scene.stream.is_some() {
+        words.append(crate::map::stream::describe, &mut lines);
+    }
     lines
 }
 
-struct Words<'a> {
-    snapshot: &'a Snapshot,
+pub(crate) struct Words<'a> {
+    pub snapshot: &'a Snapshot,
 }
 
 impl Words<'_> {
+    /// Calls a module that the page downloads on demand, which takes an indirect call.
+    fn append(&self, describe: fn(&Words<'_>, &mut Vec<String>), lines: &mut Vec<String>) {
+        std::hint::black_box(describe)(self, lines);
+    }
+
     /// Translates the parts that are not empty, and separates them with commas.
-    fn join(&self, parts: &[&str]) -> String {
+    pub fn join(&self, parts: &[&str]) -> String {
         let parts = parts.iter().filter(|part| !part.is_empty()).map(|part| self.snapshot.text(part));
         parts.collect::<Vec<_>>().join(", ")
     }
@@ -60,7 +77,7 @@ impl Words<'_> {
         self.join(&[&actor.map_or(header.label.clone(), |actor| actor.title()), &header.note.text])
     }
 
-    fn line(&self, header: &Header, parts: impl Iterator<Item = String>) -> String {
+    pub fn line(&self, header: &Header, parts: impl Iterator<Item = String>) -> String {
         let parts: Vec<String> = parts.filter(|part| !part.is_empty()).collect();
         format!("{}: {}", self.header(header), parts.join("; "))
     }
@@ -165,6 +182,37 @@ impl Words<'_> {
             parts.push(self.snapshot.text(&row.note.text));
             lines.push(self.line(&row.header, parts.into_iter()));
         }
+        lines
+    }
+
+    /// Describes each row's blocks. Neighbors that look alike and have no remarks are given as a range.
+    fn chain(&self, chain: &Chain) -> Vec<String> {
+        let mut lines = Vec::new();
+        let top_row = chain.blocks.iter().filter_map(|block| block.row).max();
+        for row in [None].into_iter().chain((0..=top_row.unwrap_or(0)).map(Some)) {
+            let blocks: Vec<&Block> = chain.blocks.iter().filter(|block| block.row == row).collect();
+            let runs = blocks.chunk_by(|a, b| {
+                (a.chip.hue, a.chip.fill) == (b.chip.hue, b.chip.fill)
+                    && a.note.text.is_empty()
+                    && b.note.text.is_empty()
+            });
+            let describe = |run: &[&Block]| {
+                let Block { chip, note, explanation, .. } = run[run.len() - 1];
+                let range = text!("scene-range", from = run[0].chip.label, to = chip.label);
+                let style = self.style(chip.hue, chip.fill, Tone::Normal);
+                self.join(&[
+                    if run.len() > 1 { &range } else { &chip.label },
+                    &style,
+                    &note.text,
+                    explanation,
+                ])
+            };
+            let name = row.map_or(text!("scene-trunk"), |row| text!("scene-branch", number = row + 1));
+            lines.extend((!blocks.is_empty()).then(|| self.line(&Header::new(name), runs.map(describe))));
+        }
+        lines.extend(
+            chain.reorganization.iter().map(|switch| self.join(&[&switch.label, &switch.explanation])),
+        );
         lines
     }
 

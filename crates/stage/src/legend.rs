@@ -38,7 +38,7 @@ pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
             items.push(LegendItem { swatch: painter.shapes, label: snapshot.text(label) });
         }
     };
-    let has_rings = matches!(snapshot.scene.board, Some(Board::Inventory(_)));
+    let has_rings = matches!(snapshot.scene.board, Some(Board::Inventory(_) | Board::Chain(_)));
     for chip in &snapshot.scene.legend {
         let sample = Chip::new("").hue(chip.hue).fill(chip.fill).tone(chip.tone);
         add(true, &chip.label, &|painter| {

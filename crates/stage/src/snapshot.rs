@@ -116,6 +116,10 @@ pub struct Actor {
     pub is_card: bool,
     /// The things that it holds.
     pub chips: Vec<Chip>,
+    /// The area of its circle as a percentage of the largest possible one, if that stands for a quantity.
+    pub size: Option<u8>,
+    /// That quantity, such as "30%".
+    pub quantity: String,
 }
 
 impl Actor {
@@ -135,6 +139,8 @@ impl Actor {
             is_client: false,
             is_card: false,
             chips: Vec::new(),
+            size: None,
+            quantity: String::new(),
         }
     }
 

@@ -85,5 +85,5 @@ fn every_algorithm_is_drawn_under_faults() {
 #[test]
 fn stories_and_systems_agree_on_the_names_of_boards() {
     let names: Vec<&str> = BoardKind::ALL.iter().map(|(_, name)| *name).collect();
-    assert_eq!(names, scenario::story::BOARDS);
+    assert_eq!(names, scenario::story::BOARD_IDS);
 }

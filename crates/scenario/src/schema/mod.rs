@@ -11,7 +11,7 @@ use crate::catalogue::{
 };
 use crate::lesson::run_fields;
 use crate::product::ProductNames;
-use crate::story::BOARDS;
+use crate::story::BOARD_IDS;
 use crate::timeline::{CHAOS, LEADER};
 use crate::{LazyAlgorithm, VERSION, limits};
 use serde_json::{Map, Value, json};
@@ -344,7 +344,7 @@ fn document(catalogue: &Catalogue, schemas: AlgorithmSchemas) -> Value {
             "params": {"type": "object"}, "branch": name,
         }), &[]),
         "monitoring": monitoring(),
-        "board": {"enum": BOARDS},
+        "board": {"enum": BOARD_IDS},
         "moments": list(moment(), limits::MOMENTS),
         "ending": ending(),
         "topics": list(name.clone(), limits::TOPICS),
@@ -402,7 +402,7 @@ fn moment() -> Value {
             "text": text(limits::TEXT_CHARS),
             "subjects": list(text(limits::NAME_CHARS), limits::SUBJECTS),
             "callout": text(limits::CALLOUT_CHARS),
-            "board": {"enum": BOARDS},
+            "board": {"enum": BOARD_IDS},
             "decisive": {"type": "boolean"},
         });
         object(fields, &[name, "text"])

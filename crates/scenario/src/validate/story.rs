@@ -8,7 +8,7 @@ use super::format::field_path;
 use super::validator::Validator;
 use crate::catalogue::{AlgorithmDecl, PatternDecl};
 use crate::record::field_names;
-use crate::story::{BOARDS, DocumentMoment, REPLAY_SETTINGS, replay_document};
+use crate::story::{BOARD_IDS, DocumentMoment, REPLAY_SETTINGS, replay_document};
 use crate::{Duration, LazyAlgorithm, limits};
 use serde_json::{Map, Value, json};
 
@@ -16,7 +16,7 @@ const REPLAY_PATH: &str = "ending.replay";
 
 impl Validator<'_> {
     pub(super) fn check_board(&mut self, path: &str, value: &Value) {
-        self.check_one_of(path, value, "problem-a-board", &BOARDS);
+        self.check_one_of(path, value, "problem-a-board", BOARD_IDS);
     }
 
     /// Checks that each moment has either a time or a condition, and that the times are in order.

@@ -1,6 +1,6 @@
 //! The kinds of board. Each answers one question about a system's data.
 
-use super::{Dataflow, Inventory, Note, Queue, Table, Tracks};
+use super::{Chain, Dataflow, Inventory, Note, Panel, Queue, Table, Tracks};
 
 /// One picture of a system's data. Keep its rows in a fixed order, and their number small and steady: about
 /// six rows fit below the map, and ten beside it.
@@ -27,6 +27,10 @@ pub enum Board {
     Dataflow(Dataflow),
     /// The items that each owner has, in a few lists below each other.
     Inventory(Vec<Inventory>),
+    /// One or two panels side by side. A narrow board shows only the first, which also decides its kind.
+    Panels(Vec<Panel>),
+    /// The branches of a blockchain, and which of them wins.
+    Chain(Chain),
 }
 
 /// The kind of a [`Board`], by which a story asks for one.
@@ -49,6 +53,8 @@ pub enum BoardKind {
     Views,
     /// [`Board::Dataflow`].
     Dataflow,
+    /// [`Board::Chain`].
+    Chain,
 }
 
 impl BoardKind {
@@ -62,6 +68,7 @@ impl BoardKind {
         (Self::Versions, "versions"),
         (Self::Views, "views"),
         (Self::Dataflow, "dataflow"),
+        (Self::Chain, "chain"),
     ];
 
     /// Returns the kind with this name in documents.
@@ -84,6 +91,8 @@ impl Board {
             Self::Versions(_) => BoardKind::Versions,
             Self::Views(_) => BoardKind::Views,
             Self::Dataflow(_) => BoardKind::Dataflow,
+            Self::Panels(panels) => panels.first().map_or(BoardKind::Dataflow, |panel| panel.kind),
+            Self::Chain(_) => BoardKind::Chain,
         }
     }
 
@@ -98,6 +107,8 @@ impl Board {
                 (&table.title, &table.subtitle)
             }
             Self::Inventory(lists) => lists.first().map_or(("", ""), |list| (&list.title, &list.subtitle)),
+            Self::Chain(chain) => (&chain.title, &chain.subtitle),
+            Self::Panels(panels) => panels.first().map_or(("", ""), |panel| (&panel.title, &panel.subtitle)),
             Self::Queue(queue) => (&queue.title, &queue.subtitle),
             Self::Dataflow(dataflow) => (&dataflow.title, &dataflow.subtitle),
         }

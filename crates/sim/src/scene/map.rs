@@ -125,6 +125,10 @@ pub struct NodeLabel {
     /// The percentage of a timeout that has elapsed. It is drawn as a bar in the control plane of a map with
     /// machines. `Some(0)` only keeps room for the bar.
     pub countdown: Option<u8>,
+    /// The area of a round node as a percentage of the largest possible one, if its size stands for a quantity.
+    pub size: Option<u8>,
+    /// That quantity, such as "30%". It is shown below the name, in place of the kind.
+    pub quantity: String,
 }
 
 impl NodeLabel {
@@ -135,6 +139,8 @@ impl NodeLabel {
     }
 
     setters!([state: Note, mark: Option<Mark>, countdown: Option<u8>], [card: bool, chips: Vec<Chip>]);
+
+    setters!([size: Option<u8>, quantity: String], []);
 
     /// Sets the field `hue`.
     #[must_use]

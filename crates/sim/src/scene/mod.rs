@@ -48,25 +48,31 @@ macro_rules! setters {
 }
 
 mod board;
+mod chain;
 mod context;
 mod format;
 mod graph;
 mod inventory;
 mod machine;
 mod map;
+mod panels;
 mod pipeline;
+mod stream;
 mod style;
 mod table;
 mod tracks;
 
 pub use board::{Board, BoardKind, Header};
+pub use chain::{Block, Chain, Reorganization};
 pub use context::{DisplayOnly, SceneContext};
 pub use format::{DECIMAL_MARK, GROUP_MARK, count, decimal, duration, time};
 pub use graph::{Curve, Graph};
 pub use inventory::{Inventory, InventoryRow};
 pub use machine::{Machine, Process};
 pub use map::{Arrangement, Flow, FlowKind, Group, NodeLabel, Outline, Stripe, StripeCell};
+pub use panels::{Bar, EventTime, Panel, TimeWindow};
 pub use pipeline::{Dataflow, Edge, Phase, Queue, Tray};
+pub use stream::{Channel, ChannelItem, Operator, StreamGraph, StreamTask};
 pub use style::{Chip, Fill, Note, Tone};
 pub use table::{Arrow, Column, Row, Table};
 pub use tracks::{Bracket, Marker, Span, SpanForm, Track, Tracks, Transfer};
@@ -86,6 +92,8 @@ pub struct Scene {
     pub labels: Vec<NodeLabel>,
     /// The nodes that host processes.
     pub machines: Vec<Machine>,
+    /// The streaming job that the nodes run.
+    pub stream: Option<StreamGraph>,
     /// Sets of nodes that change during a run.
     pub outlines: Vec<Outline>,
     /// Lines to label or emphasize. Links that have recently carried a message get a plain line anyway.

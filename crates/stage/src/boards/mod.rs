@@ -4,17 +4,19 @@
 //! and views. The other kinds have one module each.
 
 mod axis;
+mod chain;
 mod dataflow;
 mod graph;
 mod headers;
 mod inventory;
+pub(crate) mod panels;
 mod queue;
 mod ring;
 mod table;
 mod table_cells;
 mod tracks;
 
-use netsplit_sim::scene::{Board, count};
+use netsplit_sim::scene::{Board, Panel, count};
 use netsplit_sim::text;
 use netsplit_sim::view::localized;
 
@@ -46,6 +48,7 @@ struct Remarks {
     hidden: usize,
 }
 
+type DrawPanels = fn(&mut Painter<'_>, &[Panel], Rect);
 type DrawBoard = fn(&mut Painter<'_>, &Board, Rect) -> Remarks;
 
 pub(crate) fn needs(board: &Board) -> Needs {
@@ -55,8 +58,11 @@ pub(crate) fn needs(board: &Board) -> Needs {
         }
         Board::Placement(table) | Board::Versions(table) | Board::Views(table) => table::needs(board, table),
         Board::Inventory(lists) => inventory::needs(lists),
+        Board::Panels(_) => Needs { roomy_height: 150.0, min_height: 110.0, width: 1100.0 },
         Board::Queue(queue) => queue::needs(queue),
         Board::Dataflow(dataflow) => dataflow::needs(dataflow),
+        // A constant size keeps the picture steady while forks come and go.
+        Board::Chain(_) => Needs { roomy_height: 226.0, min_height: 130.0, width: 700.0 },
         _ => Needs { roomy_height: 0.0, min_height: 0.0, width: 0.0 },
     };
     let frame = TITLE_HEIGHT + BOTTOM_MARGIN;
@@ -69,6 +75,8 @@ pub(crate) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) {
         Board::Placement(_) | Board::Versions(_) | Board::Views(_) => table::draw,
         Board::Inventory(_) => inventory::draw,
         Board::Queue(_) => queue::draw,
+        Board::Panels(list) => return std::hint::black_box::<DrawPanels>(panels::draw)(painter, list, area),
+        Board::Chain(_) => chain::draw,
         Board::Dataflow(_) => dataflow::draw,
         _ => return,
     };
@@ -118,7 +126,7 @@ fn draw_heading(painter: &mut Painter<'_>, board: &Board, remarks: &Remarks, are
 }
 
 /// Returns the smallest of 1, 2, 5, 10, 20 and so on that is at least `minimum`.
-fn round_step(minimum: f64) -> u64 {
+pub(crate) fn round_step(minimum: f64) -> u64 {
     let steps = (0..19).flat_map(|power| [1, 2, 5].map(|digit| digit * 10u64.pow(power)));
     steps.into_iter().find(|step| *step as f64 >= minimum).unwrap_or(u64::MAX)
 }

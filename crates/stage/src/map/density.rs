@@ -55,6 +55,19 @@ impl Density {
         !actor.is_card && KIND_FONT.width(&actor.kind) <= LEVELS[0].radius * 1.85
     }
 
+    /// Returns the radius of the largest node whose size stands for a quantity. It takes the crown's space.
+    pub fn full_radius(&self) -> f64 {
+        (self.radius + self.crown_height / 2.0).min(self.cell_width / 2.0)
+    }
+
+    /// Returns the radius for a percentage of the largest area. Small nodes keep enough room for their names.
+    pub fn sized_radius(&self, percent: u8) -> f64 {
+        let smallest = LEVELS[LEVELS.len() - 1].radius;
+        let radius =
+            self.full_radius() * netsplit_sim::math::sqrt(f64::from(percent) / 100.0).clamp(0.58, 1.0);
+        if self.radius < smallest { radius } else { radius.max(smallest) }
+    }
+
     /// Returns the smallest cell for a node.
     pub fn cell(&self, actor: &Actor) -> (f64, f64) {
         if Self::is_round(actor) {

@@ -14,6 +14,8 @@ use crate::snapshot::{Actor, Status};
 
 /// A smaller node is a dot without a name.
 const MIN_NAMED_SIZE: f64 = 18.0;
+/// A smaller circle has room only for its name.
+const MIN_RADIUS_FOR_QUANTITY: f64 = 17.0;
 
 pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, density: Density) {
     if place.body.width <= MIN_NAMED_SIZE {
@@ -68,7 +70,7 @@ pub(super) fn draw_badge(painter: &mut Painter<'_>, actor: &Actor, center: Point
 }
 
 fn draw_circle(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, density: Density) {
-    let (center, radius) = (place.body.center(), density.radius);
+    let (center, radius) = (place.body.center(), place.body.width / 2.0);
     let color = draw_body(painter, actor, place.body, true);
     let is_up = actor.status != Status::Crashed;
     if is_up && actor.mark == Mark::Candidate {
@@ -89,7 +91,26 @@ fn draw_circle(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, dens
     }
 
     let ink = if is_up { Color::INK } else { Color::MUTED };
-    if density.shows_kinds() && !actor.kind.is_empty() && KIND_FONT.width(&actor.kind) <= radius * 1.85 {
+    if !actor.quantity.is_empty() && radius >= MIN_RADIUS_FOR_QUANTITY {
+        let font = bold((radius * 0.2 + 8.0).min(15.0));
+        painter.fitted(
+            center.offset(0.0, font.size / -2.0),
+            Align::Center,
+            radius * 1.8,
+            font,
+            ink,
+            &actor.name,
+        );
+        painter.fitted(
+            center.offset(0.0, 7.0),
+            Align::Center,
+            radius * 1.8,
+            KIND_FONT,
+            Color::MUTED,
+            &actor.quantity,
+        );
+    } else if density.shows_kinds() && !actor.kind.is_empty() && KIND_FONT.width(&actor.kind) <= radius * 1.85
+    {
         painter.text(center.offset(0.0, -8.0), Align::Center, KIND_FONT, Color::MUTED, &actor.kind);
         painter.fitted(
             center.offset(0.0, 7.5),

@@ -167,7 +167,12 @@ impl<'a> Placer<'a> {
         let is_round = self.snapshot.actor(id).is_some_and(Density::is_round);
         let Density { radius, crown_height, .. } = self.density;
         let cell = Rect::around(area.center(), area.width.min(min_width * 2.2), min_height);
-        let body = if is_round {
+        let size = self.snapshot.actor(id).and_then(|actor| actor.size);
+        let body = if let Some(percent) = size.filter(|_| is_round) {
+            let y = cell.y + crown_height + radius * 2.0 - self.density.full_radius();
+            let diameter = self.density.sized_radius(percent) * 2.0;
+            Rect::around(point(cell.center().x, y), diameter, diameter)
+        } else if is_round {
             Rect::around(point(cell.center().x, cell.y + crown_height + radius), radius * 2.0, radius * 2.0)
         } else {
             // A card with a single line of text gains nothing from more width.

@@ -29,6 +29,8 @@ const ATTEMPTS: [(usize, bool, f64); 9] = [
 const DETAIL_LOST_BY_DOTS: f64 = 14.0;
 /// With more nodes than this, only dots are tried.
 const MAX_NAMED_NODES: usize = 300;
+/// The same for nodes whose sizes matter, which small circles with names cannot show.
+const MAX_NAMED_SIZED_NODES: usize = 60;
 
 pub(super) struct Plan<'a> {
     pub density: Density,
@@ -87,7 +89,9 @@ pub(super) fn choose(snapshot: &Snapshot, area: Rect) -> Plan<'_> {
             Some(Plan { density, flows_down, columns, lost_detail: lost_detail + penalty })
         })
     };
-    let attempts = if snapshot.actors.len() <= MAX_NAMED_NODES { &ATTEMPTS[..] } else { &[] };
+    let has_sizes = snapshot.actors.first().is_some_and(|actor| actor.size.is_some());
+    let max_named = if has_sizes { MAX_NAMED_SIZED_NODES } else { MAX_NAMED_NODES };
+    let attempts = if snapshot.actors.len() <= max_named { &ATTEMPTS[..] } else { &[] };
     let with_names = attempts.iter().find_map(|(level, keeps, lost)| attempt(LEVELS[*level], *keeps, *lost));
     let with_dots = || {
         let radii = std::iter::successors(Some(9.0), |radius| Some(radius * 0.85).filter(|next| *next > 0.2));

@@ -12,13 +12,18 @@ use crate::Result;
 /// A board part's name is this prefix followed by the name of its module.
 pub const BOARD_PART_PREFIX: &str = "board_";
 /// The path of each module, with the expressions by which a system builds what the module draws.
-const MODULES: [(&str, &[&str]); 7] = [
+const MODULES: [(&str, &[&str]); 11] = [
+    ("boards::chain", &["Board::Chain"]),
+    // A submodule comes before its parent, because the first match decides.
+    ("boards::tracks::lanes", &["board.lanes ="]),
     ("boards::tracks", &["Board::Logs", "Board::KeySpace", "Board::Ring", "Board::Clocks"]),
     ("boards::table", &["Board::Placement", "Board::Versions", "Board::Views"]),
     ("boards::queue", &["Board::Queue"]),
     ("boards::dataflow", &["Board::Dataflow"]),
     ("boards::inventory", &["Board::Inventory"]),
     ("boards::graph", &["Graph::default"]),
+    ("boards::panels", &["Board::Panels"]),
+    ("map::stream", &["scene.stream ="]),
     ("map::machines", &["scene.machines =", "scene.machines.push"]),
 ];
 

@@ -40,9 +40,11 @@ impl Renderer {
         !self.picture_stale && self.options.width > 0.0 && self.options.spotlight == *spotlight
     }
 
-    /// Returns whether the page draws the nodes itself. A map with machines has its own form for large clusters.
+    /// Returns whether the page draws the nodes itself. A map with machines has its own form for large clusters, and only
+    /// the map can size nodes by a quantity.
     pub fn draws_crowd(&self, frame: &Frame) -> bool {
-        is_crowd(frame) && self.snapshot.scene.machines.is_empty()
+        let has_sizes = || self.snapshot.actors.first().is_some_and(|actor| actor.size.is_some());
+        is_crowd(frame) && !has_sizes() && self.snapshot.scene.machines.is_empty()
     }
 
     /// Sets what the next picture shows.
