@@ -30,7 +30,9 @@ fn scenarios() -> Vec<(String, Scenario)> {
     for pattern in &catalog.patterns {
         for algorithm in &pattern.algorithms {
             let mut scenario = default_scenario(&pattern.id, &algorithm.id);
-            scenario.duration = Duration::from_secs(10);
+            if !scenario::limits::is_slow_system(&algorithm.id) {
+                scenario.duration = Duration::from_secs(10);
+            }
             scenarios.push((format!("default/{}/{}", pattern.id, algorithm.id), scenario));
         }
     }
@@ -57,9 +59,10 @@ fn the_gallery_matches_its_golden_hashes() {
             report.events, operations.ok, operations.failed, operations.timed_out, report.metrics.own
         );
         assert!(report.events > 50, "{id}: hardly anything happens");
-        // A batch job has tasks instead of clients.
+        // A batch job has tasks instead of clients, and a blockchain has blocks.
+        let has_blocks = report.metrics.own.contains_key("fork_rate");
         let finished_tasks = report.metrics.own.get("tasks_finished").copied().unwrap_or_default();
-        assert!(operations.ok > 0 || finished_tasks > 0.0, "{id}: no operation is ok");
+        assert!(operations.ok > 0 || has_blocks || finished_tasks > 0.0, "{id}: no operation is ok");
         assert!(report.no_effect.is_empty(), "{id}: without effect: {:?}", report.no_effect);
         assert!(
             experiment.event_log().page(None, 1000, 0).rows.iter().all(|entry| !entry.sentence.is_empty()),

@@ -64,6 +64,13 @@ fn no_op_predictions_match_the_runs() {
         for algorithm in &pattern.algorithms {
             let mut scenario = default_scenario(&pattern.id, &algorithm.id);
             scenario.duration = Duration(END);
+            // Bitcoin reads clocks only to adjust the difficulty, and syncs only when the shop ships.
+            if algorithm.id == "bitcoin" {
+                let params = serde_json::json!({
+                    "block_interval": "100ms", "retarget_blocks": 8, "attack": "double_spend", "confirmations": 50,
+                });
+                scenario.system.params = serde_json::from_value(params).expect("an object");
+            }
             let baseline = observable_behavior(&scenario);
             // Leave out one server, because an offset shared by all clocks has no effect.
             let experiment = Experiment::open(&scenario).expect("valid");

@@ -18,6 +18,7 @@ mod single;
 use std::sync::Mutex;
 use std::{env, panic};
 
+use netsplit_lab::scenario::limits;
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_sim::draw;
 use netsplit_testkit::for_each_in_parallel;
@@ -31,8 +32,16 @@ struct Cell {
 
 /// A system on its default settings, with the default workload of a document.
 fn default_document(algorithm: &Algorithm, seed: u64) -> Value {
-    let system = json!({"pattern": algorithm.pattern.id, "algorithm": algorithm.id});
+    let mut system = json!({"pattern": algorithm.pattern.id, "algorithm": algorithm.id});
+    speed_up(&mut system);
     json!({"version": 1, "seed": seed, "duration": format!("{}s", recovery::RUN_SECONDS), "system": system})
+}
+
+/// Makes a slow system take a step every second, so that faults of a few seconds matter to it.
+fn speed_up(system: &mut Value) {
+    if system["algorithm"].as_str().is_some_and(limits::is_slow_system) {
+        system["params"]["block_interval"] = json!("1s");
+    }
 }
 
 fn is_chosen(algorithm: &Algorithm) -> bool {

@@ -8,7 +8,7 @@ use netsplit_sim::time::SECOND;
 use netsplit_testkit::documents;
 use serde_json::{Map, Value, json};
 
-use super::{Cell, default_document};
+use super::{Cell, default_document, speed_up};
 
 /// Cells per algorithm in the whole matrix.
 const SEEDS: u64 = 200;
@@ -29,6 +29,7 @@ fn document(algorithm: &Algorithm, seed: u64) -> Value {
         let values = params.filter_map(|param| Some((param.id.to_owned(), value(param, bits(param.id))?)));
         let (min, max, default) = algorithm.nodes;
         document["system"]["params"] = Value::Object(values.collect::<Map<_, _>>());
+        speed_up(&mut document["system"]);
         document["system"]["nodes"] = json!(min + draw::below(bits("nodes"), max.min(default + 2) - min + 1));
         document["system"]["restart_time"] =
             json!(["0s", "0s", "2s"][draw::below(bits("restart"), 3) as usize]);

@@ -66,6 +66,15 @@ fn batch_job_has_recovered(experiment: &Experiment, document: &Value) -> Option<
     Some(finished_jobs(experiment)? > 0.0 || is_last_window && experiment.remedy().is_none() && is_long())
 }
 
+/// Whether a blockchain has grown and all of its nodes are on one tip. Returns `None` for any other system.
+fn chain_has_converged(experiment: &Experiment) -> Option<bool> {
+    let metrics = experiment.report().metrics.own;
+    // An eclipsed shop may be on the attacker's chain.
+    let is_eclipsed =
+        experiment.document().system.params.get("attack").is_some_and(|attack| attack == "eclipse");
+    Some(*metrics.get("chain_tips")? <= if is_eclipsed { 2.0 } else { 1.0 } && metrics["blocks"] > 0.0)
+}
+
 pub(super) fn check(document: &Value) -> Result<(), String> {
     let scenario = documents::validate(document);
     let perfect = Service { success: 1.0, clients: scenario.workload.clients as usize };
@@ -77,7 +86,10 @@ pub(super) fn check(document: &Value) -> Result<(), String> {
         let service = Service::of_last_window(&experiment);
         let usual = || *baseline.get_or_init(|| Service::without_faults(document, healed + MIN_CALM));
         let is_served = || service.is_as_good_as(perfect) || service.is_as_good_as(usual());
-        if batch_job_has_recovered(&experiment, document).unwrap_or_else(is_served) {
+        if batch_job_has_recovered(&experiment, document)
+            .or_else(|| chain_has_converged(&experiment))
+            .unwrap_or_else(is_served)
+        {
             break Ok(());
         }
         if experiment.now() + WINDOW > experiment.duration() {

@@ -1,0 +1,57 @@
+//! The stories' captions match their runs, and their pictures and pace work.
+
+use netsplit_lab::stage::describe_board;
+use netsplit_lab::teach::story::{Lookahead, stills};
+use netsplit_lab::{Experiment, default_scenario};
+use netsplit_testkit::results::{counter, metric};
+use netsplit_testkit::stories::{run_to_end, story};
+
+use crate::{HOUR, logged};
+
+fn runs(id: &str) -> [Experiment; 2] {
+    [story(id), story(id).with_fix().expect("it has a replay")].map(|scenario| run_to_end(&scenario))
+}
+
+#[test]
+fn each_attack_on_the_shop_succeeds_without_its_fix() {
+    for (id, dropped) in [("bitcoin-partition", 6), ("bitcoin-double-spend", 8), ("bitcoin-eclipse", 6)] {
+        let runs = runs(id);
+        assert_eq!(runs.each_ref().map(|run| counter(run, "success_rate")), [1, 0], "{id}");
+        assert_eq!(counter(&runs[0], "deepest_reorganization"), dropped, "{id}");
+    }
+}
+
+#[test]
+fn the_other_stories_state_what_happens() {
+    let introduction = run_to_end(&story("bitcoin-introduction"));
+    assert_eq!(["stale_blocks", "chain_tips"].map(|id| counter(&introduction, id)), [1, 1]);
+    assert_eq!(logged(&introduction, "drops 1 block").len(), 3);
+
+    let [large, small] = runs("bitcoin-selfish-mining").map(|run| metric(&run, "revenue_share"));
+    assert!(large > 0.46 && small < 0.22, "{large} {small}");
+
+    let adjustments = logged(&run_to_end(&story("bitcoin-difficulty")), "54% of the initial difficulty");
+    assert_eq!(adjustments[0].0 / (24 * HOUR), 25);
+}
+
+#[test]
+fn the_block_tree_is_described_in_words() {
+    let stills = stills(&story("bitcoin-partition")).expect("valid");
+    let text = describe_board(&stills[5].snapshot).join("\n");
+    for part in [
+        "Common to all branches: 100",
+        "103 to 107, stale",
+        "The payment is undone",
+        "s1 drops 6 blocks and adopts 14",
+    ] {
+        assert!(text.contains(part), "{part} is not in {text}");
+    }
+}
+
+#[test]
+fn the_default_scenario_plays_a_day_at_one_block_a_second() {
+    let scenario = default_scenario("eventual_consistency", "bitcoin");
+    let mut lookahead = Lookahead::new(&scenario).expect("valid");
+    while !lookahead.advance(u64::MAX) {}
+    assert_eq!(lookahead.plan().viewing_seconds(0, scenario.duration.0).round() as u64, 144);
+}
