@@ -36,7 +36,7 @@ pub const BASES: [(&str, &str); 3] =
     [("manifest", "kubernetes"), ("kubernetes", "etcd"), ("prometheus", "monitoring")];
 
 /// The parts that are cached for offline use only after a visitor has opened them.
-pub const OPTIONAL_PARTS: [&str; 8] = [
+pub const OPTIONAL_PARTS: [&str; 11] = [
     "kubernetes",
     "manifest",
     "docker",
@@ -45,6 +45,9 @@ pub const OPTIONAL_PARTS: [&str; 8] = [
     "board_inventory",
     "board_graph",
     "board_machines",
+    "flink",
+    "board_panels",
+    "board_stream",
 ];
 
 /// Returns the part of the feature that `function_name` mentions, if it is downloaded on demand.

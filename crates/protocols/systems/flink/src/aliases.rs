@@ -3,6 +3,20 @@
 use netsplit_parts::aliases::{Alias, alias};
 use netsplit_sim::declare::Value;
 
+use crate::params::MAX_PARALLELISM;
+
+/// An alias can set several parameters only through a table of values.
+const PARALLELISMS: &[(&str, Value); MAX_PARALLELISM as usize] = &[
+    ("1", Value::Int(1)),
+    ("2", Value::Int(2)),
+    ("3", Value::Int(3)),
+    ("4", Value::Int(4)),
+    ("5", Value::Int(5)),
+    ("6", Value::Int(6)),
+    ("7", Value::Int(7)),
+    ("8", Value::Int(8)),
+];
+
 const STRATEGIES: &[(&str, Value)] = &[
     ("disable", Value::Choice("none")),
     ("off", Value::Choice("none")),
@@ -20,9 +34,9 @@ const fn time(name: &'static str, param: &'static str) -> Alias {
 }
 
 pub(crate) const ALIASES: &[Alias] = &[
-    alias("parallelism.default", "sources"),
-    alias("parallelism.default", "counters"),
-    alias("parallelism.default", "sinks"),
+    alias("parallelism.default", "sources").values(PARALLELISMS),
+    alias("parallelism.default", "counters").values(PARALLELISMS),
+    alias("parallelism.default", "sinks").values(PARALLELISMS),
     alias("sink.delivery-guarantee", "sink").values(GUARANTEES),
     time("transaction.timeout.ms", "transaction_timeout"),
     time("execution.checkpointing.interval", "checkpoint_interval"),

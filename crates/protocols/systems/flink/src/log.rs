@@ -25,7 +25,7 @@ const CLICKS: Purpose = Purpose::named("flink.clicks");
 /// Operation numbers hold the incarnation above this many bits.
 const OPERATION_BITS: u32 = 26;
 
-/// What the log knows about the source that reads a partition.
+/// The position of the source that reads a partition.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 struct Cursor {
     attempt: Attempt,

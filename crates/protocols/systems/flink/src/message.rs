@@ -14,7 +14,7 @@ const RECORD_BYTES: usize = 32;
 /// Identifies one deployment of the job. It grows with each restart, even across crashes of the JobManager.
 pub(crate) type Attempt = u64;
 
-/// What a TaskManager tells the JobManager about itself. Any report can stand in for one that was lost.
+/// A TaskManager's status, for the JobManager. Any report can stand in for one that was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Report {
     pub incarnation: u32,

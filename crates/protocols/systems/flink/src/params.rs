@@ -7,7 +7,7 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
-const MAX_PARALLELISM: u64 = 8;
+pub(crate) const MAX_PARALLELISM: u64 = 8;
 const MINUTE: Nanos = 60 * SECOND;
 const HOUR: Nanos = 60 * MINUTE;
 
@@ -63,7 +63,7 @@ parameters! {
 }
 
 choices! {
-    /// What the counters compute.
+    /// The counters' computation.
     pub(crate) enum Aggregation {
         /// One result per page and tumbling window of event time.
         Windows = "windows",

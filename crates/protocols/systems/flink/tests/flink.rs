@@ -361,3 +361,16 @@ fn screen_readers_learn_what_holds_up_a_checkpoint() {
         assert!(text.contains(part), "{part}: {text}");
     }
 }
+
+#[test]
+fn flinks_own_names_set_the_parameters() {
+    let params = json!({
+        "parallelism.default": 3, "execution.checkpointing.interval": "10 s", "execution.checkpointing.timeout": 30_000,
+        "sink.delivery-guarantee": "exactly-once", "execution.checkpointing.unaligned.enabled": "true",
+    });
+    let expected = json!({
+        "sources": 3, "counters": 3, "sinks": 3, "checkpoint_interval": "10s", "checkpoint_timeout": "30s",
+        "sink": "transactional", "unaligned": true,
+    });
+    assert_eq!(json!(documents::validate(&document(&params, 1, &json!([]))).system.params), expected);
+}

@@ -52,7 +52,9 @@ pub(super) fn draw(painter: &mut Painter<'_>, rows: &[Bar], time: &EventTime, ar
     let x = x_of(time.watermark);
     let ends = vec![point(x, area.y + 2.0), point(x, windows.bottom() + 2.0)];
     let first_text = painter.shapes.len();
-    painter.line(ends.clone(), Color::GOOD.stroke(2.0));
+    if time.watermark > 0 {
+        painter.line(ends.clone(), Color::GOOD.stroke(2.0));
+    }
     painter.anchor("watermark", rect(x - 1.0, area.y, 2.0, rows_height));
     for (index, window) in (0..).zip(&time.windows) {
         let [left, right] = [index, index + 1].map(|index| x_of(time.from + index * time.size));
@@ -73,8 +75,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, rows: &[Bar], time: &EventTime, ar
 
 /// Draws an arrow that is solid if it decides the operator's watermark, and dashed if it is pending.
 fn draw_watermark(painter: &mut Painter<'_>, row: &Bar, line: Rect, tip: f64) {
-    let tip = tip.max(line.x + 7.0);
-    let fill = row.segments.last().map_or(Fill::Faded, |(_, chip)| chip.fill);
+    let Some((_, chip)) = row.segments.last() else { return };
+    let (fill, tip) = (chip.fill, tip.max(line.x + 7.0));
     let (y, font) = (line.center().y, if fill == Fill::Solid { bold(ROW_FONT.size) } else { ROW_FONT });
     let (color, stroke) = match fill {
         Fill::Solid => (Color::GOOD, Color::GOOD.stroke(2.0)),

@@ -3,7 +3,7 @@
 mod bars;
 mod event_time;
 
-use netsplit_sim::scene::{Bar, Board, BoardKind, Panel, Tone, duration};
+use netsplit_sim::scene::{Bar, Board, BoardKind, Fill, Panel, duration};
 use netsplit_sim::text;
 
 use super::{BOTTOM_MARGIN, TITLE_HEIGHT, headers, select};
@@ -61,7 +61,8 @@ fn name_width(painter: &Painter<'_>, rows: &[Bar], area: Rect) -> f64 {
     (rows.iter().map(width).fold(0.0, f64::max) + 6.0).min(area.width * 0.3)
 }
 
-/// Draws the names of as many rows as fit. Returns those rows, each with the area to the right of its name.
+/// Draws the names of as many rows as fit, hiding faded ones first. Returns those rows,
+/// each with the area to the right of its name.
 fn draw_names<'a>(
     painter: &mut Painter<'_>,
     rows: &'a [Bar],
@@ -73,9 +74,9 @@ fn draw_names<'a>(
     if capacity == 0 {
         return Vec::new();
     }
-    let is_important = |index: usize| {
-        headers::is_subject(painter, &rows[index].header) || rows[index].note.tone != Tone::Good
-    };
+    let is_faded = |row: &Bar| row.segments.last().is_some_and(|(_, chip)| chip.fill == Fill::Faded);
+    let is_important =
+        |index: usize| headers::is_subject(painter, &rows[index].header) || !is_faded(&rows[index]);
     let has_overflow = rows.len() > capacity && capacity > 1;
     let visible = select(rows.len(), capacity - usize::from(has_overflow), &is_important);
     let height = (area.height / (visible.len() + usize::from(has_overflow)).max(1) as f64).min(max_height);

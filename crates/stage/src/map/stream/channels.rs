@@ -31,6 +31,8 @@ impl Lane<'_> {
             Color::STRONG_LINE.stroke(1.2).dotted()
         } else if snapshot.links.iter().any(|link| link.joins(*from, *to) && is_degraded(&link.state)) {
             Color::BAD.stroke(1.2).dashed()
+        } else if self.is_thin() {
+            Color::STRONG_LINE.stroke(0.6).faded(0.5)
         } else {
             Color::STRONG_LINE.stroke(1.2)
         };
@@ -43,7 +45,11 @@ impl Lane<'_> {
         let (area, is_full) = (self.area, self.channel.note.tone == Tone::Warning);
         let border =
             if is_full { Color::WARNING.stroke(1.3) } else { Color::STRONG_LINE.stroke(1.0).faded(0.7) };
-        painter.panel(area, (area.height / 4.0).min(5.0), Color::STAGE, border);
+        if self.is_thin() {
+            painter.fill(area, 0.0, border.paint.color.at(0.15));
+        } else {
+            painter.panel(area, (area.height / 4.0).min(5.0), Color::STAGE, border);
+        }
         if self.channel.is_blocked {
             painter.fill(rect(area.right() + 2.0, area.y - 1.0, 3.5, area.height + 2.0), 1.0, Color::INK);
         } else {
@@ -93,7 +99,7 @@ pub(super) fn draw<'a>(painter: &mut Painter<'_>, graph: &'a StreamGraph, layout
     for lane in &lanes {
         painter.focus(lane.is_bright(painter));
         lane.draw_frame(painter);
-        items::draw(painter, &lane.channel.items, lane.area, per_square, graph.capacity);
+        items::draw(painter, lane, per_square, graph.capacity);
     }
     lanes
 }

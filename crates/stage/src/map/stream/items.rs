@@ -2,6 +2,7 @@
 
 use netsplit_sim::scene::{ChannelItem, StreamGraph};
 
+use super::lanes::Lane;
 use crate::boards::round_step;
 use crate::geometry::{Point, Rect, point};
 use crate::metrics::{bold, regular};
@@ -18,6 +19,15 @@ const BARRIER_HUE: u32 = 6;
 
 pub(super) fn barrier_color() -> Color {
     Color::of_hue(BARRIER_HUE, true)
+}
+
+fn color(item: ChannelItem) -> Color {
+    match item {
+        ChannelItem::Ahead(_) => Color::of_hue(RECORD_HUE, true),
+        ChannelItem::Behind(_) => Color::MUTED,
+        ChannelItem::Watermark => Color::GOOD,
+        _ => barrier_color(),
+    }
 }
 
 /// Returns a round number of records per square at which a full channel fits into its lane.
@@ -51,13 +61,8 @@ fn symbols(items: &[ChannelItem], per_square: u64, max_squares: u64) -> Vec<Chan
 }
 
 /// Draws a channel's items into its lane, starting at the receiver's end.
-pub(super) fn draw(
-    painter: &mut Painter<'_>,
-    items: &[ChannelItem],
-    lane: Rect,
-    per_square: u64,
-    capacity: u64,
-) {
+pub(super) fn draw(painter: &mut Painter<'_>, lane: &Lane<'_>, per_square: u64, capacity: u64) {
+    let (items, is_thin, lane) = (&lane.channel.items, lane.is_thin(), lane.area);
     let full = capacity.div_ceil(per_square).max(1);
     let symbols = symbols(items, per_square, full * MAX_OVERFILL);
     let is_barrier = |item: &ChannelItem| matches!(item, ChannelItem::Barrier(_));
@@ -75,6 +80,7 @@ pub(super) fn draw(
             ChannelItem::Barrier(number) => {
                 draw_barrier(painter, Rect::around(center, width - 1.0, lane.height * 1.2), *number);
             }
+            _ if is_thin => painter.fill(Rect::around(center, width, lane.height), 0.0, color(*item)),
             _ => draw_symbol(painter, *item, center, size),
         }
     }
@@ -96,14 +102,14 @@ fn draw_barrier(painter: &mut Painter<'_>, tag: Rect, number: u64) {
 
 /// Draws a square of records, or a watermark.
 fn draw_symbol(painter: &mut Painter<'_>, item: ChannelItem, center: Point, size: f64) {
-    let (square, corner) = (Rect::around(center, size, size), size / 5.0);
+    let (square, corner, color) = (Rect::around(center, size, size), size / 5.0, color(item));
     match item {
-        ChannelItem::Ahead(_) => painter.fill(square, corner, Color::of_hue(RECORD_HUE, true)),
-        ChannelItem::Behind(_) => painter.outline(square.grow(-0.5), corner, Color::MUTED.stroke(1.1)),
+        ChannelItem::Ahead(_) => painter.fill(square, corner, color),
+        ChannelItem::Behind(_) => painter.outline(square.grow(-0.5), corner, color.stroke(1.1)),
         ChannelItem::Overtaken(_) => {
-            painter.panel(square.grow(-0.5), corner, barrier_color().at(0.4), barrier_color().stroke(1.1));
+            painter.panel(square.grow(-0.5), corner, color.at(0.4), color.stroke(1.1));
         }
-        _ => painter.arrowhead(center, center.offset(size * 0.55, 0.0), size * 1.1, Color::GOOD),
+        _ => painter.arrowhead(center, center.offset(size * 0.55, 0.0), size * 1.1, color),
     }
 }
 

@@ -9,6 +9,7 @@ use crate::geometry::{Point, Rect, point, rect};
 
 const MAX_PITCH: f64 = 30.0;
 const MAX_THICKNESS: f64 = 21.0;
+const MIN_THICKNESS_FOR_SQUARES: f64 = 6.0;
 const CURVE_STEPS: u32 = 12;
 /// The space after the end of a lane, for its arrow or for the bar that blocks it.
 const GATE_WIDTH: f64 = 7.0;
@@ -58,6 +59,11 @@ fn curve(from: Point, to: Point, flows_down: bool) -> Vec<Point> {
 }
 
 impl<'a> Lane<'a> {
+    /// Returns whether the lane is too thin for a border and for squares.
+    pub fn is_thin(&self) -> bool {
+        self.area.height < MIN_THICKNESS_FOR_SQUARES
+    }
+
     pub fn new(graph: &StreamGraph, layout: &Layout, channel: &'a Channel) -> Option<Self> {
         let operator = graph.operators.iter().position(|operator| runs_on(operator, channel.from))?;
         let (gap, sender, receiver) =

@@ -33,7 +33,7 @@ pub(crate) enum Operator {
     Sink(Sink),
 }
 
-/// What an operator contributes to a checkpoint. As in Flink, that includes no watermark.
+/// An operator's part of a checkpoint. As in Flink, that includes no watermark.
 #[derive(Clone, Debug, Hash)]
 pub(crate) enum OperatorState {
     Source(Vec<SplitState>),

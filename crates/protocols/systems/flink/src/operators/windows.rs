@@ -9,7 +9,7 @@ use crate::record::Record;
 const MAX_SAMPLES: usize = 48;
 const MAX_DROPPED_SAMPLES: usize = 6;
 
-/// What the picture shows of a window.
+/// A window's totals and a sample of its clicks, for the picture.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Summary {
     pub clicks: u64,

@@ -128,13 +128,13 @@ fn counters(job: Job<'_>, shows_event_time: bool, context: &SceneContext<'_>) ->
         Counter::count(text!("scene-flink-results"), total(Fate::Visible) + total(Fate::Duplicate))
     };
     let replayed = job.log().map_or(0, |log| log.replayed);
-    let second = if shows_event_time && replayed == 0 {
-        let counters =
-            config.tasks_of(OperatorKind::Counter).filter_map(|task| job.task(task)?.operator.as_counter());
-        let lag = counters.map(|counter| context.now().saturating_sub(counter.valve.watermark)).max();
-        Counter::new(text!("scene-flink-watermark-lag"), lag.map_or("–".to_owned(), duration))
-    } else {
-        Counter::count(text!("scene-flink-replayed"), replayed)
+    let counters =
+        config.tasks_of(OperatorKind::Counter).filter_map(|task| job.task(task)?.operator.as_counter());
+    let second = match counters.map(|counter| context.now().saturating_sub(counter.valve.watermark)).max() {
+        Some(lag) if shows_event_time && replayed == 0 => {
+            Counter::new(text!("scene-flink-watermark-lag"), duration(lag))
+        }
+        _ => Counter::count(text!("scene-flink-replayed"), replayed),
     };
     let third = match (total(Fate::Lost), total(Fate::Duplicate)) {
         (0, 0) if shows_event_time => {

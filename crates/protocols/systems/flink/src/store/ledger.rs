@@ -22,7 +22,7 @@ pub(crate) enum Change {
     TimeOut(Nanos),
 }
 
-/// What has become of some results.
+/// The final outcome of some results.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Fate {
     /// Visible for the first time.
