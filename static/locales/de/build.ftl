@@ -226,7 +226,7 @@ build-pods = { $count ->
 
 ## Stream processing
 
-build-about-processor = Flink, zwischen zwei Kafka-Topics
+build-about-processor = Flink, mit Kafka
 build-next-input-topic = Füge als Nächstes Kafka hinzu, damit { $job } ein Topic lesen kann.
 build-next-output-topic = Füge als Nächstes ein weiteres Kafka für die Ergebnisse von { $job } hinzu.
 build-next-consumer = Füge als Nächstes einen Dienst hinzu, der die Ergebnisse von { $job } konsumiert.

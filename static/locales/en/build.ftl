@@ -226,7 +226,7 @@ build-pods = { $count ->
 
 ## Stream processing
 
-build-about-processor = Flink, between two Kafka topics
+build-about-processor = Flink, with Kafka
 build-next-input-topic = Next, add Kafka, so that { $job } has a topic to read.
 build-next-output-topic = Next, add another Kafka for the results of { $job }.
 build-next-consumer = Next, add a service that consumes the results of { $job }.

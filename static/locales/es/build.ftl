@@ -226,7 +226,7 @@ build-pods = { $count ->
 
 ## Stream processing
 
-build-about-processor = Flink, entre dos topics de Kafka
+build-about-processor = Flink, con Kafka
 build-next-input-topic = Ahora añade Kafka para que { $job } tenga un topic que leer.
 build-next-output-topic = Ahora añade otro Kafka para los resultados de { $job }.
 build-next-consumer = Ahora añade un servicio que consuma los resultados de { $job }.

@@ -353,3 +353,4 @@ scene-kafka-no-task = kein Task
 scene-kafka-records-sent = { $count } gesendet
 scene-kafka-topic = Die Partitionen des Topics
 scene-kafka-legend-read = Gelesen
+scene-kafka-uncommitted = offen

@@ -330,3 +330,4 @@ scene-kafka-no-task = no task
 scene-kafka-records-sent = { $count } sent
 scene-kafka-topic = The topic's partitions
 scene-kafka-legend-read = Read
+scene-kafka-uncommitted = open

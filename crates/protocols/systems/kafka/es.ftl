@@ -357,3 +357,4 @@ scene-kafka-no-task = sin tarea
 scene-kafka-records-sent = enviados: { $count }
 scene-kafka-topic = Las particiones del topic
 scene-kafka-legend-read = Leído
+scene-kafka-uncommitted = abierta

@@ -25,6 +25,8 @@ const COMPACT_CARD: (f64, f64) = (156.0, 66.0);
 const ROW_CARD: (f64, f64) = (156.0, 52.0);
 /// The card that shows its part's own map and board.
 const OPEN_CARD: (f64, f64) = (400.0, 350.0);
+/// An open card with room for a streaming job's three operators above its board.
+const TALL_OPEN_CARD: (f64, f64) = (400.0, 640.0);
 /// The smallest scale at which full cards are legible, and the same for compact ones.
 const MIN_FULL_SCALE: f64 = 0.8;
 const MIN_COMPACT_SCALE: f64 = 0.72;
@@ -41,6 +43,13 @@ const CALLOUT_STRIP: f64 = 26.0;
 pub struct Wire {
     pub edge: Edge,
     pub points: Vec<Point>,
+}
+
+/// The card that is open.
+#[derive(Clone, Copy, Debug)]
+pub struct OpenCard {
+    pub part: usize,
+    pub is_tall: bool,
 }
 
 /// How much room the closed cards have.
@@ -78,7 +87,7 @@ pub struct Layout {
 
 impl Layout {
     /// Lays out `count` parts, of which `open` is open, for a viewport of this size.
-    pub fn new(count: usize, edges: &[Edge], open: Option<usize>, viewport: (f64, f64)) -> Self {
+    pub fn new(count: usize, edges: &[Edge], open: Option<OpenCard>, viewport: (f64, f64)) -> Self {
         Self::arrange(count, edges, open, None, viewport).enlarged(viewport, MAX_SCALE)
     }
 
@@ -86,7 +95,7 @@ impl Layout {
     pub fn for_story(
         count: usize,
         edges: &[Edge],
-        open: Option<usize>,
+        open: Option<OpenCard>,
         annotated: Option<usize>,
         (width, height): (f64, f64),
     ) -> Self {
@@ -109,12 +118,17 @@ impl Layout {
     fn arrange(
         count: usize,
         edges: &[Edge],
-        open: Option<usize>,
+        open: Option<OpenCard>,
         annotated: Option<usize>,
         (width, height): (f64, f64),
     ) -> Self {
         let sizes = |closed: (f64, f64)| -> Vec<(f64, f64)> {
-            (0..count).map(|index| if open == Some(index) { OPEN_CARD } else { closed }).collect()
+            let size = |index: usize| match open.filter(|open| open.part == index) {
+                Some(OpenCard { is_tall: true, .. }) => TALL_OPEN_CARD,
+                Some(_) => OPEN_CARD,
+                None => closed,
+            };
+            (0..count).map(size).collect()
         };
         let fit = |layout: &Self| (width / layout.width).min(height / layout.height).min(1.0);
         let full = columns::arrange(&sizes(FULL_CARD), edges, width);

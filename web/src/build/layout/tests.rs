@@ -62,7 +62,7 @@ fn a_shop_fits_a_desktop_with_full_cards_in_step_order() {
 
 #[test]
 fn a_phone_gets_one_card_per_row_at_full_size() {
-    let layout = Layout::new(8, &shop(), Some(4), PHONE);
+    let layout = Layout::new(8, &shop(), Some(OpenCard { part: 4, is_tall: false }), PHONE);
     assert_eq!((layout.scale, layout.width), (1.0, PHONE.0));
     assert!(layout.wires.iter().all(|wire| layout.cards[wire.edge.from].y < layout.cards[wire.edge.to].y));
 }
@@ -74,7 +74,12 @@ fn no_graph_of_five_parts_has_overlapping_cards_or_a_wire_through_one() {
         let chosen = pairs.iter().enumerate().filter(|(bit, _)| subset >> bit & 1 == 1);
         let edges = graph(&chosen.map(|(_, pair)| *pair).collect::<Vec<_>>());
         for viewport in [DESKTOP, PHONE] {
-            assert_tidy(&Layout::new(5, &edges, Some(subset % 7), viewport));
+            assert_tidy(&Layout::new(
+                5,
+                &edges,
+                Some(OpenCard { part: subset % 7, is_tall: subset % 2 == 1 }),
+                viewport,
+            ));
         }
     }
 }

@@ -27,8 +27,9 @@ pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Categor
         |node: &NodeState| !node.is_running || node.is_leader || !node.faults.is_empty() || is_subject(node);
     // If they do not all fit, a number shows how many are left out, and notable nodes get the others first.
     let places = match category {
-        // The names of a cluster's nodes are long.
+        // The names of a cluster's nodes are long, and those of a job's even longer.
         Category::Cluster => 2,
+        Category::Processor => 1,
         _ if nodes.len() > MAX_CHIPS => MAX_CHIPS - 2,
         _ => MAX_CHIPS,
     };

@@ -18,8 +18,8 @@ use crate::widgets::svg::px;
 
 /// The number of the part's events to replay per animation frame while it is behind the cursor.
 const EVENTS_PER_FRAME: u64 = 4000;
-/// The share of the card that a map with machines needs to keep its labels.
-const MACHINES_MAP_SHARE: f64 = 0.6;
+/// The share of the card that a map with machines or tasks needs to keep its labels.
+const LARGE_MAP_SHARE: f64 = 0.6;
 
 #[derive(Default)]
 pub struct Interior {
@@ -68,7 +68,8 @@ impl Interior {
         self.frame = part.frame();
         self.legend = part.instance().legend();
         let snapshot = part.stage_snapshot(&self.frame, None, &[]);
-        self.overlay.framing.map_share = (!snapshot.scene.machines.is_empty()).then_some(MACHINES_MAP_SHARE);
+        let is_map_large = !snapshot.scene.machines.is_empty() || snapshot.scene.stream.is_some();
+        self.overlay.framing.map_share = is_map_large.then_some(LARGE_MAP_SHARE);
         self.renderer.set_snapshot(snapshot);
         self.is_stale = true;
     }

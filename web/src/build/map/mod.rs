@@ -11,9 +11,11 @@ mod start;
 mod wires;
 
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::scenario::design::Category;
 
 use super::guide::next_step;
-use super::layout::{Layout, Style};
+use super::kinds::category_of;
+use super::layout::{Layout, OpenCard, Style};
 use super::model::{BuildMsg, can_edit};
 use super::page::Page;
 use super::status::Status;
@@ -113,10 +115,12 @@ fn diagram(page: &Page<'_>, status: &Status, is_first_run: bool) -> (El, Style) 
         return (fragment(), Style::Full);
     }
     let annotated = spotlight::annotated_part(page, status).filter(|_| is_first_run);
+    let open_card =
+        open.map(|part| OpenCard { part, is_tall: category_of(&parts[part]) == Category::Processor });
     let layout = if page.ui.narrates(page.run) || annotated.is_some() {
-        Layout::for_story(parts.len(), &status.edges, open, annotated, page.map_size)
+        Layout::for_story(parts.len(), &status.edges, open_card, annotated, page.map_size)
     } else {
-        Layout::new(parts.len(), &status.edges, open, page.map_size)
+        Layout::new(parts.len(), &status.edges, open_card, page.map_size)
     };
     let Layout { width, height, scale, .. } = layout;
     let card = |index: usize| {

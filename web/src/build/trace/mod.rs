@@ -161,7 +161,9 @@ impl TraceSheet {
     fn axis_length(&self) -> u64 {
         let root = &self.rows[0];
         let length = self.rows.iter().map(|row| row.end() - root.span.start).max().unwrap_or(0);
-        length.min(MAX_AXIS_LENGTH * root.duration()).max(1)
+        // A duplicate or a loss happens in the background, long after the response.
+        let is_about_record = matches!(self.subject, Subject::CountedTwice | Subject::Missing);
+        if is_about_record { length } else { length.min(MAX_AXIS_LENGTH * root.duration()) }.max(1)
     }
 
     /// Traces a request as far as it has come at the cursor. Returns `None` if it has not started by then.

@@ -1,4 +1,4 @@
-//! What a client's isolation level changes in its fetches (`CompletedFetch`).
+//! The effect of a client's isolation level on its fetches (`CompletedFetch`).
 
 use std::sync::Arc;
 

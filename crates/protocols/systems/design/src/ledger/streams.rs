@@ -35,7 +35,7 @@ struct Output {
     awaits_retry: bool,
 }
 
-/// What a job has done since the start of the run.
+/// A job's counts since the start of the run.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct JobCounts {
     /// The records that it has read after having read them before.

@@ -57,10 +57,20 @@ impl Run<'_> {
         let has_work = |part: usize| {
             let is_busy_caller =
                 |caller: usize| parts[caller].calls == Some(part) && stats[caller].rate > 0.0;
-            parts[part].consumes().is_some() || stats[part].rate > 0.0 || (0..parts.len()).any(is_busy_caller)
+            let is_output = parts.iter().any(|job| job.writes_to == Some(part));
+            parts[part].consumes().is_some()
+                || is_output
+                || stats[part].rate > 0.0
+                || (0..parts.len()).any(is_busy_caller)
         };
         let stopped = servers.clone().find(|part| stats[*part].nodes_up == 0 && has_work(*part));
-        let Some(mut part) = saturated.or(failing).or(stopped) else {
+        // A job stops as soon as one of its tasks is down.
+        let is_stalled_job = |part: &usize| {
+            let PartStats { nodes, nodes_up, queued, rate, .. } = stats[*part];
+            parts[*part].category == Category::Processor && nodes_up < nodes && queued > 0 && rate == 0.0
+        };
+        let stalled_job = servers.clone().find(is_stalled_job);
+        let Some(mut part) = saturated.or(failing).or(stopped).or(stalled_job) else {
             let loaded = servers.filter(|part| stats[*part].rate > 0.0 && stats[*part].load.is_some());
             let sentence = match loaded.max_by_key(|part| percent(stats[*part].load)) {
                 Some(part) => Text::new("design-healthy")

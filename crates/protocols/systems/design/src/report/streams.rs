@@ -1,4 +1,4 @@
-//! What has passed through the stream processors.
+//! The totals and the lag of the stream processors.
 
 use netsplit_sim::view::Text;
 

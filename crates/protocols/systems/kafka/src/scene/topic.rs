@@ -72,11 +72,31 @@ fn row(snapshot: &Snapshot<'_>, partition: u32, log: &Log, visible_from: u64) ->
     let mut row = Track::new(header.id(snapshot.seen.plan.name(partition)));
     let read = position(snapshot, partition).min(log.end());
     let open = if log.stable() < log.high { log.stable().max(read) } else { log.end() };
-    row.push(Span::cells(0, read).hue(FIRST_HUE));
-    row.push(Span::bar(read, open).id("lag").fill(Fill::Pending));
-    row.push(Span::bar(open, log.end()).id("held-back").hue(FIRST_HUE).fill(Fill::Hatched));
-    for aborted in log.transactions.aborted(visible_from) {
-        row.push(Span::bar(aborted.first, aborted.marker).id("aborted").fill(Fill::Lost));
+    let mut shown = 0;
+    for (from, to) in aborted_ranges(log, visible_from, open) {
+        row.push(Span::cells(shown, from.min(read)).hue(FIRST_HUE));
+        row.push(Span::bar(shown.max(read), from).id("lag").fill(Fill::Pending));
+        row.push(Span::bar(from, to).id("aborted").fill(Fill::Lost));
+        row.note = Note::new(text!("scene-kafka-legend-aborted"), Tone::Bad);
+        shown = to;
     }
+    row.push(Span::cells(shown, read).hue(FIRST_HUE));
+    row.push(Span::bar(shown.max(read), open).id("lag").fill(Fill::Pending));
+    let held_back = Span::bar(open, log.end()).id("held-back").hue(FIRST_HUE).fill(Fill::Hatched);
+    row.push(held_back.label(text!("scene-kafka-uncommitted")));
     row
+}
+
+/// Returns the ranges between the offsets `from` and `until` that have aborted records, in order. The transactions of
+/// several sinks overlap, so their ranges are merged.
+fn aborted_ranges(log: &Log, from: u64, until: u64) -> Vec<(u64, u64)> {
+    let mut ranges: Vec<(u64, u64)> = Vec::new();
+    for aborted in log.transactions.aborted(from).filter(|aborted| aborted.first < until) {
+        match ranges.last_mut() {
+            Some(later) if later.0 <= aborted.marker => later.0 = later.0.min(aborted.first),
+            _ => ranges.push((aborted.first, until.min(aborted.marker + 1))),
+        }
+    }
+    ranges.reverse();
+    ranges
 }

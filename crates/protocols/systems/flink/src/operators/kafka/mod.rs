@@ -16,7 +16,7 @@ use crate::message::{Attempt, Transaction};
 use crate::process::Context;
 use crate::record::Record;
 
-/// What a task needs to know in order to use Kafka.
+/// The facts from which a sink derives its transactional ids.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Connection {
     /// Keeps the transactional ids of different jobs apart (`transactionalIdPrefix`).
@@ -30,7 +30,7 @@ pub(crate) fn call(attempt: Attempt, request: Request, ctx: &mut Context<'_>) {
     ctx.signal_host(request.encode(attempt));
 }
 
-/// Where a source reads.
+/// A source's connection to the log or to Kafka.
 #[derive(Clone, Debug)]
 pub(crate) enum Input {
     Log(Reader),
@@ -53,7 +53,7 @@ impl Input {
     }
 }
 
-/// Where a sink writes. The methods are those of [`Writer`].
+/// A sink's connection to the store or to Kafka. The methods are those of [`Writer`].
 #[derive(Clone, Debug)]
 pub(crate) enum Output {
     Store(Writer),

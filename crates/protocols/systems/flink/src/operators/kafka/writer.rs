@@ -22,7 +22,7 @@ pub(crate) struct KafkaWriter {
     attempt: Attempt,
     /// The length of the windows, if the results are for windows.
     window: Option<Nanos>,
-    /// What its transactional ids have in common, if it is transactional.
+    /// The common part of its transactional ids, if it is transactional.
     id_prefix: Option<u64>,
     /// The checkpoint in the open transaction's id.
     open: u64,
