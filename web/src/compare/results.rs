@@ -62,7 +62,9 @@ pub fn comparison_results(run: &Run, comparison: &Comparison, location: ResultsL
         .child(el("p").class("hint").child(compared_until))
         .child(el("p").class("hint").child(raw_message("label-same")).child("."));
     let time_series = el("div").class("over").children(charts);
-    Some(el("div").class("res").child(latency_chart(results)).child(time_series).child(numbers))
+    let latency = results.charts.iter().any(|chart| chart.id == "p99").then(|| latency_chart(results));
+    let class = if latency.is_some() { "res" } else { "res clientless" };
+    Some(el("div").class(class).child(latency).child(time_series).child(numbers))
 }
 
 /// Formats a metric with its unit, or as a dash if it has no value.

@@ -1,5 +1,6 @@
 //! The chart: the query's series over the true series. A single series is labeled directly, and several get a legend.
 
+use netsplit_lab::i18n::numbers::HOUR;
 use netsplit_lab::i18n::text::raw_message;
 
 use super::examples::selects_subset;
@@ -165,7 +166,7 @@ fn time_label(time: u64, end: u64) -> String {
         return format::duration(time);
     }
     let mut clock = format::clock(time);
-    if time.is_multiple_of(1_000_000_000) {
+    if time < HOUR && time.is_multiple_of(1_000_000_000) {
         clock.truncate(clock.len() - ".000".len());
     }
     clock

@@ -123,6 +123,7 @@ impl App {
             |time: &str| time.find('.').and_then(|index| time.get(..index)).map(str::to_owned);
         let redraw_all = is_new
             || indicators.clock_color != theme.text
+            || indicators.clock_text.len() != time.len()
             || whole_seconds(&indicators.clock_text) != whole_seconds(&time);
         if redraw_all {
             context.clear_rect(0.0, 0.0, clock_width, height);
@@ -137,7 +138,7 @@ impl App {
         let mut x = 0.0;
         let mut previous = indicators.clock_text.chars();
         for character in time.chars() {
-            let width = if character.is_ascii_digit() { digit_width } else { digit_width * 0.5 };
+            let width = if character.is_ascii_alphanumeric() { digit_width } else { digit_width * 0.5 };
             if previous.next() != Some(character) || redraw_all {
                 if !redraw_all {
                     context.clear_rect(x, 0.0, width, height);

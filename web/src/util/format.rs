@@ -9,14 +9,17 @@ use super::math;
 
 pub use netsplit_lab::i18n::numbers::format_count as count;
 
-/// Formats a time as "00:12.480", as "1:02:03.480" from one hour on, or as "2 d 1:02:03" from two days on.
+/// Formats a time as "00:12.480", as "1:02:03" from one hour on, or as "2 d 1:02" from two days on, so that it
+/// never gets much wider.
 pub fn clock(ns: u64) -> String {
     let ms = ns / 1_000_000;
     let (minutes, seconds, ms) = (ms / 60_000, ms / 1000 % 60, ms % 1000);
     if ns >= 2 * DAY {
-        format_long_time(ns)
+        let mut time = format_long_time(ns);
+        time.truncate(time.len() - ":00".len());
+        time
     } else if ns >= HOUR {
-        format_time(ns)
+        format_long_time(ns)
     } else {
         format!("{minutes:02}:{seconds:02}{}{ms:03}", decimal_separator())
     }
@@ -143,7 +146,8 @@ mod tests {
     #[test]
     fn times_are_formatted_with_units() {
         assert_eq!(clock(12_480_000_000), "00:12.480");
-        assert_eq!(clock(3_723_480_000_000), "1:02:03.480");
+        assert_eq!(clock(3_723_480_000_000), "1:02:03");
+        assert_eq!(clock(12 * DAY + 3_723_480_000_000), "12 d 1:02");
         assert_eq!(time(12_480_000_000), "12.48 s");
         assert_eq!(precise_time(12_480_000_000), "12.480 s");
         assert_eq!(time(182_000_000_000), "3 min 2 s");

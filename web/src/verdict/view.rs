@@ -31,7 +31,7 @@ pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
 
     // A system without clients, such as a batch job, has no requests to count.
     let instance = run.session.as_ref().map(|session| session.experiment().instance());
-    let clientless = instance.filter(|instance| instance.algorithm().operations.is_empty());
+    let clientless = instance.filter(|instance| !instance.has_clients());
     let (invariant_index, correctness) = match latest_invariant_cell(run) {
         Some((index, cell)) => (Some(index), cell),
         None => (None, clientless.map_or(consistency_cell, guarantees_cell)),

@@ -69,6 +69,12 @@ impl Instance {
         self.algorithm
     }
 
+    /// Whether the system serves requests. A batch job, for example, does not.
+    #[must_use]
+    pub fn has_clients(&self) -> bool {
+        !self.algorithm.operations.is_empty()
+    }
+
     /// The values of the algorithm's parameters, without the overrides for single nodes.
     #[must_use]
     pub fn settings(&self) -> &Settings {

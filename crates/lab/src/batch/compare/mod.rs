@@ -172,11 +172,23 @@ impl ChartSpec {
 
 impl Comparison<'_> {
     /// Charts of p99 latency, successful operations and unsuccessful operations, with one line for each run.
+    /// For a system without clients, they show its first few series instead.
     #[must_use]
     pub fn charts(&self) -> Vec<Chart> {
         let a_charts = self.a.time_series().charts();
         let b_charts = self.b.time_series().charts();
         let (a_title, b_title) = self.titles;
+        if !self.a.instance().has_clients() {
+            let pair = |a: Chart| {
+                let b = b_charts.iter().find(|b| b.id == a.id && b.lines.len() == 1)?;
+                let lines = vec![
+                    (a_title.to_owned(), a.lines.first()?.1.clone()),
+                    (b_title.to_owned(), b.lines[0].1.clone()),
+                ];
+                Some(Chart { lines, ..a })
+            };
+            return a_charts.into_iter().filter_map(pair).take(CHARTS.len()).collect();
+        }
         let build_chart = |spec: &ChartSpec| {
             Some(Chart {
                 id: spec.id.to_owned(),
@@ -202,7 +214,12 @@ impl Comparison<'_> {
     /// that both runs have.
     #[must_use]
     pub fn rows(&self) -> Vec<MetricComparison> {
-        compare_metrics(&self.a.report(), &self.b.report())
+        let (a, b) = (self.a.report(), self.b.report());
+        let mut rows = compare_metrics(&a, &b);
+        if !self.a.instance().has_clients() {
+            rows.retain(|row| a.metrics.own.contains_key(&row.id));
+        }
+        rows
     }
 
     /// The grades of every promise that either run has.

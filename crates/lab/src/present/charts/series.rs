@@ -27,6 +27,10 @@ pub(crate) fn charts(experiment: &Experiment) -> Vec<Chart> {
     if frontier >= experiment.duration() && !frontier.is_multiple_of(bucket) {
         bucket_count += 1;
     }
+    // A system without clients has no requests to chart.
+    if !experiment.instance().has_clients() {
+        return algorithm_charts(experiment, bucket, bucket_count);
+    }
     let per_second = |count: u64| count as f64 * 1e9 / bucket as f64;
     let series = |value: &dyn Fn(Option<&Bucket>) -> Option<f64>| -> Vec<Option<f64>> {
         (0..bucket_count).map(|index| value(metrics.buckets.get(index).map(AsRef::as_ref))).collect()

@@ -170,7 +170,7 @@ impl Lookahead {
 
         let moments = document.moments.iter().zip(self.moments());
         let records = experiment.instance().history().records();
-        let has_clients = !experiment.instance().algorithm().operations.is_empty();
+        let has_clients = experiment.instance().has_clients();
         let are_clients_idle = |from: u64, to: u64| {
             let next = records.partition_point(|record| record.time < from);
             has_clients && records.get(next).is_none_or(|record| record.time >= to)
