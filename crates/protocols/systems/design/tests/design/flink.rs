@@ -1,9 +1,12 @@
 //! A Flink job between two Kafka topics, judged from end to end.
 
+use std::ops::Range;
+
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::validate;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::trace::Kind;
 use netsplit_system_design::{Action, EXACTLY_ONCE, Finding, Span};
 use netsplit_testkit::documents::{advance, open, run, run_seed};
 use netsplit_testkit::results::{assert_no_broken_promise, metric, verdict};
@@ -16,6 +19,7 @@ const INPUT: usize = 2;
 const FLINK: usize = 3;
 const OUTPUT: usize = 4;
 const CONSUMER: usize = 5;
+const STEP: Nanos = 100 * MILLISECOND;
 
 /// Users whose 20 clicks a second go through Kafka, Flink and Kafka again to a consumer.
 fn pipeline(sink: &str, isolation: &str, duration: &str, faults: Value) -> Value {
@@ -75,6 +79,42 @@ fn assert_each_consumed_once(experiment: &Experiment, time: Nanos, context: &str
     }
     assert_eq!(verdict(experiment, EXACTLY_ONCE).number, 0, "{context}");
     assert_no_broken_promise(experiment);
+}
+
+/// Runs to the end of `period`, and lists the requests from the first sink that reach a broker during it. A series of
+/// `Produce` requests is listed once.
+fn sink_requests(experiment: &mut Experiment, period: Range<Nanos>) -> Vec<&'static str> {
+    advance(experiment, period.start);
+    experiment.advance_part("counts", u64::MAX);
+    let kinds = experiment.part("counts").expect("a member").instance().algorithm().messages;
+    let mut requests = Vec::new();
+    // The trace keeps only the latest events.
+    for start in period.step_by(STEP as usize) {
+        advance(experiment, start + STEP);
+        let core = run_of(experiment).member(OUTPUT).expect("a member").simulation().core();
+        let arrivals = core.trace.iter().filter(|record| record.kind == Kind::Arrive && record.time >= start);
+        let from_sink = arrivals.filter(|record| core.meta[record.peer as usize].name == "sink1");
+        requests.extend(from_sink.map(|record| kinds[usize::from(record.label)].label));
+    }
+    requests.dedup_by(|next, previous| [*next, *previous] == ["Produce"; 2]);
+    requests
+}
+
+/// The order is that of `ExactlyOnceKafkaWriter` and `KafkaCommitter` in Flink's Kafka connector.
+#[test]
+fn the_sink_sends_its_requests_in_the_order_of_the_real_connector() {
+    const INIT: &str = "InitProducerId";
+    let mut experiment = open(&exactly_once("20s", crash("flink.sink1", "8s", "2s")));
+    // It finds the first transactional id unused, and begins a transaction with it.
+    assert_eq!(sink_requests(&mut experiment, 0..4 * SECOND), [INIT, INIT, "Produce"]);
+    // It begins the next transaction at the barrier, and commits the first when the checkpoint is complete.
+    let mut at_checkpoint = sink_requests(&mut experiment, 4 * SECOND..7 * SECOND);
+    at_checkpoint.retain(|request| *request != "Produce");
+    assert_eq!(at_checkpoint, [INIT, "EndTxn"]);
+    // After the crash, it repeats the commit from its snapshot. It then aborts the open transaction, which takes a
+    // second request while Kafka writes the markers, finds the next id unused, and begins again.
+    let recovery = sink_requests(&mut experiment, 9 * SECOND..12 * SECOND);
+    assert_eq!(recovery, ["EndTxn", INIT, INIT, INIT, INIT, "Produce"]);
 }
 
 #[test]
