@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
+import { isDeepStrictEqual } from 'node:util';
 import { axe } from './axe.mjs';
 import { clickNode, drawn, SOAK, framed, ready, shot, skip, suite } from './support.mjs';
 
@@ -104,7 +105,7 @@ const set = async (page, keys, { algorithm, params = {} }, initialParams) => {
   const list = page.locator('.settings select');
   await page.locator('.settings').waitFor();
   if (!await list.count()) {
-    return enter(page, keys, Object.fromEntries(Object.entries(params).filter(([name, value]) => value !== initialParams[name])));
+    return enter(page, keys, Object.fromEntries(Object.entries(params).filter(([name, value]) => !isDeepStrictEqual(value, initialParams[name]))));
   }
   const entries = await list.locator('option').evaluateAll((all) => all.map((entry) => entry.value));
   const wanted = [algorithm, ...Object.values(params)].find((value) => entries.includes(value));

@@ -5,6 +5,7 @@ use netsplit_lab::scenario::from_value;
 use netsplit_lab::teach::lesson::{Solution, solve};
 use serde_json::{Value, json};
 
+use super::proof_of_work::double_spend_chance;
 use super::searching::STALE_READ_BEFORE_MS;
 use super::{fault, load, open_step};
 
@@ -115,6 +116,13 @@ fn every_number_comes_from_the_run() {
         ("lesson-monitoring", 90.0, 6.0 * 15.0),
         ("lesson-monitoring", 1100.0, 100.0 * f64::round(12.0 * 90.0 / 100.0)),
         ("lesson-monitoring", 1700.0, 100.0 * f64::round(12.0 * 140.0 / 100.0)),
+        // The arrival of the late click, and the clicks between the checkpoint and the crash.
+        ("lesson-batch-and-stream", 17.0, 9.0 + 8.0),
+        ("lesson-batch-and-stream", 1000.0, 100.0 * (30.0 - 20.0)),
+        // The three largest miners' share, the minutes per block without them, and Alice's chance in percent.
+        ("lesson-proof-of-work", 70.0, 30.0 + 25.0 + 15.0),
+        ("lesson-proof-of-work", 33.0, f64::round(10.0 / 0.3)),
+        ("lesson-proof-of-work", 15.6, f64::round(1000.0 * double_spend_chance(0.3, 6)) / 10.0),
         // Two seconds after c2's write at 11 s.
         ("challenge-lost-lock", 13.0, 11.0 + 2.0),
     ];

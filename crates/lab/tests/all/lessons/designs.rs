@@ -7,7 +7,7 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson::{Attempt, SavedRun, StepGrade, grade, opening_scenario, rules_hash};
 use serde_json::{Value, json};
 
-use super::{design_settings, load, open_step, try_step};
+use super::{load, open_step, try_step, with_settings};
 
 const LESSON: &str = "lesson-cascading-failures";
 const SALE: &str = "challenge-flash-sale";
@@ -27,7 +27,7 @@ fn only_the_settings_that_the_solution_names_may_change() {
     ];
     for (id, step, name, value) in shortcuts {
         let (document, lesson) = load(id);
-        let attempt = design_settings(id, step, json!({name: value}));
+        let attempt = with_settings(id, step, json!({name: value}));
         let (_, violation) = try_step(&document, &lesson, step - 1, &attempt);
         assert!(violation.as_ref().is_some_and(|message| message.contains(name)), "{name}: {violation:?}");
     }
@@ -36,7 +36,7 @@ fn only_the_settings_that_the_solution_names_may_change() {
 #[test]
 fn steps_may_be_removed_only_if_the_solution_names_them() {
     let (document, mut lesson) = load(SALE);
-    let attempt = design_settings(SALE, 1, json!({"shop.steps": []}));
+    let attempt = with_settings(SALE, 1, json!({"shop.steps": []}));
     assert!(try_step(&document, &lesson, 0, &attempt).1.is_some());
 
     let solved = lesson.steps[0].goal.as_mut().and_then(|goal| goal.solution.system.as_mut());

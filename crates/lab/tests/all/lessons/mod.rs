@@ -1,18 +1,23 @@
 //! Tests of the built-in lessons and challenges, and the helpers that they share.
 
+mod batch_and_stream;
 mod claims;
 mod deployments;
 mod designs;
 mod monitoring;
+mod proof_of_work;
 mod searching;
 mod solutions;
 mod tools;
 mod wrong_attempts;
 
+use std::ops::RangeInclusive;
+
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{Scenario, from_value, read, to_value};
 use netsplit_lab::teach::lesson::{self, Goal, Lesson, Solution, scenario_at_step, solve};
 use netsplit_lab::{Experiment, gallery};
+use netsplit_testkit::results;
 use serde_json::{Value, json};
 
 fn lessons() -> Vec<(&'static str, Scenario, Lesson)> {
@@ -39,6 +44,43 @@ fn open_step(document: &Scenario, lesson: &Lesson, step_index: usize) -> Experim
     experiment
 }
 
+/// Plays a step's solution, and returns the run at the time when it reaches the goal.
+fn solve_step(document: &Scenario, lesson: &Lesson, step_index: usize) -> Experiment {
+    let goal = lesson.steps[step_index].goal.as_ref().expect("a goal");
+    let (experiment, reached_at) =
+        solve(open_step(document, lesson, step_index), goal, &goal.solution).expect("the edits are valid");
+    assert!(reached_at.is_some(), "step {} is not solved", step_index + 1);
+    experiment
+}
+
+/// Asserts that each metric is within its range in the run that `run_of_step` returns, counting steps from 1.
+fn assert_metrics(
+    id: &str,
+    run_of_step: fn(&Scenario, &Lesson, usize) -> Experiment,
+    claims: &[(usize, &str, RangeInclusive<f64>)],
+) {
+    let (document, lesson) = &load(id);
+    for (step, metric, range) in claims {
+        let value = results::metric(&run_of_step(document, lesson, step - 1), metric);
+        assert!(range.contains(&value), "step {step}: {metric} is {value}");
+    }
+}
+
+/// Lists the settings that the solutions change, in the order of the steps. The page shows a control for each.
+fn changed_settings(document: &Scenario, lesson: &Lesson) -> Vec<String> {
+    let mut names = Vec::new();
+    for (index, step) in lesson.steps.iter().enumerate() {
+        let Some(solved) = step.goal.as_ref().and_then(|goal| goal.solution.system.as_ref()) else {
+            continue;
+        };
+        let initial = open_step(document, lesson, index).scenario().system;
+        assert_eq!(initial.nodes, solved.nodes);
+        let changed = solved.params.iter().filter(|(name, value)| initial.params.get(*name) != Some(*value));
+        names.extend(changed.map(|(name, _)| name.clone()));
+    }
+    names
+}
+
 /// Applies `attempt` in a step. Returns whether it reaches the goal, and the rule that it violates, if any.
 fn try_step(document: &Scenario, lesson: &Lesson, step: usize, attempt: &Value) -> (bool, Option<String>) {
     let goal: &Goal = lesson.steps[step].goal.as_ref().expect("there is something to do");
@@ -51,8 +93,8 @@ fn try_step(document: &Scenario, lesson: &Lesson, step: usize, attempt: &Value) 
     (reached.is_some(), edits.rule_violation(&lesson::tools(lesson, step).0, goal))
 }
 
-/// An attempt that changes these dotted settings of the design in a step, counting steps from 1.
-fn design_settings(id: &str, step: usize, settings: Value) -> Value {
+/// An attempt that changes these settings of the system or design in a step, counting steps from 1.
+fn with_settings(id: &str, step: usize, settings: Value) -> Value {
     let (document, lesson) = load(id);
     let mut system = scenario_at_step(&document, &lesson, step - 1).expect("the step is reachable").system;
     system.params.extend(settings.as_object().expect("an object").clone());

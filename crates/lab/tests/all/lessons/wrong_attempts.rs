@@ -4,7 +4,7 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson::{Lesson, Solution};
 use serde_json::{Value, json};
 
-use super::{cut, design_settings, fault, lessons, partition, try_step};
+use super::{cut, fault, lessons, partition, try_step, with_settings};
 
 /// Asserts that no attempt completes its step.
 ///
@@ -43,11 +43,11 @@ fn a_near_miss_does_not_count() {
     };
     let failover = |patience: &str, timeout: &str, retries: u32| {
         let settings = json!({"db.patience": patience, "shop.1.timeout": timeout, "shop.1.retries": retries});
-        ("challenge-orders-failover", design_settings("challenge-orders-failover", 1, settings), "")
+        ("challenge-orders-failover", with_settings("challenge-orders-failover", 1, settings), "")
     };
     let sale = |workers: u32, timeout: &str, has_key: bool| {
         let settings = json!({"shop.workers": workers, "shop.1.timeout": timeout, "shop.1.retries": 2, "shop.1.idempotency_key": has_key});
-        ("challenge-flash-sale", design_settings("challenge-flash-sale", 1, settings), "")
+        ("challenge-flash-sale", with_settings("challenge-flash-sale", 1, settings), "")
     };
     let misses = [
         // Each of these gets all but one of the settings right.
@@ -142,9 +142,9 @@ fn a_wrong_attempt_does_not_complete_a_step() {
     let action = |kind: &str, node: &str| json!({"actions": [{"at": "0s", "kind": kind, "node": node}]});
     let system = |pattern: &str, algorithm: &str, nodes: u32, params: Value| json!({"system": {"pattern": pattern, "algorithm": algorithm, "nodes": nodes, "params": params}});
     let service = json!({"service": {"kind": "uniform", "min": "40ms", "max": "60ms"}});
-    let shop = |step: usize, settings: Value| {
-        ("lesson-cascading-failures", step, design_settings("lesson-cascading-failures", step, settings), "")
-    };
+    let settings =
+        |id: &'static str, step: usize, values: Value| (id, step, with_settings(id, step, values), "");
+    let shop = |step: usize, values: Value| settings("lesson-cascading-failures", step, values);
     let add_node = |node: &str| json!({"at": "0s", "kind": "add_node", "node": node});
     let two_new_nodes = json!({"actions": [add_node("n5"), add_node("n6")]});
     let attempts = [
@@ -301,6 +301,24 @@ fn a_wrong_attempt_does_not_complete_a_step() {
         ("lesson-monitoring", 6, one_fault(fault("0s", "crash", "app2")), ""),
         ("lesson-monitoring", 7, one_fault(fault("0s", "crash", "prom1")), ""),
         ("lesson-monitoring", 8, one_fault(cut("0s", "c1<>app1")), ""),
+        // The executor has no task left, and the reduce tasks have already fetched its output.
+        ("lesson-batch-and-stream", 2, json!({"actions": [fault("7s", "kill_executor", "host1")]}), ""),
+        settings("lesson-batch-and-stream", 3, json!({"speculation": true, "speculation_multiplier": 6})),
+        settings("lesson-batch-and-stream", 4, json!({"salts": 2})),
+        settings("lesson-batch-and-stream", 4, json!({"speculation_multiplier": 1.5})),
+        settings("lesson-batch-and-stream", 6, json!({"allowed_lateness": "500ms"})),
+        // The job waits for the counter to restart.
+        ("lesson-batch-and-stream", 7, one_fault(fault("0s", "crash", "counter1")), ""),
+        settings("lesson-batch-and-stream", 8, json!({"checkpoint_interval": "7s"})),
+        ("lesson-proof-of-work", 2, one_fault(crash_all(&["m4", "m5", "m6"])), ""),
+        settings("lesson-proof-of-work", 3, json!({"propagation_delay": "5s"})),
+        // The shop does not mine, so it builds no branch.
+        ("lesson-proof-of-work", 5, one_fault(partition("0s", &["s1"])), ""),
+        ("lesson-proof-of-work", 6, one_fault(partition("0s", &["a1"])), "Partition"),
+        settings("lesson-proof-of-work", 7, json!({"confirmations": 8})),
+        // The shop never ships.
+        settings("lesson-proof-of-work", 7, json!({"confirmations": 1000})),
+        settings("lesson-proof-of-work", 8, json!({"attacker_share": 0.4})),
         ("lesson-testing", 2, one_fault(fault("0s", "crash", "n1")), ""),
         // Both followers still hear from the leader.
         ("lesson-testing", 6, one_fault(cut("0s", "n1<>n3")), ""),
