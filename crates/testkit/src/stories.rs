@@ -7,13 +7,27 @@ use std::ops::Range;
 use netsplit_lab::catalog::declarations;
 use netsplit_lab::run::branches::compared_scenario;
 use netsplit_lab::scenario::{self, Scenario};
-use netsplit_lab::{Experiment, gallery};
+use netsplit_lab::{Experiment, default_scenario, gallery};
 use netsplit_sim::time::SECOND;
 
 /// Loads the story with this id.
 pub fn story(id: &str) -> Scenario {
     let entry = gallery().iter().find(|entry| entry.id == id).unwrap_or_else(|| panic!("no story `{id}`"));
     scenario::read(entry.json, declarations::catalog()).unwrap_or_else(|problems| panic!("{id}: {problems}"))
+}
+
+/// Returns an algorithm's default scenario, adjusted so that plenty happens within a few seconds.
+pub fn busy_scenario(pattern: &str, algorithm: &str) -> Scenario {
+    let mut scenario = default_scenario(pattern, algorithm);
+    let params: &[(&str, &str)] = match algorithm {
+        "bitcoin" => &[("block_interval", "100ms"), ("propagation_delay", "0s")],
+        "spark" => &[("map_time", "100ms"), ("executor_startup", "100ms")],
+        _ => &[],
+    };
+    for &(id, value) in params {
+        scenario.system.params.insert(id.to_owned(), value.into());
+    }
+    scenario
 }
 
 /// Loads the scenario that the story with this id is compared with, which usually has the fix for its problem.

@@ -36,7 +36,7 @@ pub fn advice(scenario: &Scenario) -> Vec<Advice> {
 
     // A request through a load balancer takes two round trips.
     let request_time = if algorithm.layout == Layout::Tiers { round_trip * 2.0 } else { round_trip };
-    if (workload.timeout.0 as f64) < request_time {
+    if !algorithm.operations.is_empty() && (workload.timeout.0 as f64) < request_time {
         warn("timeout", "advice-timeout", &[("trip", format_nanos(request_time))]);
     }
     // The remaining rules apply to any system that has parameters with these ids.

@@ -2,18 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::present::causality;
 use netsplit_lab::present::spacetime::{
     EventDot, LogicalTime, SpaceTime, SpaceTimeBuilder, lane_index, space_time,
 };
 use netsplit_lab::scenario::{Duration, Fault, Target};
-use netsplit_lab::{Experiment, default_scenario};
+use netsplit_testkit::stories::busy_scenario;
 
 const END: u64 = 3_000_000_000;
 
 fn run(pattern: &str, algorithm: &str, crash: bool) -> Experiment {
-    let mut scenario = default_scenario(pattern, algorithm);
+    let mut scenario = busy_scenario(pattern, algorithm);
     scenario.duration = Duration(END);
     scenario.network.loss = if algorithm == "raft" { 0.05 } else { 0.0 };
     if crash {

@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
+use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::present::{causality, export, spacetime};
 use netsplit_lab::scenario::{Duration, Fault, Target};
-use netsplit_lab::{Experiment, default_scenario};
 use netsplit_testkit::quick_or_soak;
+use netsplit_testkit::stories::busy_scenario;
 use serde_json::Value;
 
 const END: u64 = 4_000_000_000;
@@ -19,7 +20,7 @@ fn run_all() -> Vec<Experiment> {
         pattern.algorithms.iter().map(|algorithm| (pattern.id.clone(), algorithm.id.clone()))
     });
     let open = |(pattern, algorithm): (String, String)| {
-        let mut scenario = default_scenario(&pattern, &algorithm);
+        let mut scenario = busy_scenario(&pattern, &algorithm);
         scenario.title = "A <run> & \"more\"".to_owned();
         scenario.duration = Duration(END);
         let mut crash = Fault::new(Duration::from_millis(700), "crash");

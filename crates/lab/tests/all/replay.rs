@@ -1,10 +1,11 @@
 //! A run with interactively injected faults equals the replay from its link, and rewinding does not change
 //! it.
 
+use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{Action, Duration, Fault, LinkName, Scenario, Target, catalogue::TargetKind};
-use netsplit_lab::{Experiment, default_scenario};
 use netsplit_testkit::quick_or_soak;
+use netsplit_testkit::stories::busy_scenario;
 use proptest::prelude::*;
 
 const END: u64 = 3_000_000_000;
@@ -58,7 +59,7 @@ fn algorithms() -> Vec<(String, String)> {
 fn scenario(algorithm_index: usize, seed: u64) -> Option<Scenario> {
     let ids = algorithms();
     let (pattern, algorithm) = ids.get(algorithm_index % ids.len().max(1))?;
-    let mut scenario = default_scenario(pattern, algorithm);
+    let mut scenario = busy_scenario(pattern, algorithm);
     scenario.seed = netsplit_lab::scenario::Seed::Number(seed);
     scenario.duration = Duration(END);
     scenario.network.latency = netsplit_lab::scenario::Distribution::Constant(Duration::from_millis(2));

@@ -95,7 +95,8 @@ fn assert_correct_systems_hold(runs: u64, duration: Duration) {
             .collect();
         for algorithm in &algorithms {
             let mut scenario = Scenario::new(algorithm.pattern.id, algorithm.id);
-            scenario.duration = duration;
+            // Bitcoin finds a block only every 600 seconds.
+            scenario.duration = Duration(duration.0 * if algorithm.id == "bitcoin" { 600 } else { 1 });
             let runs = runs.div_ceil(algorithms.len() as u64);
             let Some((seed, violation)) = first_violation(&scenario, &Query::default(), runs) else {
                 eprintln!("{name}, {}: nothing in {runs} runs", algorithm.id);

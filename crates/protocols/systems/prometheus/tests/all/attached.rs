@@ -33,6 +33,7 @@ fn every_system_is_scraped_without_changing_its_run() {
         .filter(|it| !it.has_monitoring() && !it.is_design())
         .chain(designs.map(|entry| stories::story(entry.id)))
     {
+        scenario.duration = scenario.duration.min(Duration::from_secs(600));
         let plain = stories::run_until(&scenario, 3).report();
         scenario.set_monitoring(Some(&Monitoring::for_run(Duration::from_secs(20))));
         let (run, id) = (stories::run_until(&scenario, 3), &scenario.system.algorithm);
