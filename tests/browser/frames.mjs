@@ -105,6 +105,22 @@ const KUBERNETES = {
   },
 };
 
+/** Large runs of the systems that have no clients. Each keeps a whole measurement busy. */
+const large = (name, nodes, speed, duration, system) => ({
+  name, nodes, flying: 0, limit: 16, scenario: { version: 1, title: name, seed: 1, duration, system, view: { speed } },
+});
+const CLIENTLESS = {
+  spark: large('Spark with 1,000 map tasks on 20 hosts', 20, 1, '10m', {
+    pattern: 'data_processing', algorithm: 'spark', nodes: 20, params: { cores: 4, map_tasks: 1000, reduce_tasks: 200, variation: 0.3, repeat: true },
+  }),
+  flink: large('Flink with 10,000 records a second', 9, 1, '10m', {
+    pattern: 'data_processing', algorithm: 'flink', params: { rate: 10000, checkpoint_interval: '10s', sink: 'transactional' },
+  }),
+  bitcoin: large('Bitcoin with 200 miners, at 600 times real time', 200, 600, '2d', {
+    pattern: 'eventual_consistency', algorithm: 'bitcoin', nodes: 200, params: { propagation_delay: '10s' },
+  }),
+};
+
 /** Does the engine keep up with the clock? See the share of real time. */
 const site = (algorithm) => ({
   name: `200 backends at 100,000 requests a second, ${algorithm}`,
@@ -255,6 +271,9 @@ if (!process.env.ONLY || process.env.ONLY === 'raft') await measure(browser, ser
 if (!process.env.ONLY || process.env.ONLY === 'gossip') await measure(browser, server.url, GOSSIP);
 if (!process.env.ONLY || process.env.ONLY === 'kafka') await measure(browser, server.url, KAFKA);
 if (!process.env.ONLY || process.env.ONLY === 'kubernetes') await measure(browser, server.url, KUBERNETES);
+for (const [id, run] of Object.entries(CLIENTLESS)) {
+  if (!process.env.ONLY || process.env.ONLY === id) await measure(browser, server.url, run);
+}
 if (!process.env.ONLY || process.env.ONLY === 'site') {
   for (const algorithm of ['two_choices', 'least_connections']) await measure(browser, server.url, site(algorithm));
 }
