@@ -120,19 +120,21 @@ flink-promise-complete-output = Die Ausgabe überspringt kein Ergebnis, außer w
 flink-promise-commits-in-time = Dauert ein Ausfall länger als der Transaktions-Timeout, verwirft der Speicher vorbereitete Ergebnisse, und sie gehen verloren.
 flink-promise-watermark-order = Solange ein Zähler läuft, sinkt seine Watermark nie und überholt nie die eines aktiven Eingangs.
 flink-promise-counts-late-records = Ein Datensatz wird verworfen, wenn sein Fenster schon gelöscht ist. Welche Datensätze zu spät sind, hängt vom Timing ab. Ein Neustart kann die Zählung daher ändern.
-flink-promise-live = Wenn ein Task ausfällt oder zurückfällt, liest der ganze Job keine Eingabe mehr.
+flink-promise-timely-windows = Eine Partition ohne Datensätze hält die Watermark auf. Kein Fenster schließt, bis sie wieder liefert oder als inaktiv gilt.
 flink-outcome-exactly-once-state = Der Zustand zählt jeden Datensatz einmal
     .not = Der wiederhergestellte Zustand ist falsch
 flink-outcome-exactly-once-output = Kein Ergebnis erscheint doppelt
     .not = Ergebnisse erscheinen doppelt
 flink-outcome-complete-output = Kein Ergebnis wird übersprungen
     .not = Ergebnisse werden übersprungen
-flink-outcome-commits-in-time = Jeder Commit kommt rechtzeitig
+flink-outcome-commits-in-time = Keine Transaktion läuft vor ihrem Commit ab
     .not = Ergebnisse gehen durch einen Timeout verloren
 flink-outcome-watermark-order = Watermarks warten auf jeden Eingang
     .not = Eine Watermark ist falsch
 flink-outcome-counts-late-records = Kein Datensatz wird verworfen
     .not = Verspätete Datensätze werden verworfen
+flink-outcome-timely-windows = Keine stille Partition hält die Fenster auf
+    .not = Eine stille Partition hält die Fenster auf
 members-flink = Flink skaliert einen Job durch einen Neustart. Ändere stattdessen die Parallelität in den Einstellungen.
 
 role-flink-job-manager = JobManager
@@ -212,6 +214,7 @@ flink-warning-heartbeat = Der Heartbeat-Timeout ist nicht länger als das Heartb
 flink-warning-backoff = Der maximale Backoff liegt unter der Wartezeit vor dem Neustart, daher wächst sie nie.
 flink-warning-sources = Es gibt mehr Quellen als Partitionen. Eine Quelle ohne Partition hat keine Watermark, daher schließt ohne Idle-Timeout kein Fenster.
 flink-warning-silent = Es gibt mehr stille Partitionen als Partitionen.
+flink-warning-no-input = Alle Partitionen sind von Anfang an still, daher hat der Job keine Eingabe.
 flink-warning-datagrams = Flink braucht Stream-Verbindungen. Mit Datagrammen lässt ein verlorener oder vertauschter Puffer den Job fehlschlagen.
 invariant-exactly-once-state = Exactly-once-Zustand
 invariant-exactly-once-output = Exactly-once-Ausgabe
@@ -219,6 +222,14 @@ invariant-complete-output = vollständige Ausgabe
 invariant-commits-in-time = Commits vor dem Timeout
 invariant-watermark-order = Reihenfolge der Watermarks
 invariant-counts-late-records = Zählung verspäteter Datensätze
+invariant-timely-windows = pünktliches Schließen der Fenster
+judge-exactly-once-state = Exactly-once-Zustand
+judge-exactly-once-output = Exactly-once-Ausgabe
+judge-complete-output = Vollständige Ausgabe
+judge-commits-in-time = Commits vor dem Timeout
+judge-watermark-order = Reihenfolge der Watermarks
+judge-counts-late-records = Zählung verspäteter Datensätze
+judge-timely-windows = Pünktliches Schließen der Fenster
 breach-flink-skipped =
     { $count ->
         [one] der Job startet von Checkpoint { $checkpoint }, dem ein Datensatz fehlt, den { $task } nicht erneut sendet
@@ -229,7 +240,9 @@ breach-flink-counted-twice =
         [one] der Job startet von Checkpoint { $checkpoint }, der einen Datensatz enthält, den { $task } erneut sendet
        *[other] der Job startet von Checkpoint { $checkpoint }, der { $count } Datensätze enthält, die { $task } erneut sendet
     }
-breach-flink-duplicate = ein Ergebnis wird zum zweiten Mal sichtbar
+breach-flink-duplicate = der Job ging zu Checkpoint { $checkpoint } zurück, las die Klicks seitdem erneut und schrieb ihre Ergebnisse ein zweites Mal
+breach-flink-duplicate-task = nach dem Ausfall von { $task } ging der Job zu Checkpoint { $checkpoint } zurück, las die Klicks seitdem erneut und schrieb ihre Ergebnisse ein zweites Mal
+breach-flink-duplicate-start = der Job hatte für den Neustart keinen Checkpoint, las daher alle Klicks erneut und schrieb ihre Ergebnisse ein zweites Mal
 breach-flink-gap = ein Ergebnis wird sichtbar, aber ein früheres für seine Seite fehlt
 breach-flink-lost =
     { $count ->
@@ -238,7 +251,8 @@ breach-flink-lost =
     }
 breach-flink-watermark-falls = die Watermark sinkt von { $other } auf { $watermark }
 breach-flink-watermark-ahead = die Watermark steht bei { $watermark }, obwohl ein aktiver Eingang erst bei { $other } ist
-breach-flink-late = ein Datensatz kommt an, nachdem sein Fenster gelöscht ist, und wird verworfen
+breach-flink-late = ein Datensatz wird verworfen, weil die Watermark bei { $watermark } steht und sein Fenster schon geschlossen hat
+breach-flink-silent = Partition { $partition } liefert seit { $time } keinen Datensatz, daher steht die Watermark still und kein Fenster kann schließen
 
 scene-flink-source = Quelle
 scene-flink-counter = Zähler
@@ -253,53 +267,76 @@ scene-flink-window-size = Fenster: { $size }
 scene-flink-running-count = zählt laufend
 scene-flink-transactional = transaktional
 scene-flink-plain = einfach
-scene-flink-job-running = Läuft
-scene-flink-job-checkpoint = Läuft, Checkpoint { $number } in Arbeit
-scene-flink-job-restarted =
-    { $count ->
-        [one] Läuft, nach { $count } Neustart
-       *[other] Läuft, nach { $count } Neustarts
+scene-flink-job-running = läuft
+scene-flink-job-checkpoint = läuft, Checkpoint { $number } in Arbeit
+scene-flink-restarted-task =
+    { $operator ->
+        [source] neu gestartet (Quelle { $number } fiel bei { $time } aus)
+        [counter] neu gestartet (Zähler { $number } fiel bei { $time } aus)
+       *[sink] neu gestartet (Senke { $number } fiel bei { $time } aus)
     }
-scene-flink-job-failed = Fehlgeschlagen, kein Neustart
-scene-flink-job-expired = Neustart, Checkpoint abgelaufen
-scene-flink-job-restarting = Neustart, Task fehlgeschlagen
-scene-flink-job-waiting = Job steht, wartet auf { $task }
-scene-flink-job-deploying = Startet Tasks
+scene-flink-restarted-checkpoint = neu gestartet (Checkpoint scheiterte bei { $time })
+scene-flink-restarting-task =
+    { $operator ->
+        [source] startet neu, Quelle { $number } ist ausgefallen
+        [counter] startet neu, Zähler { $number } ist ausgefallen
+       *[sink] startet neu, Senke { $number } ist ausgefallen
+    }
+scene-flink-restarting-checkpoint = startet neu, Checkpoint gescheitert
+scene-flink-job-failed = fehlgeschlagen, kein Neustart
+scene-flink-job-waiting =
+    { $operator ->
+        [source] Job steht, wartet auf Quelle { $number }
+        [counter] Job steht, wartet auf Zähler { $number }
+       *[sink] Job steht, wartet auf Senke { $number }
+    }
+scene-flink-job-deploying = startet Tasks
 scene-flink-lag = { $records } ungelesen
 scene-flink-log-size =
     { $count ->
         [one] { $count } Klick
        *[other] { $count } Klicks
     }
-scene-flink-store-visible = { $visible } sichtbar
-scene-flink-store-pending = { $visible } sichtbar, { $pending } nicht committet
+scene-flink-store-visible =
+    { $count ->
+        [one] { $count } Ergebnis
+       *[other] { $count } Ergebnisse
+    }
+scene-flink-store-pending =
+    { $count ->
+        [one] { $count } Ergebnis, { $pending } nicht committet
+       *[other] { $count } Ergebnisse, { $pending } nicht committet
+    }
 scene-flink-store-duplicates =
     { $count ->
-        [one] { $count } Duplikat
-       *[other] { $count } Duplikate
+        [one] { $count } Duplikat, { $all } Ergebnisse insgesamt
+       *[other] { $count } Duplikate, { $all } Ergebnisse insgesamt
     }
-scene-flink-store-lost = { $lost } verloren
+scene-flink-store-lost = { $lost } verloren, Transaktion abgelaufen
 scene-flink-busy = Ausgelastet
 scene-flink-backpressured = Backpressure
-scene-flink-failed-channel = Fehler, { $peer } ist weg
+scene-flink-failed-channel =
+    { $operator ->
+        [source] Fehler, Quelle { $number } ist weg
+        [counter] Fehler, Zähler { $number } ist weg
+       *[sink] Fehler, Senke { $number } ist weg
+    }
 scene-flink-failed-heartbeat = Fehler, kein Heartbeat
 scene-flink-failed-write = Fehler, Write abgelehnt
-scene-flink-canceled = Abgebrochen
-scene-flink-not-deployed = Kein Task
-scene-flink-aligning = Wartet, { $arrived } von { $all } Barrieren
-scene-flink-snapshot-taken = Snapshot erstellt
-scene-flink-no-barrier = Keine Barriere
-scene-flink-restored = Geladen, Checkpoint { $number }
+scene-flink-canceled = abgebrochen
+scene-flink-not-deployed = kein Task
+scene-flink-aligning = wartet, { $arrived } von { $all } Barrieren
+scene-flink-snapshot-saved = Snapshot gesichert
+scene-flink-restored = geladen, Checkpoint { $number }
 scene-flink-dropped = { $records } verworfen
 scene-flink-counted = { $records } gezählt
 scene-flink-written = { $records } geschrieben
 scene-flink-read = { $records } gelesen
-scene-flink-idle = Inaktiv
-scene-flink-no-partition = Keine Partition
-scene-flink-silent = Still, { $time } ohne Klicks
+scene-flink-idle = inaktiv
+scene-flink-no-partition = keine Partition
+scene-flink-silent = Partition { $partition } still (seit { $time })
 scene-flink-records = Datensätze
-scene-flink-ahead = Vor der Barriere
-scene-flink-behind = Nach der Barriere
+scene-flink-behind = Hinter der Barriere
 scene-flink-overtaken = Überholt
 scene-flink-watermark = Watermark
 scene-flink-barrier = Checkpoint-Barriere
@@ -308,9 +345,9 @@ scene-flink-scale =
         [one] Ein Quadrat ist ein Datensatz
        *[other] Ein Quadrat: bis zu { $count } Datensätze
     }
-scene-flink-blocked = Blockiert, die Barriere ist da
-scene-flink-saved = { $records } überholt, im Checkpoint gesichert
-scene-flink-waits-behind = { $records } davor, die Barriere wartet
+scene-flink-blocked = Blockiert (bis die anderen Barrieren da sind)
+scene-flink-saved = { $records } Datensätze überholt, im Checkpoint gesichert
+scene-flink-waits-behind = { $records } Datensätze vor der Barriere
 scene-flink-full = Voll, der Sender muss warten
 scene-flink-results = Sichtbare Ergebnisse
 scene-flink-watermark-lag = Watermark-Rückstand
@@ -326,7 +363,7 @@ scene-flink-aborted-after = Checkpoint { $number }, verworfen
 scene-flink-running-for = Checkpoint { $number }, bisher
 scene-flink-first = alle { $interval }, bisher keiner
 scene-flink-off = ausgeschaltet
-scene-flink-in-progress = { $done } von { $all } Tasks fertig, läuft nach { $timeout } ab
+scene-flink-in-progress = { $done } von { $all } Tasks fertig, Timeout { $timeout }
 scene-flink-storing = alle Tasks fertig, wird gespeichert
 scene-flink-completed = abgeschlossen, jeder Task hat einen Snapshot
 scene-flink-completed-with =
@@ -337,11 +374,12 @@ scene-flink-completed-with =
 scene-flink-expired = nach { $timeout } abgelaufen
 scene-flink-checkpoint-aborted = abgebrochen
 scene-flink-no-snapshot = kein Snapshot
-scene-flink-awaits-barrier = noch keine Barriere
+scene-flink-awaits-barrier = keine Barriere
 scene-flink-aligning-for = wartet seit { $time }
-scene-flink-uploading = sichert den Snapshot
+scene-flink-uploading = sichert Snapshot
 scene-flink-event-time = Event-Time bei Zähler { $number }
-scene-flink-window-rule = die niedrigste Watermark zählt, sie schließt jedes Fenster, das sie passiert hat
+scene-flink-window-rule = ein Fenster schließt, sobald die niedrigste Watermark sein Ende passiert
+scene-flink-window-rule-single = ein Fenster schließt, sobald die Watermark sein Ende passiert
 scene-flink-saved-state = Stand von Checkpoint { $number }, denn der Task läuft nicht
 scene-flink-state-gone = der Task läuft nicht
 scene-flink-windows = Fenster
@@ -359,14 +397,21 @@ scene-flink-clicks =
        *[other] { $count } Klicks
     }
 scene-flink-late-counted = { $records } verspätet, gezählt
+scene-flink-window-dropped =
+    { $count ->
+        [one] { $count } verworfen, kam bei { $time } an
+       *[other] { $count } verworfen, zuletzt bei { $time }
+    }
 scene-flink-output = Ergebnisse im Speicher
 scene-flink-commit-rule = verborgen, bis ihr Checkpoint abgeschlossen ist
 scene-flink-plain-rule = sichtbar, sobald sie geschrieben sind
 scene-flink-no-results = noch keine Ergebnisse
-scene-flink-visible = Sichtbar
+scene-flink-visible = Ergebnisse
 scene-flink-since = Seit Checkpoint { $number }
 scene-flink-pending = Nicht committet
 scene-flink-pre-committed = Vorbereitet
 scene-flink-timed-out = Abgelaufen
 scene-flink-aborted = Verworfen
 scene-flink-lost = Verloren
+scene-flink-aborted-legend = Verworfen und neu berechnet
+scene-flink-lost-legend = Durch Timeout verloren

@@ -120,19 +120,21 @@ flink-promise-complete-output = The output skips no result, unless that result's
 flink-promise-commits-in-time = If an outage outlasts the transaction timeout, the store aborts pre-committed results, and they are lost.
 flink-promise-watermark-order = While a counter runs, its watermark never falls, and never passes that of an active input.
 flink-promise-counts-late-records = A record is dropped if its window is already gone. Which records are late depends on timing, so a restart can change the counts.
-flink-promise-live = If one task fails or falls behind, the whole job stops reading its input.
+flink-promise-timely-windows = A partition without records holds back the watermark, so no window closes until it delivers again or is marked as idle.
 flink-outcome-exactly-once-state = The state counts each record once
     .not = The restored state is wrong
 flink-outcome-exactly-once-output = No result appears twice
     .not = Results appear twice
 flink-outcome-complete-output = No result is skipped
     .not = Results are skipped
-flink-outcome-commits-in-time = Every commit comes in time
+flink-outcome-commits-in-time = No transaction times out before its commit
     .not = Results are lost to a timeout
 flink-outcome-watermark-order = Watermarks wait for every input
     .not = A watermark is wrong
 flink-outcome-counts-late-records = No record is dropped
     .not = Late records are dropped
+flink-outcome-timely-windows = No silent partition holds up the windows
+    .not = A silent partition holds up the windows
 members-flink = Flink rescales a job by restarting it. Change the parallelism in the settings instead.
 
 role-flink-job-manager = JobManager
@@ -162,7 +164,7 @@ flink-last-barrier = Last barrier
 flink-watermark = Watermark
 flink-offsets = Offset in each partition
 flink-dropped = Dropped late records
-flink-windows = Clicks in each window
+flink-windows = Clicks per window
 flink-counts = Count for each page
 flink-pre-committed = Pre-committed transactions
 flink-replayed = Replayed records
@@ -212,6 +214,7 @@ flink-warning-heartbeat = The heartbeat timeout is not longer than the heartbeat
 flink-warning-backoff = The maximum backoff is below the restart delay, so the delay never grows.
 flink-warning-sources = There are more sources than partitions. A source without a partition has no watermark, so no window closes unless you set an idle timeout.
 flink-warning-silent = There are more silent partitions than partitions.
+flink-warning-no-input = All partitions are silent from the start, so the job has no input.
 flink-warning-datagrams = Flink needs stream links. With datagrams, a lost or reordered buffer fails the job.
 invariant-exactly-once-state = exactly-once state
 invariant-exactly-once-output = exactly-once output
@@ -219,6 +222,14 @@ invariant-complete-output = complete output
 invariant-commits-in-time = commits before the timeout
 invariant-watermark-order = watermark order
 invariant-counts-late-records = counting of late records
+invariant-timely-windows = timely closing of windows
+judge-exactly-once-state = Exactly-once state
+judge-exactly-once-output = Exactly-once output
+judge-complete-output = Complete output
+judge-commits-in-time = Commits before the timeout
+judge-watermark-order = Watermark order
+judge-counts-late-records = Counting of late records
+judge-timely-windows = Timely closing of windows
 breach-flink-skipped =
     { $count ->
         [one] the job restarts from checkpoint { $checkpoint }, which lacks a record that { $task } will not send again
@@ -229,7 +240,9 @@ breach-flink-counted-twice =
         [one] the job restarts from checkpoint { $checkpoint }, which includes a record that { $task } will send again
        *[other] the job restarts from checkpoint { $checkpoint }, which includes { $count } records that { $task } will send again
     }
-breach-flink-duplicate = a result becomes visible for the second time
+breach-flink-duplicate = the job went back to checkpoint { $checkpoint }, replayed the clicks since then, and wrote their results a second time
+breach-flink-duplicate-task = after { $task } failed, the job went back to checkpoint { $checkpoint }, replayed the clicks since then, and wrote their results a second time
+breach-flink-duplicate-start = the job had no checkpoint to restart from, so it replayed all clicks and wrote their results a second time
 breach-flink-gap = a result becomes visible, but an earlier one for its page is missing
 breach-flink-lost =
     { $count ->
@@ -238,7 +251,8 @@ breach-flink-lost =
     }
 breach-flink-watermark-falls = the watermark falls from { $other } to { $watermark }
 breach-flink-watermark-ahead = the watermark is at { $watermark }, although an active input is only at { $other }
-breach-flink-late = a record arrives after its window is gone, and is dropped
+breach-flink-late = a record is dropped, because the watermark is at { $watermark } and has already closed its window
+breach-flink-silent = partition { $partition } has delivered no record for { $time }, so the watermark is stuck and no window can close
 
 scene-flink-source = Source
 scene-flink-counter = Counter
@@ -253,53 +267,76 @@ scene-flink-window-size = { $size } windows
 scene-flink-running-count = running count
 scene-flink-transactional = transactional
 scene-flink-plain = plain
-scene-flink-job-running = Running
-scene-flink-job-checkpoint = Running, checkpoint { $number } in progress
-scene-flink-job-restarted =
-    { $count ->
-        [one] Running, after { $count } restart
-       *[other] Running, after { $count } restarts
+scene-flink-job-running = running
+scene-flink-job-checkpoint = running, checkpoint { $number } in progress
+scene-flink-restarted-task =
+    { $operator ->
+        [source] restarted (Source { $number } failed at { $time })
+        [counter] restarted (Counter { $number } failed at { $time })
+       *[sink] restarted (Sink { $number } failed at { $time })
     }
-scene-flink-job-failed = Job failed, no restart
-scene-flink-job-expired = Restarting, a checkpoint expired
-scene-flink-job-restarting = Restarting, a task failed
-scene-flink-job-waiting = Job is down, waiting for { $task }
-scene-flink-job-deploying = Deploying
+scene-flink-restarted-checkpoint = restarted (a checkpoint failed at { $time })
+scene-flink-restarting-task =
+    { $operator ->
+        [source] restarting, because Source { $number } failed
+        [counter] restarting, because Counter { $number } failed
+       *[sink] restarting, because Sink { $number } failed
+    }
+scene-flink-restarting-checkpoint = restarting, because a checkpoint failed
+scene-flink-job-failed = job failed, no restart
+scene-flink-job-waiting =
+    { $operator ->
+        [source] job is down, waiting for Source { $number }
+        [counter] job is down, waiting for Counter { $number }
+       *[sink] job is down, waiting for Sink { $number }
+    }
+scene-flink-job-deploying = deploying
 scene-flink-lag = { $records } unread
 scene-flink-log-size =
     { $count ->
         [one] { $count } click
        *[other] { $count } clicks
     }
-scene-flink-store-visible = { $visible } visible
-scene-flink-store-pending = { $visible } visible, { $pending } uncommitted
+scene-flink-store-visible =
+    { $count ->
+        [one] { $count } result
+       *[other] { $count } results
+    }
+scene-flink-store-pending =
+    { $count ->
+        [one] { $count } result, { $pending } uncommitted
+       *[other] { $count } results, { $pending } uncommitted
+    }
 scene-flink-store-duplicates =
     { $count ->
-        [one] { $count } duplicate
-       *[other] { $count } duplicates
+        [one] { $count } duplicate, { $all } results in all
+       *[other] { $count } duplicates, { $all } results in all
     }
-scene-flink-store-lost = { $lost } lost
+scene-flink-store-lost = { $lost } lost, their transaction timed out
 scene-flink-busy = Busy
 scene-flink-backpressured = Backpressured
-scene-flink-failed-channel = Failed, lost { $peer }
-scene-flink-failed-heartbeat = Failed, no heartbeat
-scene-flink-failed-write = Failed, write rejected
-scene-flink-canceled = Canceled
-scene-flink-not-deployed = No task
-scene-flink-aligning = Aligning, { $arrived } of { $all } barriers
-scene-flink-snapshot-taken = Snapshot taken
-scene-flink-no-barrier = No barrier yet
-scene-flink-restored = Restored, checkpoint { $number }
+scene-flink-failed-channel =
+    { $operator ->
+        [source] failed, cannot reach Source { $number }
+        [counter] failed, cannot reach Counter { $number }
+       *[sink] failed, cannot reach Sink { $number }
+    }
+scene-flink-failed-heartbeat = failed, no heartbeat
+scene-flink-failed-write = failed, write rejected
+scene-flink-canceled = canceled
+scene-flink-not-deployed = no task
+scene-flink-aligning = aligning, { $arrived } of { $all } barriers
+scene-flink-snapshot-saved = snapshot saved
+scene-flink-restored = restored, checkpoint { $number }
 scene-flink-dropped = { $records } dropped
 scene-flink-counted = { $records } counted
 scene-flink-written = { $records } written
 scene-flink-read = { $records } read
-scene-flink-idle = Idle
-scene-flink-no-partition = No partition
-scene-flink-silent = Silent, { $time } without clicks
+scene-flink-idle = idle
+scene-flink-no-partition = no partition
+scene-flink-silent = partition { $partition } silent (for { $time })
 scene-flink-records = Records
-scene-flink-ahead = Before the barrier
-scene-flink-behind = After the barrier
+scene-flink-behind = Behind the barrier
 scene-flink-overtaken = Overtaken
 scene-flink-watermark = Watermark
 scene-flink-barrier = Checkpoint barrier
@@ -308,9 +345,9 @@ scene-flink-scale =
         [one] One square is one record
        *[other] One square is up to { $count } records
     }
-scene-flink-blocked = Blocked, its barrier has arrived
-scene-flink-saved = { $records } overtaken, saved in the checkpoint
-scene-flink-waits-behind = { $records } ahead, the barrier waits
+scene-flink-blocked = Blocked (until the other barriers arrive)
+scene-flink-saved = { $records } records overtaken, saved in the checkpoint
+scene-flink-waits-behind = { $records } records ahead of the barrier
 scene-flink-full = Full, so the sender has to wait
 scene-flink-results = Visible results
 scene-flink-watermark-lag = Watermark lag
@@ -326,7 +363,7 @@ scene-flink-aborted-after = Checkpoint { $number }, aborted
 scene-flink-running-for = Checkpoint { $number }, so far
 scene-flink-first = one every { $interval }, none so far
 scene-flink-off = turned off
-scene-flink-in-progress = { $done } of { $all } tasks done, expires after { $timeout }
+scene-flink-in-progress = { $done } of { $all } tasks done, timeout { $timeout }
 scene-flink-storing = all tasks done, being stored
 scene-flink-completed = complete, every task has a snapshot
 scene-flink-completed-with =
@@ -339,9 +376,10 @@ scene-flink-checkpoint-aborted = aborted
 scene-flink-no-snapshot = no snapshot
 scene-flink-awaits-barrier = no barrier yet
 scene-flink-aligning-for = aligning for { $time }
-scene-flink-uploading = saving its snapshot
+scene-flink-uploading = saving snapshot
 scene-flink-event-time = Event time at Counter { $number }
-scene-flink-window-rule = the lowest watermark decides, and closes each window that it has passed
+scene-flink-window-rule = a window closes when the lowest watermark passes its end
+scene-flink-window-rule-single = a window closes when the watermark passes its end
 scene-flink-saved-state = as saved in checkpoint { $number }, because the task is not running
 scene-flink-state-gone = the task is not running
 scene-flink-windows = Windows
@@ -359,14 +397,21 @@ scene-flink-clicks =
        *[other] { $count } clicks
     }
 scene-flink-late-counted = { $records } late, counted
+scene-flink-window-dropped =
+    { $count ->
+        [one] { $count } dropped, arrived at { $time }
+       *[other] { $count } dropped, the last at { $time }
+    }
 scene-flink-output = Results in the store
 scene-flink-commit-rule = hidden until their checkpoint completes
 scene-flink-plain-rule = visible as soon as they are written
 scene-flink-no-results = no results yet
-scene-flink-visible = Visible
+scene-flink-visible = Results
 scene-flink-since = Since checkpoint { $number }
 scene-flink-pending = Uncommitted
 scene-flink-pre-committed = Pre-committed
 scene-flink-timed-out = Timed out
 scene-flink-aborted = Aborted
 scene-flink-lost = Lost
+scene-flink-aborted-legend = Aborted and recomputed
+scene-flink-lost-legend = Lost to a timeout

@@ -120,19 +120,21 @@ flink-promise-complete-output = La salida no omite ningún resultado, salvo que 
 flink-promise-commits-in-time = Si una caída dura más que el timeout de transacción, el almacén aborta los resultados preconfirmados y se pierden.
 flink-promise-watermark-order = Mientras un contador se ejecuta, su watermark nunca retrocede ni adelanta al de una entrada activa.
 flink-promise-counts-late-records = Un registro se descarta si su ventana ya no existe. Qué registros llegan tarde depende de los tiempos, así que un reinicio puede cambiar los recuentos.
-flink-promise-live = Si una tarea falla o se queda atrás, todo el job deja de leer su entrada.
+flink-promise-timely-windows = Una partición sin registros retiene el watermark, así que ninguna ventana se cierra hasta que vuelva a entregar o se marque como inactiva.
 flink-outcome-exactly-once-state = El estado cuenta cada registro una vez
     .not = El estado restaurado es incorrecto
 flink-outcome-exactly-once-output = Ningún resultado aparece dos veces
     .not = Hay resultados que aparecen dos veces
 flink-outcome-complete-output = No se omite ningún resultado
     .not = Se omiten resultados
-flink-outcome-commits-in-time = Todos los commits llegan a tiempo
+flink-outcome-commits-in-time = Ninguna transacción caduca antes de su commit
     .not = Se pierden resultados por un timeout
 flink-outcome-watermark-order = Los watermarks esperan a todas las entradas
     .not = Un watermark es incorrecto
 flink-outcome-counts-late-records = No se descarta ningún registro
     .not = Se descartan registros tardíos
+flink-outcome-timely-windows = Ninguna partición silenciosa retiene las ventanas
+    .not = Una partición silenciosa retiene las ventanas
 members-flink = Flink reescala un job reiniciándolo. Cambia el paralelismo en los ajustes.
 
 role-flink-job-manager = JobManager
@@ -212,6 +214,7 @@ flink-warning-heartbeat = El timeout de heartbeat no supera el intervalo de hear
 flink-warning-backoff = El backoff máximo es menor que la espera antes de reiniciar, así que la espera nunca crece.
 flink-warning-sources = Hay más fuentes que particiones. Una fuente sin partición no tiene watermark, así que ninguna ventana se cierra sin un timeout de inactividad.
 flink-warning-silent = Hay más particiones silenciosas que particiones.
+flink-warning-no-input = Todas las particiones están en silencio desde el principio, así que el job no tiene entrada.
 flink-warning-datagrams = Flink necesita enlaces de flujo. Con datagramas, un búfer perdido o desordenado hace fallar el job.
 invariant-exactly-once-state = estado exactamente una vez
 invariant-exactly-once-output = salida exactamente una vez
@@ -219,6 +222,14 @@ invariant-complete-output = salida completa
 invariant-commits-in-time = commits antes del timeout
 invariant-watermark-order = orden de los watermarks
 invariant-counts-late-records = recuento de registros tardíos
+invariant-timely-windows = cierre puntual de las ventanas
+judge-exactly-once-state = Estado exactamente una vez
+judge-exactly-once-output = Salida exactamente una vez
+judge-complete-output = Salida completa
+judge-commits-in-time = Commits antes del timeout
+judge-watermark-order = Orden de los watermarks
+judge-counts-late-records = Recuento de registros tardíos
+judge-timely-windows = Cierre puntual de las ventanas
 breach-flink-skipped =
     { $count ->
         [one] el job se reinicia desde el checkpoint { $checkpoint }, al que le falta un registro que { $task } no reenviará
@@ -229,7 +240,9 @@ breach-flink-counted-twice =
         [one] el job se reinicia desde el checkpoint { $checkpoint }, que incluye un registro que { $task } reenviará
        *[other] el job se reinicia desde el checkpoint { $checkpoint }, que incluye { $count } registros que { $task } reenviará
     }
-breach-flink-duplicate = un resultado se hace visible por segunda vez
+breach-flink-duplicate = el job volvió al checkpoint { $checkpoint }, releyó los clics desde entonces y escribió sus resultados por segunda vez
+breach-flink-duplicate-task = tras el fallo de { $task }, el job volvió al checkpoint { $checkpoint }, releyó los clics desde entonces y escribió sus resultados por segunda vez
+breach-flink-duplicate-start = el job no tenía ningún checkpoint desde el que reiniciarse, así que releyó todos los clics y escribió sus resultados por segunda vez
 breach-flink-gap = un resultado se hace visible, pero falta uno anterior de su página
 breach-flink-lost =
     { $count ->
@@ -238,7 +251,8 @@ breach-flink-lost =
     }
 breach-flink-watermark-falls = el watermark retrocede de { $other } a { $watermark }
 breach-flink-watermark-ahead = el watermark está en { $watermark }, aunque una entrada activa solo está en { $other }
-breach-flink-late = un registro llega cuando su ventana ya no existe y se descarta
+breach-flink-late = se descarta un registro porque el watermark está en { $watermark } y ya ha cerrado su ventana
+breach-flink-silent = la partición { $partition } lleva { $time } sin entregar registros, así que el watermark no avanza y ninguna ventana puede cerrarse
 
 scene-flink-source = Fuente
 scene-flink-counter = Contador
@@ -253,52 +267,75 @@ scene-flink-window-size = ventanas de { $size }
 scene-flink-running-count = acumulado
 scene-flink-transactional = transaccional
 scene-flink-plain = simple
-scene-flink-job-running = En marcha
-scene-flink-job-checkpoint = En marcha, checkpoint { $number } en curso
-scene-flink-job-restarted =
-    { $count ->
-        [one] En marcha, tras { $count } reinicio
-       *[other] En marcha, tras { $count } reinicios
+scene-flink-job-running = en marcha
+scene-flink-job-checkpoint = en marcha, checkpoint { $number } en curso
+scene-flink-restarted-task =
+    { $operator ->
+        [source] reiniciado (Fuente { $number } falló a los { $time })
+        [counter] reiniciado (Contador { $number } falló a los { $time })
+       *[sink] reiniciado (Sumidero { $number } falló a los { $time })
     }
-scene-flink-job-failed = Job fallido, sin reinicio
-scene-flink-job-expired = Reiniciando, caducó un checkpoint
-scene-flink-job-restarting = Reiniciando, falló una tarea
-scene-flink-job-waiting = Job parado, espera a { $task }
-scene-flink-job-deploying = Desplegando
+scene-flink-restarted-checkpoint = reiniciado (un checkpoint falló a los { $time })
+scene-flink-restarting-task =
+    { $operator ->
+        [source] reiniciando, falló Fuente { $number }
+        [counter] reiniciando, falló Contador { $number }
+       *[sink] reiniciando, falló Sumidero { $number }
+    }
+scene-flink-restarting-checkpoint = reiniciando, falló un checkpoint
+scene-flink-job-failed = job fallido, sin reinicio
+scene-flink-job-waiting =
+    { $operator ->
+        [source] job parado, espera a Fuente { $number }
+        [counter] job parado, espera a Contador { $number }
+       *[sink] job parado, espera a Sumidero { $number }
+    }
+scene-flink-job-deploying = desplegando
 scene-flink-lag = { $records } sin leer
 scene-flink-log-size =
     { $count ->
         [one] { $count } clic
        *[other] { $count } clics
     }
-scene-flink-store-visible = visibles: { $visible }
-scene-flink-store-pending = visibles: { $visible }, sin confirmar: { $pending }
+scene-flink-store-visible =
+    { $count ->
+        [one] { $count } resultado
+       *[other] { $count } resultados
+    }
+scene-flink-store-pending =
+    { $count ->
+        [one] { $count } resultado, { $pending } sin confirmar
+       *[other] { $count } resultados, { $pending } sin confirmar
+    }
 scene-flink-store-duplicates =
     { $count ->
-        [one] { $count } duplicado
-       *[other] { $count } duplicados
+        [one] { $count } duplicado, { $all } resultados en total
+       *[other] { $count } duplicados, { $all } resultados en total
     }
-scene-flink-store-lost = perdidos: { $lost }
+scene-flink-store-lost = perdidos: { $lost }, su transacción caducó
 scene-flink-busy = Ocupado
 scene-flink-backpressured = Contrapresión
-scene-flink-failed-channel = Falló, perdió a { $peer }
-scene-flink-failed-heartbeat = Falló, sin heartbeat
-scene-flink-failed-write = Falló, escritura rechazada
-scene-flink-canceled = Cancelada
-scene-flink-not-deployed = Sin tarea
-scene-flink-aligning = Alineando, { $arrived } de { $all } barreras
-scene-flink-snapshot-taken = Snapshot hecho
-scene-flink-no-barrier = Aún sin barrera
-scene-flink-restored = Restaurado, checkpoint { $number }
+scene-flink-failed-channel =
+    { $operator ->
+        [source] falló, no alcanza a Fuente { $number }
+        [counter] falló, no alcanza a Contador { $number }
+       *[sink] falló, no alcanza a Sumidero { $number }
+    }
+scene-flink-failed-heartbeat = falló, sin heartbeat
+scene-flink-failed-write = falló, escritura rechazada
+scene-flink-canceled = cancelado
+scene-flink-not-deployed = sin tarea
+scene-flink-aligning = alineando, { $arrived } de { $all } barreras
+scene-flink-snapshot-saved = snapshot guardado
+scene-flink-restored = restaurado, checkpoint { $number }
 scene-flink-dropped = descartados: { $records }
 scene-flink-counted = contados: { $records }
 scene-flink-written = escritos: { $records }
 scene-flink-read = leídos: { $records }
-scene-flink-idle = Inactiva
-scene-flink-no-partition = Sin partición
-scene-flink-silent = En silencio, { $time } sin clics
+scene-flink-idle = inactivo
+scene-flink-no-partition = sin partición
+scene-flink-silent = partición { $partition } muda (desde hace { $time })
 scene-flink-records = Registros
-scene-flink-ahead = Antes de la barrera
 scene-flink-behind = Tras la barrera
 scene-flink-overtaken = Adelantados
 scene-flink-watermark = Watermark
@@ -308,9 +345,9 @@ scene-flink-scale =
         [one] Un cuadrado es un registro
        *[other] Un cuadrado: hasta { $count } registros
     }
-scene-flink-blocked = Bloqueada, su barrera ya llegó
-scene-flink-saved = { $records } adelantados, guardados en el checkpoint
-scene-flink-waits-behind = { $records } delante, la barrera espera
+scene-flink-blocked = Bloqueada (hasta que lleguen las demás barreras)
+scene-flink-saved = { $records } registros adelantados, guardados en el checkpoint
+scene-flink-waits-behind = { $records } registros antes de la barrera
 scene-flink-full = Lleno, el emisor debe esperar
 scene-flink-results = Resultados visibles
 scene-flink-watermark-lag = Retraso del watermark
@@ -326,7 +363,7 @@ scene-flink-aborted-after = Checkpoint { $number }, abortado
 scene-flink-running-for = Checkpoint { $number }, en curso
 scene-flink-first = uno cada { $interval }, aún ninguno
 scene-flink-off = desactivados
-scene-flink-in-progress = { $done } de { $all } tareas listas, caduca a los { $timeout }
+scene-flink-in-progress = { $done } de { $all } tareas listas, timeout de { $timeout }
 scene-flink-storing = todas las tareas listas, guardándose
 scene-flink-completed = completo, cada tarea tiene un snapshot
 scene-flink-completed-with =
@@ -339,9 +376,10 @@ scene-flink-checkpoint-aborted = abortado
 scene-flink-no-snapshot = sin snapshot
 scene-flink-awaits-barrier = aún sin barrera
 scene-flink-aligning-for = alineando { $time }
-scene-flink-uploading = guardando su snapshot
+scene-flink-uploading = guarda snapshot
 scene-flink-event-time = Tiempo de evento en Contador { $number }
-scene-flink-window-rule = decide el watermark más bajo, que cierra cada ventana que ha superado
+scene-flink-window-rule = una ventana se cierra cuando el watermark más bajo supera su final
+scene-flink-window-rule-single = una ventana se cierra cuando el watermark supera su final
 scene-flink-saved-state = según el checkpoint { $number }, porque la tarea no está en marcha
 scene-flink-state-gone = la tarea no está en marcha
 scene-flink-windows = Ventanas
@@ -359,14 +397,21 @@ scene-flink-clicks =
        *[other] { $count } clics
     }
 scene-flink-late-counted = { $records } con retraso, contado
+scene-flink-window-dropped =
+    { $count ->
+        [one] { $count } descartado, llegó a los { $time }
+       *[other] { $count } descartados, el último a los { $time }
+    }
 scene-flink-output = Resultados en el almacén
 scene-flink-commit-rule = ocultos hasta que se completa su checkpoint
 scene-flink-plain-rule = visibles en cuanto se escriben
 scene-flink-no-results = aún sin resultados
-scene-flink-visible = Visibles
+scene-flink-visible = Resultados
 scene-flink-since = Desde el checkpoint { $number }
 scene-flink-pending = Sin confirmar
 scene-flink-pre-committed = Preconfirmados
 scene-flink-timed-out = Caducados
 scene-flink-aborted = Abortados
 scene-flink-lost = Perdidos
+scene-flink-aborted-legend = Abortados y recalculados
+scene-flink-lost-legend = Perdidos por un timeout

@@ -75,18 +75,60 @@ fn chain_has_converged(experiment: &Experiment) -> Option<bool> {
     Some(*metrics.get("chain_tips")? <= if is_eclipsed { 2.0 } else { 1.0 } && metrics["blocks"] > 0.0)
 }
 
+/// How far a streaming job has come.
+#[derive(Clone, Copy)]
+struct Progress {
+    /// The number of distinct results that it has produced.
+    results: f64,
+    /// The number of records that it has yet to read.
+    lag: f64,
+}
+
+impl Progress {
+    /// The lag of a job that keeps up is at most this.
+    const NORMAL_LAG: f64 = 1000.0;
+
+    /// Returns `None` for a system that runs no streaming job.
+    fn of(experiment: &Experiment) -> Option<Self> {
+        experiment.instance().algorithm().series.iter().find(|series| series.id == "input_lag")?;
+        let metrics = experiment.report().metrics.own;
+        let lag = metrics["input_lag"];
+        Some(Self { results: metrics["results"] - metrics["duplicates"] + metrics["lost_results"], lag })
+    }
+
+    fn without_faults(document: &Value, at: u64) -> Self {
+        let mut document = document.clone();
+        document["faults"] = json!([]);
+        Self::of(&documents::run_until(&document, at)).expect("it is the same job")
+    }
+
+    /// Whether the job has the results of a run without faults, and is catching up unless that run falls behind too.
+    fn has_recovered(self, previous: Option<Self>, usual: Self) -> bool {
+        let is_catching_up =
+            self.lag <= Self::NORMAL_LAG || previous.is_some_and(|previous| self.lag < previous.lag);
+        self.results >= usual.results && (is_catching_up || usual.lag > Self::NORMAL_LAG)
+    }
+}
+
 pub(super) fn check(document: &Value) -> Result<(), String> {
     let scenario = documents::validate(document);
     let perfect = Service { success: 1.0, clients: scenario.workload.clients as usize };
     let mut experiment = documents::open_scenario(&scenario);
     let healed = experiment.faults().iter().map(|fault| fault.to).max().unwrap_or(0);
     let baseline = OnceCell::new();
+    let (usual_progress, mut previous_progress) = (OnceCell::new(), None);
     documents::advance(&mut experiment, healed + MIN_CALM);
     let recovered = loop {
         let service = Service::of_last_window(&experiment);
         let usual = || *baseline.get_or_init(|| Service::without_faults(document, healed + MIN_CALM));
         let is_served = || service.is_as_good_as(perfect) || service.is_as_good_as(usual());
-        if batch_job_has_recovered(&experiment, document)
+        let stream_has_recovered = Progress::of(&experiment).map(|progress| {
+            let usual = *usual_progress.get_or_init(|| Progress::without_faults(document, healed + MIN_CALM));
+            progress.has_recovered(previous_progress.replace(progress), usual)
+                && experiment.remedy().is_none()
+        });
+        if stream_has_recovered
+            .or_else(|| batch_job_has_recovered(&experiment, document))
             .or_else(|| chain_has_converged(&experiment))
             .unwrap_or_else(is_served)
         {

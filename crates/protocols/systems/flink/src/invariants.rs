@@ -5,13 +5,13 @@ use netsplit_parts::record::Invariant;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::small::{Map, Set};
-use netsplit_sim::time::Nanos;
+use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::watch::{Violation, Watch};
 
-use crate::job_manager::{Checkpoint, JobManager, JobState};
+use crate::job_manager::{Cause, Checkpoint, JobManager, JobState};
 use crate::message::Attempt;
-use crate::operators::{Counter, OperatorState};
+use crate::operators::{Counter, Operator, OperatorState, Source};
 use crate::params::Config;
 use crate::process::Process;
 use crate::store::{Fate, Ledger};
@@ -23,6 +23,10 @@ const COMPLETE_OUTPUT: &str = "complete_output";
 const COMMITS_IN_TIME: &str = "commits_in_time";
 const WATERMARK_ORDER: &str = "watermark_order";
 const COUNTS_LATE_RECORDS: &str = "counts_late_records";
+const TIMELY_WINDOWS: &str = "timely_windows";
+
+/// A silent partition counts as holding up the windows after one window's length, but no sooner than this.
+const MIN_STALL: Nanos = 10 * SECOND;
 
 const fn invariant(id: &'static str) -> Invariant {
     Invariant::equivalent_to(id, id)
@@ -35,6 +39,7 @@ pub(crate) const INVARIANTS: &[Invariant] = &[
     invariant(COMMITS_IN_TIME),
     invariant(WATERMARK_ORDER),
     invariant(COUNTS_LATE_RECORDS),
+    invariant(TIMELY_WINDOWS),
 ];
 
 pub(crate) fn promises(settings: &Settings) -> Vec<Promise> {
@@ -55,8 +60,8 @@ pub(crate) fn promises(settings: &Settings) -> Vec<Promise> {
     if config.has_windows() {
         promises.push(Promise { assuming: &[], ..promise(WATERMARK_ORDER, Aspect::Consistency, true) });
         promises.push(promise(COUNTS_LATE_RECORDS, Aspect::Consistency, false));
+        promises.push(promise(TIMELY_WINDOWS, Aspect::Consistency, false));
     }
-    promises.push(promise("live", Aspect::Liveness, false));
     if Topics::of(settings).is_some() {
         // Without the log and the store, only the design can judge the input and the output.
         promises.retain(|promise| {
@@ -88,16 +93,11 @@ fn check_task(config: &Config, checkpoint: &Checkpoint, task: TaskId) -> Option<
     })
 }
 
-fn check_output(ledger: &Ledger) -> [(&'static str, Option<Text>); 3] {
-    let lost = ledger.total(Fate::Lost);
-    [
-        (
-            EXACTLY_ONCE_OUTPUT,
-            (ledger.total(Fate::Duplicate) > 0).then(|| Text::new("breach-flink-duplicate")),
-        ),
-        (COMPLETE_OUTPUT, ledger.has_unexplained_gap().then(|| Text::new("breach-flink-gap"))),
-        (COMMITS_IN_TIME, (lost > 0).then(|| Text::new("breach-flink-lost").with("count", lost))),
-    ]
+/// Looks for a partition whose silence keeps the watermark from advancing.
+fn check_silence(config: &Config, source: &Source) -> Option<Text> {
+    let split = source.quietest_split().filter(|split| split.silence >= config.window.max(MIN_STALL))?;
+    let text = Text::new("breach-flink-silent").with("partition", split.state.partition + 1);
+    Some(text.with("time", Arg::Time(split.silence)))
 }
 
 #[derive(Clone, Debug, Default)]
@@ -106,6 +106,8 @@ pub(crate) struct Invariants {
     restored_attempt: Attempt,
     /// Each counter's attempt and watermark after its previous event.
     watermarks: Map<NodeId, (Attempt, Nanos)>,
+    /// The checkpoint that this attempt started from, and the failure that ended the attempt before it.
+    restart: (Option<u64>, Option<Cause>),
     reported: Set<&'static str>,
 }
 
@@ -115,7 +117,10 @@ impl Invariants {
             return None;
         }
         self.restored_attempt = manager.attempt;
-        let checkpoint = manager.checkpoints.last_completed.as_ref()?;
+        let checkpoint = manager.checkpoints.last_completed.as_ref();
+        self.restart =
+            (checkpoint.map(|checkpoint| checkpoint.id), manager.last_failure.0.map(|(cause, _)| cause));
+        let checkpoint = checkpoint?;
         manager.config.tasks().find_map(|task| check_task(&manager.config, checkpoint, task))
     }
 
@@ -132,6 +137,25 @@ impl Invariants {
         let passed =
             counter.valve.inputs.iter().find(|input| input.is_binding() && input.watermark < watermark)?;
         Some(text("breach-flink-watermark-ahead", passed.watermark))
+    }
+
+    fn explain_duplicate(&self) -> Text {
+        match self.restart {
+            (Some(checkpoint), Some(Cause::Task(task))) => {
+                Text::new("breach-flink-duplicate-task").with("checkpoint", checkpoint).with("task", task)
+            }
+            (Some(checkpoint), _) => Text::new("breach-flink-duplicate").with("checkpoint", checkpoint),
+            (None, _) => Text::new("breach-flink-duplicate-start"),
+        }
+    }
+
+    fn check_output(&self, ledger: &Ledger) -> [(&'static str, Option<Text>); 3] {
+        let lost = ledger.total(Fate::Lost);
+        [
+            (EXACTLY_ONCE_OUTPUT, (ledger.total(Fate::Duplicate) > 0).then(|| self.explain_duplicate())),
+            (COMPLETE_OUTPUT, ledger.has_unexplained_gap().then(|| Text::new("breach-flink-gap"))),
+            (COMMITS_IN_TIME, (lost > 0).then(|| Text::new("breach-flink-lost").with("count", lost))),
+        ]
     }
 
     fn report(
@@ -152,13 +176,20 @@ impl Watch<Process> for Invariants {
                 let restore = self.check_restore(manager);
                 self.report(node, [(EXACTLY_ONCE_STATE, restore)])
             }
-            Process::TaskManager(manager) => {
-                let counter = manager.task.as_ref()?.operator.as_counter()?;
-                let watermark = self.check_watermark(node, manager.attempt, counter);
-                let late = (counter.state.dropped > 0).then(|| Text::new("breach-flink-late"));
-                self.report(node, [(WATERMARK_ORDER, watermark), (COUNTS_LATE_RECORDS, late)])
-            }
-            Process::Store(store) => self.report(node, check_output(&store.ledger)),
+            Process::TaskManager(manager) => match &manager.task.as_ref()?.operator {
+                Operator::Source(source) if manager.topics.is_none() => {
+                    self.report(node, [(TIMELY_WINDOWS, check_silence(&manager.config, source))])
+                }
+                Operator::Counter(counter) => {
+                    let watermark = self.check_watermark(node, manager.attempt, counter);
+                    let late = (counter.state.dropped > 0).then(|| {
+                        Text::new("breach-flink-late").with("watermark", Arg::Time(counter.valve.watermark))
+                    });
+                    self.report(node, [(WATERMARK_ORDER, watermark), (COUNTS_LATE_RECORDS, late)])
+                }
+                Operator::Source(_) | Operator::Sink(_) => None,
+            },
+            Process::Store(store) => self.report(node, self.check_output(&store.ledger)),
             Process::Log(_) => None,
         }
     }

@@ -36,7 +36,6 @@ mod view;
 use std::sync::Arc;
 
 use netsplit_parts::connector::Topics;
-use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole, Value};
 use netsplit_sim::time::SECOND;
@@ -61,7 +60,7 @@ pub static FLINK: Algorithm = Algorithm {
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     roles: ROLES,
-    operations: &[Object::WORK],
+    operations: &[],
     messages: message::Message::KINDS,
     layout: Layout::Tiers,
     hues: Hues::Shards,

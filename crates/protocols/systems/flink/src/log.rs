@@ -2,15 +2,10 @@
 //!
 //! A click is a function of the seed and its position, so the log stores nothing, and faults never change its
 //! contents. The log's wall clock decides how many clicks have arrived.
-//!
-//! The job has no clients. Instead, the clicks of each tick count as one operation, which completes when the sources
-//! have read them. Its latency is therefore the consumer lag.
 
-use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::draw::{self, Purpose};
-use netsplit_sim::history::{Function, Operation, Outcome};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{NodeId, digest};
 
@@ -22,8 +17,6 @@ use crate::record::Record;
 const TICK: Nanos = 100 * MILLISECOND;
 const MAX_FETCH: u64 = 5000;
 const CLICKS: Purpose = Purpose::named("flink.clicks");
-/// Operation numbers hold the incarnation above this many bits.
-const OPERATION_BITS: u32 = 26;
 
 /// The position of the source that reads a partition.
 #[derive(Clone, Copy, Debug, Default, Hash)]
@@ -40,13 +33,10 @@ pub(crate) struct Log {
     config: Arc<Config>,
     draw_key: u64,
     /// The time up to which clicks have been appended.
-    pub time: Nanos,
+    time: Nanos,
     cursors: Vec<Cursor>,
     /// The number of records that sources have gone back by, and therefore read again.
     pub replayed: u64,
-    /// The `time` of each open operation, oldest first.
-    unread_ticks: VecDeque<Nanos>,
-    completed_operations: u64,
 }
 
 impl Log {
@@ -57,8 +47,6 @@ impl Log {
             time: 0,
             cursors: vec![Cursor::default(); config.partitions as usize],
             replayed: 0,
-            unread_ticks: VecDeque::new(),
-            completed_operations: 0,
         }
     }
 
@@ -97,29 +85,11 @@ impl Log {
         self.offsets().map(|(offset, end)| end.saturating_sub(offset)).sum()
     }
 
-    fn operation_number(&self, position: usize, ctx: &Context<'_>) -> u64 {
-        let number =
-            u64::from(ctx.incarnation()) << OPERATION_BITS | (self.completed_operations + position as u64);
-        number % Operation::FIRST_BACKGROUND
-    }
-
     /// Appends the clicks that have arrived, and answers the fetches that wait for them.
     pub fn tick(&mut self, ctx: &mut Context<'_>) {
-        let (clock, before) = (ctx.clock(), self.time);
-        self.time = before.max(clock - clock % TICK);
-        let partitions = 0..self.config.partitions;
-        if partitions
-            .clone()
-            .any(|partition| self.end_at(partition, self.time) > self.end_at(partition, before))
-        {
-            let number = self.operation_number(self.unread_ticks.len(), ctx);
-            ctx.invoke(
-                Operation { number, function: Function::Call, key: 0, value: 0, expected: 0 },
-                ctx.elapsed(),
-            );
-            self.unread_ticks.push_back(self.time);
-        }
-        partitions.for_each(|partition| self.answer(partition, ctx));
+        let clock = ctx.clock();
+        self.time = self.time.max(clock - clock % TICK);
+        (0..self.config.partitions).for_each(|partition| self.answer(partition, ctx));
         ctx.set_timer(TICK - clock % TICK, Timer::Tick);
     }
 
@@ -141,15 +111,6 @@ impl Log {
         }
         *cursor = Cursor { attempt, offset, waiting: Some(from) };
         self.answer(partition, ctx);
-        while let Some(&time) = self.unread_ticks.front()
-            && (0..)
-                .zip(&self.cursors)
-                .all(|(partition, cursor)| cursor.offset >= self.end_at(partition, time))
-        {
-            ctx.complete(self.operation_number(0, ctx), Outcome::Ok(None), 1);
-            self.unread_ticks.pop_front();
-            self.completed_operations += 1;
-        }
     }
 
     fn answer(&mut self, partition: u32, ctx: &mut Context<'_>) {
@@ -163,9 +124,5 @@ impl Log {
 
     pub fn digest(&self) -> u64 {
         digest::hashed(&(self.time, &self.cursors, self.replayed))
-    }
-
-    pub fn heap(&self) -> usize {
-        self.unread_ticks.len() * size_of::<Nanos>()
     }
 }

@@ -149,6 +149,7 @@ pub(crate) fn warnings(setup: &Setup) -> Vec<Text> {
         (config.max_backoff < config.restart_delay && config.has_backoff(), "flink-warning-backoff"),
         (has_unused_source && config.has_windows(), "flink-warning-sources"),
         (config.silent_partitions > config.partitions, "flink-warning-silent"),
+        (config.silent_partitions == config.partitions && config.silent_from == 0, "flink-warning-no-input"),
         (has_datagrams, "flink-warning-datagrams"),
     ];
     warnings.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| Text::new(id)).collect()

@@ -211,7 +211,7 @@ impl Node for Process {
         let growing = match self {
             Self::JobManager(manager) => manager.checkpoints.heap(),
             Self::TaskManager(manager) => manager.task.as_ref().map_or(0, |task| task.heap()),
-            Self::Log(log) => log.heap(),
+            Self::Log(_) => 0,
             // The disk has a second copy.
             Self::Store(store) => 2 * store.ledger.heap(),
         };

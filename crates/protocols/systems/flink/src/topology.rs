@@ -62,6 +62,11 @@ impl Config {
         node_of_slot((first + task.index) as usize)
     }
 
+    /// Returns the task that a node runs.
+    pub fn task_on(&self, node: NodeId) -> TaskId {
+        self.tasks().nth(slot_of(node)).expect("the node is a TaskManager")
+    }
+
     pub fn log(&self) -> NodeId {
         node_of_slot((self.sources + self.counters + self.sinks) as usize)
     }

@@ -10,6 +10,7 @@ use crate::job_manager::{JobManager, JobState, SUBMIT_JOB, SlotState};
 use crate::log::Log;
 use crate::message::TaskState;
 use crate::operators::{CounterState, Operator, OperatorState};
+use crate::params::Config;
 use crate::process::{Job, Process};
 use crate::store::{Fate, Ledger};
 use crate::task::{Task, TaskManager};
@@ -70,7 +71,7 @@ pub(crate) fn overview(job: Job<'_>, is_up: &[bool]) -> ClusterView {
         duplicates: output(&|ledger| ledger.total(Fate::Duplicate)),
         lost_results: output(&|ledger| ledger.total(Fate::Lost)),
         late_records: job.late_records() as f64,
-        checkpoint_duration: number(duration) / MILLISECOND as f64,
+        checkpoint_duration: (number(duration) / MILLISECOND as f64).round(),
         completed_checkpoints: f64::from(checkpoints.completed),
         failed_checkpoints: f64::from(checkpoints.failed),
         job_restarts: f64::from(*restarts),
@@ -79,15 +80,12 @@ pub(crate) fn overview(job: Job<'_>, is_up: &[bool]) -> ClusterView {
     if !is_up[JOB_MANAGER.index()] {
         return view;
     }
-    if let Some(checkpoint) = checkpoints.pending() {
-        view.bands.push((
-            JOB_LANE,
-            localized("phrase-flink-checkpoint", &[("number", &checkpoint.id)]),
-            CHECKPOINT_HUE,
-        ));
-    }
     if *state == JobState::Failed || *state != JobState::Running && *restarts > 0 {
         view.bands.push((JOB_LANE, flink_name(*state).to_owned(), RESTART_HUE));
+    } else if let Some(checkpoint) = &checkpoints.last_completed {
+        // Bands are sampled, and most checkpoints end between two samples. So each band lasts until the next checkpoint.
+        let label = localized("phrase-flink-checkpoint", &[("number", &checkpoint.id)]);
+        view.bands.push((JOB_LANE, label, CHECKPOINT_HUE));
     }
     view.remedy = (*state == JobState::Failed).then(|| Remedy {
         text: Text::new("flink-remedy"),
@@ -170,10 +168,11 @@ fn describe_task_manager(view: &mut NodeView, manager: &TaskManager, status: &No
     view.items.push(Item::Fact("flink-busy", format!("{busy}%")));
     view.items.push(Item::Fact("flink-backpressured", format!("{backpressured}%")));
     view.items.push(Item::Fact("flink-last-barrier", task.barriers.checkpoint.to_string()));
-    describe_operator(view, task, manager.config.has_windows());
+    describe_operator(view, task, &manager.config);
 }
 
-fn describe_operator(view: &mut NodeView, task: &Task, has_windows: bool) {
+fn describe_operator(view: &mut NodeView, task: &Task, config: &Config) {
+    let has_windows = config.has_windows();
     match &task.operator {
         Operator::Source(source) => {
             view.items
@@ -184,8 +183,9 @@ fn describe_operator(view: &mut NodeView, task: &Task, has_windows: bool) {
         Operator::Counter(counter) if has_windows => {
             view.items.push(Item::Fact("flink-watermark", seconds(counter.valve.watermark)));
             view.items.push(Item::Fact("flink-dropped", counter.state.dropped.to_string()));
+            let range = |start: Nanos| format!("{}–{}", start / SECOND, seconds(start + config.window));
             let windows = counter.state.windows.iter().take(MAX_TABLE_ROWS);
-            let rows = windows.map(|(start, window)| row(seconds(*start), window.summary.0.clicks));
+            let rows = windows.map(|(start, window)| row(range(*start), window.summary.0.clicks));
             view.items.push(Item::Table("flink-windows", rows.collect()));
         }
         Operator::Counter(counter) => {

@@ -312,6 +312,7 @@ fn contradictory_settings_get_a_warning() {
         (json!({"unaligned": true}), "no effect"),
         (json!({"sink": "transactional", "checkpoint_interval": "20m"}), "Transactions time out"),
         (json!({"heartbeat.timeout": 5000}), "healthy tasks fail"),
+        (json!({"silent_partitions": 4}), "no input"),
         (json!({"sources": 5}), "more sources than partitions"),
     ] {
         let warnings = documents::open(&document(&params, 1, &json!([]))).diagnostics().setting_warnings();
@@ -354,12 +355,51 @@ fn the_picture_fits_any_parallelism_and_screen() {
 #[test]
 fn screen_readers_learn_what_holds_up_a_checkpoint() {
     let experiment = stories::run_until(&stories::story("flink-backpressure"), 338);
-    let text = describe_board(&experiment.stage_snapshot(&experiment.frame(), None, &[])).join("\n");
+    let text = describe(&experiment);
     for part in
-        ["Counter 2, Aligning, 1 of 2 barriers", "Source 2 → Counter 2: ", "Checkpoint barrier 2", "Full"]
+        ["Counter 2, aligning, 1 of 2 barriers", "Source 2 → Counter 2: ", "Checkpoint barrier 2", "Full"]
     {
         assert!(text.contains(part), "{part}: {text}");
     }
+}
+
+fn describe(experiment: &Experiment) -> String {
+    describe_board(&experiment.stage_snapshot(&experiment.frame(), None, &[])).join("\n")
+}
+
+#[test]
+fn a_silent_partition_is_named_on_the_map_and_in_the_verdict() {
+    let [stuck, idle] = ["0s", "2s"].map(|timeout| {
+        run(&json!({"silent_partitions": 1, "idle_timeout": timeout, "rate": 100}), 12, &json!([]))
+    });
+    assert!(describe(&stuck).contains("Source 2, partition 4 silent"), "{}", describe(&stuck));
+    let found = |experiment| results::verdict(experiment, "timely_windows").found.unwrap_or_default();
+    assert!(found(&stuck).contains("partition 4 has delivered no record"), "{}", found(&stuck));
+    assert_eq!(results::verdict(&idle, "timely_windows").number, 0);
+    assert_eq!(stuck.report().metrics.operations.ok, 0, "the job has no clients");
+}
+
+#[test]
+fn a_duplicate_is_explained_by_its_failure_and_its_checkpoint() {
+    let params = json!({"aggregation": "running", "checkpoint_interval": "2s", "rate": 100});
+    let experiment = run(&params, 8, &json!([fault("crash", "counter1", 5000, 100)]));
+    let found = results::verdict(&experiment, "exactly_once_output").found.expect("a violation");
+    assert!(found.contains("counter1 failed, the job went back to checkpoint 2"), "{found}");
+    let actors = experiment.stage_snapshot(&experiment.frame(), None, &[]).actors;
+    assert_eq!(actors[0].state.text, "restarted (Counter 1 failed at 5 s)");
+}
+
+#[test]
+fn a_task_shows_its_snapshot_as_saved_only_once_the_job_manager_has_it() {
+    let params = json!({"checkpoint_interval": "1s", "snapshot_time": "500ms", "rate": 100});
+    let text = describe(&documents::run_until(&document(&params, 2, &json!([])), 1300 * MILLISECOND));
+    assert!(text.contains("Source 1, saving snapshot") && !text.contains("snapshot saved"), "{text}");
+}
+
+#[test]
+fn the_timeline_shows_every_checkpoint_of_a_long_run() {
+    let experiment = run(&json!({"checkpoint_interval": "2s", "rate": 10}), 301, &json!([]));
+    assert_eq!(experiment.time_series().bands().len() as u64, counter(&experiment, "completed_checkpoints"));
 }
 
 #[test]

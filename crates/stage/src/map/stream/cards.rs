@@ -17,6 +17,8 @@ const SMALL_FONT: Font = regular(11.0);
 const TITLE_HEIGHT: f64 = 12.0;
 const STATE_HEIGHT: f64 = 30.0;
 const LOAD_HEIGHT: f64 = 62.0;
+/// The height from which there is room for a margin below the bar.
+const PADDED_HEIGHT: f64 = 40.0;
 
 fn draw_frame(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
     draw_body(painter, actor, body, false);
@@ -72,6 +74,7 @@ pub(super) fn draw_task(painter: &mut Painter<'_>, actor: &Actor, task: &StreamT
     let room = body.trim(padding, 0.0, padding, 0.0);
     let (title_y, state_y, bar) = match body.height {
         LOAD_HEIGHT.. => (0.18, 0.42, rect(room.x, body.y + body.height * 0.6, room.width, 4.0)),
+        PADDED_HEIGHT.. => (0.24, 0.56, rect(room.x, body.bottom() - 8.0, room.width, 3.0)),
         STATE_HEIGHT.. => (0.25, 0.62, rect(room.x, body.bottom() - 4.5, room.width, 3.0)),
         _ => (0.46, 0.0, rect(room.x, body.bottom() - 3.0, room.width, 2.0)),
     };
@@ -92,7 +95,7 @@ pub(super) fn draw_task(painter: &mut Painter<'_>, actor: &Actor, task: &StreamT
             room.width,
             if is_wide { regular(12.0) } else { SMALL_FONT },
         );
-    } else if actor.state.tone != Tone::Normal || task.load.text.is_empty() {
+    } else {
         draw_state(
             painter,
             actor,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
-use super::{JobManager, JobState, Timer, set_timer};
+use super::{Cause, JobManager, JobState, Timer, set_timer};
 use crate::message::Message;
 use crate::process::{Context, Write, persist};
 use crate::task::TaskSnapshot;
@@ -166,7 +166,7 @@ impl JobManager {
         self.checkpoints.failures_in_a_row += 1;
         if self.checkpoints.failures_in_a_row > self.config.tolerable_failures {
             self.checkpoints.failures_in_a_row = 0;
-            self.fail_over(ctx);
+            self.fail_over(Cause::Checkpoint, ctx);
         } else if self.checkpoints.is_next_due {
             self.request_checkpoint(ctx);
         }

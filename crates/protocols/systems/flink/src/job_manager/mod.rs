@@ -11,6 +11,7 @@ use std::sync::Arc;
 
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::node::TimerId;
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::{NodeId, digest};
@@ -50,6 +51,14 @@ pub(crate) enum JobState {
     Failed,
 }
 
+/// Why the job has failed over.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Cause {
+    /// The task on this node has failed, or cannot be reached.
+    Task(NodeId),
+    Checkpoint,
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct JobManager {
     pub config: Arc<Config>,
@@ -60,6 +69,8 @@ pub(crate) struct JobManager {
     pub checkpoints: Checkpoints,
     failures: Failures,
     pub restarts: u32,
+    /// The cause of the latest failover, and its time on the monotonic clock.
+    pub last_failure: DisplayOnly<Option<(Cause, Nanos)>>,
 }
 
 impl JobManager {
@@ -72,6 +83,7 @@ impl JobManager {
             checkpoints: Checkpoints::default(),
             failures: Failures::default(),
             restarts: 0,
+            last_failure: DisplayOnly(None),
         }
     }
 
@@ -160,7 +172,8 @@ impl JobManager {
     }
 
     /// Cancels all tasks, and asks the restart strategy what comes next.
-    fn fail_over(&mut self, ctx: &mut Context<'_>) {
+    fn fail_over(&mut self, cause: Cause, ctx: &mut Context<'_>) {
+        self.last_failure.0 = Some((cause, ctx.elapsed()));
         self.checkpoints.abort();
         for (index, slot) in
             self.slots.iter_mut().enumerate().filter(|(_, slot)| slot.state != SlotState::Free)

@@ -4,8 +4,8 @@ use netsplit_sim::NodeId;
 use netsplit_sim::node::TimerId;
 use netsplit_sim::view::Text;
 
-use super::{JobManager, Timer, set_timer};
-use crate::message::{Message, Report, TaskState};
+use super::{Cause, JobManager, Timer, set_timer};
+use crate::message::{Failure, Message, Report, TaskState};
 use crate::process::Context;
 use crate::topology::{node_of_slot, slot_of};
 
@@ -64,25 +64,29 @@ impl JobManager {
             }
             _ if report.attempt != self.attempt => {}
             (SlotState::Deploying, TaskState::Running) => slot.state = SlotState::Running,
+            (_, TaskState::Failed(Failure::Channel(peer))) => {
+                self.free_slot(index, "flink-task-failed", peer, ctx)
+            }
             (_, TaskState::Failed(_) | TaskState::Canceled) => {
-                self.free_slot(index, "flink-task-failed", ctx)
+                self.free_slot(index, "flink-task-failed", node_of_slot(index), ctx)
             }
             _ => {}
         }
     }
 
-    /// Frees a slot. If its task was supposed to run, the job fails over, and `reason` is the note that says why.
-    fn free_slot(&mut self, index: usize, reason: &'static str, ctx: &mut Context<'_>) {
+    /// Frees a slot. If its task was supposed to run, the job fails over. `reason` is the note that says why, and
+    /// `culprit` is the node at which the trouble began.
+    fn free_slot(&mut self, index: usize, reason: &'static str, culprit: NodeId, ctx: &mut Context<'_>) {
         let state = std::mem::take(&mut self.slots[index].state);
         if matches!(state, SlotState::Deploying | SlotState::Running) {
             ctx.notable(|| Text::new(reason).with("task", node_of_slot(index)));
-            self.fail_over(ctx);
+            self.fail_over(Cause::Task(culprit), ctx);
         }
     }
 
     pub(super) fn lose_slot(&mut self, index: usize, reason: &'static str, ctx: &mut Context<'_>) {
         self.slots[index].is_alive = false;
-        self.free_slot(index, reason, ctx);
+        self.free_slot(index, reason, node_of_slot(index), ctx);
     }
 
     pub fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {

@@ -70,7 +70,7 @@ impl Counter {
         let dropped_before = self.state.dropped;
         for click in clicks {
             if self.config.has_windows() {
-                self.add_to_window(click, outputs);
+                self.add_to_window(click, outputs, ctx);
             } else {
                 let number = next_number(&mut self.state.results, click.key);
                 outputs.emit(Record { time: 0, number, count: number, ..*click });
@@ -83,13 +83,13 @@ impl Counter {
         }
     }
 
-    fn add_to_window(&mut self, click: &Record, outputs: &mut Outputs) {
+    fn add_to_window(&mut self, click: &Record, outputs: &mut Outputs, ctx: &Context<'_>) {
         let (state, watermark) = (&mut self.state, self.valve.watermark);
         let start = click.time - click.time % self.config.window;
         let end = start + self.config.window;
         if end + self.config.allowed_lateness <= watermark {
             state.dropped += 1;
-            return state.discarded_window(start).add_dropped(click.time);
+            return state.discarded_window(start).add_dropped(click.time, ctx.clock());
         }
         let has_fired = end <= watermark;
         let Pane { count, token, .. } =

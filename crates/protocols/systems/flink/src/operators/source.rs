@@ -102,6 +102,12 @@ impl Source {
         source
     }
 
+    /// Returns the split that has gone longest without a record, among those that are not idle.
+    pub fn quietest_split(&self) -> Option<&Split> {
+        let active = self.splits.iter().zip(&self.valve.inputs).filter(|(_, input)| !input.is_idle);
+        active.map(|(split, _)| split).max_by_key(|split| split.silence)
+    }
+
     fn fetch_if_empty(&mut self, index: usize, ctx: &mut Context<'_>) {
         let split = &mut self.splits[index];
         if split.unread() == 0 {

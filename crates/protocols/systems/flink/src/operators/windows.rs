@@ -19,6 +19,8 @@ pub(crate) struct Summary {
     /// The number of clicks that were counted after the window had fired.
     pub late: u64,
     pub dropped: u64,
+    /// When the latest dropped click arrived.
+    pub dropped_at: Nanos,
     /// The event times of the first dropped clicks.
     pub dropped_samples: Vec<Nanos>,
 }
@@ -35,8 +37,9 @@ impl Summary {
         self.clicks += 1;
     }
 
-    pub(super) fn add_dropped(&mut self, time: Nanos) {
+    pub(super) fn add_dropped(&mut self, time: Nanos, now: Nanos) {
         self.dropped += 1;
+        self.dropped_at = now;
         if self.dropped_samples.len() < MAX_DROPPED_SAMPLES {
             self.dropped_samples.push(time);
         }

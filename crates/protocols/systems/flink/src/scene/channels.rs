@@ -18,9 +18,8 @@ pub(super) fn add_to(graph: &mut StreamGraph, job: Job<'_>, context: &SceneConte
     graph.scale = "scene-flink-scale";
     let is_pending = job.manager.checkpoints.pending().is_some();
     let legend = [
-        (!is_pending, ChannelItem::Ahead(0), "scene-flink-records"),
+        (true, ChannelItem::Ahead(0), "scene-flink-records"),
         (is_pending && config.unaligned, ChannelItem::Overtaken(0), "scene-flink-overtaken"),
-        (is_pending, ChannelItem::Ahead(0), "scene-flink-ahead"),
         (is_pending, ChannelItem::Behind(0), "scene-flink-behind"),
         (config.has_windows(), ChannelItem::Watermark, "scene-flink-watermark"),
         (true, ChannelItem::Barrier(0), "scene-flink-barrier"),

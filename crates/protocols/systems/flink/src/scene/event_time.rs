@@ -47,7 +47,9 @@ pub(super) fn panel(job: Job<'_>, context: &SceneContext<'_>) -> Panel {
     );
     let panel = Panel::new("event-time", BoardKind::Clocks, heading, rows.collect());
     if let Some(counter) = counter {
-        return panel.subtitle(text!("scene-flink-window-rule")).event_time(Some(windows(
+        let rule =
+            if config.sources > 1 { "scene-flink-window-rule" } else { "scene-flink-window-rule-single" };
+        return panel.subtitle(text!(rule)).event_time(Some(windows(
             config,
             &counter.state,
             counter.valve.watermark,
@@ -117,7 +119,10 @@ fn with_contents(chip: Chip, summary: &Summary) -> TimeWindow {
     let note = match (summary.dropped, summary.late) {
         (0, 0) => Note::default(),
         (0, late) => Note::new(text!("scene-flink-late-counted", records = count(late)), Tone::Good),
-        (dropped, _) => Note::new(text!("scene-flink-dropped", records = count(dropped)), Tone::Bad),
+        (dropped, _) => Note::new(
+            text!("scene-flink-window-dropped", count = count(dropped), time = duration(summary.dropped_at)),
+            Tone::Bad,
+        ),
     };
     let mut window =
         TimeWindow::new(chip.detail(text!("scene-flink-clicks", count = count(summary.clicks)))).note(note);

@@ -9,9 +9,10 @@ mod tasks;
 use netsplit_sim::scene::{
     Board, BoardKind, Chip, Counter, NodeLabel, Note, Scene, SceneContext, Tone, count, duration,
 };
-use netsplit_sim::text;
+use netsplit_sim::{NodeId, text};
 
-use crate::job_manager::{CheckpointStatus, JobState, SlotState};
+use crate::job_manager::{Cause, JobState, SlotState};
+use crate::params::Config;
 use crate::process::Job;
 use crate::store::Fate;
 use crate::topology::{JOB_MANAGER, OperatorKind, TaskId, node_of_slot};
@@ -63,25 +64,48 @@ fn title(task: TaskId) -> String {
     text!(id, number = task.index + 1)
 }
 
+/// Returns a message that names the task on a node. Its `time` is optional.
+fn about_task(id: &'static str, config: &Config, node: NodeId, time: &str) -> String {
+    let task = config.task_on(node);
+    text!(id, operator = task.operator.id(), number = task.index + 1, time = time)
+}
+
+/// Says what caused the latest failover. The messages are for a failed task and for a failed checkpoint.
+fn failure(
+    job: Job<'_>,
+    [task_id, checkpoint_id]: [&'static str; 2],
+    context: &SceneContext<'_>,
+) -> Option<String> {
+    let (cause, at) = job.manager.last_failure.0?;
+    let age = context.status(JOB_MANAGER.0).elapsed.saturating_sub(at);
+    let time = duration(context.now().saturating_sub(age));
+    Some(match cause {
+        Cause::Task(node) => about_task(task_id, &job.manager.config, node, &time),
+        Cause::Checkpoint => text!(checkpoint_id, time = time),
+    })
+}
+
 fn job_state(job: Job<'_>, context: &SceneContext<'_>) -> Note {
     let (manager, checkpoints) = (job.manager, &job.manager.checkpoints);
     let awaited = manager.slots.iter().position(|slot| !slot.is_alive || slot.state != SlotState::Free);
-    let has_expired =
-        checkpoints.latest.as_ref().is_some_and(|latest| latest.status == CheckpointStatus::Expired);
     match (manager.state, checkpoints.pending(), awaited) {
         _ if !context.is_up(JOB_MANAGER.0) => Note::default(),
         (JobState::Running, Some(pending), _) => {
             text!("scene-flink-job-checkpoint", number = pending.id).into()
         }
-        (JobState::Running, None, _) if manager.restarts > 0 => {
-            text!("scene-flink-job-restarted", count = manager.restarts).into()
+        (JobState::Running, ..) => {
+            failure(job, ["scene-flink-restarted-task", "scene-flink-restarted-checkpoint"], context)
+                .unwrap_or_else(|| text!("scene-flink-job-running"))
+                .into()
         }
-        (JobState::Running, ..) => text!("scene-flink-job-running").into(),
         (JobState::Failed, ..) => Note::new(text!("scene-flink-job-failed"), Tone::Bad),
-        (JobState::Restarting, ..) if has_expired => Note::new(text!("scene-flink-job-expired"), Tone::Bad),
-        (JobState::Restarting, ..) => Note::new(text!("scene-flink-job-restarting"), Tone::Warning),
+        (JobState::Restarting, ..) => {
+            let text =
+                failure(job, ["scene-flink-restarting-task", "scene-flink-restarting-checkpoint"], context);
+            Note::new(text.unwrap_or_default(), Tone::Warning)
+        }
         (JobState::WaitingForSlots, _, Some(slot)) => Note::new(
-            text!("scene-flink-job-waiting", task = context.name(node_of_slot(slot).0)),
+            about_task("scene-flink-job-waiting", &manager.config, node_of_slot(slot), ""),
             Tone::Warning,
         ),
         (JobState::WaitingForSlots | JobState::Deploying, ..) => text!("scene-flink-job-deploying").into(),
@@ -102,16 +126,19 @@ fn external_labels(job: Job<'_>) -> impl Iterator<Item = NodeLabel> {
     });
     let store = job.ledger().map(|ledger| {
         let state = match (ledger.total(Fate::Lost), ledger.total(Fate::Duplicate), ledger.pending()) {
-            (0, 0, 0) => text!("scene-flink-store-visible", visible = count(ledger.visible())).into(),
-            (0, 0, pending) => text!(
-                "scene-flink-store-pending",
-                visible = count(ledger.visible()),
-                pending = count(pending)
-            )
-            .into(),
-            (0, duplicates, _) => {
-                Note::new(text!("scene-flink-store-duplicates", count = count(duplicates)), Tone::Warning)
+            (0, 0, 0) => text!("scene-flink-store-visible", count = count(ledger.visible())).into(),
+            (0, 0, pending) => {
+                text!("scene-flink-store-pending", count = count(ledger.visible()), pending = count(pending))
+                    .into()
             }
+            (0, duplicates, _) => Note::new(
+                text!(
+                    "scene-flink-store-duplicates",
+                    count = count(duplicates),
+                    all = count(ledger.visible())
+                ),
+                Tone::Warning,
+            ),
             (lost, ..) => Note::new(text!("scene-flink-store-lost", lost = count(lost)), Tone::Bad),
         };
         NodeLabel::new(config.store().0, text!("scene-flink-store")).state(state)
@@ -132,7 +159,10 @@ fn counters(job: Job<'_>, shows_event_time: bool, context: &SceneContext<'_>) ->
         config.tasks_of(OperatorKind::Counter).filter_map(|task| job.task(task)?.operator.as_counter());
     let second = match counters.map(|counter| context.now().saturating_sub(counter.valve.watermark)).max() {
         Some(lag) if shows_event_time && replayed == 0 => {
-            Counter::new(text!("scene-flink-watermark-lag"), duration(lag))
+            // Normally, it is little more than the out-of-orderness bound.
+            let tone =
+                if lag > config.out_of_orderness + config.window { Tone::Warning } else { Tone::Normal };
+            Counter::new(text!("scene-flink-watermark-lag"), duration(lag)).tone(tone)
         }
         _ => Counter::count(text!("scene-flink-replayed"), replayed),
     };

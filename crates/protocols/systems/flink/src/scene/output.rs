@@ -29,7 +29,16 @@ fn uncommitted(phase: Phase) -> Chip {
 
 pub(super) fn legend(config: &Config) -> Vec<Chip> {
     if config.is_transactional() {
-        vec![uncommitted(Phase::Open), settled(Fate::Aborted), settled(Fate::Lost)]
+        let explained = |fate, id: &'static str| {
+            let mut chip = settled(fate);
+            chip.label = text!(id);
+            chip
+        };
+        vec![
+            uncommitted(Phase::Open),
+            explained(Fate::Aborted, "scene-flink-aborted-legend"),
+            explained(Fate::Lost, "scene-flink-lost-legend"),
+        ]
     } else {
         vec![settled(Fate::Duplicate)]
     }

@@ -6,13 +6,13 @@ use netsplit_sim::scene::{
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
 
-use super::{channels, title};
+use super::{about_task, channels, title};
 use crate::message::{Failure, TaskState};
 use crate::operators::{Operator, Source};
 use crate::params::Config;
 use crate::process::Job;
 use crate::task::Task;
-use crate::topology::{OperatorKind, TaskId};
+use crate::topology::{OperatorKind, TaskId, slot_of};
 
 /// How long a card says that its task has been restored.
 const RESTORE_NOTICE: Nanos = 5 * SECOND;
@@ -72,9 +72,9 @@ pub(super) fn label(job: Job<'_>, id: TaskId, context: &SceneContext<'_>) -> Nod
     let node = job.manager.config.node_of(id).0;
     let failed = |text| Note::new(text, Tone::Warning);
     let state = match (job.task(id), job.task_manager(id).state) {
-        (Some(task), _) => running_state(job, task, context.status(node).elapsed),
+        (Some(task), _) => running_state(job, id, task, context.status(node).elapsed),
         (_, TaskState::Failed(Failure::Channel(peer))) => {
-            failed(text!("scene-flink-failed-channel", peer = context.name(peer.0)))
+            failed(about_task("scene-flink-failed-channel", &job.manager.config, peer, ""))
         }
         (_, TaskState::Failed(Failure::JobManagerLost)) => failed(text!("scene-flink-failed-heartbeat")),
         (_, TaskState::Failed(Failure::Write)) => failed(text!("scene-flink-failed-write")),
@@ -84,7 +84,7 @@ pub(super) fn label(job: Job<'_>, id: TaskId, context: &SceneContext<'_>) -> Nod
     NodeLabel::new(node, operator_name(id.operator)).state(state)
 }
 
-fn running_state(job: Job<'_>, task: &Task, now: Nanos) -> Note {
+fn running_state(job: Job<'_>, id: TaskId, task: &Task, now: Nanos) -> Note {
     let (config, barriers) = (&job.manager.config, &task.barriers);
     if barriers.is_aligning(config) {
         let arrived = barriers.arrived.iter().filter(|arrived| **arrived).count();
@@ -94,10 +94,11 @@ fn running_state(job: Job<'_>, task: &Task, now: Nanos) -> Note {
         );
     }
     match (job.manager.checkpoints.pending(), task.restored.0) {
-        (Some(pending), _) if pending.id == barriers.checkpoint => {
-            Note::new(text!("scene-flink-snapshot-taken"), Tone::Good)
+        (Some(pending), _) if pending.snapshot(slot_of(config.node_of(id))).is_some() => {
+            Note::new(text!("scene-flink-snapshot-saved"), Tone::Good)
         }
-        (Some(_), _) => text!("scene-flink-no-barrier").into(),
+        (Some(pending), _) if pending.id == barriers.checkpoint => text!("scene-flink-uploading").into(),
+        (Some(_), _) => text!("scene-flink-awaits-barrier").into(),
         (_, Some((checkpoint, at))) if now - at < RESTORE_NOTICE && barriers.checkpoint == 0 => {
             Note::new(text!("scene-flink-restored", number = checkpoint), Tone::Good)
         }
@@ -105,24 +106,31 @@ fn running_state(job: Job<'_>, task: &Task, now: Nanos) -> Note {
             let processed = count(task.inputs.iter().map(|input| input.processed).sum());
             match &task.operator {
                 Operator::Source(source) => source_state(source),
-                Operator::Counter(counter) if counter.state.dropped > 0 => Note::new(
-                    text!("scene-flink-dropped", records = count(counter.state.dropped)),
-                    Tone::Warning,
-                ),
+                Operator::Counter(counter) if counter.state.dropped > 0 => {
+                    Note::new(text!("scene-flink-dropped", records = count(counter.state.dropped)), Tone::Bad)
+                }
                 Operator::Counter(_) => text!("scene-flink-counted", records = processed).into(),
-                Operator::Sink(_) => text!("scene-flink-written", records = processed).into(),
+                Operator::Sink(_) => {
+                    // The task's own count goes back at a restart, but its writes do not.
+                    let sink = job.ledger().and_then(|ledger| ledger.sinks.get(id.index as usize));
+                    let written = sink.map_or(processed, |sink| count(sink.written()));
+                    text!("scene-flink-written", records = written).into()
+                }
             }
         }
     }
 }
 
 fn source_state(source: &Source) -> Note {
-    let active = source.splits.iter().zip(&source.valve.inputs).filter(|(_, input)| !input.is_idle);
-    match active.map(|(split, _)| split.silence).max() {
+    match source.quietest_split() {
         _ if source.is_idle => text!("scene-flink-idle").into(),
         None => Note::new(text!("scene-flink-no-partition"), Tone::Warning),
-        Some(silence @ NOTABLE_SILENCE..) => {
-            Note::new(text!("scene-flink-silent", time = duration(silence - silence % SECOND)), Tone::Warning)
+        Some(split) if split.silence >= NOTABLE_SILENCE => {
+            let time = duration(split.silence - split.silence % SECOND);
+            Note::new(
+                text!("scene-flink-silent", partition = split.state.partition + 1, time = time),
+                Tone::Warning,
+            )
         }
         Some(_) => text!(
             "scene-flink-read",

@@ -83,6 +83,11 @@ impl SinkLedger {
         self.transactions.iter().map(|transaction| (transaction.phase, transaction.results.size))
     }
 
+    /// Returns the number of results that the sink has written, whatever has become of them.
+    pub fn written(&self) -> u64 {
+        self.totals.iter().copied().chain(self.uncommitted().map(|(_, size)| size)).sum()
+    }
+
     fn account(&mut self, attempt: Attempt, fate: Fate, results: u64) {
         self.totals[fate as usize] += results;
         match self.history.iter_mut().find(|entry| (entry.0, entry.1) == (attempt, fate)) {
