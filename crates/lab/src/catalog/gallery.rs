@@ -37,6 +37,27 @@ static LESSONS: OnceLock<Vec<GalleryEntry>> = OnceLock::new();
 /// The id prefixes that distinguish lessons and challenges from gallery scenarios.
 const LESSON_PREFIXES: [&str; 2] = ["lesson-", "challenge-"];
 
+/// The stories that build on each other, in teaching order. They come after their pattern's other scenarios.
+const STORY_ORDER: [&str; 17] = [
+    "spark-introduction",
+    "spark-late-death",
+    "spark-lineage",
+    "spark-straggler",
+    "spark-skew",
+    "flink-introduction",
+    "flink-exactly-once",
+    "flink-transaction-timeout",
+    "flink-late-event",
+    "flink-silent-partition",
+    "flink-backpressure",
+    "bitcoin-introduction",
+    "bitcoin-partition",
+    "bitcoin-double-spend",
+    "bitcoin-eclipse",
+    "bitcoin-selfish-mining",
+    "bitcoin-difficulty",
+];
+
 /// The gallery section of the language bundle.
 fn gallery_text() -> &'static str {
     let (_messages, gallery) = bundle::sections();
@@ -75,8 +96,9 @@ pub fn gallery() -> &'static [GalleryEntry] {
         let mut entries: Vec<GalleryEntry> =
             text.lines().filter(|line| !is_lesson(line)).filter_map(parse_entry).collect();
         small::sort_by_key(&mut entries, |entry| {
-            ALL_PATTERNS.iter().position(|pattern| pattern.id == entry.pattern).unwrap_or(ALL_PATTERNS.len())
-                as u64
+            let pattern = ALL_PATTERNS.iter().position(|pattern| pattern.id == entry.pattern);
+            let story = STORY_ORDER.iter().position(|id| *id == entry.id).map_or(0, |index| index + 1);
+            (pattern.unwrap_or(ALL_PATTERNS.len()) as u64) << 32 | story as u64
         });
         entries
     })

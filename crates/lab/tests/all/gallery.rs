@@ -59,10 +59,14 @@ fn the_gallery_matches_its_golden_hashes() {
             report.events, operations.ok, operations.failed, operations.timed_out, report.metrics.own
         );
         assert!(report.events > 50, "{id}: hardly anything happens");
-        // A batch job has tasks instead of clients, and a blockchain has blocks.
+        // A batch job has tasks instead of clients, a streaming job has results, and a blockchain has blocks.
         let has_blocks = report.metrics.own.contains_key("fork_rate");
         let finished_tasks = report.metrics.own.get("tasks_finished").copied().unwrap_or_default();
-        assert!(operations.ok > 0 || has_blocks || finished_tasks > 0.0, "{id}: no operation is ok");
+        let has_results = report.metrics.own.contains_key("input_lag") && report.metrics.own["results"] > 0.0;
+        assert!(
+            operations.ok > 0 || has_blocks || has_results || finished_tasks > 0.0,
+            "{id}: no operation is ok"
+        );
         assert!(report.no_effect.is_empty(), "{id}: without effect: {:?}", report.no_effect);
         assert!(
             experiment.event_log().page(None, 1000, 0).rows.iter().all(|entry| !entry.sentence.is_empty()),
@@ -178,4 +182,15 @@ fn each_pattern_has_a_first_screen_whose_metric_reacts_to_its_button() {
     let mut expected: Vec<&str> = catalog.patterns.iter().map(|pattern| pattern.id.as_str()).collect();
     expected.sort_unstable();
     assert_eq!(patterns, expected);
+}
+
+#[test]
+fn stories_that_build_on_each_other_start_with_their_introduction() {
+    let stories: Vec<_> = gallery().iter().filter(|entry| entry.json.contains("\"moments\"")).collect();
+    for system in ["spark", "flink", "bitcoin"] {
+        let first = stories.iter().position(|entry| entry.algorithm == system).expect("it has stories");
+        assert_eq!(stories[first].id, format!("{system}-introduction"));
+        let mut later = stories[first..].iter().skip_while(|entry| entry.algorithm == system);
+        assert!(later.all(|entry| entry.algorithm != system), "{system}'s stories are not consecutive");
+    }
 }
