@@ -11,7 +11,8 @@ const MIN_PREFIX_BYTES: usize = 4;
 /// Returns the problem that `name` is not among the `known` names, with a suggestion if one is similar.
 /// `noun_id` is the message id of the kind of name.
 pub(crate) fn unknown_name(code: &str, path: &str, noun_id: &str, name: &str, known: &[&str]) -> Problem {
-    let suggestion = nearest(name, known);
+    // A number that is out of range is not a typo.
+    let suggestion = nearest(name, known).filter(|_| !name.bytes().all(|byte| byte.is_ascii_digit()));
     let name = excerpt(name);
     let message = match &suggestion {
         Some(suggestion) => ProblemMessage::new(
