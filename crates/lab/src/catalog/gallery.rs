@@ -42,7 +42,7 @@ const STORY_ORDER: [&str; 17] = [
     "spark-introduction",
     "spark-late-death",
     "spark-lineage",
-    "spark-straggler",
+    "spark-one-straggler",
     "spark-skew",
     "flink-introduction",
     "flink-exactly-once",
