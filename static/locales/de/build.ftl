@@ -247,6 +247,14 @@ build-badge-missing = { $count ->
 }
 build-exactly-once = Bisher genau einmal
 build-no-duplicates = Beim Consumer ist kein Record doppelt, und keiner fehlt.
+build-job-failed = Job fehlgeschlagen
+build-job-remedy = Die Neustartstrategie von { $job } erlaubt keinen Neustart. Ohne Checkpoints ist das der Standard.
+build-undelivered =
+    { $count ->
+        [one] { $count } Record ist überfällig
+       *[other] { $count } Records sind überfällig
+    }
+build-undelivered-detail = Der Consumer hat keine Duplikate, wartet aber noch auf Ergebnisse.
 build-found-duplicates = { $count ->
     [one] { $count } Record wurde doppelt gezählt
    *[other] { $count } Records wurden doppelt gezählt

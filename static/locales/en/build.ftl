@@ -244,6 +244,14 @@ build-badge-duplicates = { $count ->
 build-badge-missing = { $count } missing
 build-exactly-once = Exactly once so far
 build-no-duplicates = The consumer has no duplicate or missing records.
+build-job-failed = Job failed
+build-job-remedy = The restart strategy of { $job } allows no restart, which is the default without checkpoints.
+build-undelivered =
+    { $count ->
+        [one] { $count } record is overdue
+       *[other] { $count } records are overdue
+    }
+build-undelivered-detail = The consumer has no duplicates, but is still waiting for results.
 build-found-duplicates = { $count ->
     [one] { $count } record was counted twice
    *[other] { $count } records were counted twice

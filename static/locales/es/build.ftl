@@ -259,6 +259,14 @@ build-badge-missing = { $count ->
 }
 build-exactly-once = Exactamente una vez, por ahora
 build-no-duplicates = El consumidor no tiene registros duplicados ni perdidos.
+build-job-failed = Job fallido
+build-job-remedy = La estrategia de { $job } no permite reiniciar, que es lo predeterminado sin checkpoints.
+build-undelivered =
+    { $count ->
+        [one] { $count } registro atrasado
+       *[other] { $count } registros atrasados
+    }
+build-undelivered-detail = El consumidor no tiene duplicados, pero sigue esperando resultados.
 build-found-duplicates = { $count ->
     [one] { $count } registro se contó dos veces
    *[other] { $count } registros se contaron dos veces

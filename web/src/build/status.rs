@@ -3,7 +3,7 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::catalog::ids::Mark;
-use netsplit_lab::i18n::text::{render_text, translate_count};
+use netsplit_lab::i18n::text::{render_text, translate, translate_count};
 use netsplit_lab::run::design::{Effect, Finding, PartStats, Run, Span, SpanKind};
 use netsplit_lab::scenario::design::{Category, Design, StepKind};
 use netsplit_lab::scenario::document::System;
@@ -80,6 +80,8 @@ pub struct Status {
     pub bottleneck: Option<usize>,
     /// The indices of the service whose workers are stuck waiting for that part, and of their step.
     pub blocked: Option<(usize, usize)>,
+    /// The names of the jobs that have failed, and wait to be submitted again.
+    pub failed_jobs: Vec<String>,
     /// The sentence that names the bottleneck.
     pub headline: String,
     pub dots: Vec<Dot>,
@@ -137,6 +139,8 @@ impl Status {
         self.wire_faults = self.edges.iter().map(|edge| is_faulty(&frame, &run, edge)).collect();
         self.holdings = (0..self.parts.len()).map(|part| holding(&run, part, &self.parts[part])).collect();
         self.findings = self.locate_findings(experiment, &run);
+        let failed_jobs = (0..self.parts.len()).filter(|part| run.has_job_failed(*part));
+        self.failed_jobs = failed_jobs.map(|part| self.design.parts[part].name.clone()).collect();
         let bottleneck = run.bottleneck();
         (self.bottleneck, self.blocked) = (bottleneck.part, bottleneck.blocked);
         self.headline = render_text(&bottleneck.sentence, |_| String::new());
@@ -216,6 +220,9 @@ impl Status {
 
 /// Describes the version, the locks, the outbox rows, the compensations or the records of a part, whichever it has.
 fn holding(run: &Run<'_>, part: usize, stats: &PartStats) -> Option<(String, bool)> {
+    if run.has_job_failed(part) {
+        return Some((translate("build-job-failed", &[]), true));
+    }
     if let Some(version) = run.version(part) {
         let message_id = if version.is_stale { "build-holds-stale" } else { "build-holds-version" };
         return Some((translate_count(message_id, version.number as u64), version.is_stale));

@@ -1,7 +1,6 @@
 //! Handles the Build page's messages, and keeps the editor up to date with the run.
 
 use netsplit_lab::catalog::design::designs;
-use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::design::Design;
@@ -13,6 +12,7 @@ use super::map::spotlight::{CALLOUT_ID, part_to_open};
 use super::model::{BuildMsg, Editor, can_edit};
 use super::trace;
 use super::trace::update::TraceMsg;
+use super::verdict::grade_part;
 use crate::app::App;
 use crate::browser;
 use crate::faults::tool::Hit;
@@ -234,7 +234,7 @@ fn grade_parts(editor: &mut Editor, session: &Session, wall_ms: f64) {
         return;
     }
     let has_caught_up = wanted.iter().all(|name| experiment.advance_part(name, GRADING_STEPS));
-    let grade = |name: &str| Some((name.to_owned(), check_declared(&*experiment.part(name)?, GRADING_STEPS)));
+    let grade = |name: &str| Some((name.to_owned(), grade_part(&*experiment.part(name)?, GRADING_STEPS)));
     editor.part_verdicts = wanted.into_iter().filter_map(grade).collect();
     editor.parts_graded_at = (wall_ms, if has_caught_up { experiment.events() } else { u64::MAX });
 }

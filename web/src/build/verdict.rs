@@ -1,5 +1,7 @@
 //! The verdict strip of a design, and the verdicts of single parts.
 
+use netsplit_lab::check::promises::check_declared;
+use netsplit_lab::i18n::labels::promise_outcome;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::run::design::{CHARGED_ONCE, EXACTLY_ONCE};
 use netsplit_lab::{CheckResult, Experiment, Grade};
@@ -65,6 +67,13 @@ fn findings_cell(experiment: &Experiment) -> (VerdictCell, Option<Subject>) {
             Some(subject),
         );
     }
+    if let Some(count) = experiment.design().map(|run| run.overdue_records()).filter(|count| *count > 0) {
+        let title = translate_count("build-undelivered", count);
+        return (
+            cell(Tone::Warn, "i-warn", title.clone(), title, translate("build-undelivered-detail", &[])),
+            None,
+        );
+    }
     let promises = experiment.design().map(|run| run.design().promises()).unwrap_or_default();
     let has = |id: &str| promises.iter().any(|promise| promise.id == id);
     let (tone, title, detail) = match (promises.is_empty(), has(CHARGED_ONCE)) {
@@ -76,6 +85,17 @@ fn findings_cell(experiment: &Experiment) -> (VerdictCell, Option<Subject>) {
     let [title, short_title, detail] =
         [title, "build-no-data-lost-short", detail].map(|id| translate(id, &[]));
     (cell(tone, "i-ok", title, short_title, detail), None)
+}
+
+/// Checks a part's own guarantees. One that has no name gets its statement as its title.
+pub fn grade_part(part: &Experiment, step_budget: u64) -> Vec<CheckResult> {
+    let mut results = check_declared(part, step_budget);
+    for result in results.iter_mut().filter(|result| result.title == result.id.replace('_', " ")) {
+        if let Some(statement) = promise_outcome(part.instance().algorithm(), &result.id, true) {
+            result.title = statement;
+        }
+    }
+    results
 }
 
 /// Renders one line about a part's own guarantees: the most serious violation, or that all of them hold.

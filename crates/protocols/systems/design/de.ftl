@@ -228,12 +228,19 @@ scene-design-stale-reads = Veraltete Treffer
 
 # Stream processing.
 design-kind-processor = Stream-Prozessor
-design-job-down = { $part } ist die Ursache: { $down } von { $nodes } Knoten sind abgestürzt oder pausiert, und { $job } hat { $queued } Records noch nicht gelesen.
+design-job-down = { $part } ist die Ursache: { $down } von { $nodes } Knoten sind ausgefallen, und { $queued } Records warten.
 design-job-behind = { $job } ist der Engpass: { $queued } Records warten im Eingabe-Topic.
-design-job-no-input = { $job } hat keine Eingabe und tut deshalb nichts. Verbinde eine Kafka-Komponente damit (reads_from).
+design-job-failed = Der Job in { $job } ist fehlgeschlagen und startet nicht neu, daher staut sich seine Eingabe.
+design-job-overdue =
+    { $count ->
+        [one] { $consumer } wartet seit mehr als { $time } auf das Ergebnis von { $count } Record.
+       *[other] { $consumer } wartet seit mehr als { $time } auf die Ergebnisse von { $count } Records.
+    }
+design-job-no-input = { $job } hat keine Eingabe und tut deshalb nichts. Verbinde eine Kafka-Komponente damit.
 design-job-transaction-timeout = { $topic } bricht Transaktionen nach { $timeout } ab, aber { $job } hält jede bis zum nächsten Checkpoint offen. Verkürze das Checkpoint-Intervall oder erhöhe transaction.timeout.ms.
 design-promise-exactly-once-end-to-end = Der Consumer der Ergebnisse erhält jeden bestätigten Record genau einmal.
 invariant-exactly-once-end-to-end = genau einmal von Ende zu Ende
+judge-exactly-once-end-to-end = Exactly-once von Ende zu Ende
 breach-design-counted-twice = der Consumer hat ein zweites Ergebnis erhalten, das den Record von Anfrage { $request } zählt
 breach-design-redelivered = der Consumer ist zu seinem committeten Offset zurückgekehrt und hat das Ergebnis von Anfrage { $request } erneut verarbeitet
 breach-design-missing = der Record von Anfrage { $request } wurde bestätigt, aber der Consumer hat spätere Ergebnisse für denselben Schlüssel ohne ihn erhalten

@@ -228,12 +228,19 @@ scene-design-stale-reads = Stale cache hits
 
 # Stream processing.
 design-kind-processor = Stream processor
-design-job-down = { $part } is the root cause: it has { $down } of { $nodes } nodes crashed or paused, and { $job } has not read { $queued } of its records yet.
+design-job-down = { $part } is the root cause: with { $down } of its { $nodes } nodes down, { $queued } records are waiting.
 design-job-behind = { $job } is the bottleneck: { $queued } records are waiting in its input topic.
-design-job-no-input = { $job } has no input, so it does nothing. Connect a Kafka part to it (reads_from).
+design-job-failed = The job in { $job } has failed and will not restart, so its input is piling up.
+design-job-overdue =
+    { $count ->
+        [one] { $consumer } has been waiting more than { $time } for the result of { $count } record.
+       *[other] { $consumer } has been waiting more than { $time } for the results of { $count } records.
+    }
+design-job-no-input = { $job } has no input, so it does nothing. Connect a Kafka part to it.
 design-job-transaction-timeout = { $topic } aborts transactions after { $timeout }, but { $job } keeps each one open until its next checkpoint. Shorten the checkpoint interval, or raise transaction.timeout.ms.
 design-promise-exactly-once-end-to-end = The consumer of the results receives each acknowledged record exactly once.
 invariant-exactly-once-end-to-end = exactly once from end to end
+judge-exactly-once-end-to-end = End-to-end exactly-once delivery
 breach-design-counted-twice = the consumer received a second result that counts the record of request { $request }
 breach-design-redelivered = the consumer went back to its committed offset and processed the result of request { $request } again
 breach-design-missing = the record of request { $request } was acknowledged, but the consumer has received later results for its key without it

@@ -228,12 +228,19 @@ scene-design-stale-reads = Aciertos obsoletos
 
 # Stream processing.
 design-kind-processor = Procesador de flujos
-design-job-down = { $part } es la causa: tiene { $down } de { $nodes } nodos caídos o en pausa, y a { $job } le faltan { $queued } registros por leer.
+design-job-down = { $part } es la causa: tiene { $down } de { $nodes } nodos caídos, y hay { $queued } registros en espera.
 design-job-behind = { $job } es el cuello de botella: { $queued } registros esperan en su topic de entrada.
-design-job-no-input = { $job } no tiene entrada, así que no hace nada. Conéctale un componente Kafka (reads_from).
+design-job-failed = El job de { $job } ha fallado y no se reiniciará, así que su entrada se acumula.
+design-job-overdue =
+    { $count ->
+        [one] { $consumer } lleva más de { $time } esperando el resultado de { $count } registro.
+       *[other] { $consumer } lleva más de { $time } esperando los resultados de { $count } registros.
+    }
+design-job-no-input = { $job } no tiene entrada, así que no hace nada. Conéctale un componente Kafka.
 design-job-transaction-timeout = { $topic } aborta las transacciones tras { $timeout }, pero { $job } mantiene cada una abierta hasta su siguiente checkpoint. Acorta el intervalo entre checkpoints o aumenta transaction.timeout.ms.
 design-promise-exactly-once-end-to-end = El consumidor de los resultados recibe cada registro confirmado exactamente una vez.
 invariant-exactly-once-end-to-end = exactamente una vez de extremo a extremo
+judge-exactly-once-end-to-end = Exactamente una vez de extremo a extremo
 breach-design-counted-twice = el consumidor recibió un segundo resultado que cuenta el registro de la petición { $request }
 breach-design-redelivered = el consumidor volvió a su offset confirmado y procesó de nuevo el resultado de la petición { $request }
 breach-design-missing = el registro de la petición { $request } se confirmó, pero el consumidor ha recibido resultados posteriores de su clave sin él

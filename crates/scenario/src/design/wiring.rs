@@ -27,6 +27,9 @@ impl Design {
         let names = [("from", source.label()), ("to", target.label())];
         let mut changed = source.clone();
         match source_decl.category {
+            Category::Service | Category::Processor if target_decl.category == Category::Processor => {
+                return Err(ProblemMessage::new("problem-wire-job", &names));
+            }
             Category::Service => {
                 let fits = StepKind::ALL.iter().copied().filter(|kind| target_decl.is_any(kind.targets()));
                 let is_new = |kind: &StepKind| {

@@ -16,7 +16,7 @@ use crate::build::placement::zone_picker;
 use crate::build::status::NodeState;
 use crate::run::actions::RunMsg;
 use crate::shell::model::{Selection, ShellMsg};
-use crate::widgets::dom::{El, el};
+use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
 /// Renders a row for each node and one for the whole part, followed by the part's operator actions.
@@ -43,24 +43,29 @@ pub(super) fn node_list(page: &Page<'_>, part: &Part, nodes: &[NodeState]) -> El
     let whole = el("li")
         .child(raw_message("build-whole-part"))
         .child(el("span").class("acts").child(fault_button(&part.name, is_running)));
-    let declared = designs().find(&part.system).into_iter().flat_map(|decl| &decl.algorithm.actions);
-    // The kubectl bar above the map has the actions of a cluster.
-    let actions = declared
-        .filter(|_| category_of(part) != Category::Cluster)
-        .filter(|action| action.node != NodeUse::Required && action.node != NodeUse::New)
-        .map(|decl| {
-            let action =
-                Action { kind: decl.kind.clone(), node: Some(part.name.clone()), ..Action::default() };
-            page.button("btn sm line", RunMsg::PerformAction(action))
-                .attr("title", &decl.help)
-                .child(&decl.label)
-        });
+    let has_actions = match category_of(part) {
+        // The kubectl bar above the map has the actions of a cluster.
+        Category::Cluster => false,
+        // A job can only be submitted again once it has failed.
+        Category::Processor => page.editor.runs[0].failed_jobs.contains(&part.name),
+        _ => true,
+    };
     let list = el("ul").class("build-nodes").children(nodes.iter().map(row));
     let are_workers = page.editor.design().cluster_of(designs(), &part.name).is_some();
     section(Some(translate(if are_workers { "build-worker-nodes" } else { "label-nodes" }, &[])))
         .child(list.child((nodes.len() > 1).then_some(whole)))
-        .child(el("div").class("acts").children(actions))
+        .child(el("div").class("acts").child(has_actions.then(|| action_buttons(page, part, "btn sm line"))))
         .child(placement(page, part, nodes))
+}
+
+/// Renders a button for each operator action that applies to a whole part.
+pub fn action_buttons(page: &Page<'_>, part: &Part, class: &'static str) -> El {
+    let declared = designs().find(&part.system).into_iter().flat_map(|decl| &decl.algorithm.actions);
+    let actions = declared.filter(|action| action.node != NodeUse::Required && action.node != NodeUse::New);
+    fragment().children(actions.map(|decl| {
+        let action = Action { kind: decl.kind.clone(), node: Some(part.name.clone()), ..Action::default() };
+        page.button(class, RunMsg::PerformAction(action)).attr("title", &decl.help).child(&decl.label)
+    }))
 }
 
 /// Renders the worker nodes of a cluster, which belong to the service that it runs.

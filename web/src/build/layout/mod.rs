@@ -88,7 +88,7 @@ pub struct Layout {
 impl Layout {
     /// Lays out `count` parts, of which `open` is open, for a viewport of this size.
     pub fn new(count: usize, edges: &[Edge], open: Option<OpenCard>, viewport: (f64, f64)) -> Self {
-        Self::arrange(count, edges, open, None, viewport).enlarged(viewport, MAX_SCALE)
+        Self::arrange(count, edges, open, None, false, viewport).enlarged(viewport, MAX_SCALE)
     }
 
     /// Like [`Self::new`], but larger if there is room, and with space for a callout at the part `annotated`.
@@ -100,7 +100,7 @@ impl Layout {
         (width, height): (f64, f64),
     ) -> Self {
         let inner = (width - CALLOUT_ROOM.0, height - CALLOUT_ROOM.1);
-        Self::arrange(count, edges, open, annotated, (width, height)).enlarged(inner, MAX_STORY_SCALE)
+        Self::arrange(count, edges, open, annotated, true, (width, height)).enlarged(inner, MAX_STORY_SCALE)
     }
 
     /// Returns the strip of a card that the narrow layout keeps free for a callout.
@@ -120,6 +120,7 @@ impl Layout {
         edges: &[Edge],
         open: Option<OpenCard>,
         annotated: Option<usize>,
+        is_story: bool,
         (width, height): (f64, f64),
     ) -> Self {
         let sizes = |closed: (f64, f64)| -> Vec<(f64, f64)> {
@@ -136,20 +137,23 @@ impl Layout {
             return Self { scale: fit(&full), ..full };
         }
         let compact = columns::arrange(&sizes(COMPACT_CARD), edges, width);
-        if width < 640.0 && width / compact.width < MIN_COMPACT_SCALE {
+        if width / compact.width < MIN_COMPACT_SCALE {
             let in_rows = |closed: (f64, f64)| {
                 let mut sizes = sizes(closed);
                 annotated.into_iter().for_each(|part| sizes[part].1 += CALLOUT_STRIP);
                 rows::arrange(&sizes, edges, width)
             };
-            let full = in_rows(FULL_CARD);
             // The style must not change when a callout appears.
-            let needed = full.height + if annotated.is_some() { 0.0 } else { CALLOUT_STRIP };
-            return if needed <= height {
-                Self { style: Style::FullRows, ..full }
-            } else {
-                in_rows(ROW_CARD)
-            };
+            let spare = if annotated.is_some() { 0.0 } else { CALLOUT_STRIP };
+            let (full_rows, low_rows) = (in_rows(FULL_CARD), in_rows(ROW_CARD));
+            // A story should not need scrolling, even next to its ending card.
+            if width < 640.0 || is_story && low_rows.height + spare <= height {
+                return if full_rows.height + spare <= height {
+                    Self { style: Style::FullRows, ..full_rows }
+                } else {
+                    low_rows
+                };
+            }
         }
         // Compact cards are no narrower, so they only help if the height is what is lacking.
         let is_compact = height / full.height < MIN_FULL_SCALE;

@@ -98,3 +98,11 @@ fn a_callout_stays_in_view_and_covers_no_card() {
         assert!(top > -0.01 && top + bounds.height * layout.scale < STORY.1 + 0.01, "{part}: {bounds:?}");
     }
 }
+
+#[test]
+fn a_long_chain_stays_in_view_next_to_a_storys_ending_card() {
+    const VIEWPORT: (f64, f64) = (790.0, 560.0);
+    let layout =
+        Layout::for_story(6, &graph(&[(0, 1), (1, 2), (2, 3), (3, 4), (4, 5)]), None, None, VIEWPORT);
+    assert!(layout.width * layout.scale <= VIEWPORT.0 && layout.height * layout.scale <= VIEWPORT.1);
+}

@@ -18,6 +18,8 @@ use crate::spec::Design;
 /// A rare key may never have a later record. So once any record is missing, the others count as missing too if they
 /// are this much older than the newest one received.
 const SETTLING_TIME: Nanos = 5 * SECOND;
+/// How long a result may take to reach the consumer, apart from the wait for its window.
+const MAX_DELAY: Nanos = 15 * SECOND;
 /// Record numbers that are at most this far apart are drawn as one range.
 const RANGE_GAP: u64 = 32;
 
@@ -186,6 +188,17 @@ impl Delivery {
         let missing =
             candidates.filter(move |(_, pending)| pending.is_missing || pending.acknowledged < settled);
         missing.map(|((.., id), pending)| (pending.order, pending.acknowledged, self.records.get(*id).number))
+    }
+
+    /// Returns the number of records that were acknowledged before `time`, and are neither received nor known to be missing.
+    pub(crate) fn undelivered(&self, time: Nanos) -> u64 {
+        let waiting = self.pending.values().filter(|pending| pending.acknowledged < time).count();
+        (waiting - self.missing().filter(|(_, acknowledged, _)| *acknowledged < time).count()) as u64
+    }
+
+    /// Returns how long a record may take to reach the consumer before it counts as overdue.
+    pub(crate) fn deadline(&self) -> Nanos {
+        self.grace + MAX_DELAY
     }
 
     pub(super) fn heap(&self) -> usize {

@@ -70,7 +70,11 @@ impl Run<'_> {
             parts[*part].category == Category::Processor && nodes_up < nodes && queued > 0 && rate == 0.0
         };
         let stalled_job = servers.clone().find(is_stalled_job);
-        let Some(mut part) = saturated.or(failing).or(stopped).or(stalled_job) else {
+        let failed_job = servers.clone().find(|part| self.has_job_failed(*part));
+        let Some(mut part) = failed_job.or(saturated).or(failing).or(stopped).or(stalled_job) else {
+            if let Some(sentence) = self.explain_overdue() {
+                return Bottleneck { part: None, blocked: None, sentence };
+            }
             let loaded = servers.filter(|part| stats[*part].rate > 0.0 && stats[*part].load.is_some());
             let sentence = match loaded.max_by_key(|part| percent(stats[*part].load)) {
                 Some(part) => Text::new("design-healthy")

@@ -1,8 +1,10 @@
 //! The totals and the lag of the stream processors.
 
-use netsplit_sim::view::Text;
+use netsplit_sim::view::{Arg, Text};
 
 use super::{PartStats, Run};
+use crate::ledger::Delivery;
+use crate::spec::Category;
 
 /// The records and results that have passed through a job since the start of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -33,11 +35,41 @@ impl Run<'_> {
         counts.reduce(|sum, count| sum + count)
     }
 
+    /// Returns true if a part is a job that has failed, and stays down until an operator submits it again.
+    #[must_use]
+    pub fn has_job_failed(&self, part: usize) -> bool {
+        self.design().parts[part].category == Category::Processor
+            && self.member(part).is_some_and(|job| job.simulation().overview().remedy.is_some())
+    }
+
+    /// Returns the number of acknowledged records whose results should have reached their consumer by now. It does not
+    /// include [missing](crate::Finding::Missing) records, which can no longer arrive.
+    #[must_use]
+    pub fn overdue_records(&self) -> u64 {
+        self.ledger().streams.deliveries.iter().map(|delivery| self.overdue_in(delivery)).sum()
+    }
+
+    fn overdue_in(&self, delivery: &Delivery) -> u64 {
+        let deadline = if self.has_job_failed(delivery.pipeline.job) { 0 } else { delivery.deadline() };
+        delivery.undelivered(self.now().saturating_sub(deadline))
+    }
+
+    /// Returns a sentence about the first consumer whose results are overdue.
+    pub(super) fn explain_overdue(&self) -> Option<Text> {
+        let deliveries = self.ledger().streams.deliveries.iter();
+        let (delivery, count) =
+            deliveries.map(|delivery| (delivery, self.overdue_in(delivery))).find(|(_, count)| *count > 0)?;
+        let consumer = self.design().parts[delivery.pipeline.consumer].title.clone();
+        let text = Text::new("design-job-overdue").with("consumer", consumer).with("count", count);
+        Some(text.with("time", Arg::Time(delivery.deadline())))
+    }
+
     /// Returns the part that makes a job fall behind, and the sentence that says so.
     pub(super) fn explain_lag(&self, job: usize, stats: &[PartStats]) -> (usize, Text) {
         let spec = &self.design().parts[job];
         let mut suspects = [Some(job), spec.reads_from, spec.writes_to].into_iter().flatten();
         let (part, text) = match suspects.find(|part| stats[*part].nodes_up < stats[*part].nodes) {
+            _ if self.has_job_failed(job) => (job, Text::new("design-job-failed")),
             Some(part) => {
                 let PartStats { nodes, nodes_up, .. } = stats[part];
                 (part, Text::new("design-job-down").with("down", nodes - nodes_up).with("nodes", nodes))

@@ -267,6 +267,27 @@ fn the_bottleneck_is_the_part_that_makes_the_job_fall_behind() {
 }
 
 #[test]
+fn a_failed_job_is_reported_until_it_is_submitted_again() {
+    let mut document = pipeline("plain", "read_committed", "20s", crash("flink.counter1", "4s", "1s"));
+    document["systems"][FLINK]["params"]["checkpoint_interval"] = "0s".into();
+    let failed = run(&document);
+    assert_eq!(run_of(&failed).bottleneck().sentence.id, "design-job-failed");
+    assert!(run_of(&failed).overdue_records() > 250);
+
+    document["actions"] = json!([{"at": "10s", "kind": "submit_job", "node": "flink"}]);
+    let resumed = run(&document);
+    assert_eq!((run_of(&resumed).has_job_failed(FLINK), run_of(&resumed).overdue_records()), (false, 0));
+}
+
+#[test]
+fn results_that_wait_for_a_distant_checkpoint_are_overdue() {
+    let mut document = exactly_once("20s", json!([]));
+    assert_eq!(run_of(&run(&document)).overdue_records(), 0);
+    document["systems"][FLINK]["params"]["checkpoint_interval"] = "90s".into();
+    assert_eq!(run_of(&run(&document)).bottleneck().sentence.id, "design-job-overdue");
+}
+
+#[test]
 fn flink_and_its_topics_can_be_replayed_alone() {
     let mut experiment = open(&exactly_once("20s", crash("flink.sink1", "7s", "1s")));
     let time = 16 * SECOND + 500 * MILLISECOND;
