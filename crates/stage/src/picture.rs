@@ -66,12 +66,14 @@ pub struct NodePlace {
     pub(crate) ports: Ports,
 }
 
-/// The sides through which lines prefer to leave a card.
+/// The sides through which lines prefer to leave a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Ports {
     Any,
     LeftAndRight,
     TopAndBottom,
+    /// Curves from a circle pass above its neighbors, and so stay clear of their states.
+    Top,
 }
 
 /// Where a labeled box is drawn.

@@ -41,8 +41,11 @@ impl Route {
             let control = a.mix(b, 0.5).step(a.direction(b), 0.0, detour * 2.0);
             Self { start: exit(from, control), control: Some(control), end: exit(to, control) }
         };
+        let is_above = |route: &Self| route.control.is_some_and(|control| control.y < a.mix(b, 0.5).y);
+        let preferred = DETOURS.into_iter().filter(|_| from.ports == Ports::Top).map(curve).filter(is_above);
         [straight, upright]
             .into_iter()
+            .chain(preferred)
             .chain(DETOURS.into_iter().map(curve))
             .find(is_clear)
             .unwrap_or(straight)
@@ -81,7 +84,7 @@ fn exit(node: &NodePlace, target: Point) -> Point {
     let is_beside = match node.ports {
         Ports::Any => (target.x - center.x).abs() > body.width,
         Ports::LeftAndRight => (target.x - center.x).abs() > body.width / 2.0,
-        Ports::TopAndBottom => false,
+        Ports::TopAndBottom | Ports::Top => false,
     };
     if is_beside || (body.y..=body.bottom()).contains(&target.y) {
         point(body.nearest(target).x, center.y)

@@ -1,5 +1,7 @@
 bitcoin = Bitcoin
     .summary = Miner wetteifern um den nächsten Block, und jeder Knoten folgt der Kette mit der meisten Arbeit. Es braucht keinen Leader, aber keine Zahlung ist je endgültig.
+bitcoin-node-count = Miner
+    .help = Die Zahl der ehrlichen Miner. Der Shop und Alice betreiben je einen weiteren Knoten.
 bitcoin-group-relay = Peer-to-Peer-Netz
 bitcoin-group-attack = Angriff
 bitcoin-group-consensus = Konsensregeln
@@ -53,7 +55,7 @@ bitcoin-param-broken =
 bitcoin-series-chain-tips = Verschiedene Kettenenden
 bitcoin-series-confirmations = Bestätigungen der Zahlung
 bitcoin-series-blocks = Neue Blöcke in der besten Kette
-bitcoin-series-stale-blocks = Verwaiste Blöcke
+bitcoin-series-stale-blocks = Blöcke außerhalb der besten Kette
 bitcoin-series-deepest-reorganization = Tiefste Reorganisation
 bitcoin-series-mempool = Transaktionen im Mempool des Shops
 bitcoin-series-minutes-per-block = Zeit pro Block
@@ -62,7 +64,7 @@ bitcoin-series-difficulty = Difficulty
     .unit = ×
 bitcoin-series-fork-rate = Fork-Rate
 bitcoin-series-revenue-share = Anteil von Alice an den Belohnungen
-bitcoin-series-success-rate = Erfolg des Double Spends
+bitcoin-series-success-rate = Erfolgsquote des Double Spends
 bitcoin-series-catch-up-chance = Chance von Alice aufzuholen
 value-fork-rate-samples = Für die Fork-Rate gezählte Höhen
 value-revenue-share-samples = Für den Anteil von Alice gezählte Belohnungen
@@ -88,7 +90,12 @@ outcome-most-work = Die Knoten folgen der meisten Arbeit
     .not = Ein Knoten folgt einer Kette mit weniger Arbeit
 outcome-first-seen = Bei Gleichstand gewinnt der erste Block
     .not = Bei Gleichstand gewinnt ein späterer Block
-members-bitcoin = Die Peers stehen für einen Lauf fest. Beende stattdessen das Mining eines Miners oder setze es fort.
+members-bitcoin = Während eines Laufs kommen keine Miner hinzu, aber du kannst jeden anhalten und wieder starten.
+counterexample-bitcoin-pay = Alice bezahlt den Shop.
+counterexample-bitcoin-spend-again = Alice schickt dieselbe Münze an sich selbst.
+pace-bitcoin-ships = der Shop liefert
+pace-bitcoin-payment-undone = die Zahlung verschwindet
+pace-bitcoin-retargets = die Difficulty ändert sich
 
 role-bitcoin-miner = Miner
 role-bitcoin-shop = Shop
@@ -156,11 +163,14 @@ invariant-payment-final = Endgültigkeit von Zahlungen
 invariant-spent-once = eine Ausgabe pro Münze
 invariant-most-work = Regel der meisten Arbeit
 invariant-first-seen = First-Seen-Regel
-breach-bitcoin-work = { $node } folgt einer Kette der Höhe { $height }, obwohl er eine der Höhe { $other } mit mehr Arbeit geprüft hat
+breach-bitcoin-work = { $node } folgt einer Kette der Höhe { $height }, obwohl er eine der Höhe { $other } geprüft hat, deren Blöcke schwerer zu finden waren und daher mehr Arbeit ergeben
 breach-bitcoin-tie = { $node } wechselt zu einem rivalisierenden Block { $height }, der später ankam und nicht mehr Arbeit hat
 breach-bitcoin-spend = Block { $height } von { $node } gibt eine Münze aus, die ausgegeben, nicht vorhanden oder unreif ist
-breach-bitcoin-defrauded = der Shop hat die Ware geliefert, aber seine Kette schickt die Münze nun an Alice zurück
-breach-bitcoin-undone = der Shop hat die Ware geliefert, aber die Zahlung steht nicht mehr in seiner Kette
+breach-bitcoin-defrauded = der Shop lieferte die Ware für die Zahlung in Block { $height } (Bestätigungen: { $count }). Dann wechselte er zu einem Zweig mit mehr Arbeit, der nach Block { $fork } abzweigt und dieselbe Münze an Alice zurückschickt
+    .detail = Der Shop hat die Ware geliefert, aber seine Kette schickt die Münze nun an Alice zurück.
+breach-bitcoin-undone = der Shop lieferte die Ware für die Zahlung in Block { $height } (Bestätigungen: { $count }). Seine Kette verlässt diesen Zweig nun nach Block { $fork } und enthält die Zahlung nicht
+    .detail = Der Shop hat die Ware geliefert, aber die Zahlung steht nicht mehr in seiner Kette.
+breach-bitcoin-unconfirmed = der Shop lieferte die Ware, ohne auf eine Bestätigung zu warten, und dann schickte ein Block dieselbe Münze an Alice zurück
 
 scene-bitcoin-percent = { $percent } %
 scene-bitcoin-miner = Miner
@@ -168,29 +178,31 @@ scene-bitcoin-shop = Shop
 scene-bitcoin-miners = Miner
 scene-bitcoin-honest-miners = Ehrliche Miner
 scene-bitcoin-attacker = Angreiferin Alice
+scene-bitcoin-eclipsed = Isoliert
+scene-bitcoin-region = Region { $number }
 scene-bitcoin-majority = Mehrheit
 scene-bitcoin-minority = Minderheit
 scene-bitcoin-half = Eine Hälfte
 scene-bitcoin-share = { $percent } % der Hashrate
 scene-bitcoin-at = Block { $height }
 scene-bitcoin-found = fand { $height }
-scene-bitcoin-verifying = prüft, { $height }
-scene-bitcoin-switched = gewechselt, { $height }
+scene-bitcoin-verifying = prüft, Block { $height }
+scene-bitcoin-switched = gewechselt
 scene-bitcoin-catching-up = holt auf
 scene-bitcoin-stopped = gestoppt
 scene-bitcoin-unconfirmed = unbestätigt
 scene-bitcoin-waiting = { $count } von { $needed }, wartet
 scene-bitcoin-shipped = Ware geliefert
 scene-bitcoin-shipped-unconfirmed = geliefert, unbestätigt
-scene-bitcoin-defrauded = unbezahlt, Ware weg
+scene-bitcoin-defrauded = unbezahlt, schon geliefert
 scene-bitcoin-refused = nicht geliefert
 scene-bitcoin-has-paid = hat bezahlt
 scene-bitcoin-spent-twice = zahlte doppelt
-scene-bitcoin-has-both = hat Ware und Münze
+scene-bitcoin-has-both = behielt die Münze
 scene-bitcoin-eclipsing = täuscht Shop
 scene-bitcoin-hiding = { $count } geheim
 scene-bitcoin-mining-secretly = schürft geheim
-scene-bitcoin-only-peer = einziger Peer
+scene-bitcoin-only-peer = einziger Peer des Shops
 scene-bitcoin-pace = Minuten pro Block
 scene-bitcoin-agreeing = Aktuelle Knoten
 scene-bitcoin-stale-blocks = Verwaiste Blöcke
@@ -215,7 +227,7 @@ scene-bitcoin-tip-of-many = { $count ->
         [one] Hier ist { $count } Knoten
        *[other] Hier sind { $count } Knoten
     }
-scene-bitcoin-mining-here = { $percent } % der Hashrate bauen hier weiter.
+scene-bitcoin-mining-here = Miner mit { $percent } % der Hashrate bauen darauf auf.
 scene-bitcoin-stale = Verwaist
 scene-bitcoin-stale-branch = { $count ->
         [one] { $count } verwaister Block
@@ -236,8 +248,8 @@ scene-bitcoin-level = Sie liegt gleichauf mit der öffentlichen Kette.
 scene-bitcoin-payment = Alice bezahlt den Shop
 scene-bitcoin-payment-key = Die Zahlen darunter zählen die Bestätigungen.
 scene-bitcoin-payment-was-here = Die Zahlung ist rückgängig gemacht
-scene-bitcoin-payment-lost = Sie kommt in keinen Block mehr: Die siegreiche Kette gibt dieselbe Münze aus.
-scene-bitcoin-payment-returned = Sie ist zurück im Mempool und wartet auf einen neuen Block.
+scene-bitcoin-payment-lost = Die unten gezählten Bestätigungen sind hinfällig, und die Münze ging an Alice zurück.
+scene-bitcoin-payment-returned = Die unten gezählten Bestätigungen sind hinfällig, und sie ist zurück im Mempool.
 scene-bitcoin-conflict = Alice schickt sich dieselbe Münze
 scene-bitcoin-conflict-private = Kein anderer Knoten kennt diesen Block.
 scene-bitcoin-conflict-unseen = Die Kette des Shops enthält diesen Block nicht.
@@ -247,12 +259,29 @@ scene-bitcoin-conflict-confirmed = { $count ->
     }
 scene-bitcoin-reorganization = Reorganisation
 scene-bitcoin-switch = { $count ->
-        [one] { $node } verwirft { $count } Block und übernimmt { $adopted }.
-       *[other] { $node } verwirft { $count } Blöcke und übernimmt { $adopted }.
+        [one] { $count } Block wurde von { $nodes } verworfen.
+       *[other] { $count } Blöcke wurden von { $nodes } verworfen.
     }
+scene-bitcoin-switch-many = { $count ->
+        [one] { $nodes } Knoten verwarfen { $count } Block.
+       *[other] { $nodes } Knoten verwarfen { $count } Blöcke.
+    }
+scene-bitcoin-split-branch = Eine Partition verursachte den Fork
+scene-bitcoin-split-branch-why = Keine Seite sah die Blöcke der anderen.
+scene-bitcoin-eclipsed-branch = Der Shop sah nur Blöcke von Alice
+scene-bitcoin-eclipsed-branch-why = Sie verbarg ihm die echte Kette.
+scene-bitcoin-revealed = { $count ->
+        [one] Alice zeigt { $count } geheimen Block
+       *[other] Alice zeigt { $count } geheime Blöcke
+    }
+scene-bitcoin-revealed-rival = Sie wartete, bis ein ehrlicher Miner einen Rivalen fand.
+scene-bitcoin-revealed-luck = Mit { $percent } % der Hashrate lag sie durch Glück vorn.
 scene-bitcoin-periods-key = die Difficulty ändert sich alle { $count } Blöcke
 scene-bitcoin-retarget = Difficulty angepasst
 scene-bitcoin-day = Tag { $day }
-scene-bitcoin-period = { $percent } %, Block { $mined } von { $all }
+scene-bitcoin-period = { $count ->
+        [one] { $percent } %, noch { $count } Block
+       *[other] { $percent } %, noch { $count } Blöcke
+    }
 scene-bitcoin-legend-hash-rate = Anteil der anfänglichen Hashrate
 scene-bitcoin-legend-period = Difficulty-Periode

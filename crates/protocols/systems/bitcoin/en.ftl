@@ -1,5 +1,7 @@
 bitcoin = Bitcoin
     .summary = Miners race to add blocks, and every node follows the chain with the most work. No leader is needed, but no payment is ever final.
+bitcoin-node-count = Miners
+    .help = The number of honest miners. The shop and Alice each run one more node.
 bitcoin-group-relay = Peer-to-peer network
 bitcoin-group-attack = Attack
 bitcoin-group-consensus = Consensus rules
@@ -50,10 +52,10 @@ bitcoin-param-broken =
     .help = Plants a bug in the choice of chain for you to find.
     .longest_chain = Follows the longest chain, not the most work
     .last_seen = A later block replaces an equal one
-bitcoin-series-chain-tips = Different tips
+bitcoin-series-chain-tips = Different chain tips
 bitcoin-series-confirmations = Confirmations of the payment
 bitcoin-series-blocks = New blocks in the best chain
-bitcoin-series-stale-blocks = Stale blocks
+bitcoin-series-stale-blocks = Blocks outside the best chain
 bitcoin-series-deepest-reorganization = Deepest reorganization
 bitcoin-series-mempool = Transactions in the shop's mempool
 bitcoin-series-minutes-per-block = Time per block
@@ -62,7 +64,7 @@ bitcoin-series-difficulty = Difficulty
     .unit = ×
 bitcoin-series-fork-rate = Fork rate
 bitcoin-series-revenue-share = Alice's share of the rewards
-bitcoin-series-success-rate = Success of the double spend
+bitcoin-series-success-rate = Success rate of the double spend
 bitcoin-series-catch-up-chance = Alice's chance to catch up
 value-fork-rate-samples = Heights counted for the fork rate
 value-revenue-share-samples = Rewards counted for Alice's share
@@ -88,7 +90,12 @@ outcome-most-work = Nodes follow the most work
     .not = A node follows a chain with less work
 outcome-first-seen = The first block wins a tie
     .not = A later block wins a tie
-members-bitcoin = The peers are fixed for a run. Stop or resume a miner's mining instead.
+members-bitcoin = Miners cannot join during a run, but you can stop and resume each one.
+counterexample-bitcoin-pay = Alice pays the shop.
+counterexample-bitcoin-spend-again = Alice sends the same coin to herself.
+pace-bitcoin-ships = the shop ships
+pace-bitcoin-payment-undone = the payment is undone
+pace-bitcoin-retargets = the difficulty changes
 
 role-bitcoin-miner = Miner
 role-bitcoin-shop = Shop
@@ -155,11 +162,14 @@ invariant-payment-final = finality of payments
 invariant-spent-once = one spend per coin
 invariant-most-work = most-work rule
 invariant-first-seen = first-seen rule
-breach-bitcoin-work = { $node } follows a chain of height { $height }, although it has verified one of height { $other } with more work
+breach-bitcoin-work = { $node } follows a chain of height { $height }, although it has verified one of height { $other } whose blocks were harder to mine and so add up to more work
 breach-bitcoin-tie = { $node } switches to a rival block { $height } that arrived later and has no more work
 breach-bitcoin-spend = block { $height } from { $node } spends a coin that is spent, missing or immature
-breach-bitcoin-defrauded = the shop has shipped the goods, but its chain now sends the coin back to Alice
-breach-bitcoin-undone = the shop has shipped the goods, but the payment is no longer in its chain
+breach-bitcoin-defrauded = the shop shipped the goods for the payment in block { $height } (confirmations: { $count }). It then switched to a branch with more work, which forks after block { $fork } and sends the same coin back to Alice
+    .detail = The shop has shipped the goods, but its chain now sends the coin back to Alice.
+breach-bitcoin-undone = the shop shipped the goods for the payment in block { $height } (confirmations: { $count }). Its chain now leaves that branch after block { $fork }, and does not contain the payment
+    .detail = The shop has shipped the goods, but the payment is no longer in its chain.
+breach-bitcoin-unconfirmed = the shop shipped the goods without waiting for a confirmation, and a block then sent the same coin back to Alice
 
 scene-bitcoin-percent = { $percent }%
 scene-bitcoin-miner = Miner
@@ -167,32 +177,34 @@ scene-bitcoin-shop = Shop
 scene-bitcoin-miners = Miners
 scene-bitcoin-honest-miners = Honest miners
 scene-bitcoin-attacker = Attacker Alice
+scene-bitcoin-eclipsed = Eclipsed
+scene-bitcoin-region = Region { $number }
 scene-bitcoin-majority = Majority
 scene-bitcoin-minority = Minority
 scene-bitcoin-half = One half
 scene-bitcoin-share = { $percent }% of the hash rate
 scene-bitcoin-at = block { $height }
 scene-bitcoin-found = found { $height }
-scene-bitcoin-verifying = verifying, { $height }
-scene-bitcoin-switched = switched, now { $height }
+scene-bitcoin-verifying = verifying, block { $height }
+scene-bitcoin-switched = switched
 scene-bitcoin-catching-up = catching up
 scene-bitcoin-stopped = stopped
 scene-bitcoin-unconfirmed = unconfirmed
 scene-bitcoin-waiting = { $count } of { $needed }, waiting
 scene-bitcoin-shipped = goods shipped
 scene-bitcoin-shipped-unconfirmed = shipped, unconfirmed
-scene-bitcoin-defrauded = unpaid, goods gone
+scene-bitcoin-defrauded = unpaid, already shipped
 scene-bitcoin-refused = not shipped
 scene-bitcoin-has-paid = paid the shop
-scene-bitcoin-spent-twice = spent twice, same coin
-scene-bitcoin-has-both = has goods and coin
-scene-bitcoin-eclipsing = feeds the shop
+scene-bitcoin-spent-twice = double-spent
+scene-bitcoin-has-both = kept the coin
+scene-bitcoin-eclipsing = hides the chain
 scene-bitcoin-hiding = { $count ->
         [one] hides { $count } block
        *[other] hides { $count } blocks
     }
 scene-bitcoin-mining-secretly = mines in secret
-scene-bitcoin-only-peer = only peer
+scene-bitcoin-only-peer = the shop's only peer
 scene-bitcoin-pace = Minutes per block
 scene-bitcoin-agreeing = Nodes at tip
 scene-bitcoin-stale-blocks = Stale blocks
@@ -217,7 +229,7 @@ scene-bitcoin-tip-of-many = { $count ->
         [one] Followed by { $count } node
        *[other] Followed by { $count } nodes
     }
-scene-bitcoin-mining-here = { $percent }% of the hash rate mines here.
+scene-bitcoin-mining-here = Miners with { $percent }% of the hash rate extend it.
 scene-bitcoin-stale = Stale
 scene-bitcoin-stale-branch = { $count ->
         [one] { $count } stale block
@@ -234,12 +246,12 @@ scene-bitcoin-behind = { $count ->
         [one] It is { $count } block behind.
        *[other] It is { $count } blocks behind.
     }
-scene-bitcoin-level = It is level with the public chain.
+scene-bitcoin-level = It is tied with the public chain.
 scene-bitcoin-payment = Alice pays the shop
 scene-bitcoin-payment-key = The numbers below count its confirmations.
 scene-bitcoin-payment-was-here = The payment is undone
-scene-bitcoin-payment-lost = It cannot be mined again: the winning chain spends the same coin.
-scene-bitcoin-payment-returned = It is back in the mempool, and waits for another block.
+scene-bitcoin-payment-lost = The confirmations counted below are void, and the coin went back to Alice.
+scene-bitcoin-payment-returned = The confirmations counted below are void, and it is back in the mempool.
 scene-bitcoin-conflict = Alice sends the same coin to herself
 scene-bitcoin-conflict-private = No other node knows this block.
 scene-bitcoin-conflict-unseen = The shop's chain does not have this block.
@@ -249,15 +261,32 @@ scene-bitcoin-conflict-confirmed = { $count ->
     }
 scene-bitcoin-reorganization = Reorganization
 scene-bitcoin-switch = { $count ->
-        [one] { $node } drops { $count } block and adopts { $adopted }.
-       *[other] { $node } drops { $count } blocks and adopts { $adopted }.
+        [one] { $nodes } dropped { $count } block.
+       *[other] { $nodes } dropped { $count } blocks.
     }
+scene-bitcoin-switch-many = { $count ->
+        [one] { $nodes } nodes dropped { $count } block.
+       *[other] { $nodes } nodes dropped { $count } blocks.
+    }
+scene-bitcoin-split-branch = A network partition caused this fork
+scene-bitcoin-split-branch-why = Neither side could see the other's blocks.
+scene-bitcoin-eclipsed-branch = The shop saw only Alice's blocks
+scene-bitcoin-eclipsed-branch-why = She hid the real chain from it.
+scene-bitcoin-revealed = { $count ->
+        [one] Alice publishes { $count } hidden block
+       *[other] Alice publishes { $count } hidden blocks
+    }
+scene-bitcoin-revealed-rival = She waited until an honest miner found a rival.
+scene-bitcoin-revealed-luck = With { $percent }% of the hash rate, she got ahead by luck.
 scene-bitcoin-periods-key = { $count ->
         [one] the difficulty changes every { $count } block
        *[other] the difficulty changes every { $count } blocks
     }
 scene-bitcoin-retarget = Difficulty adjusted
 scene-bitcoin-day = day { $day }
-scene-bitcoin-period = { $percent }%, block { $mined } of { $all }
+scene-bitcoin-period = { $count ->
+        [one] { $percent }%, changes in { $count } block
+       *[other] { $percent }%, changes in { $count } blocks
+    }
 scene-bitcoin-legend-hash-rate = share of the initial hash rate
 scene-bitcoin-legend-period = difficulty period

@@ -1,5 +1,7 @@
 bitcoin = Bitcoin
     .summary = Los mineros compiten por añadir bloques, y cada nodo sigue la cadena con más trabajo. No hace falta un líder, pero ningún pago es nunca definitivo.
+bitcoin-node-count = Mineros
+    .help = El número de mineros honestos. La tienda y Alice tienen un nodo más cada una.
 bitcoin-group-relay = Red entre pares
 bitcoin-group-attack = Ataque
 bitcoin-group-consensus = Reglas de consenso
@@ -53,7 +55,7 @@ bitcoin-param-broken =
 bitcoin-series-chain-tips = Puntas distintas
 bitcoin-series-confirmations = Confirmaciones del pago
 bitcoin-series-blocks = Bloques nuevos en la mejor cadena
-bitcoin-series-stale-blocks = Bloques obsoletos
+bitcoin-series-stale-blocks = Bloques fuera de la mejor cadena
 bitcoin-series-deepest-reorganization = Reorganización más profunda
 bitcoin-series-mempool = Transacciones en la mempool de la tienda
 bitcoin-series-minutes-per-block = Tiempo por bloque
@@ -62,7 +64,7 @@ bitcoin-series-difficulty = Dificultad
     .unit = ×
 bitcoin-series-fork-rate = Tasa de bifurcaciones
 bitcoin-series-revenue-share = Parte de Alice en las recompensas
-bitcoin-series-success-rate = Éxito del doble gasto
+bitcoin-series-success-rate = Tasa de éxito del doble gasto
 bitcoin-series-catch-up-chance = Probabilidad de que Alice remonte
 value-fork-rate-samples = Alturas contadas para la tasa de bifurcaciones
 value-revenue-share-samples = Recompensas contadas para la parte de Alice
@@ -88,7 +90,12 @@ outcome-most-work = Los nodos siguen el mayor trabajo
     .not = Un nodo sigue una cadena con menos trabajo
 outcome-first-seen = El primer bloque gana un empate
     .not = Un bloque posterior gana un empate
-members-bitcoin = Los pares son fijos en una ejecución. En su lugar, detén o reanuda la minería de un minero.
+members-bitcoin = No pueden unirse mineros durante una ejecución, pero puedes detener y reanudar cada uno.
+counterexample-bitcoin-pay = Alice paga a la tienda.
+counterexample-bitcoin-spend-again = Alice se envía la misma moneda a sí misma.
+pace-bitcoin-ships = la tienda envía
+pace-bitcoin-payment-undone = el pago se deshace
+pace-bitcoin-retargets = la dificultad cambia
 
 role-bitcoin-miner = Minero
 role-bitcoin-shop = Tienda
@@ -156,11 +163,14 @@ invariant-payment-final = firmeza de los pagos
 invariant-spent-once = un gasto por moneda
 invariant-most-work = regla del mayor trabajo
 invariant-first-seen = regla del primero visto
-breach-bitcoin-work = { $node } sigue una cadena de altura { $height }, aunque ha verificado una de altura { $other } con más trabajo
+breach-bitcoin-work = { $node } sigue una cadena de altura { $height }, aunque ha verificado una de altura { $other } cuyos bloques fueron más difíciles de minar y suman más trabajo
 breach-bitcoin-tie = { $node } cambia a un bloque rival { $height } que llegó después y no tiene más trabajo
 breach-bitcoin-spend = el bloque { $height } de { $node } gasta una moneda gastada, inexistente o inmadura
-breach-bitcoin-defrauded = la tienda ha enviado la mercancía, pero su cadena ahora devuelve la moneda a Alice
-breach-bitcoin-undone = la tienda ha enviado la mercancía, pero el pago ya no está en su cadena
+breach-bitcoin-defrauded = la tienda envió la mercancía por el pago del bloque { $height } (confirmaciones: { $count }). Después cambió a una rama con más trabajo, que se bifurca tras el bloque { $fork } y devuelve la misma moneda a Alice
+    .detail = La tienda ha enviado la mercancía, pero su cadena ahora devuelve la moneda a Alice.
+breach-bitcoin-undone = la tienda envió la mercancía por el pago del bloque { $height } (confirmaciones: { $count }). Su cadena ahora deja esa rama tras el bloque { $fork } y no contiene el pago
+    .detail = La tienda ha enviado la mercancía, pero el pago ya no está en su cadena.
+breach-bitcoin-unconfirmed = la tienda envió la mercancía sin esperar una confirmación, y después un bloque devolvió la misma moneda a Alice
 
 scene-bitcoin-percent = { $percent } %
 scene-bitcoin-miner = Minero
@@ -168,14 +178,16 @@ scene-bitcoin-shop = Tienda
 scene-bitcoin-miners = Mineros
 scene-bitcoin-honest-miners = Mineros honestos
 scene-bitcoin-attacker = Atacante Alice
+scene-bitcoin-eclipsed = Eclipsada
+scene-bitcoin-region = Región { $number }
 scene-bitcoin-majority = Mayoría
 scene-bitcoin-minority = Minoría
 scene-bitcoin-half = Una mitad
 scene-bitcoin-share = { $percent } % de la tasa de hash
 scene-bitcoin-at = bloque { $height }
 scene-bitcoin-found = halló el { $height }
-scene-bitcoin-verifying = verifica, { $height }
-scene-bitcoin-switched = cambió, al { $height }
+scene-bitcoin-verifying = verifica, bloque { $height }
+scene-bitcoin-switched = ha cambiado
 scene-bitcoin-catching-up = se actualiza
 scene-bitcoin-stopped = detenido
 scene-bitcoin-unconfirmed = sin confirmar
@@ -186,21 +198,21 @@ scene-bitcoin-defrauded = sin cobrar, ya enviado
 scene-bitcoin-refused = no enviado
 scene-bitcoin-has-paid = ha pagado
 scene-bitcoin-spent-twice = gastó dos veces
-scene-bitcoin-has-both = tiene pedido y moneda
+scene-bitcoin-has-both = conserva la moneda
 scene-bitcoin-eclipsing = engaña a s1
 scene-bitcoin-hiding = oculta { $count }
 scene-bitcoin-mining-secretly = mina a solas
-scene-bitcoin-only-peer = único par
+scene-bitcoin-only-peer = único par de la tienda
 scene-bitcoin-pace = Minutos por bloque
 scene-bitcoin-agreeing = Nodos al día
 scene-bitcoin-stale-blocks = Bloques obsoletos
 scene-bitcoin-hash-rate = Tasa de hash
 scene-bitcoin-difficulty = Dificultad
-scene-bitcoin-revenue = Recompensas de Alice
-scene-bitcoin-attacker-share = Hash de Alice
-scene-bitcoin-honest-lost = Bloques honestos perdidos
+scene-bitcoin-revenue = Ganancia de Alice
+scene-bitcoin-attacker-share = Potencia de Alice
+scene-bitcoin-honest-lost = Bloques anulados
 scene-bitcoin-confirmations = Confirmaciones
-scene-bitcoin-loss = Pérdida de s1
+scene-bitcoin-loss = Pérdida de la tienda
 scene-bitcoin-lead = Ventaja de Alice
 scene-bitcoin-tree = Árbol de bloques
 scene-bitcoin-tree-key = altura y minero de cada bloque
@@ -215,7 +227,7 @@ scene-bitcoin-tip-of-many = { $count ->
         [one] La sigue { $count } nodo
        *[other] La siguen { $count } nodos
     }
-scene-bitcoin-mining-here = El { $percent } % de la tasa de hash mina aquí.
+scene-bitcoin-mining-here = La amplía el { $percent } % de la tasa de hash.
 scene-bitcoin-stale = Obsoleto
 scene-bitcoin-stale-branch = { $count ->
         [one] { $count } bloque obsoleto
@@ -236,8 +248,8 @@ scene-bitcoin-level = Está empatada con la cadena pública.
 scene-bitcoin-payment = Alice paga a la tienda
 scene-bitcoin-payment-key = Los números de abajo cuentan sus confirmaciones.
 scene-bitcoin-payment-was-here = El pago se ha deshecho
-scene-bitcoin-payment-lost = No se puede volver a minar: la cadena ganadora gasta la misma moneda.
-scene-bitcoin-payment-returned = Ha vuelto a la mempool y espera otro bloque.
+scene-bitcoin-payment-lost = Las confirmaciones de abajo ya no valen, y la moneda volvió a Alice.
+scene-bitcoin-payment-returned = Las confirmaciones de abajo ya no valen, y ha vuelto a la mempool.
 scene-bitcoin-conflict = Alice se envía la misma moneda
 scene-bitcoin-conflict-private = Ningún otro nodo conoce este bloque.
 scene-bitcoin-conflict-unseen = La cadena de la tienda no tiene este bloque.
@@ -247,12 +259,29 @@ scene-bitcoin-conflict-confirmed = { $count ->
     }
 scene-bitcoin-reorganization = Reorganización
 scene-bitcoin-switch = { $count ->
-        [one] { $node } descarta { $count } bloque y adopta { $adopted }.
-       *[other] { $node } descarta { $count } bloques y adopta { $adopted }.
+        [one] { $count } bloque descartado por { $nodes }.
+       *[other] { $count } bloques descartados por { $nodes }.
     }
+scene-bitcoin-switch-many = { $count ->
+        [one] { $nodes } nodos descartaron { $count } bloque.
+       *[other] { $nodes } nodos descartaron { $count } bloques.
+    }
+scene-bitcoin-split-branch = Una partición causó la bifurcación
+scene-bitcoin-split-branch-why = Ningún lado veía los bloques del otro.
+scene-bitcoin-eclipsed-branch = La tienda solo veía a Alice
+scene-bitcoin-eclipsed-branch-why = Ella le ocultó la cadena real.
+scene-bitcoin-revealed = { $count ->
+        [one] Alice publica { $count } bloque oculto
+       *[other] Alice publica { $count } bloques ocultos
+    }
+scene-bitcoin-revealed-rival = Esperó a que un minero honesto hallara un rival.
+scene-bitcoin-revealed-luck = Con el { $percent } % de la tasa de hash, se adelantó por suerte.
 scene-bitcoin-periods-key = la dificultad cambia cada { $count } bloques
 scene-bitcoin-retarget = Dificultad ajustada
 scene-bitcoin-day = día { $day }
-scene-bitcoin-period = { $percent } %, bloque { $mined } de { $all }
+scene-bitcoin-period = { $count ->
+        [one] { $percent } %, cambia en { $count } bloque
+       *[other] { $percent } %, cambia en { $count } bloques
+    }
 scene-bitcoin-legend-hash-rate = parte de la tasa de hash inicial
 scene-bitcoin-legend-period = periodo de dificultad

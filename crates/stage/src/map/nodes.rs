@@ -143,6 +143,8 @@ fn draw_card(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
     let mut room = body.trim(padding, 0.0, padding * 0.6, 0.0);
     let title_y = if has_second_line { body.y + body.height * 0.3 } else { body.center().y };
     let font = bold(if body.height >= 40.0 { 13.0 } else { 11.0 });
+    // A tiny card gives up some of its padding for the name.
+    room = room.grow((font.width(&actor.name) - room.width).clamp(0.0, 1.5));
 
     // One symbol at the right of the title, if the name leaves room for it.
     let symbol = point(room.right() - 7.0, title_y);

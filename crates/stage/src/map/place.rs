@@ -180,7 +180,8 @@ impl<'a> Placer<'a> {
             Rect::around(cell.center(), area.width.min(min_width * stretch).min(220.0), min_height)
         };
         let cell = if is_round { cell } else { body };
-        self.layout.nodes.push(NodePlace { id, body, is_round, cell, ports: Ports::Any });
+        let ports = if is_round && size.is_some() { Ports::Top } else { Ports::Any };
+        self.layout.nodes.push(NodePlace { id, body, is_round, cell, ports });
     }
 }
 

@@ -1,6 +1,8 @@
 //! Scans the event log for *highlights*: events that deserve slow motion, such as faults, elections and
 //! violations.
 
+use netsplit_scenario::limits;
+
 use crate::i18n::text::{self, translate};
 use crate::present::event_log::sentences::to_entry;
 use crate::run::experiment::Experiment;
@@ -50,12 +52,14 @@ impl HighlightCollector {
 
     fn highlight_for(&mut self, experiment: &Experiment, record: &LogRecord) -> Option<Highlight> {
         let mut is_scripted = false;
+        // Each step of a slow system is notable, and its normal speed already shows them one by one.
+        let is_slow_system = || limits::is_slow_system(&experiment.document().system.algorithm);
         let reason = match &record.kind {
             LogEvent::Note(note, is_notable) => {
                 let reason_id = format!("pace-{}", note.id);
                 if text::has_message(&reason_id) {
                     translate(&reason_id, &[])
-                } else if *is_notable {
+                } else if *is_notable && !is_slow_system() {
                     translate("pace-decision", &[])
                 } else {
                     return None;

@@ -105,8 +105,11 @@ impl FullNode {
     /// Publishes the private blocks up to `last`.
     fn reveal(&mut self, last: &Block, ctx: &mut Context<'_>) {
         let blocks = last.following(self.received_height(last), u64::MAX);
-        if !blocks.is_empty() {
-            ctx.note(|| {
+        if let Some(first) = blocks.first() {
+            if first.time < ctx.clock() {
+                self.last_reveal = Some((last.clone(), blocks.len() as u64));
+            }
+            ctx.notable(|| {
                 Text::new("bitcoin-reveals").with("count", blocks.len() as u64).with("height", last.height)
             });
         }
@@ -123,7 +126,7 @@ impl FullNode {
         if self.is_eclipsing(self.topology.shop) {
             ctx.send(self.topology.shop, self.announcement(&self.announced));
         }
-        ctx.note(|| Text::new("bitcoin-abandons"));
+        ctx.notable(|| Text::new("bitcoin-abandons"));
         self.saved.private_tip = None;
         self.save(ctx);
     }

@@ -18,7 +18,7 @@ pub(crate) const START_HEIGHT: u64 = 100;
 /// A locator lists this many blocks one by one before its steps start to double.
 const DENSE_LOCATOR_ENTRIES: usize = 10;
 
-/// What a miner decides about a new block.
+/// The fields of a new block that its miner chooses.
 pub(crate) struct Template {
     pub id: u64,
     pub miner: NodeId,
@@ -47,7 +47,7 @@ pub(crate) struct Contents {
     /// The sum of the difficulties since the start of the run.
     pub work: u64,
     pub transactions: Vec<Transaction>,
-    /// Who received Alice's coin in this chain, and at which height.
+    /// The recipient of Alice's coin in this chain, and the height of that transaction.
     pub purchase: Option<(Payee, u64)>,
     /// The number of Alice's blocks in this chain.
     pub blocks_by_alice: u64,

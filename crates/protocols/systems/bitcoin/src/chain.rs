@@ -129,7 +129,7 @@ impl FullNode {
         let depth = old_tip.height - fork_height;
         let returned = self.update_mempool(&old_tip, fork_height);
         if depth > 0 {
-            ctx.note(|| {
+            ctx.notable(|| {
                 Text::new("bitcoin-reorganizes")
                     .with("count", depth)
                     .with("height", self.tip().height)

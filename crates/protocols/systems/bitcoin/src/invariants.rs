@@ -9,13 +9,14 @@ use netsplit_sim::watch::{Violation, Watch};
 
 use crate::block::{Block, START_HEIGHT};
 use crate::node::FullNode;
-use crate::transaction::Coin;
+use crate::transaction::{Coin, Payee};
 use crate::wallet::Payment;
 
 const MOST_WORK: &str = "most_work";
 const FIRST_SEEN: &str = "first_seen";
 const SPENT_ONCE: &str = "spent_once";
-const PAYMENT_FINAL: &str = "payment_final";
+/// The guarantee that no accepted payment is undone, which Bitcoin does not make.
+pub const PAYMENT_FINAL: &str = "payment_final";
 
 pub(crate) const INVARIANTS: &[Invariant] = &[
     Invariant::equivalent_to(MOST_WORK, MOST_WORK),
@@ -28,7 +29,7 @@ pub(crate) fn promises(_: &Settings) -> Vec<Promise> {
     let promise =
         |id| Promise { id, aspect: Aspect::Consistency, promised: true, assuming: &[], sentence: "" };
     vec![
-        Promise { promised: false, ..promise(PAYMENT_FINAL) },
+        Promise { aspect: Aspect::Durability, promised: false, ..promise(PAYMENT_FINAL) },
         promise(SPENT_ONCE),
         promise(MOST_WORK),
         promise(FIRST_SEEN),
@@ -52,7 +53,9 @@ pub(crate) struct Invariants {
 
 fn check_work(node: &FullNode, old_tip: &Block) -> Option<Text> {
     let tip = node.tip();
-    let heavier = [old_tip, &node.last_verified].into_iter().find(|block| block.work > tip.work)?;
+    // A branch is judged once it has been downloaded in full, because its next block might still win.
+    let rival = Some(&node.last_verified).filter(|_| node.download.is_none());
+    let heavier = [old_tip].into_iter().chain(rival).find(|block| block.work > tip.work)?;
     Some(
         Text::new("breach-bitcoin-work")
             .with("node", node.id)
@@ -89,8 +92,18 @@ fn check_payment(node: &FullNode) -> Option<Text> {
     let wallet = &node.saved.wallet;
     let is_undone =
         node.payment() == Payment::Unconfirmed && wallet.paid_tip.is_some() && node.config.confirmations > 0;
+    if !wallet.is_delivered || !(is_undone || node.is_defrauded()) {
+        return None;
+    }
+    let Some(paid_tip) = &wallet.paid_tip else { return Some(Text::new("breach-bitcoin-unconfirmed")) };
     let id = if node.is_defrauded() { "breach-bitcoin-defrauded" } else { "breach-bitcoin-undone" };
-    (wallet.is_delivered && (is_undone || node.is_defrauded())).then(|| Text::new(id))
+    let confirmations = paid_tip.confirmations(Payee::Shop);
+    Some(
+        Text::new(id)
+            .with("height", paid_tip.height + 1 - confirmations)
+            .with("count", confirmations)
+            .with("fork", paid_tip.fork_point(node.tip()).height),
+    )
 }
 
 impl Watch<FullNode> for Invariants {

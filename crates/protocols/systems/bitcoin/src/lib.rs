@@ -29,12 +29,14 @@ mod wallet;
 use std::rc::Rc;
 
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, Hues, Setup, Start, Uses};
-use netsplit_sim::declare::{Layout, NodeRole, Value};
+use netsplit_sim::declare::{Layout, NodeRole, Settings, Value};
 use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, NodeId, Simulation};
 
+pub use invariants::PAYMENT_FINAL;
 use message::Message;
 use node::FullNode;
+pub use node::{PAY, START_MINING, STOP_MINING};
 use params::Config;
 use topology::Topology;
 
@@ -77,6 +79,12 @@ pub static BITCOIN: Algorithm = Algorithm {
     build,
     ..Algorithm::DEFAULTS
 };
+
+/// Returns whether Alice's strategy makes her pay the shop at the start of the run.
+#[must_use]
+pub fn pays_at_start(settings: &Settings) -> bool {
+    Config::of(settings).attack.targets_shop()
+}
 
 fn build(setup: &Setup) -> Box<dyn Simulation> {
     let config = Rc::new(Config::of(&setup.settings));

@@ -15,7 +15,7 @@ const SHORT_ID_BYTES: u32 = 6;
 const HEADER_BYTES: u32 = 81;
 const SMALL_MESSAGE_BYTES: u32 = 64;
 
-/// What a `getdata` message asks for.
+/// The contents of a `getdata` message.
 #[derive(Clone, Debug, Hash)]
 pub(crate) enum Request {
     Blocks(Vec<Block>),

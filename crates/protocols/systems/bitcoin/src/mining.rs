@@ -61,7 +61,7 @@ impl FullNode {
 
     /// Turns the mining hardware on or off, and returns whether that changed anything.
     pub fn switch_mining(&mut self, is_on: bool, ctx: &mut Context<'_>) -> bool {
-        if self.share() <= 0.0 || is_on == self.saved.stopped_at.is_none() {
+        if self.is_alice() || self.share() <= 0.0 || is_on == self.saved.stopped_at.is_none() {
             return false;
         }
         self.saved.stopped_at = (!is_on).then(|| ctx.clock());
@@ -99,7 +99,7 @@ impl FullNode {
         self.mining = None;
         let id = self.draw(BLOCK_ID, ctx);
         let block = self.mine(id, ctx.clock());
-        ctx.note(|| {
+        ctx.notable(|| {
             Text::new("bitcoin-found")
                 .with("height", block.height)
                 .with("count", block.transactions.len() as u64)

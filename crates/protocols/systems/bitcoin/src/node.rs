@@ -24,10 +24,13 @@ use crate::wallet::Wallet;
 /// The time after which a supervisor restarts a node that has shut down because its disk is full.
 const RESTART_DELAY: Nanos = MINUTE;
 
-const PAY: &str = "pay";
+/// The action in which Alice hands her payment to the shop.
+pub const PAY: &str = "pay";
 const SPEND_AGAIN: &str = "spend_again";
-const STOP_MINING: &str = "stop_mining";
-const START_MINING: &str = "start_mining";
+/// The action that turns off an honest miner's hardware. Its node keeps relaying.
+pub const STOP_MINING: &str = "stop_mining";
+/// The action that turns the hardware on again.
+pub const START_MINING: &str = "start_mining";
 
 pub(crate) const ACTIONS: &[ActionKind] = &[
     ActionKind { id: PAY, label: "", on_node: false },
@@ -89,6 +92,8 @@ pub(crate) struct FullNode {
     pub verifying: VecDeque<Block>,
     pub last_verified: Block,
     pub last_reorganization: Option<Reorganization>,
+    /// The last of the blocks that Alice has most recently published after holding them back, and their number.
+    pub last_reveal: Option<(Block, u64)>,
     /// Unconfirmed transactions, oldest first. All of them are valid in the next block.
     pub mempool: Vec<Transaction>,
     /// The transactions that it has requested since its tip last changed.
@@ -125,6 +130,7 @@ impl FullNode {
             verifying: VecDeque::new(),
             last_verified: start,
             last_reorganization: None,
+            last_reveal: None,
             mempool: Vec::new(),
             requested: Vec::new(),
             is_redial_due: false,

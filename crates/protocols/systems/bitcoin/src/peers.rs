@@ -14,7 +14,7 @@ const CONNECT_TIMEOUT: Nanos = 5 * SECOND;
 /// The interval at which Bitcoin Core retries a peer from `-addnode`.
 const REDIAL_INTERVAL: Nanos = MINUTE;
 
-/// What a node knows about one of its peers.
+/// A node's record of one of its peers.
 #[derive(Clone, Debug)]
 pub(crate) struct Peer {
     pub id: NodeId,

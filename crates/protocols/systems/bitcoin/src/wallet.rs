@@ -56,7 +56,7 @@ impl FullNode {
         if self.saved.wallet.transaction.replace(transaction).is_some() {
             return false;
         }
-        ctx.note(|| Text::new(note));
+        ctx.notable(|| Text::new(note));
         self.save(ctx);
         self.broadcast(transaction, None, ctx);
         true

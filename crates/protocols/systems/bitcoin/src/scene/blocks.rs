@@ -1,21 +1,18 @@
-//! The block tree: each block's style, and the remarks that explain it.
+//! The block tree: each block's style, and the arrow of a reorganization.
 
-use netsplit_sim::scene::{self, Chain, Chip, Fill, Note, Reorganization, Tone, count};
+use netsplit_sim::scene::{self, Chain, Chip, Fill, Reorganization, Tone, count};
 use netsplit_sim::text;
 
-use super::tree::{ATTACKER_HUE, Entry, ROW_HUES, Switch, Tree};
-use super::{World, percent};
+use super::World;
+use super::remarks::MAX_NAMES;
+use super::tree::{Entry, Switch, Tree, recent_switch};
 use crate::block::Block;
 use crate::node::FullNode;
 use crate::params::Attack;
 use crate::transaction::Payee;
-use crate::wallet::Payment;
-
-/// A tip with more followers gives only their number.
-const MAX_NAMES: usize = 4;
 
 #[derive(Clone, Copy, PartialEq)]
-enum Standing {
+pub(super) enum Standing {
     /// It is in the chain that some node follows.
     Followed,
     /// Only Alice has it.
@@ -23,15 +20,8 @@ enum Standing {
     Stale,
 }
 
-/// A block's remark, and the sentence that explains it.
-type Remark = (Note, String);
-
 pub(super) fn board(world: &World<'_>, tree: &Tree<'_>) -> Chain {
-    let mut tips: Vec<&Block> = vec![world.best];
-    for tip in world.running().map(FullNode::tip) {
-        tips.extend(Some(tip).filter(|tip| !tips.contains(tip)));
-    }
-    let describer = Describer { world, tree, tips };
+    let describer = Describer { world, tree, tips: world.tips() };
     let blocks = tree.entries.iter().map(|entry| describer.block(entry)).collect();
     let arrow = tree.switch.as_ref().and_then(|switch| reorganization(world, tree, switch));
     Chain::new(text!("scene-bitcoin-tree"), blocks)
@@ -39,28 +29,30 @@ pub(super) fn board(world: &World<'_>, tree: &Tree<'_>) -> Chain {
         .reorganization(arrow)
 }
 
-pub(super) fn legend(world: &World<'_>) -> Vec<Chip> {
-    let sample = |label, fill| Chip::new(label).hue(ROW_HUES[0]).fill(fill);
-    let mut legend = vec![
-        sample(text!("scene-bitcoin-legend-tip"), Fill::Solid),
-        sample(text!("scene-bitcoin-legend-followed"), Fill::Tinted),
-        sample(text!("scene-bitcoin-legend-stale"), Fill::Pending),
+/// Explains the styles that occur on the board.
+pub(super) fn legend(chain: &Chain) -> Vec<Chip> {
+    let styles = [
+        ("scene-bitcoin-legend-tip", Fill::Solid),
+        ("scene-bitcoin-legend-followed", Fill::Tinted),
+        ("scene-bitcoin-legend-stale", Fill::Pending),
+        ("scene-bitcoin-legend-private", Fill::Hatched),
     ];
-    if world.config.attack.withholds_blocks() {
-        legend.push(sample(text!("scene-bitcoin-legend-private"), Fill::Hatched).hue(ATTACKER_HUE));
-    }
-    legend
+    let sample = |(id, fill): (&'static str, Fill)| {
+        let example = chain.blocks.iter().rfind(|block| block.chip.fill == fill)?;
+        Some(Chip::new(text!(id)).hue(example.chip.hue).fill(fill))
+    };
+    styles.into_iter().filter_map(sample).collect()
 }
 
 fn reorganization(world: &World<'_>, tree: &Tree<'_>, switch: &Switch<'_>) -> Option<Reorganization> {
-    let fork_height = switch.from.fork_point(switch.to).height;
-    let (dropped, adopted) = (switch.from.height - fork_height, switch.to.height - fork_height);
-    let explanation = text!(
-        "scene-bitcoin-switch",
-        node = world.name(switch.node.id),
-        count = count(dropped),
-        adopted = count(adopted)
-    );
+    let dropped = switch.from.height - switch.from.fork_point(switch.to).height;
+    let has_switched = |node: &&FullNode| recent_switch(node).is_some_and(|own| own.from == switch.from);
+    let names: Vec<&str> = world.nodes.iter().filter(has_switched).map(|node| world.name(node.id)).collect();
+    let explanation = if names.len() <= MAX_NAMES {
+        text!("scene-bitcoin-switch", count = count(dropped), nodes = names.join(", "))
+    } else {
+        text!("scene-bitcoin-switch-many", count = count(dropped), nodes = names.len())
+    };
     let arrow = Reorganization::new(
         tree.position(switch.from)?,
         tree.position(switch.to)?,
@@ -69,9 +61,9 @@ fn reorganization(world: &World<'_>, tree: &Tree<'_>, switch: &Switch<'_>) -> Op
     (dropped > 0).then(|| arrow.id("reorganization").explanation(explanation))
 }
 
-struct Describer<'a> {
-    world: &'a World<'a>,
-    tree: &'a Tree<'a>,
+pub(super) struct Describer<'a> {
+    pub world: &'a World<'a>,
+    pub tree: &'a Tree<'a>,
     /// The distinct tips that nodes follow.
     tips: Vec<&'a Block>,
 }
@@ -135,90 +127,5 @@ impl Describer<'_> {
 
     fn is_fork_point(&self, block: &Block) -> bool {
         self.tree.entries.iter().filter(|entry| entry.block.parent.as_ref() == Some(block)).count() > 1
-    }
-
-    fn payment_remark(&self, block: &Block) -> Remark {
-        let shop = self.world.shop;
-        let wallet = &shop.saved.wallet;
-        let was_seen = wallet.paid_tip.as_ref().is_some_and(|tip| tip.contains(block));
-        let undone = Note::new(text!("scene-bitcoin-payment-was-here"), Tone::Bad);
-        match shop.payment() {
-            Payment::Conflicted if was_seen => (undone, text!("scene-bitcoin-payment-lost")),
-            Payment::Unconfirmed if was_seen => (undone, text!("scene-bitcoin-payment-returned")),
-            Payment::Confirmed(_) if was_seen => {
-                (text!("scene-bitcoin-payment").into(), text!("scene-bitcoin-payment-key"))
-            }
-            _ => (text!("scene-bitcoin-payment").into(), String::new()),
-        }
-    }
-
-    fn conflict_remark(&self, standing: Standing) -> Remark {
-        let explanation = match standing {
-            Standing::Private => text!("scene-bitcoin-conflict-private"),
-            Standing::Followed if self.world.shop.tip().confirmations(Payee::Alice) == 0 => {
-                text!("scene-bitcoin-conflict-unseen")
-            }
-            Standing::Followed => text!(
-                "scene-bitcoin-conflict-confirmed",
-                count = count(self.world.shop.tip().confirmations(Payee::Alice))
-            ),
-            Standing::Stale => String::new(),
-        };
-        (Note::new(text!("scene-bitcoin-conflict"), Tone::Warning), explanation)
-    }
-
-    /// Labels the end of a branch, or the history that all branches share.
-    fn branch_remark(&self, entry: &Entry<'_>, standing: Standing) -> Option<Remark> {
-        let (world, block) = (self.world, entry.block);
-        let is_eclipsed_tip = block == world.shop.tip() && world.alice.is_eclipsing(world.shop.id);
-        if !self.tree.leaves.contains(&block) && !is_eclipsed_tip {
-            let has_long_trunk = self.tree.entries.get(1).is_some_and(|second| second.row.is_none());
-            let is_shared = entry.parent.is_none() && has_long_trunk && self.tree.leaves.len() > 1;
-            return is_shared.then(|| (text!("scene-bitcoin-shared").into(), String::new()));
-        }
-        match standing {
-            Standing::Followed => Some(self.tip_remark(block)),
-            Standing::Private => {
-                let lead = world.lead()?;
-                let id = if lead < 0 { "scene-bitcoin-behind" } else { "scene-bitcoin-ahead" };
-                let explanation = if lead == 0 {
-                    text!("scene-bitcoin-level")
-                } else {
-                    text!(id, count = count(lead.unsigned_abs()))
-                };
-                Some((text!("scene-bitcoin-private").into(), explanation))
-            }
-            Standing::Stale => match block.height - block.fork_point(world.best).height {
-                1 => Some((
-                    text!("scene-bitcoin-stale").into(),
-                    text!("scene-bitcoin-no-reward", node = world.name(block.miner?)),
-                )),
-                _ if self.tree.switch.as_ref().is_some_and(|switch| switch.from == block) => None,
-                length => {
-                    Some((text!("scene-bitcoin-stale-branch", count = count(length)).into(), String::new()))
-                }
-            },
-        }
-    }
-
-    fn tip_remark(&self, block: &Block) -> Remark {
-        let world = self.world;
-        let followers: Vec<&FullNode> =
-            world.running().filter(|node| node.mining_parent() == block).collect();
-        let headline = match followers.len() {
-            number if number == world.running().count() => text!("scene-bitcoin-tip-of-all"),
-            1..=MAX_NAMES => {
-                let names: Vec<&str> = followers.iter().map(|node| world.name(node.id)).collect();
-                text!("scene-bitcoin-tip-of", nodes = names.join(", "))
-            }
-            number => text!("scene-bitcoin-tip-of-many", count = number),
-        };
-        if block == world.shop.tip() && world.shop.payment() == Payment::Unconfirmed {
-            return (headline.into(), text!("scene-bitcoin-payment-waits"));
-        }
-        (
-            headline.into(),
-            text!("scene-bitcoin-mining-here", percent = percent(world.active_share(followers.into_iter()))),
-        )
     }
 }

@@ -3,6 +3,7 @@
 use netsplit_sim::scene::{Flow, FlowKind, Group, NodeLabel, Note, Scene, Tone, count};
 use netsplit_sim::small::Map;
 use netsplit_sim::text;
+use netsplit_sim::time::Nanos;
 
 use super::tree::{ATTACKER_HUE, Tree, recent_switch};
 use super::{World, percent, percent_text};
@@ -30,7 +31,7 @@ pub(super) fn add(scene: &mut Scene, world: &World<'_>, tree: &Tree<'_>) {
         let (kind, state) = match (node.is_shop(), node.is_alice()) {
             (true, _) => (text!("scene-bitcoin-shop"), shop_state(world)),
             (_, true) => ("Alice".to_owned(), alice_state(world)),
-            _ => (text!("scene-bitcoin-miner"), miner_state(node)),
+            _ => (text!("scene-bitcoin-miner"), miner_state(world, node)),
         };
         let label = NodeLabel::new(node.id.0, kind).state(state).hue(if node.saved.stopped_at.is_some() {
             0
@@ -66,14 +67,20 @@ fn role_groups(world: &World<'_>) -> Vec<Group> {
     } else {
         (alone(world.alice), text!("scene-bitcoin-miners"))
     };
-    let mut groups = vec![alice, boxed(world, "miners", label, &miners), alone(world.shop)];
+    let shop = if world.is_shop_isolated() {
+        Group::boxed("eclipsed", text!("scene-bitcoin-eclipsed")).nodes([world.shop.id.0])
+    } else {
+        alone(world.shop)
+    };
+    let mut groups = vec![alice, boxed(world, "miners", label, &miners), shop];
     if attack == Attack::Eclipse {
         groups.swap(0, 1);
     }
     groups
 }
 
-/// Returns a box for each of two zones, named after its share of the hash rate. The stage handles any other zones.
+/// Returns a box for each of two zones. After a partition, each is named after its share of the hash rate. The stage
+/// handles any other zones.
 fn zone_groups(world: &World<'_>) -> Option<Vec<Group>> {
     let zone = |node: &FullNode| world.context.core.meta[node.id.index()].zone;
     let in_order = [world.alice].into_iter().chain(&world.nodes[..world.alice.id.index()]);
@@ -81,19 +88,27 @@ fn zone_groups(world: &World<'_>) -> Option<Vec<Group>> {
         in_order.partition(|node| zone(node) == zone(world.alice));
     let second_zone = zone(second.first()?);
     let has_two_zones = second.iter().all(|node| zone(node) == second_zone);
-    let group = |members: &Vec<&FullNode>| {
+    let was_split = world.was_partitioned(0, world.context.now());
+    let group = |(index, members): (usize, &Vec<&FullNode>)| {
         let (id, label) = match members.iter().map(|node| node.share()).sum::<f64>() {
             0.501.. => ("majority", text!("scene-bitcoin-majority")),
             ..0.499 => ("minority", text!("scene-bitcoin-minority")),
             _ => ("half", text!("scene-bitcoin-half")),
         };
-        boxed(world, id, label, members)
+        boxed(
+            world,
+            id,
+            if was_split { label } else { text!("scene-bitcoin-region", number = index + 1) },
+            members,
+        )
     };
-    has_two_zones.then(|| [first, second].iter().map(group).collect())
+    has_two_zones.then(|| [first, second].iter().enumerate().map(group).collect())
 }
 
-fn miner_state(node: &FullNode) -> Note {
+fn miner_state(world: &World<'_>, node: &FullNode) -> Note {
     let height = node.tip().height;
+    // The next block may follow a switch too closely for anyone to notice the switch.
+    let is_fresh = |time: Nanos| world.context.now() < time + world.config.block_interval / 10;
     if node.saved.stopped_at.is_some() {
         Note::new(text!("scene-bitcoin-stopped"), Tone::Warning)
     } else if node.download.is_some() {
@@ -102,8 +117,8 @@ fn miner_state(node: &FullNode) -> Note {
         text!("scene-bitcoin-verifying", height = block.height).into()
     } else if node.tip().miner == Some(node.id) {
         text!("scene-bitcoin-found", height = height).into()
-    } else if recent_switch(node).is_some_and(|switch| switch.to == node.tip()) {
-        Note::new(text!("scene-bitcoin-switched", height = height), Tone::Warning)
+    } else if recent_switch(node).is_some_and(|switch| switch.to == node.tip() || is_fresh(switch.time)) {
+        Note::new(text!("scene-bitcoin-switched"), Tone::Warning)
     } else {
         text!("scene-bitcoin-at", height = height).into()
     }
@@ -136,7 +151,7 @@ fn alice_state(world: &World<'_>) -> Note {
         Some(_) if alice.is_eclipsing(world.shop.id) => text!("scene-bitcoin-eclipsing"),
         Some(number @ 1..) => text!("scene-bitcoin-hiding", count = count(number)),
         Some(_) if alice.is_cheating_shop() => text!("scene-bitcoin-mining-secretly"),
-        _ if world.config.attack != Attack::None => return miner_state(alice),
+        _ if world.config.attack != Attack::None => return miner_state(world, alice),
         _ if has_paid && alice.saved.wallet.transaction == Some(CONFLICT) => {
             text!("scene-bitcoin-spent-twice")
         }
@@ -152,9 +167,8 @@ fn flows(world: &World<'_>) -> Vec<Flow> {
         world.running().filter_map(|node| Some(Flow::new(node.download.as_ref()?.peer.0, node.id.0)));
     let mut flows: Vec<Flow> =
         downloads.take(MAX_DOWNLOADS).map(|flow| flow.id("download").kind(FlowKind::Pipe)).collect();
-    if world.alice.is_eclipsing(world.shop.id) {
-        let label =
-            if world.config.honest_peers == 0 { text!("scene-bitcoin-only-peer") } else { String::new() };
+    if world.alice.is_eclipsing(world.shop.id) || world.is_shop_isolated() {
+        let label = if world.is_shop_isolated() { text!("scene-bitcoin-only-peer") } else { String::new() };
         flows.push(Flow::new(world.alice.id.0, world.shop.id.0).id("eclipse").hue(ATTACKER_HUE).label(label));
     }
     let ends: usize = world.nodes.iter().map(|node| node.peers.len()).sum();

@@ -3,11 +3,14 @@
 mod blocks;
 mod map;
 mod periods;
+mod remarks;
 mod tree;
 
 use netsplit_sim::NodeId;
+use netsplit_sim::fault::{Entry, FaultKind};
 use netsplit_sim::scene::{Board, BoardKind, Counter, Scene, SceneContext, Tone, count, decimal};
 use netsplit_sim::text;
+use netsplit_sim::time::Nanos;
 
 use crate::block::{Block, START_HEIGHT};
 use crate::difficulty::{next_difficulty, relative};
@@ -43,6 +46,30 @@ impl<'a> World<'a> {
         nodes.filter(is_mining).map(FullNode::share).sum()
     }
 
+    /// Returns the distinct tips that running nodes follow, starting with the best one.
+    fn tips(&self) -> Vec<&'a Block> {
+        let mut tips = vec![self.best];
+        for tip in self.running().map(FullNode::tip) {
+            tips.extend(Some(tip).filter(|tip| !tips.contains(tip)));
+        }
+        tips
+    }
+
+    /// Returns whether the network was partitioned at any time from `from` to `to`.
+    fn was_partitioned(&self, from: Nanos, to: Nanos) -> bool {
+        self.context.core.entries.iter().any(|entry| match entry {
+            Entry::Fault(fault) if matches!(fault.kind, FaultKind::Partition(_)) => {
+                fault.at <= to && fault.duration.is_none_or(|duration| fault.at + duration > from)
+            }
+            _ => false,
+        })
+    }
+
+    /// Returns whether the shop's only peer is Alice.
+    fn is_shop_isolated(&self) -> bool {
+        self.config.attack == Attack::Eclipse && self.config.honest_peers == 0
+    }
+
     /// Returns by how many blocks Alice's private chain is ahead of the public one.
     fn lead(&self) -> Option<i64> {
         Some(self.alice.saved.private_tip.as_ref()?.height as i64 - self.best.height as i64)
@@ -70,8 +97,9 @@ pub(crate) fn build(nodes: &[FullNode], context: &SceneContext<'_>) -> Scene {
         scene.counters = difficulty_counters(&world);
         return scene;
     }
-    scene.board = Some(Board::Chain(blocks::board(&world, &tree)));
-    scene.legend = blocks::legend(&world);
+    let chain = blocks::board(&world, &tree);
+    scene.legend = blocks::legend(&chain);
+    scene.board = Some(Board::Chain(chain));
     scene.counters = match world.config.attack {
         attack if attack.targets_shop() || shop.payment() != Payment::None => payment_counters(&world),
         Attack::SelfishMining | Attack::Honest => revenue_counters(&world),
@@ -87,7 +115,13 @@ fn pace_counter(world: &World<'_>) -> Counter {
 
 fn chain_counters(world: &World<'_>) -> Vec<Counter> {
     let agreeing = world.running().filter(|node| node.tip() == world.best).count();
-    let stale = stale_blocks(world.nodes, world.best, world.best.height - START_HEIGHT);
+    // As on the board, a block is not stale while some node still follows it.
+    let tips = world.tips();
+    let own_blocks = |(index, tip): (usize, &&Block)| {
+        tip.height
+            - tips[..index].iter().map(|other| other.fork_point(tip).height).max().unwrap_or(START_HEIGHT)
+    };
+    let stale = stale_blocks(world.nodes, world.best, tips.iter().enumerate().map(own_blocks).sum());
     vec![
         Counter::part(text!("scene-bitcoin-agreeing"), agreeing as u64, world.running().count() as u64),
         Counter::count(text!("scene-bitcoin-stale-blocks"), stale),

@@ -1,8 +1,6 @@
 //! The board for the difficulty: the time per block, above the hash rate and the difficulty periods.
 
-use netsplit_sim::scene::{
-    Chip, Curve, Fill, Graph, Header, Marker, Span, Tone, Track, Tracks, count, decimal,
-};
+use netsplit_sim::scene::{Chip, Curve, Fill, Graph, Header, Marker, Span, Track, Tracks, count, decimal};
 use netsplit_sim::small;
 use netsplit_sim::text;
 use netsplit_sim::time::Nanos;
@@ -16,7 +14,8 @@ use crate::params::MINUTE;
 
 const DAY: Nanos = 24 * 60 * MINUTE;
 /// The board shows at most this many periods.
-const MAX_PERIODS: u64 = 8;
+const MAX_PERIODS: u64 = 40;
+const MAX_POINTS: u64 = 48;
 /// With Bitcoin's settings, each point of the curve is the mean of 144 blocks.
 const POINTS_PER_PERIOD: u64 = 14;
 /// With fewer blocks, the curve would show mostly noise.
@@ -61,8 +60,9 @@ fn ticks(from: Nanos, to: Nanos) -> Vec<(u64, String)> {
 }
 
 fn pace(world: &World<'_>, first_height: u64) -> Graph {
-    let (best, stride) =
-        (world.best, world.config.retarget_blocks.div_ceil(POINTS_PER_PERIOD).max(MIN_BLOCKS_PER_POINT));
+    let best = world.best;
+    let min_stride = world.config.retarget_blocks.div_ceil(POINTS_PER_PERIOD).max(MIN_BLOCKS_PER_POINT);
+    let stride = min_stride * (best.height - first_height).div_ceil(min_stride * MAX_POINTS).max(1);
     let ends =
         (first_height / stride + 2..=(best.height + 1) / stride).map(|index| best.at(index * stride - 1));
     let mut points: Vec<(u64, f64)> = ends
@@ -92,14 +92,9 @@ fn hash_rate(world: &World<'_>) -> Track {
     let mut track = Track::new(Header::new(text!("scene-bitcoin-hash-rate")));
     let (mut from, mut share) = (0, 1.0);
     for (until, lost) in stops.into_iter().chain([(world.context.now(), 0.0)]) {
-        let (id, tone) = if from == 0 { ("", Tone::Normal) } else { ("hash-rate", Tone::Warning) };
+        let id = if from == 0 { "" } else { "hash-rate" };
         track.push(
-            Span::bar(from, until)
-                .id(id)
-                .label(percent_text(share))
-                .hue(HASH_RATE_HUE)
-                .fill(Fill::Tinted)
-                .tone(tone),
+            Span::bar(from, until).id(id).label(percent_text(share)).hue(HASH_RATE_HUE).fill(Fill::Tinted),
         );
         (from, share) = (until, f64::max(share - lost, 0.0));
     }
@@ -114,12 +109,8 @@ fn difficulty(world: &World<'_>, first_height: u64) -> Track {
         let is_current = period == best.height / length;
         let until = if is_current { world.context.now() } else { best.at((period + 1) * length).time };
         let difficulty = relative(first.difficulty);
-        let progress = text!(
-            "scene-bitcoin-period",
-            percent = percent(difficulty),
-            mined = count(mined),
-            all = count(length)
-        );
+        let progress =
+            text!("scene-bitcoin-period", percent = percent(difficulty), count = count(length + 1 - mined));
         let label = if is_current { progress } else { percent_text(difficulty) };
         let span = Span::bar(first.time, until).id(if is_current { "period" } else { "" }).label(label);
         track.spans.push(span.hue(DIFFICULTY_HUE).fill(Fill::Tinted));

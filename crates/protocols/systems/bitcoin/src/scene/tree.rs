@@ -1,6 +1,7 @@
 //! Selects the blocks worth showing, and gives each branch a row and a color.
 
 use netsplit_sim::small::{self, Set};
+use netsplit_sim::time::Nanos;
 
 use super::World;
 use crate::block::{Block, START_HEIGHT};
@@ -31,9 +32,9 @@ pub(super) struct Entry<'a> {
 
 /// A node's recent switch from one branch to another.
 pub(super) struct Switch<'a> {
-    pub node: &'a FullNode,
     pub from: &'a Block,
     pub to: &'a Block,
+    pub time: Nanos,
 }
 
 pub(super) struct Tree<'a> {
@@ -49,7 +50,7 @@ pub(super) fn recent_switch(node: &FullNode) -> Option<Switch<'_>> {
     let reorganization = node.last_reorganization.as_ref()?;
     let mut recent = node.tip().above(node.tip().height.saturating_sub(REORGANIZATION_BLOCKS));
     let to = recent.find(|block| block.time <= reorganization.time)?;
-    Some(Switch { node, from: &reorganization.old_tip, to })
+    Some(Switch { from: &reorganization.old_tip, to, time: reorganization.time })
 }
 
 impl<'a> Tree<'a> {
@@ -85,46 +86,44 @@ impl<'a> Tree<'a> {
         self.entries.iter().find(|entry| entry.block.contains(block)).map_or(0, |entry| entry.hue)
     }
 
-    /// A block continues its parent's row if it is the first child. Under selfish mining, rows separate the miners instead.
+    /// A block continues its parent's row if it is the first child. A selfish miner forks constantly, so the best
+    /// chain keeps the bottom row instead, and colors tell her blocks from the others.
     fn assign_rows(&mut self, world: &World<'_>) {
         let shared = self.leaves.iter().fold(world.best, |shared, leaf| shared.fork_point(leaf));
-        let by_miner = world.config.attack == Attack::SelfishMining;
+        let is_selfish = world.config.attack == Attack::SelfishMining;
         let is_hostile =
             |block: &Block| world.config.attack.withholds_blocks() && block.miner == Some(world.alice.id);
+        let is_fixed = |block: &Block| if is_selfish { world.best } else { shared }.contains(block);
+        let hue = |block: &Block, row: usize| match ROW_HUES.get(if is_selfish { 0 } else { row }) {
+            _ if is_hostile(block) => ATTACKER_HUE,
+            hue => hue.copied().unwrap_or(0),
+        };
         let has_fork = self.leaves.len() > 1;
         // The last height that each row is reserved for.
         let mut reserved = [0; ROW_HUES.len()];
         for index in 0..self.entries.len() {
             let Entry { block, parent, .. } = self.entries[index];
-            if !by_miner && shared.contains(block) {
-                self.entries[index].hue = if has_fork { 0 } else { ROW_HUES[0] };
+            if is_fixed(block) {
+                let shared_hue = if has_fork { 0 } else { ROW_HUES[0] };
+                (self.entries[index].row, self.entries[index].hue) =
+                    if is_selfish { (Some(0), hue(block, 0)) } else { (None, shared_hue) };
                 continue;
             }
             let heir = |parent: &usize| self.entries.iter().position(|entry| entry.parent == Some(*parent));
             let continued = parent
-                .filter(|parent| !by_miner && heir(parent) == Some(index))
-                .map(|parent| &self.entries[parent]);
-            let (row, hue) = match continued {
-                Some(&Entry { row: Some(row), hue, .. }) => (row as usize, hue),
-                _ => {
-                    let last = std::iter::successors(Some(index), heir)
-                        .last()
-                        .filter(|_| !by_miner)
-                        .unwrap_or(index);
-                    let mut rows = usize::from(is_hostile(block))..ROW_HUES.len();
-                    let row = rows.find(|row| reserved[*row] < block.height).unwrap_or(ROW_HUES.len());
-                    if let Some(until) = reserved.get_mut(row) {
-                        *until = self.entries[last].block.height;
-                    }
-                    (
-                        row,
-                        if is_hostile(block) {
-                            ATTACKER_HUE
-                        } else {
-                            ROW_HUES.get(row).copied().unwrap_or(0)
-                        },
-                    )
+                .filter(|parent| heir(parent) == Some(index))
+                .map(|parent| &self.entries[parent])
+                .filter(|parent| !is_fixed(parent.block));
+            let (row, hue) = if let Some(&Entry { row: Some(row), hue, .. }) = continued {
+                (row as usize, hue)
+            } else {
+                let last = std::iter::successors(Some(index), heir).last().unwrap_or(index);
+                let mut rows = usize::from(is_selfish || is_hostile(block))..ROW_HUES.len();
+                let row = rows.find(|row| reserved[*row] < block.height).unwrap_or(ROW_HUES.len());
+                if let Some(until) = reserved.get_mut(row) {
+                    *until = self.entries[last].block.height;
                 }
+                (row, hue(block, row))
             };
             (self.entries[index].row, self.entries[index].hue) = (Some(row as u32), hue);
         }

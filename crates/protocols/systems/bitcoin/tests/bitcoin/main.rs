@@ -2,6 +2,7 @@
 
 mod faults;
 mod protocol;
+mod scenarios;
 mod stories;
 mod theory;
 

@@ -2,7 +2,7 @@
 
 use netsplit_lab::stage::describe_board;
 use netsplit_lab::teach::story::{Lookahead, stills};
-use netsplit_lab::{Experiment, default_scenario};
+use netsplit_lab::{Experiment, Grade, default_scenario};
 use netsplit_testkit::results::{counter, metric};
 use netsplit_testkit::stories::{run_to_end, story};
 
@@ -40,12 +40,34 @@ fn the_block_tree_is_described_in_words() {
     let text = describe_board(&stills[5].snapshot).join("\n");
     for part in [
         "Common to all branches: 100",
-        "103 to 107, stale",
+        "103 to 106, stale",
         "The payment is undone",
-        "s1 drops 6 blocks and adopts 14",
+        "A network partition caused this fork",
+        "m4, m5, m6, s1 dropped 6 blocks",
     ] {
         assert!(text.contains(part), "{part} is not in {text}");
     }
+}
+
+#[test]
+fn each_attacks_decisive_picture_shows_its_cause() {
+    for (id, moment, cause) in [
+        ("bitcoin-double-spend", 4, "Alice publishes 9 hidden blocks"),
+        ("bitcoin-selfish-mining", 4, "Alice publishes 2 hidden blocks"),
+        ("bitcoin-eclipse", 3, "The shop saw only Alice's blocks"),
+    ] {
+        let snapshot = &stills(&story(id)).expect("valid")[moment].snapshot;
+        let text = describe_board(snapshot).join("\n");
+        assert!(text.contains(cause), "{text}");
+        assert_eq!(snapshot.scene.legend.len(), 3, "no block is private any more");
+    }
+}
+
+#[test]
+fn a_partition_is_no_excuse_for_an_undone_payment() {
+    let violation = run_to_end(&story("bitcoin-partition")).checks().invariant_violations().remove(0);
+    assert_eq!(violation.grade, Grade::NeverPromised);
+    assert!(violation.sentence.contains("block 102 (confirmations: 6)"), "{}", violation.sentence);
 }
 
 #[test]
