@@ -77,7 +77,12 @@ impl Record for Scenario {
         visitor.optional("title", &mut self.title);
         visitor.optional("notes", &mut self.notes);
         visitor.with_default("seed", &mut self.seed, &mut Seed::default());
-        visitor.with_default("duration", &mut self.duration, &mut { v1::DURATION });
+        if crate::limits::is_slow_system(&self.system.algorithm) {
+            // Validation would fill in a longer duration than the usual default.
+            visitor.required("duration", &mut self.duration);
+        } else {
+            visitor.with_default("duration", &mut self.duration, &mut { v1::DURATION });
+        }
         let mut monitoring = self.system.take_monitoring();
         crate::design::visit_system(self, visitor);
         visitor.optional(crate::monitoring::FIELD, &mut monitoring);

@@ -64,6 +64,8 @@ pub const CHAOS_RATE: f64 = 1_000.0;
 pub const DURATION: Duration = Duration(24 * 3_600 * 1_000_000_000);
 /// The same for a [slow system](is_slow_system): 100 days. Every time up to that is exact in a JavaScript number.
 pub const LONG_DURATION: Duration = Duration(100 * DURATION.0);
+/// The length of a [slow system](is_slow_system)'s run if its document gives none: 24 hours.
+pub const SLOW_SYSTEM_DEFAULT_DURATION: Duration = DURATION;
 /// The number of moments in a story.
 pub const MOMENTS: usize = 64;
 /// The length of a moment's label or a lesson's topic, in characters.
@@ -100,6 +102,12 @@ pub const BUCKETS: usize = 30;
 /// Returns whether minutes pass between an algorithm's steps, so that its runs last hours or weeks.
 pub fn is_slow_system(algorithm: &str) -> bool {
     algorithm == "bitcoin"
+}
+
+/// Returns whether a document for this algorithm may name clients. Membership and ping have no clients either, but
+/// their documents have always been allowed to.
+pub fn allows_clients(algorithm: &str) -> bool {
+    !["bitcoin", "flink", "spark"].contains(&algorithm)
 }
 
 /// Returns the limit on the length of a run of this algorithm.

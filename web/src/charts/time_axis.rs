@@ -2,7 +2,6 @@
 //!
 //! Lengths are in SVG units, and a strip is 344 units wide. The CSS calls a fault's shading a "wash".
 
-use netsplit_lab::i18n::numbers::format_decimal;
 use netsplit_lab::i18n::text::translate;
 
 use super::window::{FaultSpan, PLOT_RIGHT, TimeWindow};
@@ -65,7 +64,7 @@ pub fn time_axis(window: &TimeWindow) -> El {
         // The flag is centered on its time, but stops short of the right edge.
         let background = rect("back", (x - 24.0).min(293.0), 0.0, 48.0, px(17.0)).attr("rx", "4");
         let label = svg_text("", px(x.min(317.0)), px(12.5)).attr("text-anchor", "middle");
-        el("g").class(class).child(background).child(label.child(format_decimal(time as f64 / 1e9, 2)))
+        el("g").class(class).child(background).child(label.child(format::short_time(time, 2)))
     };
     let ticks = scale::time_ticks(window.from, window.to, 5);
     let drawing = el("svg")

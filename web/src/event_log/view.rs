@@ -4,7 +4,6 @@
 //! only the rows near the viewport, and padding stands in for the rest. A `line` is an entry's number in the
 //! unfiltered log.
 
-use netsplit_lab::i18n::numbers::format_decimal;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::event_log::LogKind;
 use netsplit_lab::{LogEntry, NodeFrame};
@@ -156,7 +155,7 @@ fn row(
     };
     let node = run.frame.nodes.iter().find(|node| node.name == entry.node).map(|node| node.id);
     let parts = entry.sentence_parts();
-    let time = format_decimal(entry.time as f64 / 1e9, 3);
+    let time = format::short_time(entry.time, 3);
     let is_selected = log.selected_line == Some(line);
     let sentence = el("span").child(el("b").child(parts.subject)).child(parts.predicate);
     let details = || {

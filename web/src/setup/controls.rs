@@ -93,11 +93,12 @@ fn text_control(param: &ParamControl<'_>) -> El {
     if value.is_null() {
         text.clear();
     }
+    let is_optional = value.is_null() || params::parse_input(decl, "", &unit).is_some();
     let field = el("input")
         .attr("type", "text")
         .attr("inputmode", "decimal")
         .value(text.clone())
-        .attr("placeholder", raw_message("control-none"))
+        .optional_attr("placeholder", is_optional.then(|| raw_message("control-none")))
         .attr("aria-label", &decl.label)
         .on_change(commit_typed_value(Rc::new((*decl).clone()), &unit, text, on_change));
     el("div")

@@ -9,7 +9,7 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, Catalogue, ParamDecl, ParamKind};
 use netsplit_lab::scenario::json::parse_number;
 use netsplit_lab::scenario::record::Field;
-use netsplit_lab::scenario::{Duration, Scenario, from_value, to_value};
+use netsplit_lab::scenario::{Duration, Scenario, from_value, limits, to_value};
 use serde_json::Value;
 
 use crate::build::entry::design_params;
@@ -82,12 +82,12 @@ pub fn set(scenario: &mut Scenario, section: Section, id: &str, value: Value) ->
 
 /// Carries settings from `scenario` over to `defaults`, the default scenario of the newly chosen algorithm.
 ///
-/// The seed is always kept. For another algorithm of the same pattern, so are the network, workload,
+/// The seed is always kept. For a [comparable](is_comparable) algorithm, so are the network, workload,
 /// duration, faults and topology, except for latency overrides that name the old algorithm's message kinds.
 pub fn switch_algorithm(scenario: &Scenario, pattern: &str, algorithm: &str, defaults: Scenario) -> Scenario {
     let mut next = defaults;
     next.seed = scenario.seed.clone();
-    if scenario.system.pattern == pattern && scenario.system.algorithm != algorithm {
+    if is_comparable(scenario, pattern, algorithm) && scenario.system.algorithm != algorithm {
         next.network = scenario.network.clone();
         next.workload = scenario.workload.clone();
         next.duration = scenario.duration;
@@ -97,6 +97,14 @@ pub fn switch_algorithm(scenario: &Scenario, pattern: &str, algorithm: &str, def
         next.retain_message_latencies(&[]);
     }
     next
+}
+
+/// Returns whether another algorithm can serve the same workload as the scenario's. Systems without clients cannot: each
+/// has its own nodes, and needs its own length of run to show anything.
+pub fn is_comparable(scenario: &Scenario, pattern: &str, algorithm: &str) -> bool {
+    scenario.system.pattern == pattern
+        && limits::allows_clients(&scenario.system.algorithm)
+        && limits::allows_clients(algorithm)
 }
 
 /// Replaces the algorithm with another of the same pattern and drops the parameters that it does not declare.
@@ -236,6 +244,23 @@ mod tests {
 
     fn find_decl(table: Vec<ParamDecl>, id: &str) -> ParamDecl {
         table.into_iter().find(|decl| decl.id == id).unwrap_or_else(|| panic!("{id} is not declared"))
+    }
+
+    #[test]
+    fn switching_to_or_from_a_system_without_clients_keeps_only_the_seed() {
+        let eventual = "eventual_consistency";
+        for (pattern, from, to, is_kept) in [
+            (eventual, "dynamo", "bitcoin", false),
+            (eventual, "bitcoin", "dynamo", false),
+            ("data_processing", "spark", "flink", false),
+            ("leader_election", "raft", "bully", true),
+        ] {
+            let mut current = netsplit_lab::default_scenario(pattern, from);
+            current.duration = Duration::from_secs(12);
+            let defaults = netsplit_lab::default_scenario(pattern, to);
+            let next = switch_algorithm(&current, pattern, to, defaults.clone());
+            assert_eq!((next == defaults, next.duration == current.duration), (!is_kept, is_kept), "{to}");
+        }
     }
 
     #[test]

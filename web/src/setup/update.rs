@@ -86,11 +86,10 @@ impl App {
             .as_ref()
             .map_or_else(|| Scenario::clone(&self.run.scenario), Session::current_branch_document);
         let mut next = params::switch_algorithm(&current, pattern, algorithm, defaults.clone());
-        // Keep a comparison of algorithms as long as the pattern stays the same.
-        let comparison = current
-            .compare
-            .clone()
-            .filter(|compare| compare.algorithm.is_some() && current.system.pattern == pattern);
+        // Keep a comparison of algorithms as long as they stay comparable.
+        let comparison = current.compare.clone().filter(|compare| {
+            compare.algorithm.is_some() && params::is_comparable(&current, pattern, algorithm)
+        });
         next.view.compare = current.view.compare && comparison.is_some();
         next.compare = comparison;
         // An empty pattern never matches the current one, so only the seed is carried over.

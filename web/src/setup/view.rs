@@ -5,7 +5,7 @@
 
 use netsplit_lab::catalog::advice::{Advice, advice};
 use netsplit_lab::check_membership_changes;
-use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::i18n::text::{lookup, raw_message, translate, translate_count};
 use netsplit_lab::present::kubernetes::REPLACED_BY_MANIFEST;
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::scenario::catalogue::{
@@ -226,11 +226,14 @@ impl SetupPanel<'_> {
     /// Renders the slider for the cluster size.
     fn node_count_control(&self, algorithm: &AlgorithmDecl) -> El {
         let dispatch = &self.props.dispatch;
+        // A system may name the kind of node that the slider counts.
+        let own_label_id = format!("{}-node-count", algorithm.id);
         let (min, max) = (i64::from(algorithm.nodes.min), i64::from(algorithm.nodes.max));
         let decl = ParamDecl {
             id: "nodes".to_owned(),
-            label: raw_message("label-nodes").to_owned(),
-            help: raw_message("rail-nodes-about").to_owned(),
+            label: lookup(&own_label_id).unwrap_or_else(|| raw_message("label-nodes").to_owned()),
+            help: lookup(&format!("{own_label_id}.help"))
+                .unwrap_or_else(|| raw_message("rail-nodes-about").to_owned()),
             unit: String::new(),
             group: String::new(),
             kind: ParamKind::Int { min, max },

@@ -43,6 +43,15 @@ pub fn precise_time(ns: u64) -> String {
     if ns >= HOUR { format_time(ns) } else { format!("{} s", format_decimal(ns as f64 / 1e9, 3)) }
 }
 
+/// Formats a time for a narrow column: in seconds without a unit, or like a clock once they would have four digits.
+pub fn short_time(ns: u64, decimals: u32) -> String {
+    match ns {
+        0..1_000_000_000_000 => format_decimal(ns as f64 / 1e9, decimals),
+        _ if ns < HOUR => format_long_time(ns),
+        _ => clock(ns),
+    }
+}
+
 /// Formats a duration in a suitable unit: "850 ns", "1.5 ms", "12.5 s".
 pub fn duration(ns: u64) -> String {
     let (amount, unit) = duration_parts(ns);

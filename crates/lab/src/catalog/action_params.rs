@@ -1,5 +1,6 @@
 //! Declares the parameters of operator actions. Only Kubernetes has actions that take any.
 
+use netsplit_protocols::systems::bitcoin::{START_MINING, STOP_MINING};
 use netsplit_protocols::systems::kubernetes::command::ACTIONS;
 use netsplit_protocols::systems::kubernetes::spec::MAX_REPLICAS;
 use netsplit_protocols::systems::spark::KILL_EXECUTOR;
@@ -63,10 +64,13 @@ pub(crate) fn uses_kubectl(scenario: &Scenario) -> bool {
         || scenario.branches.iter().any(|branch| has_command(&branch.actions))
 }
 
-/// Returns whether an action that takes a node accepts this one. `kubectl` commands apply only to workers, and
-/// only Spark's hosts have an executor.
+/// Returns whether an action that takes a node accepts this one. `kubectl` commands apply only to workers, only
+/// Spark's hosts have an executor, and only Bitcoin's miners can stop mining.
 #[must_use]
 pub fn accepts_node(kind: &str, node: &str) -> bool {
+    if kind == STOP_MINING || kind == START_MINING {
+        return node.starts_with('m');
+    }
     if kind == KILL_EXECUTOR {
         return node.starts_with("host");
     }

@@ -6,9 +6,6 @@ use netsplit_sim::network;
 
 use crate::catalog::params::{resolve_settings, value_to_json};
 
-/// The length of a slow system's default scenario.
-const SLOW_SYSTEM_DURATION: Duration = Duration::from_secs(24 * 3600);
-
 /// A starter scenario for an algorithm, with its default settings and a workload that shows it in action.
 #[must_use]
 pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
@@ -29,7 +26,7 @@ pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
         scenario.view.speed = Some(1.0);
     }
     if limits::is_slow_system(algorithm) {
-        scenario.duration = SLOW_SYSTEM_DURATION;
+        scenario.duration = limits::SLOW_SYSTEM_DEFAULT_DURATION;
     }
     if start.rate > 0.0 {
         scenario.workload.mode = Mode::Open;
@@ -41,7 +38,8 @@ pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
 }
 
 /// The mean time between the steps of a [slow system](limits::is_slow_system) (ns), or 0 for any other system.
-pub(crate) fn step_interval(scenario: &Scenario) -> u64 {
+#[must_use]
+pub fn step_interval(scenario: &Scenario) -> u64 {
     let system = &scenario.system;
     let algorithm =
         registry::find(&system.pattern, &system.algorithm).filter(|found| limits::is_slow_system(found.id));

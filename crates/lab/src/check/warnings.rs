@@ -1,8 +1,10 @@
 //! Warnings about a document that is valid but probably does not do what its author meant.
 
 use netsplit_protocols::registry::Leader;
+use netsplit_protocols::systems::bitcoin;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Scenario};
 
+use crate::catalog::action_params::accepts_node;
 use crate::catalog::defaults::step_interval;
 use crate::check::design::part_warnings;
 use crate::i18n::text;
@@ -27,16 +29,13 @@ impl Experiment {
 
 impl Diagnostics<'_> {
     /// The warnings that need no simulation: conflicting settings, entries scheduled after the end of the
-    /// run, and faults on the leader of a system that has none.
+    /// run, actions without effect, and faults on the leader of a system that has none.
     #[must_use]
     pub fn document_warnings(&self) -> Vec<String> {
         let mut warnings = self.setting_warnings();
         warnings.extend(late_entry_warnings(&self.experiment.scenario));
-        if self.experiment.duration() < step_interval(&self.experiment.scenario) {
-            warnings.push(text::translate(
-                "warning-short-run",
-                &[("end", self.experiment.scenario.duration.to_string())],
-            ));
+        if self.experiment.design.is_none() {
+            warnings.extend(action_warnings(self.experiment));
         }
         if self.experiment.scenario.has_manifest() {
             warnings.extend(on_demand!(kubernetes::manifest_warnings(&self.experiment.scenario)));
@@ -47,7 +46,7 @@ impl Diagnostics<'_> {
         warnings
     }
 
-    /// One sentence for each combination of settings that the system warns about.
+    /// One sentence for each combination of settings that the system warns about, and one for a run that is too short.
     #[must_use]
     pub fn setting_warnings(&self) -> Vec<String> {
         if self.experiment.design.is_some() {
@@ -55,9 +54,13 @@ impl Diagnostics<'_> {
         }
         let algorithm = self.experiment.instance().algorithm();
         let setup = system_setup(&self.experiment.scenario, algorithm);
+        let scenario = &self.experiment.scenario;
+        let short_run = (scenario.duration.0 < step_interval(scenario))
+            .then(|| text::translate("warning-short-run", &[("end", scenario.duration.to_string())]));
         (algorithm.warnings)(&setup)
             .iter()
             .map(|warning| text::render_text(warning, |node| self.experiment.node_name(node)))
+            .chain(short_run)
             .collect()
     }
 }
@@ -95,6 +98,29 @@ fn leader_fault_warnings(scenario: &Scenario) -> Vec<String> {
         }
     }
     warnings
+}
+
+/// Warns about each action on the main timeline that cannot have an effect.
+fn action_warnings(experiment: &Experiment) -> Vec<String> {
+    let actions = &experiment.scenario.actions;
+    let is_payment = |action: &&Action| action.kind == bitcoin::PAY;
+    let first_payment = actions.iter().filter(is_payment).min_by_key(|action| action.at);
+    let warning = |(index, action): (usize, &Action)| {
+        let node = action.node.clone().unwrap_or_default();
+        let is_first_payment = first_payment.is_some_and(|first| std::ptr::eq(first, action));
+        let id = if !node.is_empty() && !accepts_node(&action.kind, &node) {
+            "warning-action-node"
+        } else if is_payment(&action)
+            && (!is_first_payment || bitcoin::pays_at_start(experiment.instance().settings()))
+        {
+            "warning-second-payment"
+        } else {
+            return None;
+        };
+        let args = [("path", format!("actions[{index}]")), ("kind", action.kind.clone()), ("node", node)];
+        Some(text::translate(id, &args))
+    };
+    actions.iter().enumerate().filter_map(warning).collect()
 }
 
 fn late_entry_warnings(scenario: &Scenario) -> Vec<String> {

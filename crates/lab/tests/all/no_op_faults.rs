@@ -33,7 +33,9 @@ fn observable_behavior(scenario: &Scenario) -> String {
 /// only its clients' clocks, and Redis writes to disk only when the cluster's configuration changes.
 fn is_no_op_under_stress(scenario: &Scenario, server: &str) -> bool {
     let mut with_fault = scenario.clone();
-    if let Target::Nodes(nodes) = &mut with_fault.faults[0].target {
+    if let Target::Nodes(nodes) = &mut with_fault.faults[0].target
+        && netsplit_lab::scenario::limits::allows_clients(&scenario.system.algorithm)
+    {
         nodes.push("c1".to_owned());
     }
     with_fault.duration = Duration::from_secs(30);

@@ -166,7 +166,9 @@ impl<'a> Validator<'a> {
             self.scope.nodes.ranges = initial_nodes(document, algorithm);
             self.scope.nodes.added = added_nodes(document, algorithm);
         }
-        self.scope.nodes.ranges.push((CLIENT_PREFIX.to_owned(), client_count(document)));
+        if self.allows_clients() {
+            self.scope.nodes.ranges.push((CLIENT_PREFIX.to_owned(), client_count(document)));
+        }
         for name in crate::monitoring::NODES {
             if document.contains_key(crate::monitoring::FIELD) && !self.scope.nodes.contains(name) {
                 self.scope.nodes.added.insert(name);

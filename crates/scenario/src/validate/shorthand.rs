@@ -12,7 +12,7 @@ use super::validator::Validator;
 use super::{ProblemMessage, design};
 use crate::catalogue::{Catalogue, PatternDecl, PresetDecl};
 use crate::lesson::is_interactive;
-use crate::{Duration, LazyAlgorithm, duration, json};
+use crate::{Duration, LazyAlgorithm, duration, json, limits};
 use serde_json::{Map, Value};
 
 /// The field that names a preset, in `system` or at the top level.
@@ -47,6 +47,9 @@ impl<'a> Validator<'a> {
         }
         if let Some((pattern, main_algorithm)) = selected {
             self.expand_replay(map, pattern, main_algorithm);
+            if limits::is_slow_system(&main_algorithm.id) {
+                map.entry("duration").or_insert(limits::SLOW_SYSTEM_DEFAULT_DURATION.to_string().into());
+            }
         }
         for pointer in ["/compare/params", "/ending/replay/params"] {
             document.pointer_mut(pointer).into_iter().for_each(normalize_durations);

@@ -31,8 +31,10 @@ const STEP_ACCEPTED: &str = "[\"r\", key], or [\"append\", key, value]";
 
 impl Validator<'_> {
     pub(super) fn check_operations(&mut self, path: &str, value: &Value, earliest: Duration) {
-        if self.scope.design.is_some() && value.as_array().is_some_and(|list| !list.is_empty()) {
-            return self.report("conflict", path, "problem-design-operations", "no \"operations\" field");
+        let is_design = self.scope.design.is_some();
+        if (is_design || !self.allows_clients()) && value.as_array().is_some_and(|list| !list.is_empty()) {
+            let message = if is_design { "problem-design-operations" } else { "problem-no-clients" };
+            return self.report("conflict", path, message, "no \"operations\" field");
         }
         let functions = match self.scope.algorithm {
             Some(algorithm) if !algorithm.operations.is_empty() => as_strs(&algorithm.operations),
@@ -247,7 +249,7 @@ impl Validator<'_> {
                         .into_iter()
                         .flat_map(|decl| &decl.roles)
                         .map(|role| role.id.as_str());
-                    let roles: Vec<&str> = roles.chain(["client"]).collect();
+                    let roles: Vec<&str> = roles.chain(self.allows_clients().then_some("client")).collect();
                     self.check_one_of(&path, value, "problem-a-role", &roles);
                 }
                 // The remaining field is `groups`.

@@ -259,6 +259,10 @@ impl<'a> Validator<'a> {
         limits::max_duration(self.scope.algorithm.map_or("", |algorithm| &algorithm.id))
     }
 
+    pub(super) fn allows_clients(&self) -> bool {
+        self.scope.algorithm.is_none_or(|algorithm| limits::allows_clients(&algorithm.id))
+    }
+
     /// Checks a point in time within a run.
     pub(super) fn check_time(&mut self, path: &str, value: &Value) -> Option<Duration> {
         self.check_duration(path, value, Duration::ZERO, self.max_time())

@@ -28,6 +28,7 @@ mod story;
 #[cfg(test)]
 mod tests;
 
+use netsplit_lab::catalog::defaults::step_interval;
 use netsplit_lab::present::frame::FrameUpdate;
 use netsplit_lab::present::node_diff::{NodeDiff, last_node_diff};
 use netsplit_lab::run::breakpoints::{self, Breakpoint};
@@ -129,6 +130,11 @@ impl Session {
         let hash_mismatch = experiment.matches_saved_hash() == Some(false);
         // A design is about its traffic rather than single messages, so it plays in real time unless it is a story.
         let real_time = (scenario.is_design() && scenario.moments.is_empty()).then_some(1.0);
+        // A slow system takes one step a second, even if its cluster is too large for automatic speed.
+        let (default_speed, speed_scale) = match step_interval(&scenario) {
+            0 => (default_for_latency(latency), 1.0),
+            step => (step as f64 / 1e9, SLOW_SYSTEM_SCALE),
+        };
         let mut session = Self {
             second_run: None,
             comparing: scenario.view.compare && scenario.compare.is_some(),
@@ -153,11 +159,7 @@ impl Session {
             checker_caught_up: false,
             legend: experiment.instance().legend(),
             lanes: experiment.instance().lanes(),
-            playback: Playback::from_document(
-                scenario.view.speed.or(real_time),
-                default_for_latency(latency),
-                if limits::is_slow_system(&scenario.system.algorithm) { SLOW_SYSTEM_SCALE } else { 1.0 },
-            ),
+            playback: Playback::from_document(scenario.view.speed.or(real_time), default_speed, speed_scale),
             lookahead: None,
             seek_target: None,
             landmark_search_from: None,
