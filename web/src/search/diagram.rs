@@ -2,6 +2,7 @@
 
 use netsplit_lab::batch::search::Shrunk;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::i18n::numbers::HOUR;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::Fault;
 use netsplit_lab::teach::counterexample::{Bar, BarStyle, Counterexample, Lane};
@@ -138,9 +139,12 @@ pub fn shrunk_run(shrunk: &Shrunk, counterexample: &Counterexample, verdict: Str
     let tick = |time: u64| {
         let left = percent(time, duration);
         let is_at_end = (100.0 - left) * width / 100.0 < TICK_END_MARGIN;
-        let label = el("span")
-            .class(if is_at_end { "at-end" } else { "" })
-            .child(format!("{} s", format::number(time as f64 / 1e9)));
+        let text = if duration < HOUR {
+            format!("{} s", format::number(time as f64 / 1e9))
+        } else {
+            format::duration(time)
+        };
+        let label = el("span").class(if is_at_end { "at-end" } else { "" }).child(text);
         el("i").attr("data-css", format!("left:{left:.1}%")).child(label)
     };
     let ticks = scale::time_ticks(0, duration, (width / TICK_WIDTH) as usize).into_iter().map(tick);

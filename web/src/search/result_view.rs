@@ -193,13 +193,12 @@ fn not_found(sheet: &SearchSheet, job: &SearchJob, dispatch: &Callback<Msg>) -> 
         let titles = coverage.promises.iter().filter_map(|id| Some(sheet.form.target(id)?.name().as_str()));
         subject = Some(translate("find-checked", &[("what", titles.collect::<Vec<_>>().join("; "))]));
         let time = |ns: u64| [("time", format::duration(ns))];
-        tried.push(translate(
-            "find-tried-cluster",
-            &[
-                ("nodes", translate_count("count-nodes", coverage.nodes.into())),
-                ("clients", translate_count("count-clients", coverage.clients.into())),
-            ],
-        ));
+        let nodes = translate_count("count-nodes", coverage.nodes.into());
+        let clients = translate_count("count-clients", coverage.clients.into());
+        tried.push(match coverage.clients {
+            0 => nodes,
+            _ => translate("find-tried-cluster", &[("nodes", nodes), ("clients", clients)]),
+        });
         untried.push(translate_count("find-untried-count", coverage.max_faults as u64));
         untried.extend((coverage.from > 0).then(|| translate("find-untried-earlier", &time(coverage.from))));
         untried.push(translate("find-untried-longer", &time(coverage.duration)));

@@ -3,8 +3,8 @@
 //! `SeedResult::against` lists the properties that a run violated, whether or not the system promises them.
 
 use netsplit_lab::batch::sweep::{
-    Histogram, SeedResult, Spread, check_title, metric_names, rate_of, round_histogram, seeds_by_verdict,
-    spread_of,
+    Histogram, Rate, SeedResult, Spread, check_title, is_sample_count, metric_names, rate_of,
+    round_histogram, seeds_by_verdict, spread_of,
 };
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::present::breakpoint_choices::metric_choices;
@@ -167,12 +167,14 @@ pub fn sweep_main(run: &Run, ui: &Ui, sweep_sheet: Option<&SweepSheet>, dispatch
 }
 
 /// Returns the metric to display: the user's choice if the results include it, or else the default.
-fn selected_metric(run: &Run, sweep_sheet: &SweepSheet, metrics: &[String]) -> String {
+fn selected_metric(run: &Run, sweep_sheet: &SweepSheet, results: &[SeedResult]) -> String {
+    let metrics = metric_names(results);
     if metrics.contains(&sweep_sheet.metric) {
-        sweep_sheet.metric.clone()
-    } else {
-        default_metric(metrics, &run.scenario.notes)
+        return sweep_sheet.metric.clone();
     }
+    // A rate is what a single run cannot show. Those of attacks sort after the fork rate, which every run has.
+    let rate = metrics.iter().rfind(|metric| rate_of(results, metric).is_some());
+    rate.cloned().unwrap_or_else(|| default_metric(&metrics, &run.scenario.notes))
 }
 
 /// Renders the metric dropdown, the metric's statistics and histogram, and the grades of each promise.
@@ -185,8 +187,10 @@ fn results_view(
 ) -> El {
     let system_metrics =
         run.session.as_ref().map_or_else(Vec::new, |session| metric_choices(session.experiment()));
-    let metrics = metric_names(results);
-    let metric = selected_metric(run, sweep_sheet, &metrics);
+    let mut metrics = metric_names(results);
+    metrics.retain(|metric| !is_sample_count(results, metric));
+    let metric = selected_metric(run, sweep_sheet, results);
+    let rate = rate_of(results, &metric);
     let to_option = |id: &String| option(id.clone(), metric_label(id, &system_metrics), *id == metric);
     let table_toggle = el("button")
         .class("btn sm")
@@ -215,10 +219,7 @@ fn results_view(
     };
     // A fraction makes no sense for a system's integer metric, such as a Raft term, so hide the mean.
     // The views below skip a mean that is NaN.
-    if data.is_integer
-        && rate_of(results, &metric).is_none()
-        && system_metrics.iter().any(|(id, _)| *id == metric)
-    {
+    if data.is_integer && rate.is_none() && system_metrics.iter().any(|(id, _)| *id == metric) {
         spread.median = spread.median.floor();
         spread.mean = f64::NAN;
     }
@@ -243,7 +244,7 @@ fn results_view(
     };
     fragment()
         .child(header)
-        .child(statistics(&spread))
+        .child(statistics(&spread, rate))
         .child(distribution)
         .child(el("h3").child(raw_message("sweep-promises")))
         .children(checked_promises(results).iter().map(promise_grades))
@@ -253,8 +254,15 @@ fn format_range(from: f64, to: f64) -> String {
     translate("label-range", &[("from", format::number(from)), ("to", format::number(to))])
 }
 
+fn format_rate(rate: Rate) -> String {
+    let percent =
+        |fraction: f64| translate("share-in-percent", &[("percent", format::number(fraction * 100.0))]);
+    let error = rate.standard_error.map(|error| format!(" ± {}", percent(error)));
+    percent(rate.mean) + &error.unwrap_or_default()
+}
+
 /// Lists the metric's summary statistics. Those that are marked in the histogram repeat their marker here.
-fn statistics(spread: &Spread) -> El {
+fn statistics(spread: &Spread, rate: Option<Rate>) -> El {
     let statistic = |marker_class: &'static str, label_id: &'static str, value: String| {
         let marker = (!marker_class.is_empty()).then(|| el("i").class(marker_class));
         el("div").child(el("dt").child(marker).child(raw_message(label_id))).child(el("dd").child(value))
@@ -263,6 +271,7 @@ fn statistics(spread: &Spread) -> El {
     let mean = || statistic(MEAN_MARKER, "sweep-mean", format::number(spread.mean));
     el("dl")
         .class("figures")
+        .child(rate.map(|rate| statistic("", "sweep-rate", format_rate(rate))))
         .child(statistic(MEDIAN_MARKER, "sweep-median", format::number(spread.median)))
         .child(spread.mean.is_finite().then(mean))
         // "90 %" is not a message id, so `raw_message` returns it unchanged.
@@ -465,7 +474,7 @@ pub fn sweep_side(run: &Run, sweep_sheet: Option<&SweepSheet>, dispatch: &Callba
         .attr("aria-label", raw_message("sweep-side"));
     let Some(sweep_sheet) = sweep_sheet else { return panel };
     let sweep = sweep_sheet.sweep.borrow();
-    let metric = selected_metric(run, sweep_sheet, &metric_names(&sweep.results));
+    let metric = selected_metric(run, sweep_sheet, &sweep.results);
     let opened_note = sweep_sheet.opened_seed.map(|seed| {
         el("p").class("muted pad").child(translate("sweep-opened", &[("seed", seed.to_string())]))
     });

@@ -41,7 +41,10 @@ fn describe_miss(report: &SearchReport) -> String {
     }
     let Seeds { from, to } = report.seeds;
     let seconds = |time: u64| Duration(time).as_secs_f64();
-    let (nodes, clients) = (count(coverage.nodes.into(), "server"), count(coverage.clients.into(), "client"));
+    let mut nodes = count(coverage.nodes.into(), "server");
+    if coverage.clients > 0 {
+        nodes = format!("{nodes} and {}", count(coverage.clients.into(), "client"));
+    }
     let faults = match coverage.faults.as_slice() {
         [] => "none, because every kind breaks an assumption (use --faults to inject them anyway)".to_owned(),
         kinds => format!("{} (up to {} per run)", kinds.join(", "), coverage.max_faults),
@@ -53,7 +56,7 @@ fn describe_miss(report: &SearchReport) -> String {
         "\nTried:".to_owned(),
         format!("  guarantees: {}", targets.join(", ")),
         format!("  faults: {faults}"),
-        format!("  runs of up to {} s, with {nodes} and {clients}", seconds(coverage.duration)),
+        format!("  runs of up to {} s, with {nodes}", seconds(coverage.duration)),
         "\nNot tried:".to_owned(),
     ];
     if !coverage.untried_faults.is_empty() {

@@ -2,8 +2,8 @@
 //!
 //! A [`Search`] tries one run per seed. Each run depends only on the scenario, the [`Query`] and its seed, so
 //! the caller decides how to parallelize. If the lowest failing seed wins, the result is the same for any
-//! number of threads or machines. Every choice that the search makes is an ordinary fault, so a result is an
-//! ordinary scenario. [`Shrinker`] then removes whatever the violation does not need.
+//! number of threads or machines. Every choice that the search makes is an ordinary fault or action, so a result is
+//! an ordinary scenario. [`Shrinker`] then removes whatever the violation does not need.
 //!
 //! The search keeps no set of visited states. A node's digest covers only part of its state, so pruning by
 //! digest would hide bugs.
@@ -31,6 +31,7 @@ mod dice;
 mod error;
 mod events;
 mod goals;
+mod payment;
 mod random_fault;
 mod schedule;
 mod shrink;
@@ -107,6 +108,8 @@ pub struct Search {
     from: u64,
     /// The promises under attack. Each run picks its faults to suit one of them.
     attacks: Vec<Attack>,
+    /// Whether each run gets a [`payment`].
+    adds_payment: bool,
     census: Census,
     coverage: Coverage,
 }
@@ -126,12 +129,22 @@ impl Search {
         if from > 0 {
             base.duration = Duration(base.duration.0.max(from + MIN_TIME_AFTER_START));
         }
+        let adds_payment = payment::prepare(&mut base, query, from);
         let experiment = Experiment::open_with_options(&base, Options::FORWARD_ONLY)?;
         let attacks = goals::attacks(&experiment, query)?;
         let coverage = Coverage::new(&experiment, &attacks, from);
         let algorithm = experiment.instance().algorithm();
         let census = Census::take(experiment, from);
-        Ok(Self { base, algorithm, promise: query.promise.clone(), from, attacks, census, coverage })
+        Ok(Self {
+            base,
+            algorithm,
+            promise: query.promise.clone(),
+            from,
+            attacks,
+            adds_payment,
+            census,
+            coverage,
+        })
     }
 
     /// Tries one run. Seed 0 is the scenario itself, without any added faults.

@@ -14,11 +14,11 @@ use netsplit_scenario::{Duration, Scenario, Seed};
 use netsplit_sim::fault::{FaultDeclaration, Target};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 
-use super::Search;
 use super::dice::Dice;
 use super::events::Event;
 use super::goals::Attack;
 use super::random_fault::FaultMaker;
+use super::{Search, payment};
 use crate::catalog::defaults::step_interval;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
@@ -67,14 +67,24 @@ impl Plan {
             dice.log_uniform(3, MAX_FAULTS as u64) as usize
         };
         let kind_count = if fault_count == 0 { 0 } else { 1 + dice.index(4) };
-        let duration = pick_duration(search, seed, dice);
+        // Only a long fault leaves time to confirm a payment.
+        let (duration, max_faults_per_window) = if search.adds_payment {
+            (search.base.duration.0, 8)
+        } else {
+            (pick_duration(search, seed, dice), 64)
+        };
         let window = duration - search.from;
-        let fault_scale = dice.log_uniform(window / 64, window / 2);
+        let fault_scale = dice.log_uniform(window / max_faults_per_window, window / 2);
         Self {
             fault_count,
             kinds: (0..kind_count).map(|_| pick_kind(&attack.kinds, dice)).collect(),
             keeps_seed: is_deviation || search.from > 0,
-            aimed_percent: if is_deviation { 80 } else { *dice.pick(&[0, 50, 100]) },
+            aimed_percent: match is_deviation {
+                // Waiting for an event would delay the first fault until after the payment.
+                _ if search.adds_payment => 0,
+                true => 80,
+                false => *dice.pick(&[0, 50, 100]),
+            },
             fault_scale,
             gap_scale: fault_scale.min(2 * window / (fault_count as u64 + 1)),
             duration,
@@ -137,6 +147,11 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
     // The first fault leaves time for the others, and for their consequences.
     let latest_start = search.from + (plan.duration - search.from) / 3 * 2;
     let mut time = search.from + dice.below((latest_start - search.from) * 2 / 3);
+    if search.adds_payment {
+        let mut scenario = experiment.document().clone();
+        scenario.actions.push(payment::after(time));
+        experiment = open(scenario);
+    }
     for index in 0..plan.fault_count {
         let kind = *dice.pick(&plan.kinds);
         let needs_message = kind.target == Target::Message;

@@ -10,18 +10,18 @@ mod statistics;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use netsplit_scenario::{Problems, Scenario, Seed, View};
+use netsplit_scenario::{Problems, Scenario, Seed, View, limits};
 use serde::Serialize;
 
 use crate::check::design::part_check_title;
 use crate::check::grade::Grade;
 use crate::i18n::text::{self, translate};
-use crate::present::report::Verdict;
+use crate::present::report::{Report, Verdict};
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::setup::part_name;
 
-pub use rates::{Rate, rate_of};
+pub use rates::{Rate, is_sample_count, rate_of};
 pub use statistics::{
     Histogram, Spread, histogram, metric_names, round_histogram, seeds_by_verdict, spread_of,
 };
@@ -115,6 +115,29 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
             values.insert(name.to_owned(), value);
         }
     };
+    let has_clients = limits::allows_clients(&experiment.document().system.algorithm);
+    if has_clients {
+        record_request_metrics(&report, &mut record);
+    }
+    for (name, value) in &metrics.own {
+        record(name, *value);
+    }
+    let violated = report.verdicts.iter().filter(|verdict| verdict.is_violated());
+    let violated_ids = violated.map(|verdict| verdict.promise.clone()).collect();
+    let to_grade = |verdict: Verdict| {
+        // A design guarantees little, so its sweep also counts the runs in which the other properties held.
+        // So does that of a system without clients, whose few properties are the main result.
+        let is_end_to_end = experiment.design.is_some() && !verdict.promise.contains('.');
+        let has_held = (is_end_to_end || !has_clients) && !verdict.promised && verdict.number == 0;
+        (verdict.promise, if has_held { Grade::Kept.id().to_owned() } else { verdict.verdict })
+    };
+    let verdicts = report.verdicts.into_iter().map(to_grade).collect();
+    let (trace_hash, events) = (report.trace_hash, report.events);
+    SeedResult { seed, trace_hash, events, values, verdicts, against: violated_ids }
+}
+
+fn record_request_metrics(report: &Report, record: &mut dyn FnMut(&str, f64)) {
+    let metrics = &report.metrics;
     record("operations.ok", metrics.operations.ok as f64);
     record("operations.failed", metrics.operations.failed as f64);
     record("operations.timed_out", metrics.operations.timed_out as f64);
@@ -137,20 +160,6 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
         record(&format!("{name}.p999"), latency.p999);
         record(&format!("{name}.max"), latency.max);
     }
-    for (name, value) in &metrics.own {
-        record(name, *value);
-    }
-    let violated = report.verdicts.iter().filter(|verdict| verdict.is_violated());
-    let violated_ids = violated.map(|verdict| verdict.promise.clone()).collect();
-    let to_grade = |verdict: Verdict| {
-        // A design guarantees little, so its sweep also counts the runs in which the other properties held.
-        let is_end_to_end = experiment.design.is_some() && !verdict.promise.contains('.');
-        let has_held = is_end_to_end && !verdict.promised && verdict.number == 0;
-        (verdict.promise, if has_held { Grade::Kept.id().to_owned() } else { verdict.verdict })
-    };
-    let verdicts = report.verdicts.into_iter().map(to_grade).collect();
-    let (trace_hash, events) = (report.trace_hash, report.events);
-    SeedResult { seed, trace_hash, events, values, verdicts, against: violated_ids }
 }
 
 /// Runs a sweep incrementally, so that a web page or worker stays responsive.

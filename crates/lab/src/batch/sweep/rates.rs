@@ -39,6 +39,12 @@ pub fn rate_of(results: &[SeedResult], metric: &str) -> Option<Rate> {
     Some(Rate { mean, standard_error, samples: total as u64 })
 }
 
+/// Returns whether a metric only counts the trials of a rate.
+#[must_use]
+pub fn is_sample_count(results: &[SeedResult], metric: &str) -> bool {
+    metric.strip_suffix(SAMPLES_SUFFIX).is_some_and(|rate| rate_of(results, rate).is_some())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -63,6 +69,7 @@ mod tests {
             Some(Rate { mean: 0.25, standard_error: Some(0.375), samples: 4 })
         );
         assert_eq!(rate_of(&results, "wins_samples"), None);
+        assert!(is_sample_count(&results, "wins_samples") && !is_sample_count(&results, "wins"));
         assert_eq!(rate_of(&results[..1], "wins").and_then(|rate| rate.standard_error), None);
     }
 }

@@ -153,7 +153,11 @@ fn describe_action(experiment: &Experiment, action: &Action) -> Draft {
     let args = [("action", label.clone()), ("node", subjects.concat())];
     let (sentence, label) = match subjects.first() {
         Some(node) => (phrase("action-on", &args), format!("{label}: {node}")),
-        None => (phrase("action", &args), label),
+        // A system may have its own sentence, for an action that is not an operator's.
+        None => {
+            let own = lookup(&format!("counterexample-{}-{}", algorithm.id, action.kind.replace('_', "-")));
+            (own.unwrap_or_else(|| phrase("action", &args)), label)
+        }
     };
     // In a design, an action can also name a whole part or its leader.
     subjects.retain(|name| experiment.node_names.contains(name));
