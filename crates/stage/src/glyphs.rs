@@ -168,7 +168,8 @@ impl Painter<'_> {
     pub fn chip(&mut self, area: Rect, font: Font, chip: &Chip) {
         let (label, detail) = (self.translate(&chip.label), self.translate(&chip.detail));
         let color = self.cells(vec![area], self.color(chip.hue, chip.tone), chip.fill);
-        let detail_color = if color == Color::INK { Color::MUTED } else { color };
+        let is_on_background = color == Color::INK && !matches!(chip.fill, Fill::Partial(_));
+        let detail_color = if is_on_background { Color::MUTED } else { color };
         let (center, room) = (area.center(), area.width - 3.0);
         let smallest = bold(11.0);
         let font = if font.width(&label) <= room && font.size + 2.0 <= area.height { font } else { smallest };

@@ -1,6 +1,6 @@
 //! The legend: the system's samples for its board, and the symbols that are currently on the map.
 
-use netsplit_sim::scene::{Board, Chip, FlowKind};
+use netsplit_sim::scene::{Board, Chip, Fill, FlowKind, Tone};
 use netsplit_sim::text;
 use netsplit_sim::view::Mark;
 
@@ -42,8 +42,15 @@ pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
     for chip in &snapshot.scene.legend {
         let sample = Chip::new("").hue(chip.hue).fill(chip.fill).tone(chip.tone);
         add(true, &chip.label, &|painter| {
-            let draw = if has_rings { Painter::ringed_chip } else { Painter::chip };
-            draw(painter, Rect::around(center, 14.0, 14.0), bold(11.0), &sample);
+            let area = Rect::around(center, 14.0, 14.0);
+            if has_rings {
+                painter.ringed_chip(area, bold(11.0), &sample);
+            } else if chip.fill == Fill::Hatched && chip.tone == Tone::Bad {
+                // A chip would get a cross, which hides the hatching and stands for something lost.
+                painter.cells(vec![area], Color::BAD, chip.fill);
+            } else {
+                painter.chip(area, bold(11.0), &sample);
+            }
         });
     }
     for (mark, id) in

@@ -96,6 +96,7 @@ pub(crate) struct Totals {
     pub jobs_finished: u32,
     pub tasks_finished: u32,
     pub tasks_failed: u32,
+    /// The tasks that were started again, however often.
     pub tasks_redone: u32,
     pub speculative_copies: u32,
     /// The duration of the latest successful job.
@@ -110,8 +111,12 @@ pub(crate) struct History {
     pub started_at: Nanos,
     pub end: Option<(Nanos, JobEnd)>,
     pub last_event_at: Nanos,
+    /// The time of the job's latest event. Executors also come and go while there is no job.
+    pub last_job_event_at: Nanos,
     pub stages: Vec<Period<StageAttempt>>,
     pub attempts: Map<TaskId, Period<(Attempt, AttemptState)>>,
+    /// The stage and partition of each task that was started again.
+    pub redone: Map<(StageId, u32), ()>,
     /// The periods in which the driver had no executor on a host, after losing one.
     pub outages: Vec<Period<NodeId>>,
 }
@@ -124,6 +129,9 @@ impl History {
     /// Adds an event. Earlier ones may be missing if the disk was full.
     pub fn apply(&mut self, at: Nanos, event: Event) {
         self.last_event_at = at;
+        if !matches!(event, Event::ExecutorLost(_) | Event::ExecutorAdded(_)) {
+            self.last_job_event_at = at;
+        }
         match event {
             Event::JobStarted(job) => {
                 let mut outages = std::mem::take(&mut self.outages);
@@ -134,6 +142,7 @@ impl History {
                     job,
                     started_at: at,
                     last_event_at: at,
+                    last_job_event_at: at,
                     outages,
                     ..Self::default()
                 };
@@ -146,7 +155,9 @@ impl History {
                 }
             }
             Event::TaskStarted(task, attempt) => {
-                self.totals.tasks_redone += u32::from(attempt.kind == AttemptKind::Redo);
+                let is_newly_redone = attempt.kind == AttemptKind::Redo
+                    && self.redone.insert((attempt.stage, attempt.partition), ()).is_none();
+                self.totals.tasks_redone += u32::from(is_newly_redone);
                 self.totals.speculative_copies += u32::from(attempt.kind == AttemptKind::Speculative);
                 self.attempts.insert(task, Period::starting(at, (attempt, AttemptState::Running)));
             }
@@ -188,6 +199,7 @@ impl History {
 
     pub fn heap(&self) -> usize {
         self.attempts.len() * size_of::<(TaskId, Period<(Attempt, AttemptState)>)>()
+            + self.redone.len() * size_of::<(StageId, u32)>()
             + size_of_val(&*self.stages)
             + size_of_val(&*self.outages)
     }

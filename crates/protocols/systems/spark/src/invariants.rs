@@ -1,7 +1,5 @@
 //! Spark's guarantees, and the checks that decide them after every event.
 
-use std::sync::Arc;
-
 use netsplit_parts::record::Invariant;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
@@ -9,11 +7,8 @@ use netsplit_sim::view::Text;
 use netsplit_sim::watch::{Violation, Watch};
 
 use crate::driver::Driver;
-use crate::input::KEYS;
 use crate::member::{Member, Members};
 use crate::message::{ExecutorId, JobId, TaskId};
-use crate::params::Program;
-use crate::plan::Plan;
 use crate::store::Store;
 
 const CORRECT_RESULT: &str = "correct_result";
@@ -39,22 +34,8 @@ pub(crate) fn promises(_: &Settings) -> Vec<Promise> {
     ]
 }
 
-/// Computes the value of each key in one pass over the input, without any of the job's operators.
-fn expected_result(plan: &Plan) -> Arc<[u64]> {
-    let mut values = vec![0; KEYS as usize];
-    for record in (0..plan.input.partitions).flat_map(|partition| plan.input.records(partition)) {
-        let (key, value) = match plan.program {
-            Program::WordCount => (record.key, 1),
-            Program::Join => (plan.input.region_of(record.key), record.amount),
-        };
-        values[usize::from(key)] += u64::from(value);
-    }
-    values.into()
-}
-
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Invariants {
-    expected: Option<Arc<[u64]>>,
     checked_job: JobId,
     /// The executors that were registered before the driver's latest event.
     registered: Vec<Option<ExecutorId>>,
@@ -77,16 +58,28 @@ impl Invariants {
         self.checked_job = files.published_job;
         let mut file_counts = vec![0_u32; plan.stage(plan.result_stage()).tasks as usize];
         files.published.keys().for_each(|name| file_counts[name.partition as usize] += 1);
-        if let Some((partition, count)) = (0_u32..).zip(file_counts).find(|(_, count)| *count != 1) {
-            let text = Text::new("breach-spark-files").with("partition", partition).with("count", count);
-            self.report(COMMITTED_ONCE, store.env.store(), text);
+        let with_files = |id, partition: u32| {
+            let text = Text::new(id).with("task", plan.task_name(plan.result_stage(), partition));
+            text.with("count", file_counts[partition as usize])
+        };
+        if let Some(partition) = file_counts.iter().position(|count| *count != 1) {
+            self.report(
+                COMMITTED_ONCE,
+                store.env.store(),
+                with_files("breach-spark-files", partition as u32),
+            );
         }
 
-        let mut actual = vec![0; KEYS as usize];
-        files.rows().for_each(|row| actual[usize::from(row.key)] += u64::from(row.value));
-        let expected = self.expected.get_or_insert_with(|| expected_result(plan));
+        let (actual, expected) = (files.values(), &plan.expected().values);
         if let Some(key) = (0..actual.len()).find(|key| actual[*key] != expected[*key]) {
-            let text = Text::new("breach-spark-result").with("key", plan.key_name(key as u16));
+            let partition = plan.result_partition(key as u16);
+            let id = match file_counts[partition as usize] {
+                0 => "breach-spark-result-no-file",
+                1 if actual[key] < expected[key] => "breach-spark-result-low",
+                1 => "breach-spark-result-high",
+                _ => "breach-spark-result-extra-file",
+            };
+            let text = with_files(id, partition).with("key", plan.key_name(key as u16));
             let text = text.with("actual", actual[key]).with("expected", expected[key]);
             self.report(CORRECT_RESULT, store.env.store(), text);
         }

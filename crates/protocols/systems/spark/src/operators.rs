@@ -15,7 +15,7 @@ pub(crate) struct Row {
 
 impl Row {
     /// Spark's `HashPartitioner` takes the key's hash modulo the number of partitions.
-    fn partition(self, partitions: u32) -> u32 {
+    pub fn partition(self, partitions: u32) -> u32 {
         (u32::from(self.key) + u32::from(self.salt)) % partitions
     }
 }
@@ -48,7 +48,7 @@ pub(crate) fn read(plan: &Plan, stage: StageId, partition: u32) -> Vec<Row> {
 pub(crate) fn compute(plan: &Plan, stage: StageId, [first, second]: TaskInput) -> Vec<Row> {
     let mut rows = match plan.stage(stage).operator {
         Operator::Map | Operator::Orders | Operator::Customers => first,
-        Operator::Reduce | Operator::Total => sum_by_key(first.into_iter()),
+        Operator::Reduce | Operator::Aggregate => sum_by_key(first.into_iter()),
         Operator::Join => {
             let mut regions = vec![None; KEYS as usize];
             for customer in second {

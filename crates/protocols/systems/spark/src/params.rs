@@ -6,7 +6,7 @@ use netsplit_parts::record::{Preset, PresetValue, Setup};
 use netsplit_parts::{choices, parameters};
 use netsplit_sim::declare::Value;
 use netsplit_sim::network::Transport;
-use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 const MIN_PERIOD: Nanos = 10 * MILLISECOND;
@@ -23,7 +23,7 @@ parameters! {
         map_tasks: u32 = count(32, 1, 2000).in_group("job"),
         map_time: Nanos = duration(3 * SECOND, MIN_PERIOD, HOUR).in_group("job"),
         reduce_tasks: u32 = count(8, 1, 1000).in_group("job"),
-        reduce_time: Nanos = duration(4 * SECOND, MIN_PERIOD, HOUR).in_group("job"),
+        row_time: Nanos = duration(4 * MILLISECOND, MICROSECOND, 10 * SECOND).in_group("job"),
         variation: f64 = real(0.0, 0.0, 0.9).in_group("job"),
         skew: f64 = real(0.0, 0.0, 1.0).in_group("job"),
         salts: u32 = count(1, 1, 1000).in_group("job"),

@@ -1,17 +1,18 @@
 //! The stages of a job, the shuffles between them, and what their tasks cost.
 
+use std::sync::OnceLock;
+
 use netsplit_sim::time::Nanos;
 
-use crate::input::{self, Input, RECORDS_PER_PARTITION};
+use crate::input::{self, HOT_KEY, Input, KEYS, RECORDS_PER_PARTITION, WORD_COUNT};
+use crate::operators::Row;
 use crate::params::{Config, Program};
 
 /// A stage's index in [`Plan::stages`]. Parents come before their child, and the result stage is last.
 pub(crate) type StageId = u8;
 
-/// The table of customers is this many times smaller than that of orders.
-const ORDER_TASKS_PER_CUSTOMER_TASK: u32 = 8;
 /// A stage that only adds up partial sums needs this many times fewer tasks.
-const REDUCE_TASKS_PER_TOTAL_TASK: u32 = 4;
+const REDUCE_TASKS_PER_AGGREGATE_TASK: u32 = 4;
 
 /// A stage's computation. The names are part of the program, so they are the same in every language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,7 +28,7 @@ pub(crate) enum Operator {
     /// Looks up each order's region, and adds up the amounts by region.
     Join,
     /// Adds up the partial sums of the previous stage.
-    Total,
+    Aggregate,
 }
 
 impl Operator {
@@ -38,7 +39,7 @@ impl Operator {
             Self::Orders => "Orders",
             Self::Customers => "Customers",
             Self::Join => "Join",
-            Self::Total => "Total",
+            Self::Aggregate => "Aggregate",
         }
     }
 }
@@ -51,6 +52,14 @@ pub(crate) struct StagePlan {
     pub parents: &'static [StageId],
 }
 
+/// The facts that one pass over the input yields, without any of the job's operators.
+#[derive(Clone, Debug)]
+pub(crate) struct Expected {
+    /// The result's value for each key.
+    pub values: Vec<u64>,
+    pub hot_records: u64,
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Plan {
     pub program: Program,
@@ -60,41 +69,59 @@ pub(crate) struct Plan {
     pub salts: u32,
     /// The time that a task needs for one partition of the input.
     pub map_time: Nanos,
-    /// The time that a task needs for `average_rows` shuffled rows.
-    pub reduce_time: Nanos,
+    /// The time that a task needs for one shuffled row.
+    pub row_time: Nanos,
     /// The rows that each reduce task would get if the input were spread evenly.
     pub average_rows: u32,
+    expected: OnceLock<Expected>,
 }
 
 impl Plan {
     pub fn new(config: &Config, seed: u64) -> Self {
         let Config { map_tasks, reduce_tasks, .. } = *config;
         let stage = |operator, tasks, parents| StagePlan { operator, tasks, parents };
-        let total_tasks = reduce_tasks.div_ceil(REDUCE_TASKS_PER_TOTAL_TASK);
+        let aggregate_tasks = reduce_tasks.div_ceil(REDUCE_TASKS_PER_AGGREGATE_TASK);
         let mut stages = match config.job {
             Program::WordCount => {
                 vec![stage(Operator::Map, map_tasks, &[]), stage(Operator::Reduce, reduce_tasks, &[0])]
             }
             Program::Join => vec![
                 stage(Operator::Orders, map_tasks, &[]),
-                stage(Operator::Customers, map_tasks.div_ceil(ORDER_TASKS_PER_CUSTOMER_TASK), &[]),
+                stage(Operator::Customers, KEYS / RECORDS_PER_PARTITION, &[]),
                 stage(Operator::Join, reduce_tasks, &[0, 1]),
-                stage(Operator::Total, total_tasks, &[2]),
+                stage(Operator::Aggregate, aggregate_tasks, &[2]),
             ],
         };
         // Several tasks count a salted word, so it takes another shuffle to add up their counts.
         if config.job == Program::WordCount && config.salts > 1 {
-            stages.push(stage(Operator::Total, total_tasks, &[1]));
+            stages.push(stage(Operator::Aggregate, aggregate_tasks, &[1]));
         }
+        let keys = if config.job == Program::WordCount { WORD_COUNT } else { KEYS };
         Self {
             program: config.job,
             stages,
-            input: Input { seed, partitions: map_tasks, skew: config.skew },
+            input: Input { seed, partitions: map_tasks, keys, skew: config.skew },
             salts: config.salts,
             map_time: config.map_time,
-            reduce_time: config.reduce_time,
+            row_time: config.row_time,
             average_rows: (map_tasks * RECORDS_PER_PARTITION).div_ceil(reduce_tasks),
+            expected: OnceLock::new(),
         }
+    }
+
+    pub fn expected(&self) -> &Expected {
+        self.expected.get_or_init(|| {
+            let mut expected = Expected { values: vec![0; KEYS as usize], hot_records: 0 };
+            for record in (0..self.input.partitions).flat_map(|partition| self.input.records(partition)) {
+                let (key, value) = match self.program {
+                    Program::WordCount => (record.key, 1),
+                    Program::Join => (self.input.region_of(record.key), record.amount),
+                };
+                expected.values[usize::from(key)] += u64::from(value);
+                expected.hot_records += u64::from(record.key == HOT_KEY);
+            }
+            expected
+        })
     }
 
     pub fn stage(&self, stage: StageId) -> &StagePlan {
@@ -115,10 +142,15 @@ impl Plan {
         format!("{}{partition}", self.stage(stage).operator.name()[..1].to_ascii_lowercase())
     }
 
+    /// Returns the partition of the result that holds a key.
+    pub fn result_partition(&self, key: u16) -> u32 {
+        Row { key, salt: 0, value: 0 }.partition(self.stage(self.result_stage()).tasks)
+    }
+
     /// Names a key of the result: a word, or the code of a region.
     pub fn key_name(&self, key: u16) -> String {
         match self.program {
-            Program::WordCount => input::word(key),
+            Program::WordCount => input::word(key).to_owned(),
             Program::Join => format!("R{key:02}"),
         }
     }

@@ -12,6 +12,7 @@ use netsplit_sim::small::Map;
 use netsplit_sim::view::{Detail, NodeView, Text};
 use netsplit_sim::{NodeId, digest, draw};
 
+use crate::input::KEYS;
 use crate::member::{Context, Disk, Environment, Member, Timer, Write};
 use crate::message::{JobId, Message, TaskDescription, TaskId};
 use crate::operators::Row;
@@ -74,6 +75,13 @@ impl OutputFiles {
 
     pub fn rows(&self) -> impl Iterator<Item = &Row> {
         self.published.values().flat_map(|rows| rows.iter())
+    }
+
+    /// Adds up the published rows by key.
+    pub fn values(&self) -> Vec<u64> {
+        let mut values = vec![0; KEYS as usize];
+        self.rows().for_each(|row| values[usize::from(row.key)] += u64::from(row.value));
+        values
     }
 
     /// Returns a hash of the published rows that does not depend on their order.

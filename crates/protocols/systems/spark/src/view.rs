@@ -13,6 +13,7 @@ use crate::history::JobEnd;
 use crate::host::{Host, Task, Wait};
 use crate::member::{Members, host_name};
 use crate::operators::Row;
+use crate::plan::{Operator, Plan};
 use crate::scene::stage_hue;
 use crate::store::Store;
 
@@ -21,7 +22,9 @@ pub(crate) const STAGE_LANE: &str = "stages";
 pub(crate) const FAILURE_LANE: &str = "process_faults";
 const FAILURE_HUE: u32 = 2;
 /// The inspector lists this many of the result's rows.
-const TOP_ROWS: usize = 8;
+const TOP_ROWS: usize = 6;
+/// The inspector lists this many of a task's input rows.
+const SAMPLE_ROWS: usize = 4;
 
 measures! {
     /// `job_duration` is that of the latest successful job, in seconds. The counts cover all jobs.
@@ -84,9 +87,13 @@ pub(crate) fn driver(driver: &Driver, status: &NodeStatus, detail: Detail) -> No
         return view;
     }
     let totals = driver.history.totals;
-    view.caption = localized("phrase-spark-job", &[("job", &totals.jobs_started)]);
+    let caption = if driver.has_job() { "phrase-spark-job" } else { "phrase-spark-job-log" };
+    view.caption = localized(caption, &[("job", &totals.jobs_started)]);
     view.items.push(Item::Fact("spark-tasks-finished", totals.tasks_finished.to_string()));
     view.items.push(Item::Fact("spark-tasks-redone", totals.tasks_redone.to_string()));
+    if detail == Detail::Full {
+        view.items.push(Item::Fact("spark-on-disk", localized("phrase-spark-log-only", &[])));
+    }
     if detail == Detail::Full && status.up {
         view.items.push(Item::Fact("spark-executors", driver.executors.iter().flatten().count().to_string()));
         view.items.push(Item::Fact("spark-epoch", driver.job.epoch.to_string()));
@@ -116,6 +123,32 @@ fn task_row(host: &Host, task: &Task) -> (String, String, u32) {
     )
 }
 
+/// Describes a row that a task with this operator reads.
+fn input_row(plan: &Plan, operator: Operator, Row { key, value, .. }: Row) -> (String, String) {
+    let customer = format!("C{key:03}");
+    match operator {
+        Operator::Map | Operator::Reduce | Operator::Aggregate => (plan.key_name(key), value.to_string()),
+        Operator::Orders | Operator::Join => {
+            (customer, localized("phrase-spark-amount", &[("amount", &value)]))
+        }
+        Operator::Customers => {
+            (customer, localized("phrase-spark-region", &[("region", &plan.key_name(value as u16))]))
+        }
+    }
+}
+
+/// Lists the first input rows of one of the host's tasks.
+fn input_sample(host: &Host) -> Option<Item> {
+    let task = host.tasks.values().find(|task| !task.input[0].is_empty())?;
+    let (plan, description) = (&host.env.plan, task.description);
+    let name = plan.task_name(description.stage, description.partition);
+    let rows = task.input[0].iter().take(SAMPLE_ROWS).map(|row| {
+        let (key, value) = input_row(plan, plan.stage(description.stage).operator, *row);
+        (format!("{name}: {key}"), value, 0)
+    });
+    Some(Item::Table("spark-input-rows", rows.collect()))
+}
+
 pub(crate) fn host(host: &Host, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Backend, "role-spark-host");
     if detail == Detail::Dot {
@@ -127,6 +160,7 @@ pub(crate) fn host(host: &Host, status: &NodeStatus, detail: Detail) -> NodeView
         view.items.push(Item::Fact("spark-served-files", host.served_file_count().to_string()));
         view.items
             .push(Item::Table("spark-tasks", host.tasks.values().map(|task| task_row(host, task)).collect()));
+        view.items.extend(input_sample(host));
     }
     view
 }
@@ -138,17 +172,43 @@ pub(crate) fn store(store: &Store, detail: Detail) -> NodeView {
     }
     let files = &store.files;
     view.caption = localized("phrase-spark-files", &[("count", &files.published.len())]);
+    if files.published_job > 0 {
+        let plan = &store.env.plan;
+        let expected = plan.stage(plan.result_stage()).tasks;
+        view.items
+            .push(Item::Fact("spark-result-files", compared(files.published.len() as u64, expected.into())));
+        view.items.push(Item::Fact("spark-result-rows", files.rows().count().to_string()));
+    }
     view.items.push(Item::Fact("spark-committed-files", files.committed.len().to_string()));
-    view.items.push(Item::Fact("spark-result-rows", files.rows().count().to_string()));
-    if detail == Detail::Full && files.published_job > 0 {
-        view.items.push(Item::Fact("spark-checksum", format!("{:08X}", files.checksum())));
-        let mut rows: Vec<Row> = files.rows().copied().collect();
-        small::sort_by_key(&mut rows, |row| u64::from(!row.value) << u16::BITS | u64::from(row.key));
-        let top = rows
-            .iter()
-            .take(TOP_ROWS)
-            .map(|row| (store.env.plan.key_name(row.key), row.value.to_string(), 0));
-        view.items.push(Item::Table("spark-top-rows", top.collect()));
+    if detail == Detail::Full {
+        if files.published_job > 0 {
+            view.items.push(Item::Fact("spark-checksum", format!("{:08X}", files.checksum())));
+        }
+        view.items.push(result_sample(store));
     }
     view
+}
+
+fn compared(actual: u64, expected: u64) -> String {
+    let id = if actual == expected { "phrase-spark-correct" } else { "phrase-spark-wrong" };
+    localized(id, &[("actual", &actual), ("expected", &expected)])
+}
+
+/// Lists the result's largest values beside the expected ones. Wrong values come first.
+fn result_sample(store: &Store) -> Item {
+    let (plan, files) = (&store.env.plan, &store.files);
+    let expected = &plan.expected().values;
+    let actual = (files.published_job > 0).then(|| files.values());
+    let is_wrong = |key: usize| actual.as_ref().is_some_and(|actual| actual[key] != expected[key]);
+    let mut keys: Vec<usize> =
+        (0..expected.len()).filter(|key| expected[*key] > 0 || is_wrong(*key)).collect();
+    small::sort_by_key(&mut keys, |key| !(u64::from(is_wrong(*key)) << 63 | expected[*key]));
+    let rows = keys.into_iter().take(TOP_ROWS).map(|key| {
+        let value = match &actual {
+            Some(actual) => compared(actual[key], expected[key]),
+            None => expected[key].to_string(),
+        };
+        (plan.key_name(key as u16), value, 0)
+    });
+    Item::Table(if actual.is_some() { "spark-top-rows" } else { "spark-expected-rows" }, rows.collect())
 }

@@ -93,7 +93,9 @@ fn draw_bars(painter: &mut Painter<'_>, bars: &[(&Span, Rect, Style)]) {
     let mut batches: Vec<(Style, Vec<Rect>)> = Vec::new();
     for &(_, bar, (color, fill, is_bright)) in bars {
         let style = match fill {
-            Fill::Tinted | Fill::Hatched if bar.height < MIN_OUTLINED_SIZE => (color, Fill::Faded, is_bright),
+            Fill::Tinted | Fill::Hatched | Fill::Partial(_) if bar.height < MIN_OUTLINED_SIZE => {
+                (color, Fill::Faded, is_bright)
+            }
             _ => (color, fill, is_bright),
         };
         match batches.iter_mut().find(|(other, _)| *other == style) {

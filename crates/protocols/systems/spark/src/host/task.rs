@@ -8,6 +8,7 @@ use netsplit_sim::node::{TimerId, WorkId};
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::fetch::Fetcher;
+use crate::input::RECORDS_PER_PARTITION;
 use crate::member::{Context, Environment, Timer};
 use crate::message::{Message, Progress, Source, TaskDescription, TaskEnd};
 use crate::operators::{self, Row, TaskInput};
@@ -47,7 +48,7 @@ pub(crate) struct Task {
     pub description: TaskDescription,
     pub wait: Wait,
     pub(super) fetcher: Fetcher,
-    pub(super) input: TaskInput,
+    pub input: TaskInput,
     rows_received: u32,
     rows_started: u32,
     rows_processed: u32,
@@ -63,12 +64,11 @@ pub(crate) struct Task {
 impl Task {
     pub(super) fn new(env: Arc<Environment>, description: TaskDescription, ctx: &Context<'_>) -> Self {
         let plan = &env.plan;
-        let (rows, normal_rows, normal_time) = if plan.stage(description.stage).parents.is_empty() {
+        let (rows, normal_rows, row_time) = if plan.stage(description.stage).parents.is_empty() {
             let rows = operators::read(plan, description.stage, description.partition);
-            let count = rows.len() as u32;
-            (rows, count, plan.map_time)
+            (rows, RECORDS_PER_PARTITION, plan.map_time as f64 / f64::from(RECORDS_PER_PARTITION))
         } else {
-            (Vec::new(), plan.average_rows, plan.reduce_time)
+            (Vec::new(), plan.average_rows, plan.row_time as f64)
         };
         let factor =
             1.0 + env.config.variation * (2.0 * draw::unit(ctx.draw(VARIATION, description.id)) - 1.0);
@@ -81,7 +81,7 @@ impl Task {
             rows_processed: 0,
             input: [rows, Vec::new()],
             batch_size: normal_rows.div_ceil(BATCHES),
-            nanos_per_row: factor * normal_time as f64 / f64::from(normal_rows),
+            nanos_per_row: factor * row_time,
             started_at: ctx.elapsed(),
             progressed_at: ctx.elapsed(),
             work: None,

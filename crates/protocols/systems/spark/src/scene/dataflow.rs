@@ -21,6 +21,7 @@ enum Status {
     RunningAgain,
     Lost,
     Failed,
+    FetchFailed,
     Waiting,
 }
 
@@ -33,7 +34,8 @@ impl Status {
             (AttemptState::Running, AttemptKind::Redo) => Self::RunningAgain,
             (AttemptState::Running, _) => Self::Running,
             (AttemptState::OutputLost, _) => Self::Lost,
-            (AttemptState::Failed | AttemptState::FetchFailed, _) => Self::Failed,
+            (AttemptState::Failed, _) => Self::Failed,
+            (AttemptState::FetchFailed, _) => Self::FetchFailed,
             (AttemptState::Canceled, _) => Self::Waiting,
         }
     }
@@ -46,6 +48,7 @@ impl Status {
             Self::RunningAgain => (Look::Redone, Fill::Partial(percent), text!("scene-spark-running-again")),
             Self::Lost => (Look::Lost, Fill::Lost, text!("scene-spark-lost")),
             Self::Failed => (Look::Failed, Fill::Solid, text!("scene-spark-failed")),
+            Self::FetchFailed => (Look::FetchFailed, Fill::Hatched, text!("scene-spark-fetch-failed")),
             Self::Waiting => (Look::Normal, Fill::Pending, text!("scene-spark-waiting")),
         };
         let mut chip = look.chip(operator).fill(fill).detail(detail);

@@ -7,12 +7,14 @@ use netsplit_sim::text;
 
 use super::{JobView, stage_hue};
 use crate::driver::{Driver, JobState};
-use crate::history::JobEnd;
+use crate::history::{AttemptState, JobEnd};
 use crate::host::{Host, Task};
 use crate::member::{Members, host_name};
 
 /// With more hosts, the driver's lines would run behind some of them.
 const MAX_HOSTS_WITH_LINES: u32 = 6;
+/// With more hosts, their boxes may have no room for a name, so the executor's tile has it.
+const MAX_HOSTS_WITH_HEADERS: u32 = 12;
 /// An executor's tile names at most this many tasks.
 const MAX_NAMED_TASKS: usize = 2;
 
@@ -41,7 +43,11 @@ pub(super) fn build(members: Members<'_>, job: &JobView<'_>, context: &SceneCont
         if env.hosts <= MAX_HOSTS_WITH_LINES {
             let kind = if host.is_registered { FlowKind::Arrow } else { FlowKind::Stopped };
             scene.flows.push(Flow::new(driver, node).kind(kind));
-            if host.tasks.values().any(|task| task.description.stage == env.plan.result_stage()) {
+            let writes_result = job.standings.last().into_iter().flatten().flatten().any(|standing| {
+                standing.host.0 == node
+                    && (standing.state.has_output() || standing.state == AttemptState::Running)
+            });
+            if writes_result {
                 scene.flows.push(
                     Flow::new(node, store).hue(stage_hue(env.plan.stage(env.plan.result_stage()).operator)),
                 );
@@ -76,13 +82,24 @@ fn driver_state(driver: &Driver, job: &JobView<'_>) -> Note {
 fn store_state(members: Members<'_>, job: &JobView<'_>) -> Note {
     let files = &members.store.files;
     let total = job.plan.stage(job.plan.result_stage()).tasks as usize;
-    let (count, tone) = match job.end {
-        Some(JobEnd::Succeeded) if files.published.len() == total => (total, Tone::Good),
-        Some(JobEnd::Succeeded) => (files.published.len(), Tone::Bad),
-        _ if files.job == job.history.job => (files.committed.len(), Tone::Normal),
-        _ => (0, Tone::Normal),
+    let is_published = files.published_job > 0 && files.published_job == job.history.job;
+    let count = match files.job == job.history.job {
+        _ if is_published => files.published.len(),
+        true => files.committed.len(),
+        false => 0,
     };
-    Note::new(text!("scene-spark-output-files", part = count, total = total), tone)
+    let text = match count {
+        0 => text!("scene-spark-no-files"),
+        _ if count == total => text!("phrase-spark-files", count = count),
+        _ if count > total => text!("scene-spark-extra-files", part = count, total = total),
+        _ => text!("scene-spark-output-files", part = count, total = total),
+    };
+    let tone = match count == total {
+        _ if !is_published => Tone::Normal,
+        true => Tone::Good,
+        false => Tone::Bad,
+    };
+    Note::new(text, tone)
 }
 
 /// Warns about an executor that the driver still counts on, although its heartbeat is overdue.
@@ -95,7 +112,9 @@ fn silence(driver: &Driver, host: u32, context: &SceneContext<'_>) -> Option<Not
 
 fn executor_tile(host: &Host, node: u32, context: &SceneContext<'_>) -> Process {
     let plan = &host.env.plan;
-    let chip = Chip::new(text!("scene-spark-executor")).id(format!("{}-executor", host_name(node)));
+    let label =
+        if host.env.hosts > MAX_HOSTS_WITH_HEADERS { host_name(node) } else { text!("scene-spark-executor") };
+    let chip = Chip::new(label).id(format!("{}-executor", host_name(node)));
     let Some(first) = host.tasks.values().next() else {
         return match host.executor {
             Some(_) if host.is_registered => Process::new(chip.fill(Fill::Tinted), text!("scene-spark-idle")),

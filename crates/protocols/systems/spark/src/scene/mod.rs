@@ -14,7 +14,7 @@ use netsplit_sim::{NodeId, text};
 use crate::history::{AttemptKind, AttemptState, History, JobEnd};
 use crate::member::Members;
 use crate::message::TaskId;
-use crate::plan::{Operator, Plan};
+use crate::plan::{Operator, Plan, StageId};
 
 const COPY_HUE: u32 = 2;
 const REDONE_HUE: u32 = 6;
@@ -24,7 +24,7 @@ pub(crate) fn stage_hue(operator: Operator) -> u32 {
     match operator {
         Operator::Map | Operator::Orders => 1,
         Operator::Reduce | Operator::Join => 3,
-        Operator::Total => 4,
+        Operator::Aggregate => 4,
         Operator::Customers => 5,
     }
 }
@@ -34,6 +34,7 @@ pub(crate) fn stage_hue(operator: Operator) -> u32 {
 enum Look {
     Lost,
     Failed,
+    FetchFailed,
     Redone,
     Copy,
     Canceled,
@@ -45,7 +46,8 @@ impl Look {
     fn of(kind: AttemptKind, state: AttemptState) -> Self {
         match (state, kind) {
             (AttemptState::OutputLost, _) => Self::Lost,
-            (AttemptState::Failed | AttemptState::FetchFailed, _) => Self::Failed,
+            (AttemptState::Failed, _) => Self::Failed,
+            (AttemptState::FetchFailed, _) => Self::FetchFailed,
             (AttemptState::Canceled, _) => Self::Canceled,
             (_, AttemptKind::Redo) => Self::Redone,
             (_, AttemptKind::Speculative) => Self::Copy,
@@ -59,6 +61,7 @@ impl Look {
         match self {
             Self::Lost => chip.id("lost").fill(Fill::Lost),
             Self::Failed => chip.id("failed").tone(Tone::Bad),
+            Self::FetchFailed => chip.id("failed").tone(Tone::Bad).fill(Fill::Hatched),
             Self::Redone => chip.id("redone").hue(REDONE_HUE),
             Self::Copy => chip.id("copy").hue(COPY_HUE),
             Self::Canceled => chip.id("canceled").fill(Fill::Faded),
@@ -70,6 +73,7 @@ impl Look {
         match self {
             Self::Lost => text!("scene-spark-legend-lost"),
             Self::Failed => text!("scene-spark-legend-failed"),
+            Self::FetchFailed => text!("scene-spark-fetch-failed"),
             Self::Redone => text!("scene-spark-legend-redone"),
             Self::Copy => text!("scene-spark-legend-copy"),
             Self::Canceled => text!("scene-spark-legend-canceled"),
@@ -106,9 +110,10 @@ impl<'a> JobView<'a> {
             None if driver.has_job() => {
                 (driver.started_at + context.status(driver.env.driver().0).elapsed, None)
             }
-            None if history.has_open_job() => {
-                (first_crash(driver.env.driver(), history.last_event_at, context), Some(JobEnd::DriverLost))
-            }
+            None if history.has_open_job() => (
+                first_crash(driver.env.driver(), history.last_job_event_at, context),
+                Some(JobEnd::DriverLost),
+            ),
             None => (context.now(), None),
         };
         let plan = &*driver.env.plan;
@@ -132,12 +137,19 @@ impl<'a> JobView<'a> {
         if logged == AttemptState::Running && self.end.is_some() { AttemptState::Canceled } else { logged }
     }
 
+    /// Counts the tasks that need not run again. Lost output does not matter once the next stage is done.
     fn done_count(&self, stage: usize) -> u64 {
+        let size = |stage: usize| self.standings[stage].len() as u64;
+        let child = self.plan.child(stage as StageId).map(usize::from);
+        if child.is_some_and(|child| self.done_count(child) == size(child)) {
+            return size(stage);
+        }
         self.standings[stage].iter().flatten().filter(|standing| standing.state.has_output()).count() as u64
     }
 
-    fn count_of(&self, kind: AttemptKind) -> u64 {
-        self.history.attempts.values().filter(|attempt| attempt.of.0.kind == kind).count() as u64
+    fn copy_count(&self) -> u64 {
+        self.history.attempts.values().filter(|attempt| attempt.of.0.kind == AttemptKind::Speculative).count()
+            as u64
     }
 
     fn elapsed(&self) -> Nanos {
@@ -152,24 +164,26 @@ impl<'a> JobView<'a> {
         };
         let done = (0..self.standings.len()).map(|stage| self.done_count(stage)).sum();
         let total = self.standings.iter().map(Vec::len).sum::<usize>() as u64;
-        let redone = self.count_of(AttemptKind::Redo);
+        let redone = self.history.redone.len() as u64;
         vec![
             Counter::new(label, duration(self.elapsed())).tone(tone),
             Counter::count(text!("scene-spark-tasks-done"), done)
                 .unit(text!("scene-of", total = count(total))),
             if has_speculation && redone == 0 {
-                Counter::count(text!("scene-spark-copies"), self.count_of(AttemptKind::Speculative))
+                Counter::count(text!("scene-spark-copies"), self.copy_count())
             } else {
                 Counter::problem(text!("scene-spark-tasks-redone"), redone, Tone::Warning)
             },
         ]
     }
 
-    /// Lists the unusual kinds of attempt that the job has had, and then its stages.
+    /// Lists the unusual kinds of attempt that the job has had, and then the stages whose color is in use.
     fn legend(&self) -> Vec<Chip> {
         let mut looks: Vec<Look> = Vec::new();
+        let mut has_color = vec![false; self.plan.stages.len()];
         for (attempt, state) in self.history.attempts.values().map(|attempt| attempt.of) {
             let look = Look::of(attempt.kind, self.state(state));
+            has_color[usize::from(attempt.stage)] |= look == Look::Normal;
             if let (Err(index), true) = (looks.binary_search(&look), look != Look::Normal) {
                 looks.insert(index, look);
             }
@@ -180,9 +194,12 @@ impl<'a> JobView<'a> {
             chip
         };
         let first = self.plan.stages[0].operator;
-        let stages = self.plan.stages.iter().map(|stage| sample(Look::Normal, stage.operator));
-        let running = Chip::new(text!("scene-spark-legend-running")).hue(stage_hue(first)).fill(Fill::Tinted);
-        looks.into_iter().map(|look| sample(look, first)).chain(stages).chain([running]).collect()
+        let stages = self.plan.stages.iter().zip(has_color).filter(|(_, has_color)| *has_color);
+        let stages = stages.map(|(stage, _)| sample(Look::Normal, stage.operator));
+        let running =
+            Chip::new(text!("scene-spark-legend-running")).hue(stage_hue(first)).fill(Fill::Partial(50));
+        let running = self.end.is_none().then_some(running);
+        looks.into_iter().map(|look| sample(look, first)).chain(stages).chain(running).collect()
     }
 }
 

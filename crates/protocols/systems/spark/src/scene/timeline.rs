@@ -9,9 +9,10 @@ use netsplit_sim::time::Nanos;
 use super::{JobView, Look};
 use crate::history::{Attempt, AttemptKind, AttemptState, JobEnd};
 use crate::host::Task;
+use crate::input::HOT_KEY;
 use crate::member::{Members, host_name};
 use crate::message::TaskId;
-use crate::plan::Plan;
+use crate::plan::{Operator, StageId};
 
 /// With more attempts than this, bars are too small for a name, so only the unusual ones get a label.
 const MAX_NAMED_ATTEMPTS: usize = 400;
@@ -44,12 +45,13 @@ pub(super) fn board(members: Members<'_>, job: &JobView<'_>, context: &SceneCont
         let (attempt, state) = (period.of.0, job.state(period.of.1));
         let look = Look::of(attempt.kind, state);
         let style = look.chip(job.plan.stage(attempt.stage).operator);
-        let fill = if state == AttemptState::Running { Fill::Tinted } else { style.fill };
+        let running = members.task(attempt.host, *task).filter(|_| state == AttemptState::Running);
+        let progress = Fill::Partial(running.map_or(0, Task::percent_done));
+        let fill = if state == AttemptState::Running { progress } else { style.fill };
         let id = if longest == Some(*task) { LONGEST.to_owned() } else { style.id };
         let mut bar = Span::bar(period.from, period.to.unwrap_or(job.now)).lane(attempt.core).id(id);
         if names_all || look != Look::Normal {
-            let running = members.task(attempt.host, *task).filter(|_| state == AttemptState::Running);
-            bar.label = label(job.plan, &attempt, state, running, context);
+            bar.label = label(job, &attempt, state, running, context);
         }
         board.rows[attempt.host.index()].spans.push(bar.hue(style.hue).fill(fill).tone(style.tone));
     }
@@ -81,7 +83,8 @@ fn axis_length(job: &JobView<'_>, cores: u32) -> Nanos {
     let reduce_tasks =
         plan.stages.iter().find(|stage| !stage.parents.is_empty()).map_or(0, |stage| stage.tasks);
     let waves = |tasks: u32| u64::from(tasks.div_ceil(cores));
-    let mut length = (waves(map_tasks) * plan.map_time + waves(reduce_tasks) * plan.reduce_time) / 8 * 9;
+    let reduce_time = u64::from(plan.average_rows) * plan.row_time;
+    let mut length = (waves(map_tasks) * plan.map_time + waves(reduce_tasks) * reduce_time) / 8 * 9;
     while length < job.elapsed() + job.elapsed() / 50 {
         length += length / 4;
     }
@@ -89,12 +92,13 @@ fn axis_length(job: &JobView<'_>, cores: u32) -> Nanos {
 }
 
 fn label(
-    plan: &Plan,
+    job: &JobView<'_>,
     attempt: &Attempt,
     state: AttemptState,
     running: Option<&Task>,
     context: &SceneContext<'_>,
 ) -> String {
+    let plan = job.plan;
     let task = plan.task_name(attempt.stage, attempt.partition);
     if let Some(host) = running.and_then(|running| running.blocked_by(context.status(attempt.host.0).elapsed))
     {
@@ -104,18 +108,14 @@ fn label(
     let shows_rows = !plan.stage(attempt.stage).parents.is_empty();
     match Look::of(attempt.kind, state) {
         Look::Normal => match (state, running) {
-            (AttemptState::Succeeded(rows @ 2..), _) if shows_rows => {
-                text!("scene-spark-task-rows", task = task, rows = count(u64::from(rows)))
-            }
+            (AttemptState::Succeeded(rows @ 2..), _) if shows_rows => rows_label(job, attempt, task, rows),
             (_, Some(running)) => {
                 text!("scene-spark-task-running", task = task, percent = running.percent_done())
             }
             _ => task,
         },
         Look::Lost => text!("scene-spark-task-lost", task = task),
-        Look::Failed if state == AttemptState::FetchFailed => {
-            text!("scene-spark-task-fetch-failed", task = task)
-        }
+        Look::FetchFailed => text!("scene-spark-task-fetch-failed", task = task),
         Look::Failed => text!("scene-spark-task-failed", task = task),
         Look::Redone => text!("scene-spark-task-redone", task = task),
         Look::Copy => text!("scene-spark-task-copy", task = task),
@@ -126,23 +126,69 @@ fn label(
     }
 }
 
-/// Marks each stage attempt. One that overlaps an earlier one gets only the part that remains.
+/// Gives a finished task's size. If most of its rows have the hot key, it also gives their number and the usual size.
+fn rows_label(job: &JobView<'_>, attempt: &Attempt, task: String, rows: u32) -> String {
+    let (plan, stage) = (job.plan, job.plan.stage(attempt.stage));
+    let gets_hot_key = plan.input.skew > 0.0
+        && plan.salts == 1
+        && stage.operator != Operator::Aggregate
+        && attempt.partition == u32::from(HOT_KEY) % stage.tasks;
+    let hot_rows = if gets_hot_key { plan.expected().hot_records } else { 0 };
+    let standings = (0..).zip(&job.standings[usize::from(attempt.stage)]);
+    let other_sizes = standings.filter_map(|(partition, standing)| match standing.as_ref()?.state {
+        AttemptState::Succeeded(rows) if partition != attempt.partition => Some(u64::from(rows)),
+        _ => None,
+    });
+    let other_sizes: Vec<u64> =
+        if 2 * hot_rows > u64::from(rows) { other_sizes.collect() } else { Vec::new() };
+    let rows = count(u64::from(rows));
+    match other_sizes.iter().sum::<u64>().checked_div(other_sizes.len() as u64) {
+        Some(usual) => {
+            text!(
+                "scene-spark-task-skewed",
+                task = task,
+                rows = rows,
+                usual = count(usual),
+                hot = count(hot_rows)
+            )
+        }
+        None => text!("scene-spark-task-rows", task = task, rows = rows),
+    }
+}
+
+/// Consecutive stage attempts that overlap in time.
+struct StageGroup {
+    stages: Vec<StageId>,
+    is_retry: bool,
+    from: Nanos,
+    to: Nanos,
+}
+
+/// Marks each stage attempt. Attempts that overlap share a bracket, which has the id of the first.
 fn stage_brackets(job: &JobView<'_>) -> Vec<Bracket> {
-    let mut brackets = Vec::new();
-    let mut covered = 0;
+    let mut groups: Vec<StageGroup> = Vec::new();
     for attempt in &job.history.stages {
-        let (stage, to) = (job.plan.stage(attempt.of.stage).operator.name(), attempt.to.unwrap_or(job.now));
-        let time = duration(to.saturating_sub(attempt.from));
-        let (id, note) = if attempt.of.is_retry {
-            let label = text!("scene-spark-stage-again", stage = stage, time = time);
-            (format!("{stage}-again"), Note::new(label, Tone::Warning))
-        } else {
-            (format!("{stage}-stage"), text!("scene-spark-stage", stage = stage, time = time).into())
-        };
-        brackets.push(Bracket::new(id, attempt.from.max(covered), to, note));
-        covered = covered.max(to);
+        let (stage, from, to) = (attempt.of.stage, attempt.from, attempt.to.unwrap_or(job.now));
+        match groups.last_mut().filter(|group| from < group.to) {
+            Some(group) => {
+                group.stages.extend((!group.stages.contains(&stage)).then_some(stage));
+                group.to = group.to.max(to);
+            }
+            None => groups.push(StageGroup { stages: vec![stage], is_retry: attempt.of.is_retry, from, to }),
+        }
     }
     // The longest get their labels first.
-    netsplit_sim::small::sort_by_key(&mut brackets, |bracket| !bracket.to.saturating_sub(bracket.from));
-    brackets
+    netsplit_sim::small::sort_by_key(&mut groups, |group| !group.to.saturating_sub(group.from));
+    let bracket = |group: &StageGroup| {
+        let names: Vec<&str> =
+            group.stages.iter().map(|stage| job.plan.stage(*stage).operator.name()).collect();
+        let (stage, time) = (names.join(" + "), duration(group.to.saturating_sub(group.from)));
+        let (suffix, note) = if group.is_retry {
+            ("again", Note::new(text!("scene-spark-stage-again", stage = stage, time = time), Tone::Warning))
+        } else {
+            ("stage", text!("scene-spark-stage", stage = stage, time = time).into())
+        };
+        Bracket::new(format!("{}-{suffix}", names[0]), group.from, group.to, note)
+    };
+    groups.iter().map(bracket).collect()
 }

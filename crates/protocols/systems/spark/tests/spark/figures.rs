@@ -24,7 +24,7 @@ fn assert_takes(document: &Value, seconds: f64) {
 fn straggler(hosts: u32, cores: u32, task_seconds: u64, factor: u64) -> Value {
     let params = json!({
         "cores": cores, "map_tasks": hosts * cores, "map_time": format!("{task_seconds}s"),
-        "reduce_tasks": 1, "reduce_time": "10ms",
+        "reduce_tasks": 1, "row_time": "1us",
     });
     let document = cluster(hosts, task_seconds * factor + 2, params);
     with(document, "faults", json!({"at": "0s", "kind": "slow", "node": "host7", "factor": factor}))
@@ -58,7 +58,7 @@ fn speculation_waits_for_the_quantile_and_the_multiplier() {
 fn ten_rounds(hosts: u32, task_seconds: u64, has_service: bool) -> Value {
     let time = format!("{task_seconds}s");
     let params = json!({
-        "cores": 1, "map_tasks": 10 * hosts, "map_time": time, "reduce_tasks": hosts / 2, "reduce_time": "2s",
+        "cores": 1, "map_tasks": 10 * hosts, "map_time": time, "reduce_tasks": hosts / 2, "row_time": "400us",
         "spark.shuffle.service.enabled": has_service, "executor_startup": "1h",
     });
     cluster(hosts, 16 * task_seconds + 20, params)
@@ -95,7 +95,7 @@ fn the_shuffle_service_dies_with_its_host_and_is_retried_first() {
 #[test]
 fn salting_helps_with_skew_and_speculation_does_not() {
     for (job, skew) in [("join", 0.4), ("word_count", 0.4), ("join", 0.7)] {
-        let params = json!({"job": job, "skew": skew, "map_tasks": 40, "map_time": "1s", "reduce_tasks": 20});
+        let params = json!({"job": job, "skew": skew, "map_tasks": 40, "map_time": "1s", "reduce_tasks": 20, "row_time": "8ms"});
         let [plain, copied, salted] = [json!({}), json!({"speculation": true}), json!({"salts": 20})]
             .map(|change| run(&documents::with_params(cluster(5, 90, params.clone()), &change)));
         let duration = |experiment| metric(experiment, "job_duration");
@@ -110,10 +110,35 @@ fn salting_helps_with_skew_and_speculation_does_not() {
 }
 
 #[test]
+fn more_partitions_share_the_same_work() {
+    let duration = |cores: u32, partitions: u32| {
+        let params = json!({"cores": cores, "map_tasks": 8, "map_time": "1s", "row_time": "10ms",
+            "spark.sql.shuffle.partitions": partitions});
+        metric(&run(&cluster(1, 40, params)), "job_duration")
+    };
+    // One core needs 8 s for the map tasks and 20 s for their 2,000 rows.
+    for partitions in [1, 5, 40] {
+        assert!((28.0..29.0).contains(&duration(1, partitions)), "{partitions}");
+    }
+    // Eight cores help only if there are enough partitions.
+    assert!((21.0..21.5).contains(&duration(8, 1)) && duration(8, 40) < 4.5);
+}
+
+#[test]
+fn more_partitions_do_not_split_a_hot_key() {
+    for partitions in [20, 40, 200] {
+        let params = json!({"job": "join", "skew": 0.4, "map_tasks": 40, "map_time": "1s", "row_time": "10ms",
+            "reduce_tasks": partitions});
+        let duration = metric(&run(&cluster(5, 60, params)), "job_duration");
+        assert!((45.0..52.0).contains(&duration), "{partitions}: {duration} s");
+    }
+}
+
+#[test]
 fn the_stories_take_as_long_as_they_say() {
     for (id, seconds, with_fix) in [
         ("spark-introduction", 13.0, None),
-        ("spark-straggler", 100.0, Some(40.0)),
+        ("spark-one-straggler", 100.0, Some(40.0)),
         ("spark-skew", 51.0, Some(18.0)),
         ("spark-late-death", 130.0, Some(110.0)),
     ] {
@@ -128,8 +153,7 @@ fn the_stories_take_as_long_as_they_say() {
 #[test]
 fn the_number_of_events_is_linear_in_the_tasks_and_in_the_run() {
     let events = |tasks: u32, seconds: u64| {
-        let params =
-            json!({"cores": 4, "map_tasks": tasks, "map_time": "1s", "reduce_tasks": 40, "repeat": true});
+        let params = json!({"cores": 4, "map_tasks": tasks, "map_time": "1s", "reduce_tasks": 40, "row_time": "640us", "repeat": true});
         let experiment = run(&cluster(10, seconds, params));
         assert!(counter(&experiment, "jobs_finished") > 0);
         experiment.events() as f64

@@ -1,5 +1,6 @@
 //! Spark as a user observes it: through scenarios, metrics, the event log and the inspector.
 
+mod displays;
 mod figures;
 mod results;
 mod steps;

@@ -10,7 +10,7 @@ use crate::{checksum, cluster, output_fact, run, with, with_kill};
 
 #[test]
 fn the_result_depends_on_the_input_but_not_on_the_cluster() {
-    for (job, rows) in [("word_count", "1000"), ("join", "100")] {
+    for (job, rows) in [("word_count", "200"), ("join", "100")] {
         let document = |hosts, reducers| {
             cluster(hosts, 90, json!({"job": job, "map_tasks": 48, "reduce_tasks": reducers}))
         };
@@ -26,7 +26,7 @@ fn random_job(seed: u64) -> (Value, Value) {
     let below = |purpose: u64, bound: u32| draw::below(draw::keyed(draw::mix(seed), purpose), bound);
     let params = json!({
         "job": if below(0, 2) == 0 { "word_count" } else { "join" }, "map_tasks": 16, "salts": 1 + below(1, 3),
-        "skew": 0.1, "variation": 0.3, "shuffle_service": below(2, 2) == 0, "speculation": below(3, 2) == 0,
+        "skew": 0.1, "row_time": "8ms", "variation": 0.3, "shuffle_service": below(2, 2) == 0, "speculation": below(3, 2) == 0,
         "heartbeat": "1s", "network_timeout": "4s", "timeout_interval": "1s", "executor_startup": "2s",
     });
     let mut calm = cluster(4, 300, params);

@@ -11,8 +11,7 @@ use crate::{checksum, cluster, run, times, with, with_kill};
 
 /// Three hosts with one core each. The map stage ends after 2 s, and the reduce stage after about 6 s.
 fn small_job(seconds: u64, params: Value) -> Value {
-    let job =
-        json!({"cores": 1, "map_tasks": 6, "map_time": "1s", "reduce_tasks": 2, "executor_startup": "1h"});
+    let job = json!({"cores": 1, "map_tasks": 6, "map_time": "1s", "reduce_tasks": 2, "row_time": "5300us", "executor_startup": "1h"});
     documents::with_params(cluster(3, seconds, job), &params)
 }
 
@@ -122,10 +121,11 @@ fn lineage_is_followed_back_through_two_shuffles() {
     assert_steps(
         &stories::run_to_end(&stories::story("spark-lineage")),
         &[
-            "fails attempt 1 of the stage Total",
-            "attempt 2 of the stage Orders with 2 tasks",
+            "fails attempt 1 of the stage Aggregate",
+            "attempt 2 of the stage Orders with 1 task",
+            "attempt 2 of the stage Customers with 1 task",
             "attempt 2 of the stage Join with 1 task",
-            "attempt 2 of the stage Total",
+            "attempt 2 of the stage Aggregate",
             "finishes the job",
         ],
     );
@@ -156,7 +156,7 @@ fn a_silent_host_is_lost_at_the_first_check_after_120_seconds() {
 #[test]
 fn results_from_before_a_fetch_failure_are_not_trusted() {
     // Join tasks on host1 cannot reach host2, which keeps running its own slow join task.
-    let params = json!({"job": "join", "reduce_tasks": 3, "fetch_retries": 0, "network_timeout": "3s",
+    let params = json!({"job": "join", "map_tasks": 5, "reduce_tasks": 3, "row_time": "8ms", "fetch_retries": 0, "network_timeout": "3s",
         "heartbeat": "1s", "timeout_interval": "1s"});
     let cut = json!({"at": "3s", "for": "5s", "kind": "one_way", "link": "host1>host2"});
     let slow = json!({"at": "3s", "for": "10s", "kind": "slow", "node": "host2", "factor": 3});
@@ -195,7 +195,8 @@ fn four_failed_attempts_of_a_stage_abort_the_job() {
 #[test]
 fn only_one_attempt_may_commit() {
     // The store is stalled until both attempts of the slow host's task have written their files.
-    let params = json!({"reduce_tasks": 3, "speculation": true, "speculation_multiplier": 1.1});
+    let params =
+        json!({"reduce_tasks": 3, "row_time": "8ms", "speculation": true, "speculation_multiplier": 1.1});
     let slow = json!({"at": "2500ms", "kind": "slow", "node": "host2", "factor": 2});
     let stall = json!({"at": "8s", "for": "8s", "kind": "disk_stalled", "node": "store1"});
     let experiment = run(&with(with(small_job(20, params), "faults", slow), "faults", stall));
