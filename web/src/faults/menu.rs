@@ -3,11 +3,12 @@
 use netsplit_lab::catalog::action_params::accepts_node;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::frame::NodeStatus;
-use netsplit_lab::scenario::catalogue::{FaultDecl, NodeUse, TargetKind};
+use netsplit_lab::scenario::catalogue::{ActionDecl, FaultDecl, NodeUse, TargetKind};
 use netsplit_lab::scenario::{Action, Duration, Fault, Target};
 use netsplit_lab::{FaultType, StringId, no_op_reason};
 use yew::prelude::*;
 
+use super::featured::{featured_actions, is_available, offering_roles};
 use super::tool::{self, Hit};
 use crate::app::msg::Msg;
 use crate::browser;
@@ -40,15 +41,20 @@ pub fn context_menu(run: &Run, stage_state: &StageState, dispatch: &Callback<Msg
         .filter_map(|decl| applicable_fault(run, &decl, &menu.target))
         .map(|(fault, label)| item(tool::fault_icon(&fault.kind), label, RunMsg::InjectFault(fault).into()))
         .collect();
+    let is_featured = featured_actions(run).next().is_some();
     let mut action_items = Vec::new();
     if let Hit::Node(name) = &menu.target {
-        action_items.extend(node_actions(run, name).map(|(label, msg)| item("i-minus", label, msg.into())));
+        let icon_id = if is_featured { "i-bolt" } else { "i-minus" };
+        let actions = node_actions(run, name).filter(|(decl, _)| is_available(run, &decl.kind));
+        action_items.extend(actions.map(|(decl, msg)| item(icon_id, decl.label.clone(), msg.into())));
     }
+    let (first_items, last_items) =
+        if is_featured { (action_items, fault_items) } else { (fault_items, action_items) };
     let more_item =
         item("i-more", raw_message("menu-more").to_owned(), ShellMsg::SetDialog(Some(Dialog::Faults)).into());
 
     // Four more rows cover the title, the first and last items, and the padding.
-    let row_count = (fault_items.len() + action_items.len()) as f64 + 4.0;
+    let row_count = (first_items.len() + last_items.len()) as f64 + 4.0;
     let (viewport_width, viewport_height) = browser::viewport_size();
     let height = (ITEM_HEIGHT * row_count).min(viewport_height - 2.0 * VIEWPORT_MARGIN);
     let left = menu.x.min(viewport_width - MENU_WIDTH - VIEWPORT_MARGIN).max(VIEWPORT_MARGIN);
@@ -63,8 +69,8 @@ pub fn context_menu(run: &Run, stage_state: &StageState, dispatch: &Callback<Msg
         .attr("data-css", format!("left:{left:.0}px;top:{top:.0}px"))
         .child(el("p").attr("aria-hidden", true).child(&title))
         .child(inspect_item)
-        .children(fault_items)
-        .children(action_items)
+        .children(first_items)
+        .children(last_items)
         .child(more_item);
     let backdrop = el("div")
         .class(if stage_state.menu_locked { "menu-back held" } else { "menu-back" })
@@ -73,16 +79,20 @@ pub fn context_menu(run: &Run, stage_state: &StageState, dispatch: &Callback<Msg
 }
 
 /// Lists the operator actions that apply to an existing node, such as removing it or ending its session.
-/// Each comes with its label.
-pub fn node_actions(run: &Run, name: &str) -> impl Iterator<Item = (String, RunMsg)> {
+/// Each comes with the message that performs it.
+pub fn node_actions<'a>(run: &'a Run, name: &'a str) -> impl Iterator<Item = (&'a ActionDecl, RunMsg)> {
     let algorithm = params::algorithm_of(&run.catalog, &run.scenario);
+    let role = run.frame.nodes.iter().find(|node| node.name == name).map_or("", |node| &node.role);
     algorithm
         .into_iter()
         .flat_map(|algorithm| &algorithm.actions)
-        .filter(move |decl| decl.node == NodeUse::Required && accepts_node(&decl.kind, name))
+        .filter(move |decl| match decl.node {
+            NodeUse::Required => accepts_node(&decl.kind, name),
+            _ => offering_roles(&decl.kind).is_some_and(|roles| roles.contains(&role)),
+        })
         .map(move |decl| {
-            let action = Action { kind: decl.kind.clone(), node: Some(name.to_owned()), ..Action::default() };
-            (decl.label.clone(), RunMsg::PerformAction(action))
+            let node = (decl.node == NodeUse::Required).then(|| name.to_owned());
+            (decl, RunMsg::PerformAction(Action { kind: decl.kind.clone(), node, ..Action::default() }))
         })
 }
 

@@ -5,6 +5,7 @@
 //! faults.
 
 pub mod dialog;
+pub mod featured;
 pub mod menu;
 pub mod palette;
 pub mod tool;

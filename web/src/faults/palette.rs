@@ -9,6 +9,7 @@ use netsplit_lab::scenario::catalogue::{ActionDecl, FaultDecl, NodeUse};
 use netsplit_lab::teach::lesson;
 use yew::prelude::*;
 
+use super::featured::{featured_actions, is_available, offering_roles};
 use super::tool::{
     MEMBERSHIP_ACTIONS, PALETTE, POWER_CUT, PaletteTool, available_faults, fault_icon, no_op_warning,
 };
@@ -52,6 +53,10 @@ pub fn fault_palette(run: &Run, ui: &Ui, stage_state: &StageState, dispatch: &Ca
     let membership_buttons = palette.membership_buttons();
     let unlocked_kinds = palette.lesson_tools.iter().flat_map(|tools| &tools.unlocked);
     let extra_buttons = unlocked_kinds.filter_map(|kind| palette.extra_lesson_button(kind));
+    // A lesson offers these actions through `extra_buttons`.
+    let featured =
+        featured_actions(run).filter(|action| ui.lesson.is_none() && is_available(run, &action.kind));
+    let featured_buttons: Vec<El> = featured.map(|action| palette.featured_button(action)).collect();
     el("div")
         .class(if membership_buttons.is_empty() { "palette" } else { "palette long" })
         .attr("role", "toolbar")
@@ -64,6 +69,9 @@ pub fn fault_palette(run: &Run, ui: &Ui, stage_state: &StageState, dispatch: &Ca
         .children(membership_buttons)
         .children(extra_buttons)
         .child(ui.lesson.is_none().then(|| palette.more_button()))
+        .child(
+            (!featured_buttons.is_empty()).then(|| el("span").class("featured").children(featured_buttons)),
+        )
 }
 
 /// The kinds of tool that the current lesson step allows.
@@ -168,6 +176,24 @@ impl Palette<'_> {
             .child(short_label)
     }
 
+    /// An action on a node activates a tool, so that the user can pick the node. Any other happens immediately.
+    fn featured_button(&self, action: &ActionDecl) -> El {
+        let is_active = self.active_kind == Some(action.kind.as_str());
+        let msg = if action.node == NodeUse::Required {
+            Msg::from(StageMsg::SelectTool(Some(action.kind.clone())))
+        } else {
+            Msg::from(RunMsg::PerformAction(Action { kind: action.kind.clone(), ..Action::default() }))
+        };
+        el("button")
+            .class("tool")
+            .attr("data-tool", &action.kind)
+            .attr("aria-pressed", is_active)
+            .attr("tabindex", roving_tabindex(is_active))
+            .emit_on_click(self.dispatch, msg)
+            .child(icon(fault_icon(&action.kind), "i20"))
+            .child(&action.label)
+    }
+
     /// Renders a button for a lesson's tool, unless the palette already has one.
     fn extra_lesson_button(&self, kind: &str) -> Option<El> {
         let (icon_id, label, msg) = match kind {
@@ -190,7 +216,8 @@ impl Palette<'_> {
 
     /// Renders the button that opens the fault dialog. It looks pressed while a tool from that dialog is active.
     fn more_button(&self) -> El {
-        let is_active = self.active_kind.is_some_and(|kind| !has_own_button(kind));
+        let is_active =
+            self.active_kind.is_some_and(|kind| !has_own_button(kind) && offering_roles(kind).is_none());
         el("button")
             .class("tool")
             .attr("aria-haspopup", "dialog")

@@ -14,6 +14,7 @@ use super::structures::{MAX_ROWS, value_with_swatch};
 use super::view::{fault_button, property_row, section_title};
 use super::{console, internals, last_change, structures};
 use crate::app::msg::Msg;
+use crate::faults::featured::{featured_actions, is_available};
 use crate::faults::menu::node_actions;
 use crate::faults::tool::POWER_CUT;
 use crate::run::model::Run;
@@ -60,6 +61,9 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
             .child(el("h3").child(format::sentence_case(title)))
             .children(rows.iter().take(MAX_ROWS).map(table_row))
     });
+    // Without clients, there is no console, and the tables are the only place that shows a system's data.
+    let (upper_machine_sections, lower_machine_sections) =
+        if run.has_clients() { (machine_sections, None) } else { (None, machine_sections) };
     el("div")
         .class("ins")
         .child(summary(run, dispatch, node))
@@ -67,12 +71,13 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
         .child(console)
         .child((!node.facts.is_empty()).then(facts))
         .child((!node.cells.is_empty()).then(|| log_section(node, hues_are_shards)))
-        .child(machine_sections)
+        .child(upper_machine_sections)
         .children(
             node.strips.iter().map(|(name, ranges)| structures::range_strip(name, ranges, hues_are_shards)),
         )
         .children(node.trees.iter().map(|(name, rows)| structures::tree(name, rows, hues_are_shards)))
         .children(tables)
+        .child(lower_machine_sections)
 }
 
 fn is_crashed(node: &NodeFrame) -> bool {
@@ -123,9 +128,11 @@ fn summary(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
     let slow_button = (!is_stopped(node) && !node.client).then(|| button("slow"));
     // The toolbar's faults hit a whole machine, so the actions on its containers need buttons here.
     let has_containers = run.scenario.system.pattern == "operations";
-    let action_buttons = node_actions(run, &node.name)
-        .filter(|_| has_containers)
-        .map(|(label, msg)| el("button").class("btn line sm").emit_on_click(dispatch, msg).child(label));
+    let has_buttons = has_containers || featured_actions(run).next().is_some();
+    let action_buttons = node_actions(run, &node.name).filter(|_| has_buttons).map(|(decl, msg)| {
+        let button = el("button").class("btn line sm").bool_attr("disabled", !is_available(run, &decl.kind));
+        button.emit_on_click(dispatch, msg).child(&decl.label)
+    });
     el("section")
         .child(section_title(&node.name, status))
         .child((!node.caption.is_empty()).then(|| property_row(caption_label, &node.caption)))

@@ -6,7 +6,7 @@ use netsplit_lab::scenario::monitoring::TRUTHS;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::examples::{EXAMPLES, adapt_to_tiers, truth_message};
+use super::examples::{EXAMPLES, adapt_to_tiers, is_about_requests, truth_message};
 use super::syntax::tokens;
 use super::view::Page;
 use crate::dashboard::DashboardMsg;
@@ -71,7 +71,10 @@ fn examples(page: &Page<'_>) -> El {
     let state = page.state;
     let entry =
         |name: &str, query: &str| option(query.to_owned(), name.to_owned(), query == state.panel.query);
-    let examples = EXAMPLES.map(|(id, query)| (id, adapt_to_tiers(query, &page.run.scenario)));
+    let has_clients = page.run.has_clients();
+    let examples = EXAMPLES.into_iter().filter(|(_, query)| has_clients || !is_about_requests(query));
+    let examples: Vec<_> =
+        examples.map(|(id, query)| (id, adapt_to_tiers(query, &page.run.scenario))).collect();
     let is_example =
         |query: &String| examples.iter().any(|(_, text)| text == query) || state.metric_names.contains(query);
     let (original, current) = (&state.config.panel.query, &state.panel.query);
@@ -113,6 +116,7 @@ pub fn query_options(page: &Page<'_>) -> El {
     let truth_list = el("select").emit_on_change(page.dispatch, DashboardMsg::SetTruth).children(
         TRUTHS
             .iter()
+            .filter(|id| page.run.has_clients() || ["targets_up", "none", &panel.truth].contains(id))
             .map(|id| option((*id).to_owned(), translate(&truth_message(id), &[]), panel.truth == *id)),
     );
     let labeled =

@@ -1,8 +1,11 @@
 //! Example queries, and the true series that corresponds to a query.
 
 use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::monitoring::Monitoring;
 
 use super::syntax::Selection;
+
+const TARGETS_UP: &str = "sum(up)";
 
 /// The message id and the text of each example.
 pub const EXAMPLES: [(&str, &str); 10] = [
@@ -21,11 +24,23 @@ pub const EXAMPLES: [(&str, &str); 10] = [
         "dashboard-truth-latency-mean",
         "sum(rate(http_request_duration_seconds_sum[$__rate_interval]))\n  / sum(rate(http_request_duration_seconds_count[$__rate_interval]))",
     ),
-    ("dashboard-truth-targets-up", "sum(up)"),
+    ("dashboard-truth-targets-up", TARGETS_UP),
     ("dashboard-example-down", "up == 0"),
     ("dashboard-example-counters", "sum by (instance) (http_requests_total)"),
     ("dashboard-example-alerts", "count by (alertname, alertstate) (ALERTS)"),
 ];
+
+/// Returns whether a query reads the metrics of HTTP requests.
+pub fn is_about_requests(query: &str) -> bool {
+    query.contains("http_request")
+}
+
+/// Adapts the initial settings to a system without clients, whose request metrics are always zero.
+pub fn remove_request_queries(config: &mut Monitoring) {
+    config.rules.retain(|rule| !is_about_requests(&rule.expr));
+    config.panel.query = TARGETS_UP.to_owned();
+    config.panel.truth = matching_truth(TARGETS_UP).to_owned();
+}
 
 /// Groups an example by job if the scenario's requests pass through several tiers. Each tier counts a request, so
 /// a plain sum would be a multiple of the true rate.
@@ -96,6 +111,13 @@ mod tests {
             let true_rate = experiment.operation_counts().0 as f64 / 8.0;
             assert!((highest / true_rate - 1.0).abs() < 0.2, "{algorithm}: {highest} for {true_rate}");
         }
+    }
+
+    #[test]
+    fn a_system_without_clients_starts_with_its_targets() {
+        let mut config = Monitoring::for_run(netsplit_lab::scenario::Duration::from_secs(60));
+        remove_request_queries(&mut config);
+        assert_eq!((config.panel.truth.as_str(), config.rules.len()), ("targets_up", 1));
     }
 
     #[test]

@@ -5,7 +5,7 @@ use netsplit_lab::present::monitoring::remove_monitoring;
 use netsplit_lab::scenario::monitoring::{self, Monitoring, Panel};
 use netsplit_lab::scenario::{Duration, Problems, Scenario, limits};
 
-use super::examples::{adapt_to_tiers, matching_truth};
+use super::examples::{adapt_to_tiers, matching_truth, remove_request_queries};
 use super::model::DashboardState;
 use super::placement::{Layout, Surroundings};
 use crate::app::App;
@@ -76,6 +76,9 @@ pub fn store_panel(scenario: &mut Scenario, panel: &Panel) {
 fn add_prometheus(app: &mut App) {
     let mut config = Monitoring::for_run(app.run.scenario.duration);
     config.panel.query = adapt_to_tiers(&config.panel.query, &app.run.scenario);
+    if !app.run.has_clients() {
+        remove_request_queries(&mut config);
+    }
     if let Err(problems) = rerun(app, Some(&config), "dashboard-added") {
         return app.show_toast(error_toast(&problems));
     }

@@ -130,6 +130,11 @@ impl Run {
         params::algorithm_of(catalog, &self.scenario)?.actions.iter().find(|action| action.kind == kind)
     }
 
+    /// Whether the system serves requests. A batch job, for example, does not.
+    pub fn has_clients(&self) -> bool {
+        self.session.as_ref().is_none_or(|session| session.experiment().instance().has_clients())
+    }
+
     /// Looks up a palette tool, which is a fault or an operator action.
     pub fn find_tool(&self, kind: &str) -> Option<FaultDecl> {
         let fault = tool::available_faults(&self.catalog).find(|decl| decl.kind == kind);

@@ -35,6 +35,15 @@ use crate::widgets::svg::{path, px, rect, svg_text};
 /// The height of the lane of response times, in ordinary lanes.
 const REQUEST_LANE_SPAN: usize = 2;
 
+/// A design shows no amounts, and a system without clients has no failed requests.
+fn visible_amounts(amounts: &[AmountLane], is_design: bool, has_clients: bool) -> &[AmountLane] {
+    match amounts {
+        _ if is_design => &[],
+        [others @ .., last] if last.is_failures() && !has_clients => others,
+        _ => amounts,
+    }
+}
+
 /// Renders the timeline as an SVG drawing, with buttons and the playhead's canvas on top of it.
 ///
 /// `request_lane` renders the response times of run 0 or 1, if it is a design.
@@ -53,18 +62,19 @@ pub fn timeline_view(
 
     let role = if compared.is_some() { RunRole::A } else { RunRole::Only };
     let is_design = run.scenario.is_design();
+    let has_clients = run.has_clients();
     let lanes_a = SystemLanes {
         role,
         band_lanes: &session.lanes,
         bands: &panels.bands,
-        amounts: if is_design { &[] } else { &panels.amounts },
+        amounts: visible_amounts(&panels.amounts, is_design, has_clients),
         has_requests: is_design,
     };
     let lanes_b = compared.map(|(results, second_run)| SystemLanes {
         role: RunRole::B,
         band_lanes: &second_run.lanes,
         bands: &results.bands,
-        amounts: if is_design { &[] } else { &results.amounts },
+        amounts: visible_amounts(&results.amounts, is_design, has_clients),
         has_requests: is_design,
     });
 

@@ -29,7 +29,7 @@ pub fn term_link(id: &'static str, label: impl Content) -> El {
 
 /// The terms that are linked automatically in labels and sentences. Each message id is `explained-` plus the
 /// glossary id, and the message lists the term's spellings, separated by commas.
-const TERMS: [&str; 79] = [
+const TERMS: [&str; 80] = [
     "explained-acknowledged",
     "explained-acks",
     "explained-anti-entropy",
@@ -44,6 +44,7 @@ const TERMS: [&str; 79] = [
     "explained-consistency-level",
     "explained-consistent-hashing",
     "explained-crdt",
+    "explained-data-partition",
     "explained-datanode",
     "explained-disk-sync",
     "explained-election-timeout",
@@ -295,6 +296,8 @@ mod tests {
             |text: &'static str| find_first_term(text).map(|term| (&text[term.start..term.end], term.id));
         assert_eq!(first_term("Election timeout, least"), Some(("Election timeout", "election-timeout")));
         assert_eq!(first_term("Partitioned for 3.2 s"), Some(("Partitioned", "partition")));
+        assert_eq!(first_term("A network partition"), Some(("network partition", "partition")));
+        assert_eq!(first_term("Each partition is committed once"), Some(("partition", "data-partition")));
         assert_eq!(first_term("term 3, no majority"), Some(("term", "term")));
         assert_eq!(first_term("Determined, and leased"), None);
     }

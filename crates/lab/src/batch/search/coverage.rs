@@ -48,6 +48,7 @@ impl Coverage {
             nodes: experiment.timeline.servers.len() as u32,
             clients: match experiment.design {
                 Some(_) => clients(experiment).len() as u32,
+                None if !experiment.instance().has_clients() => 0,
                 None => scenario.workload.clients,
             },
             duration: scenario.duration.0,

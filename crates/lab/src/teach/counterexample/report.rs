@@ -5,6 +5,7 @@
 
 use std::ops::Range;
 
+use netsplit_protocols::registry;
 use netsplit_scenario::seed::fnv1a;
 use netsplit_scenario::{Duration, Problems, Scenario, limits};
 use serde::{Deserialize, Serialize};
@@ -163,11 +164,14 @@ pub struct Size {
 
 impl Size {
     fn of(scenario: &Scenario) -> Self {
+        let algorithm = registry::find(&scenario.system.pattern, &scenario.system.algorithm);
+        let has_clients = scenario.workload.clients > 0
+            && algorithm.is_none_or(|algorithm| !algorithm.operations.is_empty());
         Self {
             faults: scenario.faults.len() as u64,
             actions: scenario.actions.len() as u64,
             operations: scenario.operations.len() as u64,
-            has_workload: scenario.workload.clients > 0 && scenario.workload.start < scenario.duration,
+            has_workload: has_clients && scenario.workload.start < scenario.duration,
             duration: scenario.duration,
         }
     }
