@@ -1,4 +1,4 @@
-//! What validation, searches and sweeps make of a Bitcoin scenario.
+//! Tests validation, searches and sweeps on Bitcoin scenarios.
 
 use netsplit_lab::batch::search::{Query, Search};
 use netsplit_lab::batch::sweep;
