@@ -1,11 +1,14 @@
 //! The one setting in which run B differs from run A, and how to build a comparison from it.
 
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, Catalogue, ParamDecl, ParamKind};
-use netsplit_lab::scenario::{Compare, Scenario};
+use netsplit_lab::scenario::{Compare, Scenario, limits};
 use serde_json::Value;
 
 use crate::setup::params::{self, Section};
 use crate::setup::slider;
+
+/// The parameters that a comparison varies at first, one for each system without clients.
+const CLIENTLESS_PARAMS: [&str; 3] = ["shuffle_service", "sink", "attack"];
 
 /// The setting that differs between the two compared runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -83,6 +86,12 @@ pub fn comparable_params(declared: &[ParamDecl]) -> impl Iterator<Item = &ParamD
     declared.iter().filter(is_comparable)
 }
 
+/// Returns whether a comparison offers this algorithm of the scenario's pattern for either run.
+pub fn is_alternative(scenario: &Scenario, algorithm: &AlgorithmDecl) -> bool {
+    algorithm.id == scenario.system.algorithm
+        || params::is_comparable(scenario, &scenario.system.pattern, &algorithm.id)
+}
+
 /// Builds a comparison for `difference`, picking a value for run B that differs from run A's.
 pub fn default_comparison(
     catalog: &Catalogue,
@@ -100,9 +109,15 @@ pub fn default_comparison(
             let decl = workers.or_else(|| comparable_params(&declared).next())?;
             default_comparison(catalog, scenario, &Difference::Param(decl.id.clone()))
         }
+        // No other algorithm could run the same faults and actions.
+        Difference::Algorithm if !limits::allows_clients(&system.algorithm) => {
+            let decl = algorithm.params.iter().find(|decl| CLIENTLESS_PARAMS.contains(&decl.id.as_str()))?;
+            default_comparison(catalog, scenario, &Difference::Param(decl.id.clone()))
+        }
         Difference::Algorithm => {
             let pattern = catalog.pattern(&system.pattern)?;
-            let offered: Vec<&AlgorithmDecl> = pattern.offered().collect();
+            let offered: Vec<&AlgorithmDecl> =
+                pattern.offered().filter(|other| is_alternative(scenario, other)).collect();
             let current_id = pattern.offered_id(&system.algorithm);
             let current_index = offered.iter().position(|candidate| candidate.id == current_id)?;
             // Power of two choices is the usual alternative when comparing load balancers.
@@ -215,6 +230,23 @@ mod tests {
             let other = netsplit_lab::run::branches::compared_scenario(&with_comparison)
                 .expect("it compares something");
             assert_ne!(other.system.nodes, scenario.system.nodes, "{}", pattern.id);
+        }
+    }
+
+    #[test]
+    fn system_without_clients_is_compared_only_with_itself() {
+        for pattern in &catalog().patterns {
+            for algorithm in pattern.offered() {
+                let scenario = default_scenario(&pattern.id, &algorithm.id);
+                let compare =
+                    default_comparison(catalog(), &scenario, &Difference::Algorithm).expect("possible");
+                let other = compare.algorithm.as_deref().unwrap_or(&algorithm.id);
+                assert!(
+                    other == algorithm.id || params::is_comparable(&scenario, &pattern.id, other),
+                    "{}",
+                    algorithm.id
+                );
+            }
         }
     }
 

@@ -3,6 +3,7 @@
 use netsplit_lab::batch::compare::{LatencyCurve, MetricComparison, VerdictComparison};
 use netsplit_lab::batch::sweep::check_title;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::scenario::limits;
 use netsplit_lab::{Chart, Consistency, Grade, StringId};
 use yew::prelude::*;
 
@@ -247,6 +248,7 @@ pub fn comparison_verdict(
     let unanswered_row = results.rows.iter().find(|row| row.id == "operations.unanswered");
     let violation_counts = [&run.panels.invariant_violations, &results.invariant_violations]
         .map(|marks| marks.iter().filter(|mark| mark.time <= run.panels.now).count() as u64);
+    let has_clients = limits::allows_clients(&run.scenario.system.algorithm);
     let run_summary = |run_index: usize, consistency: &Option<Consistency>| {
         let value_for_run = |row: &MetricComparison| [row.a, row.b][run_index];
         let p99 = p99_row.and_then(value_for_run);
@@ -259,6 +261,8 @@ pub fn comparison_verdict(
             (grade_style(worst_grade), translate_count("compare-breaches", violation_count))
         } else if let Some(consistency) = consistency {
             (consistency_style(consistency), consistency.title.clone())
+        } else if !has_clients {
+            ((Tone::Ok, "i-ok"), raw_message("cell-holding").to_owned())
         } else if unanswered > 0.0 {
             ((Tone::Warn, "i-warn"), translate_count("compare-unanswered", unanswered as u64))
         } else {
@@ -269,6 +273,7 @@ pub fn comparison_verdict(
             (None, Some(ms)) => {
                 translate("compare-slowest", &[("time", format::duration(to_truncated_ns(ms)))])
             }
+            (None, None) if !has_clients => String::new(),
             (None, None) => raw_message("compare-no-answer").to_owned(),
         };
         el("div")

@@ -4,6 +4,7 @@
 
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, ParamDecl, ParamKind};
+use netsplit_lab::scenario::limits;
 use netsplit_lab::{Frame, NodeFrame};
 use serde_json::Value;
 use wasm_bindgen::JsCast;
@@ -104,7 +105,12 @@ fn second_run_header(run: &Run, comparison: &Comparison, dispatch: &Callback<Msg
         (Difference::Algorithm, raw_message("label-algorithm")),
         (Difference::Nodes, raw_message("label-nodes")),
     ];
-    let system_options = system_options.into_iter().filter(|_| !scenario.is_design());
+    let applies = |candidate: &Difference| match candidate {
+        Difference::Algorithm => limits::allows_clients(&algorithm.id),
+        _ => algorithm.nodes.min < algorithm.nodes.max,
+    };
+    let system_options =
+        system_options.into_iter().filter(|(candidate, _)| !scenario.is_design() && applies(candidate));
     let param_options = difference::comparable_params(&declared)
         .map(|decl| difference_option(Difference::Param(decl.id.clone()), decl.label.clone()));
     // Offer every branch except the main one, which comes first, and the current one.
@@ -216,7 +222,9 @@ fn algorithm_select(run: &Run, letter: &str, current: &str) -> Option<El> {
     let select = el("select")
         .class("select sm")
         .attr("aria-label", label_for_run(raw_message("label-algorithm"), letter));
-    Some(select.children(pattern.offered().map(to_option)))
+    let algorithms =
+        pattern.offered().filter(|algorithm| difference::is_alternative(&run.scenario, algorithm));
+    Some(select.children(algorithms.map(to_option)))
 }
 
 /// Builds an accessible name such as "Algorithm of B".

@@ -22,3 +22,18 @@ pub fn first_visit() -> (&'static str, &'static str) {
 pub fn for_pattern(pattern: &str) -> &'static str {
     entries().find(|(pattern_id, _)| *pattern_id == pattern).map_or("", |(_, id)| id)
 }
+
+#[cfg(test)]
+mod tests {
+    use netsplit_lab::catalog::declarations::catalog;
+    use netsplit_lab::gallery;
+
+    use super::*;
+
+    #[test]
+    fn every_pattern_has_a_welcome_scenario() {
+        for pattern in &catalog().patterns {
+            assert!(gallery().iter().any(|entry| entry.id == for_pattern(&pattern.id)), "{}", pattern.id);
+        }
+    }
+}
