@@ -11,11 +11,12 @@ const LESSON: &str = "lesson-proof-of-work";
 /// has shipped. This is Rosenfeld's formula, with which Bitcoin's own tests compare the simulation.
 pub(super) fn double_spend_chance(attacker_share: f64, confirmations: i32) -> f64 {
     let (q, p) = (attacker_share, 1.0 - attacker_share);
+    let power = |base: f64, exponent: i32| netsplit_sim::math::pow(base, exponent.into());
     let mut orderings = 1.0;
     let mut failure_chance = 0.0;
     for found in 0..confirmations {
-        failure_chance +=
-            orderings * (p.powi(confirmations) * q.powi(found) - p.powi(found) * q.powi(confirmations));
+        failure_chance += orderings
+            * (power(p, confirmations) * power(q, found) - power(p, found) * power(q, confirmations));
         orderings *= f64::from(confirmations + found) / f64::from(found + 1);
     }
     1.0 - failure_chance

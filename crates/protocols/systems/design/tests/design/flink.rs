@@ -228,7 +228,7 @@ fn a_late_record_is_missing_unless_its_window_allows_the_lateness() {
     experiment.advance_part("flink", u64::MAX);
     let dropped = metric(&experiment.part("flink").expect("a member"), "late_records");
     assert!(dropped > 10.0);
-    assert_eq!(found(&experiment, Finding::Missing).len() as f64, dropped);
+    assert_eq!(found(&experiment, Finding::Missing).len(), dropped as usize);
     assert_eq!(verdict(&with_lateness("10s"), EXACTLY_ONCE).number, 0);
 }
 
