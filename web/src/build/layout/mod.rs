@@ -30,6 +30,8 @@ const TALL_OPEN_CARD: (f64, f64) = (400.0, 640.0);
 /// The smallest scale at which full cards are legible, and the same for compact ones.
 const MIN_FULL_SCALE: f64 = 0.8;
 const MIN_COMPACT_SCALE: f64 = 0.72;
+/// The width from which a map may have columns however many parts it has, and a row has room for its node chips.
+pub const WIDE_MAP: f64 = 640.0;
 /// The largest scale in the editor, and in a story, which has the whole window.
 const MAX_SCALE: f64 = 1.15;
 const MAX_STORY_SCALE: f64 = 1.6;
@@ -137,7 +139,9 @@ impl Layout {
             return Self { scale: fit(&full), ..full };
         }
         let compact = columns::arrange(&sizes(COMPACT_CARD), edges, width);
-        if width / compact.width < MIN_COMPACT_SCALE {
+        // A story's single line of cards leaves most of the height unused, so it turns into rows sooner.
+        let is_line = is_story && full.height < 2.0 * FULL_CARD.1;
+        if width / compact.width < if is_line { MIN_FULL_SCALE } else { MIN_COMPACT_SCALE } {
             let in_rows = |closed: (f64, f64)| {
                 let mut sizes = sizes(closed);
                 annotated.into_iter().for_each(|part| sizes[part].1 += CALLOUT_STRIP);
@@ -147,7 +151,7 @@ impl Layout {
             let spare = if annotated.is_some() { 0.0 } else { CALLOUT_STRIP };
             let (full_rows, low_rows) = (in_rows(FULL_CARD), in_rows(ROW_CARD));
             // A story should not need scrolling, even next to its ending card.
-            if width < 640.0 || is_story && low_rows.height + spare <= height {
+            if width < WIDE_MAP || is_story && low_rows.height + spare <= height {
                 return if full_rows.height + spare <= height {
                     Self { style: Style::FullRows, ..full_rows }
                 } else {

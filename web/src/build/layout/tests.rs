@@ -101,8 +101,10 @@ fn a_callout_stays_in_view_and_covers_no_card() {
 
 #[test]
 fn a_long_chain_stays_in_view_next_to_a_storys_ending_card() {
-    const VIEWPORT: (f64, f64) = (790.0, 560.0);
-    let layout =
-        Layout::for_story(6, &graph(&[(0, 1), (1, 2), (2, 3), (3, 4), (4, 5)]), None, None, VIEWPORT);
-    assert!(layout.width * layout.scale <= VIEWPORT.0 && layout.height * layout.scale <= VIEWPORT.1);
+    let chain = graph(&[(0, 1), (1, 2), (2, 3), (3, 4), (4, 5)]);
+    for (width, height) in [(790.0, 560.0), (860.0, 700.0)] {
+        let layout = Layout::for_story(6, &chain, None, None, (width, height));
+        assert!(layout.width * layout.scale <= width && layout.height * layout.scale <= height);
+        assert!(layout.scale >= MIN_FULL_SCALE, "{width}: {}", layout.scale);
+    }
 }

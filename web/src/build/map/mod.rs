@@ -16,7 +16,7 @@ use netsplit_lab::scenario::design::Category;
 use super::guide::next_step;
 use super::inspector::action_buttons;
 use super::kinds::category_of;
-use super::layout::{Layout, OpenCard, Style};
+use super::layout::{Layout, OpenCard, Style, WIDE_MAP};
 use super::model::{BuildMsg, can_edit};
 use super::page::Page;
 use super::status::Status;
@@ -132,6 +132,7 @@ fn diagram(page: &Page<'_>, status: &Status, is_first_run: bool) -> (El, Style) 
         .class(match layout.style {
             Style::Full => "build-canvas",
             Style::Compact => "build-canvas compact",
+            Style::Rows if width >= WIDE_MAP => "build-canvas compact rows roomy",
             Style::Rows => "build-canvas compact rows",
             Style::FullRows => "build-canvas rows",
         })

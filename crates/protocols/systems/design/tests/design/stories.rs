@@ -243,4 +243,8 @@ fn a_flink_crash_bills_clicks_twice_unless_the_results_are_transactional() {
     }
     assert_story_mentions("clicks-billed-twice", "reads 86 clicks again");
     assert_document_says("clicks-billed-twice", "79 clicks were billed twice");
+    let run = run_of(&transactional);
+    let written = run.job_totals(index_of(&transactional, "flink")).written;
+    assert_eq!(run.pipeline_records(index_of(&transactional, "billing")), Some(written - 79 - 68));
+    assert_document_says("clicks-billed-twice", "79 aborted copies, and the last 68 results");
 }
