@@ -145,3 +145,54 @@ goal-more-pages = { $count ->
     [one] Die Bereitschaft wird alarmiert
    *[other] Die Bereitschaft wird { $count }-mal alarmiert
 }
+goal-more-jobs-finished = { $count ->
+    [one] Der Job wird fertig
+   *[other] { $count } Jobs werden fertig
+}
+goal-more-tasks-redone = { $count ->
+    [one] Ein Task läuft erneut
+   *[other] { $count } Tasks laufen erneut
+}
+goal-fewer-job-duration = Der Job dauert weniger als { $limit } s
+goal-fewer-late-records = { $count ->
+    [0] Kein Datensatz wird verworfen
+   *[other] Weniger als { $limit } Datensätze werden verworfen
+}
+goal-more-duplicates = { $count ->
+    [one] Ein Ergebnis wird doppelt geschrieben
+   *[other] { $count } Ergebnisse werden doppelt geschrieben
+}
+goal-fewer-duplicates = { $count ->
+    [0] Keine doppelten Ergebnisse
+   *[other] Weniger als { $limit } doppelte Ergebnisse
+}
+goal-more-results = { $count ->
+    [one] Ein Ergebnis ist sichtbar
+   *[other] Über { $limit } Ergebnisse sind sichtbar
+}
+goal-fewer-input-lag = { $count ->
+    [0] Kein Klick ist ungelesen
+   *[other] Weniger als { $limit } Klicks sind ungelesen
+}
+goal-more-blocks = { $count ->
+    [one] Ein neuer Block
+   *[other] { $count } neue Blöcke
+}
+goal-more-stale-blocks = { $count ->
+    [one] Ein Block ist verwaist
+   *[other] { $count } Blöcke sind verwaist
+}
+goal-more-minutes-per-block = Über { $limit } min pro Block
+goal-more-chain-tips = { $count ->
+    [one] Die Knoten folgen einer Kette
+   *[other] Die Knoten folgen { $count } Zweigen
+}
+goal-fewer-chain-tips = { $count ->
+    [one] Alle Knoten sind sich einig
+   *[other] Die Knoten folgen weniger als { $limit } Zweigen
+}
+goal-more-confirmations = { $count ->
+    [one] Die Zahlung ist bestätigt
+   *[other] Mindestens { $count } Bestätigungen
+}
+goal-more-success-rate = Der Double Spend gelingt

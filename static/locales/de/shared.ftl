@@ -495,6 +495,7 @@ model-converged = Sobald nicht mehr geschrieben wird, haben am Ende alle Replika
 ## How a branch differs from its parent. $what is the label of a fault or an action.
 
 branch-with = mit { $what }
+branch-action = „{ $action }“ auf { $node }
 branch-changed = { $what } geändert
 branch-without = ohne { $what }
 branch-same = noch keine Änderungen

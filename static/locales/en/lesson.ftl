@@ -145,3 +145,54 @@ goal-more-pages = { $count ->
     [one] The on-call engineer is notified
    *[other] The on-call engineer is notified { $count } times
 }
+goal-more-jobs-finished = { $count ->
+    [one] The job finishes
+   *[other] { $count } jobs finish
+}
+goal-more-tasks-redone = { $count ->
+    [one] A task runs again
+   *[other] { $count } tasks run again
+}
+goal-fewer-job-duration = The job takes less than { $limit } s
+goal-fewer-late-records = { $count ->
+    [0] No record is dropped
+   *[other] Fewer than { $limit } records are dropped
+}
+goal-more-duplicates = { $count ->
+    [one] A result is written twice
+   *[other] { $count } results are written twice
+}
+goal-fewer-duplicates = { $count ->
+    [0] No duplicate results
+   *[other] Fewer than { $limit } duplicate results
+}
+goal-more-results = { $count ->
+    [one] A result is visible
+   *[other] Over { $limit } results are visible
+}
+goal-fewer-input-lag = { $count ->
+    [0] No click is unread
+   *[other] Fewer than { $limit } clicks are unread
+}
+goal-more-blocks = { $count ->
+    [one] A new block
+   *[other] { $count } new blocks
+}
+goal-more-stale-blocks = { $count ->
+    [one] A block is stale
+   *[other] { $count } blocks are stale
+}
+goal-more-minutes-per-block = Over { $limit } min per block
+goal-more-chain-tips = { $count ->
+    [one] The nodes follow a chain
+   *[other] The nodes follow { $count } branches
+}
+goal-fewer-chain-tips = { $count ->
+    [one] All nodes agree
+   *[other] The nodes follow fewer than { $limit } branches
+}
+goal-more-confirmations = { $count ->
+    [one] The payment is confirmed
+   *[other] At least { $count } confirmations
+}
+goal-more-success-rate = The double spend succeeds

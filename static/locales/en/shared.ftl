@@ -501,6 +501,7 @@ model-converged = Once writes stop, all replicas end up with the same data, whic
 ## How a branch differs from its parent. $what is the label of a fault or an action.
 
 branch-with = with { $what }
+branch-action = “{ $action }” on { $node }
 branch-changed = { $what } changed
 branch-without = without { $what }
 branch-same = no changes yet

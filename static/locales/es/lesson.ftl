@@ -145,3 +145,54 @@ goal-more-pages = { $count ->
     [one] Se avisa a la persona de guardia
    *[other] Se avisa { $count } veces a la persona de guardia
 }
+goal-more-jobs-finished = { $count ->
+    [one] El trabajo termina
+   *[other] Terminan { $count } trabajos
+}
+goal-more-tasks-redone = { $count ->
+    [one] Se repite una tarea
+   *[other] Se repiten { $count } tareas
+}
+goal-fewer-job-duration = El trabajo tarda menos de { $limit } s
+goal-fewer-late-records = { $count ->
+    [0] No se descarta ningún registro
+   *[other] Se descartan menos de { $limit } registros
+}
+goal-more-duplicates = { $count ->
+    [one] Un resultado se escribe dos veces
+   *[other] { $count } resultados se escriben dos veces
+}
+goal-fewer-duplicates = { $count ->
+    [0] Ningún resultado duplicado
+   *[other] Menos de { $limit } resultados duplicados
+}
+goal-more-results = { $count ->
+    [one] Hay un resultado visible
+   *[other] Hay más de { $limit } resultados visibles
+}
+goal-fewer-input-lag = { $count ->
+    [0] No queda ningún clic sin leer
+   *[other] Quedan menos de { $limit } clics sin leer
+}
+goal-more-blocks = { $count ->
+    [one] Un bloque nuevo
+   *[other] { $count } bloques nuevos
+}
+goal-more-stale-blocks = { $count ->
+    [one] Hay un bloque obsoleto
+   *[other] Hay { $count } bloques obsoletos
+}
+goal-more-minutes-per-block = Más de { $limit } min por bloque
+goal-more-chain-tips = { $count ->
+    [one] Los nodos siguen una cadena
+   *[other] Los nodos siguen { $count } ramas
+}
+goal-fewer-chain-tips = { $count ->
+    [one] Todos los nodos coinciden
+   *[other] Los nodos siguen menos de { $limit } ramas
+}
+goal-more-confirmations = { $count ->
+    [one] El pago está confirmado
+   *[other] Al menos { $count } confirmaciones
+}
+goal-more-success-rate = El doble gasto tiene éxito

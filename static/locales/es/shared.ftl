@@ -494,6 +494,7 @@ model-converged = Cuando cesan las escrituras, todas las réplicas acaban con lo
 ## How a branch differs from its parent. $what is the label of a fault or an action.
 
 branch-with = con { $what }
+branch-action = «{ $action }» en { $node }
 branch-changed = cambio en { $what }
 branch-without = sin { $what }
 branch-same = aún sin cambios

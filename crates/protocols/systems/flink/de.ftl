@@ -396,7 +396,7 @@ scene-flink-clicks =
         [one] { $count } Klick
        *[other] { $count } Klicks
     }
-scene-flink-late-counted = { $records } verspätet, gezählt
+scene-flink-late-counted = { $records } verspätet, { $before } → { $after }
 scene-flink-window-dropped =
     { $count ->
         [one] { $count } verworfen, kam bei { $time } an

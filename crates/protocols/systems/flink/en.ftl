@@ -396,7 +396,7 @@ scene-flink-clicks =
         [one] { $count } click
        *[other] { $count } clicks
     }
-scene-flink-late-counted = { $records } late, counted
+scene-flink-late-counted = { $records } late, { $before } → { $after }
 scene-flink-window-dropped =
     { $count ->
         [one] { $count } dropped, arrived at { $time }

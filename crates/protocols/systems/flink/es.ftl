@@ -396,7 +396,7 @@ scene-flink-clicks =
         [one] { $count } clic
        *[other] { $count } clics
     }
-scene-flink-late-counted = { $records } con retraso, contado
+scene-flink-late-counted = { $records } con retraso, { $before } → { $after }
 scene-flink-window-dropped =
     { $count ->
         [one] { $count } descartado, llegó a los { $time }

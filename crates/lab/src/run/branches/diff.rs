@@ -51,9 +51,11 @@ impl Entry for Action {
         self.at.0
     }
     fn label(&self) -> String {
-        format!("{} {}", self.kind.replace('_', " "), self.node.as_deref().unwrap_or(""))
-            .trim_end()
-            .to_owned()
+        let action = self.kind.replace('_', " ");
+        match &self.node {
+            Some(node) => translate("branch-action", &[("action", action), ("node", node.clone())]),
+            None => action,
+        }
     }
 }
 

@@ -46,7 +46,15 @@ pub(super) fn legend(chain: &Chain) -> Vec<Chip> {
 
 fn reorganization(world: &World<'_>, tree: &Tree<'_>, switch: &Switch<'_>) -> Option<Reorganization> {
     let dropped = switch.from.height - switch.from.fork_point(switch.to).height;
-    let has_switched = |node: &&FullNode| recent_switch(node).is_some_and(|own| own.from == switch.from);
+    // An attacker who publishes her own branch has never mined on the one that it replaces.
+    let is_publisher = |node: &FullNode| {
+        world.config.attack.withholds_blocks()
+            && node.id == world.alice.id
+            && switch.to.miner == Some(node.id)
+    };
+    let has_switched = |node: &&FullNode| {
+        !is_publisher(node) && recent_switch(node).is_some_and(|own| own.from == switch.from)
+    };
     let names: Vec<&str> = world.nodes.iter().filter(has_switched).map(|node| world.name(node.id)).collect();
     let explanation = if names.len() <= MAX_NAMES {
         text!("scene-bitcoin-switch", count = count(dropped), nodes = names.join(", "))
@@ -58,7 +66,7 @@ fn reorganization(world: &World<'_>, tree: &Tree<'_>, switch: &Switch<'_>) -> Op
         tree.position(switch.to)?,
         text!("scene-bitcoin-reorganization"),
     );
-    (dropped > 0).then(|| arrow.id("reorganization").explanation(explanation))
+    (dropped > 0 && !names.is_empty()).then(|| arrow.id("reorganization").explanation(explanation))
 }
 
 pub(super) struct Describer<'a> {

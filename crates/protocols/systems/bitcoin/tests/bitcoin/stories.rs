@@ -53,6 +53,7 @@ fn the_block_tree_is_described_in_words() {
 fn each_attacks_decisive_picture_shows_its_cause() {
     for (id, moment, cause) in [
         ("bitcoin-double-spend", 4, "Alice publishes 9 hidden blocks"),
+        ("bitcoin-double-spend", 4, "m1, m2, m3, s1 dropped 8 blocks"),
         ("bitcoin-selfish-mining", 4, "Alice publishes 2 hidden blocks"),
         ("bitcoin-eclipse", 3, "The shop saw only Alice's blocks"),
     ] {

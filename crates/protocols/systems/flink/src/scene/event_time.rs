@@ -118,7 +118,12 @@ fn window_id(start: Nanos) -> String {
 fn with_contents(chip: Chip, summary: &Summary) -> TimeWindow {
     let note = match (summary.dropped, summary.late) {
         (0, 0) => Note::default(),
-        (0, late) => Note::new(text!("scene-flink-late-counted", records = count(late)), Tone::Good),
+        (0, late) => {
+            let (before, after) = (count(summary.clicks - late), count(summary.clicks));
+            let text =
+                text!("scene-flink-late-counted", records = count(late), before = before, after = after);
+            Note::new(text, Tone::Good)
+        }
         (dropped, _) => Note::new(
             text!("scene-flink-window-dropped", count = count(dropped), time = duration(summary.dropped_at)),
             Tone::Bad,

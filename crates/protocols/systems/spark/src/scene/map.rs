@@ -89,6 +89,7 @@ fn store_state(members: Members<'_>, job: &JobView<'_>) -> Note {
         false => 0,
     };
     let text = match count {
+        0 if !files.published.is_empty() => text!("scene-spark-earlier-result"),
         0 => text!("scene-spark-no-files"),
         _ if count == total => text!("phrase-spark-files", count = count),
         _ if count > total => text!("scene-spark-extra-files", part = count, total = total),
