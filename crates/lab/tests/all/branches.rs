@@ -149,7 +149,7 @@ proptest! {
                     let list = branches.list();
                     branches.switch(list[node % list.len()].id).expect("valid");
                 }
-                8 if experiment.now() < END => {
+                8 if experiment.now() < END && experiment.instance().has_clients() => {
                     let operation = operation(experiment);
                     branches.edit(|experiment| experiment.inject_operation(operation)).expect("valid");
                 }
@@ -226,12 +226,12 @@ fn a_fork_that_changes_nothing_is_the_same_run() {
 }
 
 #[test]
-fn every_system_accepts_an_injected_operation() {
+fn every_system_with_clients_accepts_an_injected_operation() {
     for algorithm_index in 0..algorithms().len() {
         let mut branches = open(algorithm_index, 1);
         let operation = operation(branches.current());
-        branches
-            .edit(|experiment| experiment.inject_operation(operation))
-            .unwrap_or_else(|problem| panic!("{:?}: {problem:?}", algorithms()[algorithm_index]));
+        let has_clients = branches.current().instance().has_clients();
+        let result = branches.edit(|experiment| experiment.inject_operation(operation));
+        assert_eq!(result.is_ok(), has_clients, "{:?}: {:?}", algorithms()[algorithm_index], result.err());
     }
 }

@@ -119,6 +119,9 @@ fn charts_are_csv() {
         let columns: usize =
             1 + experiment.time_series().charts().iter().map(|chart| chart.lines.len()).sum::<usize>();
         assert!(rows.len() > 20 && rows.iter().all(|row| row.len() == columns), "{csv}");
+        if !experiment.instance().has_clients() {
+            continue;
+        }
         let ok: f64 = rows[1..].iter().map(|row| row[1].parse::<f64>().expect("a number")).sum();
         let bucket = experiment.time_series().charts()[0].bucket as f64 / 1e9;
         assert!((ok * bucket - experiment.report().metrics.operations.ok as f64).abs() < 0.5);

@@ -10,8 +10,12 @@ use netsplit_protocols::registry::ALL_PATTERNS;
 fn full_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
     let mut experiment = Experiment::open(&sweep::with_seed(scenario, seed)).expect("valid");
     while !experiment.advance(experiment.duration(), u64::MAX).done {}
-    let mut verdicts: Vec<(String, String)> =
-        experiment.report().verdicts.into_iter().map(|verdict| (verdict.promise, verdict.verdict)).collect();
+    let mut verdicts = Vec::new();
+    for verdict in experiment.report().verdicts {
+        // For a system without clients, a sweep also counts the runs in which an unpromised property held.
+        let has_held = !experiment.instance().has_clients() && !verdict.promised && verdict.number == 0;
+        verdicts.push((verdict.promise, if has_held { "kept".to_owned() } else { verdict.verdict }));
+    }
     verdicts.sort();
     verdicts
 }
