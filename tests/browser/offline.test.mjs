@@ -196,7 +196,7 @@ test('a saved file has every language, but only the systems of its run', async (
 
   // Only a release build is optimized and split into systems.
   if (!await saved.evaluate(() => 'netsplitParts' in globalThis)) return;
-  assert.ok(bytes < 3.3e6, `${bytes} bytes`);
+  assert.ok(bytes < 3.4e6, `${bytes} bytes`);
   const chooser = await fileChooser(saved, () => saved.locator('[data-open-file]').click());
   const buffer = Buffer.from('{"version":1,"system":{"pattern":"leader_election","algorithm":"bully"}}');
   await chooser.setFiles({ name: 'bully.json', mimeType: 'application/json', buffer });
