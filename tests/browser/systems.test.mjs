@@ -22,8 +22,9 @@ const THEMES = ['dark', 'light'];
 /** Every seventh system is audited, which reaches each layout. */
 const AUDIT_INTERVAL = 7;
 
-/** Converts a time such as "4.5s" or "200ms" to nanoseconds. */
-const nanoseconds = (time) => Math.round(parseFloat(time) * (time.endsWith('ms') ? 1e6 : 1e9));
+const UNITS = { ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 };
+/** Converts a time such as "4.5s", "200ms" or "2h15m" to nanoseconds. */
+const nanoseconds = (time) => [...time.matchAll(/([\d.]+)([a-z]+)/g)].reduce((sum, [, count, unit]) => sum + Math.round(count * UNITS[unit]), 0);
 
 /** Returns the system's earliest decisive moment with a fixed time, because that is the quickest to simulate. */
 function decisiveMoment(system) {

@@ -120,9 +120,11 @@ fn the_glossary_has_each_term_in_each_language() {
     }
 }
 
-/// Messages whose count is always greater than one, so that they need no singular form.
-const ALWAYS_PLURAL: [&str; 13] = [
+/// Messages whose count is never one, so that they need no singular form.
+const ALWAYS_PLURAL: [&str; 15] = [
     "breach-lease-holders",
+    "breach-spark-files",
+    "breach-spark-result-extra-file",
     "dynamo-merges",
     "finding-proof",
     "gallery-more-of",

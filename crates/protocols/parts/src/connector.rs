@@ -186,7 +186,7 @@ impl Response {
     }
 }
 
-/// What a design tells a stream processor about its topics, in the attachment of its settings.
+/// The topics of a stream processor, which a design describes in the attachment of its settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Topics {
     /// The number of partitions of the input topic.

@@ -53,7 +53,7 @@ pub struct StreamTask {
     pub node: u32,
     /// The name on its card, such as "Counter 2".
     pub title: String,
-    /// What its bar measures, such as "Busy". The tone colors the bar. Without a text, there is no bar.
+    /// The label of its bar, such as "Busy". The tone colors the bar. Without a text, there is no bar.
     pub load: Note,
     /// The length of the bar.
     pub percent: u8,
