@@ -330,7 +330,7 @@ pub struct DiskFull;
 /// | randomness | [`draw`](Self::draw) |
 /// | disk | [`write`](Self::write), [`sync`](Self::sync) |
 /// | processor | [`start_work`](Self::start_work), [`stop_work`](Self::stop_work), [`load`](Self::load) |
-/// | fatal errors | [`exit`](Self::exit) |
+/// | fatal errors | [`exit`](Self::exit), [`halt`](Self::halt) |
 /// | client history | [`invoke`](Self::invoke), [`complete`](Self::complete), [`store_list`](Self::store_list) |
 /// | explanations | [`note`](Self::note), [`notable`](Self::notable) |
 /// | [other systems](crate::composite) | [`call`](Self::call), [`delegate`](Self::delegate) |
@@ -526,6 +526,12 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// ms. If the system needs an operator to recover, also set [`ClusterView::remedy`].
     pub fn exit(&mut self, restart_after: Nanos) {
         self.core.exit(self.me, restart_after.max(crate::time::MILLISECOND));
+    }
+
+    /// Like [`Context::exit`], for a process without a supervisor. It stays down until a fault restarts it.
+    pub fn halt(&mut self) {
+        let no_supervisor = 0;
+        self.core.exit(self.me, no_supervisor);
     }
 
     /// Returns true if `peer` refuses connections because its process is not running. An unreachable or

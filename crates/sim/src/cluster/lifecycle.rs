@@ -61,7 +61,11 @@ impl Engine<'_> {
                 self.end_process(event.node, Failure::Process);
                 let supervisor_delay = event.aux;
                 self.core.measure(NodeId(event.node), crate::telemetry::Measured::Exited(supervisor_delay));
-                self.restart(event.node, supervisor_delay);
+                if supervisor_delay > 0 {
+                    self.restart(event.node, supervisor_delay);
+                } else {
+                    self.core.machines[event.node as usize].has_halted = true;
+                }
                 true
             }
             EventKind::Synced => self.complete_sync(slot, event),
@@ -158,6 +162,7 @@ impl Engine<'_> {
             return;
         }
         self.core.machines[index].starts_at = None;
+        self.core.machines[index].has_halted = false;
         state.absent = false;
         state.up = true;
         state.refresh_flags(&self.core.link_effects);

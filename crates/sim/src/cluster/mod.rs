@@ -29,7 +29,7 @@ use std::any::Any;
 use std::ops::ControlFlow;
 
 use crate::composite::Member;
-use crate::core::{Core, Event, EventKind, NodeMeta};
+use crate::core::{Core, Event, EventKind, InFlight, NodeMeta};
 use crate::fault::{Entry, Fault};
 use crate::history::Observation;
 use crate::network::Network;
@@ -197,6 +197,20 @@ impl<N: Node> Cluster<N> {
         &self.nodes.disks[node.index()].durable
     }
 
+    /// Returns the contents of a message from [`Core::in_flight`].
+    #[must_use]
+    pub fn message(&self, in_flight: &InFlight) -> Option<&N::Message> {
+        match self.nodes.payloads.get(in_flight.slot as usize)? {
+            Payload::Message(message) => Some(message),
+            Payload::Timer(_) | Payload::None => None,
+        }
+    }
+
+    /// Returns the time of the next pending event, which may turn out to be canceled.
+    pub fn next_event_time(&mut self) -> Option<Nanos> {
+        self.core.queue.next_time()
+    }
+
     pub(crate) fn recalled_state(&self, node: NodeId) -> Option<N> {
         self.nodes.recalled_state(node.index())
     }
@@ -209,7 +223,9 @@ impl<N: Node> Cluster<N> {
         (&mut self.core, &mut self.nodes.states)
     }
 
-    pub(crate) fn run_handler(&mut self, node: NodeId, handler: impl FnOnce(&mut N, &mut Ctx<'_, N>)) {
+    /// Runs `handler` on a node at the current time, between two events. This lets a caller pass in input from
+    /// outside the simulation. A replay does not repeat the call.
+    pub fn run_handler(&mut self, node: NodeId, handler: impl FnOnce(&mut N, &mut Ctx<'_, N>)) {
         self.nodes.run_handler(&mut self.core, node.0, handler);
     }
 

@@ -101,7 +101,8 @@ impl Engine<'_> {
                 }
             }
             FaultKind::Restart => {
-                if state.crashes == 0 && state.pauses == 0 {
+                let has_halted = self.core.machines[node.index()].has_halted;
+                if state.crashes == 0 && state.pauses == 0 && !has_halted {
                     return false;
                 }
                 state.crashes = 0;

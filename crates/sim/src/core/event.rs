@@ -256,6 +256,7 @@ impl Core {
     }
 
     /// Schedules the node's process to exit now, ahead of all ordinary events.
+    /// If `restart_after` is 0, the process has no supervisor and stays down.
     pub(crate) fn exit(&mut self, node: NodeId, restart_after: Nanos) {
         let slot = self.allocate();
         let machine = &mut self.machines[node.index()];

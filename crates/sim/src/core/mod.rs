@@ -275,6 +275,12 @@ impl Core {
             + self.link_free_at.len() * size_of::<((u32, u32), Nanos)>()
     }
 
+    /// Returns whether a node is down because it called [`Context::halt`](crate::Context::halt).
+    #[must_use]
+    pub fn has_halted(&self, node: NodeId) -> bool {
+        self.machines[node.index()].has_halted
+    }
+
     /// Describes the limit that stopped the run, if it has reached one.
     #[must_use]
     pub fn limit_reached(&self) -> Option<&'static str> {

@@ -199,6 +199,8 @@ pub(crate) struct Machine {
     pub starts_at: Option<Nanos>,
     /// The longest restart delay that the process has requested when exiting.
     pub max_supervisor_delay: Nanos,
+    /// Whether the process is down because it called [`Context::halt`](crate::Context::halt).
+    pub has_halted: bool,
 }
 
 impl Machine {
@@ -216,6 +218,7 @@ impl Machine {
             restart_time: 0,
             starts_at: None,
             max_supervisor_delay: 0,
+            has_halted: false,
         }
     }
 

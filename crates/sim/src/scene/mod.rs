@@ -60,6 +60,7 @@ mod pipeline;
 mod stream;
 mod style;
 mod table;
+mod topology;
 mod tracks;
 
 pub use board::{Board, BoardKind, Header};
@@ -75,6 +76,7 @@ pub use pipeline::{Dataflow, Edge, Phase, Queue, Tray};
 pub use stream::{Channel, ChannelItem, Operator, StreamGraph, StreamTask};
 pub use style::{Chip, Fill, Note, Tone};
 pub use table::{Arrow, Column, Row, Table};
+pub use topology::{Annotation, Topology, TopologyShape};
 pub use tracks::{Bracket, Marker, Span, SpanForm, Track, Tracks, Transfer};
 
 /// Everything that a system declares about its picture at one instant.
@@ -94,6 +96,8 @@ pub struct Scene {
     pub machines: Vec<Machine>,
     /// The streaming job that the nodes run.
     pub stream: Option<StreamGraph>,
+    /// The graph that the servers form. If it is set, it decides their places.
+    pub topology: Option<Topology>,
     /// Sets of nodes that change during a run.
     pub outlines: Vec<Outline>,
     /// Lines to label or emphasize. Links that have recently carried a message get a plain line anyway.
