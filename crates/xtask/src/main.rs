@@ -54,9 +54,10 @@ Usage: cargo xtask COMMAND
 
 Build:
   serve [--port N] [--release]  Build the page and serve it on localhost
-  build [--api] [--url URL]     Build the page into dist/, ready for any static host
+  build [OPTIONS]               Build the page into dist/, ready for any static host
                                 --api: also build the JavaScript API into dist/api/
-                                --url: the site's public URL, which enables images in link previews
+                                --url URL: the site's public URL, which enables images in link previews
+                                --fast: build incrementally, as `serve` does
   bundle                        Build the page into target/bundle/, without writing to the source tree
                                 (the netsplit command's `page` feature runs this)
   gallery FOLDER                Write the translations, scenario pages and thumbnails (Trunk runs this)
@@ -112,8 +113,9 @@ fn dispatch(command: &str, args: &[String]) -> Result {
         "build" => {
             let with_api = flags.take("--api");
             let site_url = flags.take_value("--url")?.map(|url| preview::parse_site_url(&url)).transpose()?;
+            let mode = if flags.take("--fast") { BuildMode::Fast } else { BuildMode::Release };
             flags.finish()?;
-            page::build(BuildMode::Release, site_url.as_deref())?;
+            page::build(mode, site_url.as_deref())?;
             if with_api { page::build_api() } else { Ok(()) }
         }
         "bundle" => {
