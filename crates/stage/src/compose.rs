@@ -147,5 +147,7 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
             best = (cost, candidate);
         }
     }
-    best.1
+    let crowds_topology = snapshot.scene.topology.is_some()
+        && map::lost_detail(snapshot, best.1.map) > map::topology::MAX_LOST_DETAIL;
+    if crowds_topology { whole } else { best.1 }
 }

@@ -14,11 +14,19 @@ const MAX_SPANS: usize = 12;
 const DAY: u64 = 86_400_000_000_000;
 
 /// Describes the board: first its title, and then one line for each row, marker or phase, and for each machine
-/// on the map. Returns nothing if there is no board.
+/// on the map. A topology's description follows. Returns nothing if there is neither a board nor a topology.
 #[must_use]
 pub fn describe_board(snapshot: &Snapshot) -> Vec<String> {
-    let Some(board) = &snapshot.scene.board else { return Vec::new() };
     let words = Words { snapshot };
+    let mut lines = snapshot.scene.board.as_ref().map_or(Vec::new(), |board| board_lines(&words, board));
+    if snapshot.scene.topology.is_some() {
+        words.append(crate::map::topology::describe, &mut lines);
+    }
+    lines
+}
+
+fn board_lines(words: &Words<'_>, board: &Board) -> Vec<String> {
+    let snapshot = words.snapshot;
     let (title, subtitle) = board.heading();
     let mut lines = vec![words.join(&[title, subtitle])];
     lines.extend(match board {

@@ -74,6 +74,8 @@ pub(crate) enum Ports {
     TopAndBottom,
     /// Curves from a circle pass above its neighbors, and so stay clear of their states.
     Top,
+    /// Lines are straight, even if other nodes are in their way.
+    Direct,
 }
 
 /// Where a labeled box is drawn.

@@ -26,6 +26,9 @@ impl Route {
         }
         let (a, b) = (from.body.center(), to.body.center());
         let straight = Self { start: exit(from, b), control: None, end: exit(to, a) };
+        if to.ports == Ports::Direct {
+            return straight;
+        }
         let upright = Self { start: vertical_exit(from, b), control: None, end: vertical_exit(to, a) };
         let others = || nodes.iter().filter(|node| node.id != from.id && node.id != to.id);
         let is_clear = |route: &Self| {
@@ -82,7 +85,7 @@ fn exit(node: &NodePlace, target: Point) -> Point {
     }
     // Cards are stacked closely, so a route leaves through the middle of a side.
     let is_beside = match node.ports {
-        Ports::Any => (target.x - center.x).abs() > body.width,
+        Ports::Any | Ports::Direct => (target.x - center.x).abs() > body.width,
         Ports::LeftAndRight => (target.x - center.x).abs() > body.width / 2.0,
         Ports::TopAndBottom | Ports::Top => false,
     };

@@ -62,8 +62,7 @@ impl Snapshot {
 
     /// Returns whether a cut link or a partition separates two nodes, in either direction.
     pub(crate) fn is_cut(&self, a: u32, b: u32) -> bool {
-        let separates = |partition: &Partition| partition.side_of(a) != partition.side_of(b);
-        self.partitions.iter().any(separates)
+        self.partitions.iter().any(|partition| partition.separates(a, b))
             || self.links.iter().any(|link| link.joins(a, b) && link.state == LinkState::Cut)
     }
 
@@ -200,6 +199,11 @@ pub struct Partition {
 }
 
 impl Partition {
+    /// Returns whether two nodes are on different sides. A node that is on no side reaches all of them.
+    pub(crate) fn separates(&self, a: u32, b: u32) -> bool {
+        self.side_of(a).zip(self.side_of(b)).is_some_and(|(a, b)| a != b)
+    }
+
     pub(crate) fn side_of(&self, node: u32) -> Option<usize> {
         self.sides.iter().position(|side| side.contains(&node))
     }

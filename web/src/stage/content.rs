@@ -18,8 +18,8 @@ const CROWD_SNAPSHOT_INTERVAL_MS: f64 = 850.0;
 impl App {
     /// Returns whether the snapshot is out of date, and has been on screen long enough to be replaced.
     pub fn is_snapshot_due(&self, wall_ms: f64, is_running: bool) -> bool {
-        let interval_ms =
-            if is_crowd(&self.run.frame) { CROWD_SNAPSHOT_INTERVAL_MS } else { SNAPSHOT_INTERVAL_MS };
+        let is_costly = is_crowd(&self.run.frame) && self.stage.renderer.snapshot().scene.topology.is_none();
+        let interval_ms = if is_costly { CROWD_SNAPSHOT_INTERVAL_MS } else { SNAPSHOT_INTERVAL_MS };
         self.stage.snapshot_stale && (!is_running || wall_ms - self.stage.snapshot_taken_ms >= interval_ms)
     }
 

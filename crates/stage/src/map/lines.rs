@@ -22,7 +22,12 @@ pub(super) struct Line {
     ends_at_machine: bool,
 }
 
-pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_nodes: &[u32]) -> Vec<Line> {
+/// Draws the links that are in use or have a fault.
+pub(super) fn draw_links(
+    painter: &mut Painter<'_>,
+    picture: &mut Picture,
+    bright_nodes: &[u32],
+) -> Vec<Line> {
     let snapshot = painter.snapshot;
     let mut lines = Vec::new();
     for link in &snapshot.links {
@@ -33,8 +38,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_node
         let is_unrelated = !bright_nodes.contains(&from) && !bright_nodes.contains(&to);
         let joins_subjects = bright_nodes.contains(&from) && bright_nodes.contains(&to);
         // The zigzag line already shows that nothing crosses a partition.
-        let is_implied =
-            snapshot.partitions.iter().any(|partition| partition.side_of(from) != partition.side_of(to));
+        let is_implied = snapshot.partitions.iter().any(|partition| partition.separates(from, to));
         if !is_fault && (painter.may_dim && is_unrelated || is_implied && !joins_subjects) {
             continue;
         }
@@ -59,6 +63,13 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_node
         lines.push(Line { route, label, color: Color::BAD, dimmed: false, ends_at_machine: false });
         picture.lines.push(link.ends);
     }
+    lines
+}
+
+/// Draws the links and the scene's flows.
+pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_nodes: &[u32]) -> Vec<Line> {
+    let snapshot = painter.snapshot;
+    let mut lines = draw_links(painter, picture, bright_nodes);
     for flow in &snapshot.scene.flows {
         let Some(route) = picture.route(flow.from, flow.to).filter(|_| flow.from != flow.to) else {
             continue;

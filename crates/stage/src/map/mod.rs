@@ -2,8 +2,8 @@
 //!
 //! `plan` chooses a level of detail and a grid for each group, `place` turns that plan into positions, and the
 //! other modules draw. Positions depend only on the groups and on the kinds of their nodes, so nodes stay where
-//! they are while their states change. Scenes with machines or a streaming job have their own
-//! layouts, in `machines` and `stream`.
+//! they are while their states change. Scenes with machines, a streaming job or a topology have their own
+//! layouts, in `machines`, `stream` and `topology`.
 
 mod band;
 mod boxes;
@@ -16,6 +16,7 @@ mod partition;
 mod place;
 mod plan;
 pub(crate) mod stream;
+pub(crate) mod topology;
 
 use std::hint::black_box;
 
@@ -32,6 +33,9 @@ pub(crate) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
     }
     if snapshot.scene.stream.is_some() {
         return black_box::<fn(Rect) -> f64>(stream::lost_detail)(area);
+    }
+    if snapshot.scene.topology.is_some() {
+        return black_box::<fn(&Snapshot, Rect) -> f64>(topology::lost_detail)(snapshot, area);
     }
     plan::choose(snapshot, band::split(snapshot, area).1).lost_detail
 }
@@ -57,6 +61,11 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     }
     if snapshot.scene.stream.is_some() {
         return black_box::<fn(&mut Painter<'_>, &Options, &mut Picture)>(stream::draw)(
+            painter, options, picture,
+        );
+    }
+    if snapshot.scene.topology.is_some() {
+        return black_box::<fn(&mut Painter<'_>, &Options, &mut Picture)>(topology::draw)(
             painter, options, picture,
         );
     }

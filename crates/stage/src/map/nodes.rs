@@ -50,7 +50,8 @@ pub(super) fn draw_body(painter: &mut Painter<'_>, actor: &Actor, body: Rect, is
     painter.fill(body, corner, if actor.hue == 0 { Color::RAISED } else { Color::STAGE });
     let stroke = if is_alarming { tone_color(actor.state.tone, color) } else { color }.stroke(width);
     let stroke = if actor.status == Status::Paused { Color::BAD.stroke(width) } else { stroke };
-    painter.panel(body, corner, color.at(if actor.hue == 0 { 0.0 } else { 0.14 }), stroke);
+    let tint = if painter.snapshot.scene.topology.is_some() { super::topology::TINT } else { 0.14 };
+    painter.panel(body, corner, color.at(if actor.hue == 0 { 0.0 } else { tint }), stroke);
     if actor.hue == 0 { Color::MUTED } else { color }
 }
 

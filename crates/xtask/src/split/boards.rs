@@ -12,7 +12,7 @@ use crate::Result;
 /// A board part's name is this prefix followed by the name of its module.
 pub const BOARD_PART_PREFIX: &str = "board_";
 /// The path of each module, with the expressions by which a system builds what the module draws.
-const MODULES: [(&str, &[&str]); 11] = [
+const MODULES: [(&str, &[&str]); 12] = [
     ("boards::chain", &["Board::Chain"]),
     // A submodule comes before its parent, because the first match decides.
     ("boards::tracks::lanes", &["board.lanes ="]),
@@ -24,6 +24,7 @@ const MODULES: [(&str, &[&str]); 11] = [
     ("boards::graph", &["Graph::default"]),
     ("boards::panels", &["Board::Panels"]),
     ("map::stream", &["scene.stream ="]),
+    ("map::topology", &["scene.topology ="]),
     ("map::machines", &["scene.machines =", "scene.machines.push"]),
 ];
 

@@ -40,11 +40,12 @@ impl Renderer {
         !self.picture_stale && self.options.width > 0.0 && self.options.spotlight == *spotlight
     }
 
-    /// Returns whether the page draws the nodes itself. A map with machines has its own form for large clusters, and only
-    /// the map can size nodes by a quantity.
+    /// Returns whether the page draws the nodes itself. Machines and topologies have their own forms for large clusters,
+    /// and only the map can size nodes by a quantity.
     pub fn draws_crowd(&self, frame: &Frame) -> bool {
         let has_sizes = || self.snapshot.actors.first().is_some_and(|actor| actor.size.is_some());
-        is_crowd(frame) && !has_sizes() && self.snapshot.scene.machines.is_empty()
+        let scene = &self.snapshot.scene;
+        is_crowd(frame) && !has_sizes() && scene.machines.is_empty() && scene.topology.is_none()
     }
 
     /// Sets what the next picture shows.

@@ -1,0 +1,63 @@
+//! Draws the lines between neighbors, and the flows along them.
+
+use netsplit_sim::scene::{Tone, Topology};
+
+use crate::geometry::Point;
+use crate::metrics::bold;
+use crate::painter::{Align, Painter};
+use crate::picture::Picture;
+use crate::shape::{Color, Figure};
+use crate::snapshot::Status;
+
+/// More edges per server than this would hide the messages, so none are drawn.
+const MAX_EDGES_PER_SERVER: usize = 3;
+
+/// Returns the edges to draw.
+pub(super) fn declared(topology: &Topology) -> &[(u32, u32)] {
+    if topology.edges.len() > topology.servers.len() * MAX_EDGES_PER_SERVER { &[] } else { &topology.edges }
+}
+
+/// Draws the edges, and a line from each visible client to its server, unless the picture has that line.
+pub(super) fn draw(painter: &mut Painter<'_>, topology: &Topology, picture: &mut Picture) {
+    let snapshot = painter.snapshot;
+    let is_crashed = |node: u32| snapshot.actor(node).is_some_and(|actor| actor.status == Status::Crashed);
+    let (mut open, mut blocked) = (Vec::new(), Vec::new());
+    for &(a, b) in declared(topology).iter().chain(&topology.clients) {
+        let has_own_line = picture.lines.contains(&(a, b)) || picture.lines.contains(&(b, a));
+        let Some(route) = picture.route(a, b).filter(|_| !has_own_line) else { continue };
+        let is_blocked = is_crashed(a) || is_crashed(b) || snapshot.is_cut(a, b);
+        if is_blocked { &mut blocked } else { &mut open }.push(route.points());
+        picture.lines.push((a, b));
+    }
+    let stroke = Color::STRONG_LINE.stroke(1.0);
+    for (paths, stroke) in [(open, stroke.faded(0.55)), (blocked, stroke.dotted())] {
+        if !paths.is_empty() {
+            painter.draw(Figure::Paths(paths), None, Some(stroke));
+        }
+    }
+}
+
+/// Draws the flows as arrows. They stand for messages that have arrived, so a later fault does not stop them.
+pub(super) fn draw_flows(painter: &mut Painter<'_>, picture: &Picture) {
+    for flow in &painter.snapshot.scene.flows {
+        if let Some(route) = picture.route(flow.from, flow.to).filter(|_| flow.from != flow.to) {
+            let width = if flow.tone == Tone::Normal { 1.2 } else { 2.0 };
+            painter.arrow(route.points(), width, painter.color(flow.hue, flow.tone));
+        }
+    }
+}
+
+pub(super) fn label_flows(painter: &mut Painter<'_>, picture: &Picture) {
+    for flow in painter.snapshot.scene.flows.iter().filter(|flow| !flow.label.is_empty()) {
+        let Some(middle) = picture.route(flow.from, flow.to).map(|route| route.point_at(0.5)) else {
+            continue;
+        };
+        let places: [(Point, Align); 3] = [
+            (middle.offset(0.0, -10.0), Align::Center),
+            (middle.offset(8.0, 0.0), Align::Left),
+            (middle.offset(-8.0, 0.0), Align::Right),
+        ];
+        let (color, label) = (painter.color(flow.hue, flow.tone), painter.translate(&flow.label));
+        painter.placed(picture.map_area, &places, bold(11.0), color, &label);
+    }
+}

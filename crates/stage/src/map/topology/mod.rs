@@ -1,0 +1,162 @@
+//! The map of servers that form a graph, such as a broadcast tree.
+//!
+//! A heading is above the servers, and an annotation below them. Clients and services appear in the gaps
+//! between the servers, and are left out if there are none.
+
+mod captions;
+mod cards;
+mod edges;
+mod layout;
+#[cfg(test)]
+mod tests;
+
+use netsplit_sim::scene::{Tone, TopologyShape};
+
+use self::layout::{Layout, NAMED_RADIUS, STATE_HEIGHT};
+use super::density::Density;
+use super::{lines, nodes, partition};
+use crate::describe::Words;
+use crate::geometry::{Rect, point};
+use crate::metrics::{bold, regular};
+use crate::painter::{Align, Painter, tone_color};
+use crate::picture::{NodePlace, Options, Picture, Ports};
+use crate::shape::{Color, Figure};
+use crate::snapshot::{Actor, Snapshot};
+
+/// The opacity of a colored server's fill. It is stronger than on other maps, because here color is the message.
+pub(super) const TINT: f64 = 0.32;
+/// The board is left out if it would cost the map more steps of detail than this.
+pub(crate) const MAX_LOST_DETAIL: f64 = 5.0;
+
+pub(super) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
+    let Some(topology) = &snapshot.scene.topology else { return 0.0 };
+    let shortfall = |needed: f64, actual: f64| (1.0 - actual / needed).max(0.0);
+    let has_names = Layout::new(topology, area).radius >= NAMED_RADIUS;
+    10.0 * shortfall(340.0, area.height)
+        + 6.0 * shortfall(480.0, area.width)
+        + if has_names { 0.0 } else { 20.0 }
+}
+
+pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
+    let snapshot = painter.snapshot;
+    let Some(topology) = &snapshot.scene.topology else { return };
+    let mut layout = Layout::new(topology, picture.map_area);
+    // In a row, a straight line to a distant server would look like a series of hops.
+    let has_rows = matches!(topology.shape, TopologyShape::Grid(_) | TopologyShape::Line);
+    let ports = if has_rows { Ports::Any } else { Ports::Direct };
+    for (id, center) in topology.servers.iter().zip(&layout.centers) {
+        let body = Rect::around(*center, layout.radius * 2.0, layout.radius * 2.0);
+        let cell = body.trim(0.0, 0.0, 0.0, if layout.radius > 19.0 { -STATE_HEIGHT } else { 0.0 });
+        picture.nodes.push(NodePlace { id: *id, body, is_round: true, cell, ports });
+    }
+    super::move_nodes(&mut picture.nodes, options, picture.map_area);
+    layout.centers = picture.nodes.iter().map(|node| node.body.center()).collect();
+    // Partitions are drawn before cards come and go, so that their lines keep still.
+    let boundaries = partition::draw(painter, options, picture, layout.body);
+    cards::place_services(topology, &layout, &mut picture.nodes);
+    cards::place_clients(painter, topology, &layout, &mut picture.nodes);
+    super::move_nodes(&mut picture.nodes, options, picture.map_area);
+
+    let links = lines::draw_links(painter, picture, &[]);
+    edges::draw(painter, topology, picture);
+    edges::draw_flows(painter, picture);
+    let first_foreground_shape = painter.shapes.len();
+    let mut strokes = Vec::new();
+    for shape in &painter.shapes {
+        if let Figure::Paths(paths) = &shape.figure {
+            strokes.extend_from_slice(paths);
+        }
+    }
+
+    captions::draw_heading(painter, topology, layout.heading);
+    draw_nodes(painter, picture, &layout);
+    edges::label_flows(painter, picture);
+    partition::draw_labels(painter, &boundaries, picture, layout.body);
+    lines::draw_labels(painter, &links, layout.body);
+    let bodies: Vec<Rect> = picture.nodes.iter().map(|node| node.body).collect();
+    painter.back_crossed_text(first_foreground_shape, &strokes, &bodies);
+    if let Some(annotation) = &topology.annotation {
+        captions::draw_annotation(painter, annotation, &layout, picture);
+    }
+}
+
+fn draw_nodes(painter: &mut Painter<'_>, picture: &Picture, layout: &Layout) {
+    let snapshot = painter.snapshot;
+    let actors = || picture.nodes.iter().filter_map(|place| Some((snapshot.actor(place.id)?, place)));
+    let density = Density { crown_height: layout.radius * 0.5, ..Density::dots(layout.radius) };
+    for (actor, place) in actors() {
+        if place.is_round {
+            nodes::draw(painter, actor, place, density);
+        } else {
+            nodes::draw_body(painter, actor, place.body, false);
+            painter.fitted(
+                place.body.center(),
+                Align::Center,
+                place.body.width,
+                bold(11.0),
+                Color::INK,
+                &actor.name,
+            );
+            painter.taken.push(place.body);
+            painter.anchor(&actor.name, place.body);
+        }
+    }
+    if layout.radius < NAMED_RADIUS {
+        return;
+    }
+    // Bad news gets the first choice of places.
+    for is_bad in [true, false] {
+        for (actor, place) in actors().filter(|(actor, _)| (actor.state.tone == Tone::Bad) == is_bad) {
+            draw_state(painter, actor, place, picture, layout.body);
+        }
+    }
+}
+
+/// Writes a node's state next to it, no wider than leaves room for the states of the servers beside it.
+fn draw_state(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, picture: &Picture, bounds: Rect) {
+    if actor.state.text.is_empty() {
+        return;
+    }
+    let (body, center, font) = (place.body, place.body.center(), regular(11.5));
+    let competes = |other: &&NodePlace| {
+        let has_state = painter.snapshot.actor(other.id).is_some_and(|other| !other.state.text.is_empty());
+        other.id != place.id
+            && other.is_round
+            && (other.body.bottom() - body.bottom()).abs() < 12.0
+            && has_state
+    };
+    let rivals = picture.nodes.iter().filter(|_| place.is_round && !actor.has_fault()).filter(competes);
+    let room = rivals.map(|other| (other.body.x - body.x).abs() - 4.0).fold(190.0, f64::min);
+    let text = font.shorten(&actor.state.text, room).unwrap_or(&actor.state.text);
+    let text = captions::truncate(text, font, room);
+    let half_width = font.width(&text) / 2.0;
+    let x = center.x.min(bounds.right() - half_width).max(bounds.x + half_width);
+    let places = [
+        (point(x, body.bottom() + 10.0), Align::Center),
+        (point(body.x - 7.0, center.y), Align::Right),
+        (point(body.right() + 7.0, center.y), Align::Left),
+        (point(x, body.y - 10.0), Align::Center),
+    ];
+    painter.placed(bounds, &places, font, tone_color(actor.state.tone, Color::MUTED), &text);
+}
+
+/// Describes the heading, the servers of each color, and the annotation.
+pub(crate) fn describe(words: &Words<'_>, lines: &mut Vec<String>) {
+    let snapshot = words.snapshot;
+    let Some(topology) = &snapshot.scene.topology else { return };
+    let names = |nodes: &[u32], hue: Option<u32>| {
+        let actors = nodes.iter().filter_map(|node| snapshot.actor(*node));
+        let actors = actors.filter(|actor| hue.is_none_or(|hue| actor.hue == hue));
+        actors.map(|actor| actor.name.as_str()).collect::<Vec<_>>().join(", ")
+    };
+    lines.push(words.join(&[&topology.title, &topology.subtitle]));
+    for chip in &topology.legend {
+        let names = names(&topology.servers, Some(chip.hue));
+        lines.extend((!names.is_empty()).then(|| format!("{}: {names}", snapshot.text(&chip.label))));
+    }
+    if let Some(annotation) = &topology.annotation {
+        let (title, names) = (snapshot.text(&annotation.title), names(&annotation.nodes, None));
+        lines.push(if names.is_empty() { title } else { format!("{title} ({names})") });
+        lines.extend((!annotation.detail.is_empty()).then(|| snapshot.text(&annotation.detail)));
+    }
+}
