@@ -9,4 +9,12 @@ export default [
   { files: ['web/**', 'static/**'], languageOptions: { globals: { ...globals.browser, ...globals.serviceworker } } },
   // Tests run in Node.js, and pass functions to the browser.
   { files: ['crates/**', 'tests/**'], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
+  { files: ['crates/interpreter/guest/**'], languageOptions: { sourceType: 'commonjs' } },
+  // Programs for simulated nodes are CommonJS files that can use the `node` API.
+  {
+    files: ['**/exercises/**/*.js', '**/nodes/**/*.js'],
+    languageOptions: { sourceType: 'commonjs', globals: { node: 'readonly', RpcError: 'readonly' } },
+  },
+  // Starter code declares things for the student to use.
+  { files: ['crates/lab/exercises/**'], rules: { 'no-unused-vars': 'off', 'no-unassigned-vars': 'off' } },
 ];

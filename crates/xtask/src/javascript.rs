@@ -17,17 +17,29 @@ const EXEMPT_FILES: &str = include_str!("../js-lint/exempt.txt");
 const EXTENSIONS: [&str; 3] = ["js", "mjs", "cjs"];
 /// Folders that hold downloaded or generated files.
 const SKIPPED_FOLDERS: [&str; 4] = ["dist", "node_modules", "target", "test-results"];
+/// The folders whose code runs in the interpreter, and their extra `tsc` options. Starter code needs no JSDoc.
+const INTERPRETER_FOLDERS: [(&str, &[&str]); 2] = [
+    ("crates/interpreter/guest/", &["--moduleDetection", "auto"]),
+    ("crates/lab/exercises/", &["--strict", "false"]),
+];
+const NODE_API_TYPES: &str = "crates/interpreter/node.d.ts";
 
 /// Checks the JavaScript files in the `project` folder. The error contains the tools' diagnostics.
 pub fn check(project: &Path) -> Result {
     setup::ensure_npm_packages(TOOLS_FOLDER, "ESLint and TypeScript")?;
+    // `tsc` needs the types of the packages that the editor imports.
+    crate::editor::ensure_packages()?;
     let mut files = Vec::new();
     find_files(project, "", &mut files).map_err(|error| format!("{}: {error}", project.display()))?;
     files.retain(|file| !is_exempt(file));
     files.sort();
     eslint(project, &files)?;
     files.retain(|file| !is_test(file));
-    check_types(project, &files)
+    for (folder, options) in INTERPRETER_FOLDERS {
+        let scripts: Vec<_> = files.extract_if(.., |file| file.starts_with(folder)).collect();
+        check_types(project, &scripts, &[options, &["--lib", "es2023", NODE_API_TYPES]].concat())?;
+    }
+    check_types(project, &files, &[])
 }
 
 /// Collects the JavaScript files below `folder`. Their paths start with `prefix`, and use `/` on every
@@ -67,7 +79,7 @@ fn eslint(project: &Path, files: &[String]) -> Result {
     }
 }
 
-fn check_types(project: &Path, files: &[String]) -> Result {
+fn check_types(project: &Path, files: &[String], extra_args: &[&str]) -> Result {
     if files.is_empty() {
         return Ok(());
     }
@@ -75,7 +87,7 @@ fn check_types(project: &Path, files: &[String]) -> Result {
     tsc.args(["--allowJs", "--checkJs", "--strict", "--noEmit", "--skipLibCheck", "--pretty", "false"]);
     tsc.args(["--target", "es2023", "--module", "preserve", "--moduleDetection", "force"]);
     tsc.args(["--types", "node", "--typeRoots"]).arg(node_modules().join("@types"));
-    let report = diagnostics(tsc.args(files))?.unwrap_or_default();
+    let report = diagnostics(tsc.args(extra_args).args(files))?.unwrap_or_default();
 
     // `tsc` also reports errors in the exempt files that new code imports. An error starts with
     // `FILE(LINE,COLUMN)`, and continues on indented lines.
