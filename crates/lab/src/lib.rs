@@ -65,6 +65,7 @@ pub use present::report::Report;
 pub use present::share::link;
 pub use run::branches::{BranchFrame, Branches};
 pub use run::checker::{Dependency, Finding, WitnessOperation};
+pub use run::experiment::pacing::SeekTarget;
 pub use run::experiment::{Advance, Experiment};
 pub use run::instance::Instance;
 pub use run::monitors::ACKED_WRITES_SURVIVE;

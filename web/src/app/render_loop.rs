@@ -73,6 +73,9 @@ impl App {
         if let Some(message) = session.take_stop_message() {
             self.ui.alert = message;
         }
+        if std::mem::take(&mut session.hash_mismatch) {
+            self.report_hash_mismatch();
+        }
         self.report_breakpoint_hit();
         let turn_offered = narrates && out_of_line(|| self.offer_turn());
         // Borrow the session again, because the calls above needed all of `self`.
@@ -144,6 +147,7 @@ impl App {
             | self.advance_cap_analysis(budget_ms)
             | self.poll_sweep(budget_ms)
             | self.poll_search(budget_ms)
+            | self.poll_code(budget_ms)
             | self.draw_build(wall_ms)
             | self.advance_lookahead(budget_scale)
     }
@@ -199,6 +203,7 @@ impl App {
             });
         }
         self.refresh_build();
+        self.refresh_code();
         self.refresh_dashboard();
         if self.host.is_some() {
             out_of_line(|| self.notify_host());

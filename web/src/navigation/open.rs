@@ -39,12 +39,17 @@ impl App {
         self.open_scenario(scenario, PlayState::Paused)
     }
 
+    /// Tells the user that the run differs from the one that its link was made from.
+    pub fn report_hash_mismatch(&mut self) {
+        self.show_toast(Toast::notice(translate("link-differs", &[]), 10_000.0));
+    }
+
     /// Makes `session` the current run, and resets the state that belonged to the previous one.
     pub fn install_session(&mut self, mut session: Session, play_state: PlayState) {
         session.playback.reduced_motion = browser::media_matches("(prefers-reduced-motion: reduce)");
         session.playback.set_playing(play_state == PlayState::Playing);
-        if session.hash_mismatch {
-            self.show_toast(Toast::notice(translate("link-differs", &[]), 10_000.0));
+        if std::mem::take(&mut session.hash_mismatch) {
+            self.report_hash_mismatch();
         }
         // The zoom and the breakpoints refer to particular nodes, so a different cluster resets them.
         let system = |scenario: &Scenario| (scenario.system.algorithm.clone(), scenario.system.nodes);
@@ -97,7 +102,7 @@ impl App {
     pub fn open_request(&mut self, request: OpenRequest, link: &str) {
         match request {
             // `defer_until_loaded` holds back a message until its design can be read.
-            OpenRequest::Empty | OpenRequest::AwaitsDesigns => {}
+            OpenRequest::Empty | OpenRequest::AwaitsDesigns | OpenRequest::AwaitsExercises => {}
             // Remote scenarios are fetched only at startup.
             OpenRequest::Remote(_) => browser::reload(),
             OpenRequest::Scenario(scenario) => {

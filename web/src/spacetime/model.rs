@@ -204,6 +204,12 @@ impl Diagram {
     /// Brings the data up to date with the window, however long that takes.
     pub fn build_now(&mut self, experiment: &Experiment) {
         const UNLIMITED_EVENTS: u64 = u64::MAX;
+        // User-written code is too slow for that, so later frames complete the build.
+        if experiment.document().system.runs_code() {
+            self.pending_build = None;
+            self.start_build(experiment);
+            return;
+        }
         // Finish any earlier build that is in the way, and then the build for this window.
         while !self.start_build(experiment) {
             self.continue_build(experiment, UNLIMITED_EVENTS);

@@ -205,6 +205,10 @@ impl Lookahead {
         while self.moment_times.iter().find(is_candidate) == Some(&MomentTime::Ahead) && !self.complete {
             let done = self.simulation.advance(EVENTS_PER_SLICE);
             self.collect_results(done);
+            // User-written code can take arbitrarily long, so later frames continue the search.
+            if self.scenario.system.runs_code() {
+                break;
+            }
         }
         self.moment_after(now)
     }

@@ -18,6 +18,8 @@ use crate::run::experiment::Experiment;
 pub const MAX_CHAIN_STEPS: usize = 12;
 /// The default number of earlier events to search for a causal past.
 pub const DEFAULT_LOOKBACK_EVENTS: u64 = 4_096;
+/// The interpreter's work after which a chain ends early (µs).
+const MAX_CHAIN_WORK: u64 = 500_000;
 
 /// One event in a causal chain.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -112,15 +114,20 @@ fn is_event(record: &Record) -> bool {
 }
 
 /// Follows causes back from `event` and returns up to `max_steps` steps, oldest first. Replays earlier parts
-/// of the run as needed.
+/// of the run as needed, and returns fewer steps if user-written code makes that slow.
 #[must_use]
 pub fn causal_chain(experiment: &Experiment, event: u64, max_steps: usize) -> Vec<CausalStep> {
     let mut steps = Vec::new();
     let mut window = TraceWindow::default();
     let mut current = event;
+    let mut work = 0;
     while current > 0 && steps.len() < max_steps {
         // An empty window starts at `u64::MAX`, so the first iteration always replays.
         if current < window.first_event() {
+            work += experiment.time_travel.work_to_replay(current);
+            if work > MAX_CHAIN_WORK && !steps.is_empty() {
+                break;
+            }
             window = TraceWindow::replay(experiment, current, current);
         }
         let Some(record) = window.event(current) else { break };

@@ -44,6 +44,8 @@ pub struct FieldChange {
 
 /// The number of snapshots to search backward for a node's last event.
 const MAX_LOOKBACK_SNAPSHOTS: usize = 8;
+/// The interpreter's work that this search may take (µs).
+const MAX_LOOKBACK_WORK: u64 = 300_000;
 
 /// Returns the changes made by the last event at `node` up to the cursor, or `None` if the node has no recent
 /// event.
@@ -82,8 +84,10 @@ pub fn last_node_diff(experiment: &mut Experiment, node: u32) -> Option<NodeDiff
 /// Finds the last event at `node` up to the cursor. The result's `fields` are left empty.
 fn last_event(experiment: &Experiment, node: u32) -> Option<NodeDiff> {
     let mut to = experiment.events();
+    let mut work = 0;
     for _ in 0..MAX_LOOKBACK_SNAPSHOTS {
-        if to == 0 {
+        work += experiment.time_travel.work_to_replay(to);
+        if to == 0 || work > MAX_LOOKBACK_WORK {
             return None;
         }
         let window = TraceWindow::replay(experiment, to, to);

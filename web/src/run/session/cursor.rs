@@ -3,11 +3,15 @@
 //! The *cursor* is the simulated time on display (ns). The *lookahead* is a copy of the run that simulates
 //! ahead of it, to choose the automatic speed. The *second run* is the other run of a comparison.
 
-use super::{EVENTS_PER_CHUNK, Session};
+use netsplit_lab::SeekTarget;
+
+use super::{EVENTS_PER_CHUNK, EVENTS_PER_SEEK, Session};
 use crate::playback::model::Direction;
 
 /// A time budget that lets the simulation run until it reaches its target.
 const UNLIMITED_BUDGET_MS: f64 = f64::MAX;
+/// The time that user-written code gets to reach the next still frame.
+const CODE_STILL_BUDGET_MS: f64 = 200.0;
 
 impl Session {
     /// Advances playback or a pending seek by one animation frame, and returns whether the cursor moved.
@@ -29,7 +33,8 @@ impl Session {
         self.pause_when_condition_met();
         self.pause_at_awaited_reply();
         self.sync_second_run();
-        self.run_checker(start_time, is_playing);
+        let has_crashed = is_playing && self.pause_at_crash(start_events);
+        self.run_checker(start_time, is_playing && !has_crashed);
         self.viewed_until = self.viewed_until.max(self.now());
         (start_time, start_events) != (self.now(), self.event_count())
     }
@@ -44,7 +49,9 @@ impl Session {
             if self.playback.step_due(wall_ms, next_still.is_some()) {
                 match next_still {
                     Some(time) => {
-                        self.advance_to(self.limit_to_next_moment(time), UNLIMITED_BUDGET_MS, clock)
+                        let runs_code = self.scenario.system.runs_code();
+                        let budget_ms = if runs_code { CODE_STILL_BUDGET_MS } else { UNLIMITED_BUDGET_MS };
+                        self.advance_to(self.limit_to_next_moment(time), budget_ms, clock);
                     }
                     None => self.step_with_breakpoints(),
                 }
@@ -78,6 +85,11 @@ impl Session {
 
     /// Continues a pending seek. A landmark search ends early, at the first landmark that it finds.
     fn continue_seek(&mut self, target: u64, budget_ms: f64, clock: &impl Fn() -> f64) {
+        if let Some(exact_target) = self.interrupted_seek {
+            let start = clock();
+            while !self.seek_toward(exact_target, target, EVENTS_PER_CHUNK) && clock() - start < budget_ms {}
+            return;
+        }
         self.advance_to(target, budget_ms, clock);
         if let Some(from) = self.landmark_search_from
             && let Some(found) = self.landmarks().into_iter().find(|mark| *mark > from)
@@ -88,9 +100,23 @@ impl Session {
         }
     }
 
+    /// Moves toward `target`, which is at `time`. Returns whether it arrived, and otherwise leaves the seek pending.
+    pub(super) fn seek_toward(&mut self, target: SeekTarget, time: u64, budget_events: u64) -> bool {
+        let has_arrived = self.branches.current_mut().seek_toward(target, budget_events);
+        (self.seek_target, self.interrupted_seek) = (!has_arrived).then_some((time, target)).unzip();
+        if has_arrived {
+            if target == SeekTarget::SavedCursor {
+                self.hash_mismatch = self.experiment().matches_saved_hash() == Some(false);
+            }
+            self.sync_second_run();
+        }
+        has_arrived
+    }
+
     /// Abandons any pending seek or landmark search.
     pub(super) fn cancel_seek(&mut self) {
         self.seek_target = None;
+        self.interrupted_seek = None;
         self.landmark_search_from = None;
     }
 
@@ -155,24 +181,22 @@ impl Session {
         times
     }
 
-    /// Moves the cursor to `time`. Beyond the simulated part of the run, [`Self::tick`] completes the seek
-    /// over several frames.
+    /// Moves the cursor to `time`. Beyond the simulated part of the run, or if user-written code is slow to
+    /// replay, [`Self::tick`] completes the seek over several frames.
     pub fn seek(&mut self, time: u64) {
-        self.landmark_search_from = None;
+        self.cancel_seek();
         let time = time.min(self.branches.current().duration());
         if time > self.branches.current().frontier() {
             self.seek_target = Some(time);
         } else {
-            self.seek_target = None;
-            self.branches.current_mut().seek(time);
-            self.sync_second_run();
+            self.seek_toward(SeekTarget::Time(time), time, EVENTS_PER_SEEK);
         }
     }
 
     /// Pauses and moves by one event.
     pub fn step(&mut self, direction: Direction) {
         self.playback.set_playing(false);
-        self.seek_target = None;
+        self.cancel_seek();
         if direction == Direction::Backward {
             self.branches.current_mut().step_back();
         } else if !self.branches.current().stop_conditions().goal_progress().is_empty() {
@@ -188,6 +212,10 @@ impl Session {
     pub fn go_to_event(&mut self, event: u64, time: u64) {
         self.playback.set_playing(false);
         self.cancel_seek();
+        if self.scenario.system.runs_code() {
+            self.seek_toward(SeekTarget::Event(event), time, EVENTS_PER_SEEK);
+            return;
+        }
         // Several events can share one time, so stop just before it and step to the exact event.
         self.branches.current_mut().seek(time.saturating_sub(1));
         self.branches.current_mut().run_to_event(event);

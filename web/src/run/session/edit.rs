@@ -3,6 +3,7 @@
 //! An edit that changes events the user has already seen creates a new branch, and the old events stay on the
 //! previous one. Such an edit fails if the branch limit has been reached.
 
+use netsplit_lab::SeekTarget;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::{Action, Fault, Problems};
 use netsplit_lab::{BranchFrame, Experiment};
@@ -101,7 +102,7 @@ impl Session {
     /// # Errors
     /// Fails if the new fault is invalid.
     pub fn edit_fault(&mut self, index: usize, fault: Fault) -> Result<(), Problems> {
-        self.amend_fault(index, |experiment| experiment.edit_fault(index, fault))
+        self.change_fault(index, fault.at.nanos(), |experiment| experiment.edit_fault(index, fault))
     }
 
     /// Deletes a fault.
@@ -109,10 +110,34 @@ impl Session {
     /// # Errors
     /// Fails at the branch limit.
     pub fn remove_fault(&mut self, index: usize) -> Result<(), Problems> {
-        self.amend_fault(index, |experiment| {
+        self.change_fault(index, u64::MAX, |experiment| {
             experiment.remove_fault(index);
             Ok(())
         })
+    }
+
+    /// Applies a change after which the fault starts at `new_start`.
+    ///
+    /// Changing the past simulates up to the cursor again. That takes too long with user-written code, so the
+    /// cursor moves before the fault for the change, and returns over several frames.
+    fn change_fault(
+        &mut self,
+        index: usize,
+        new_start: u64,
+        change: impl FnOnce(&mut Experiment) -> Result<(), Problems>,
+    ) -> Result<(), Problems> {
+        let cursor = self.seek_target.unwrap_or(self.now());
+        let start = self.fault(index).map_or(new_start, |fault| fault.at.nanos().min(new_start));
+        let steps_aside = self.scenario.system.runs_code() && start < cursor;
+        if steps_aside {
+            self.viewed_until = self.viewed_until.max(cursor);
+            self.branches.current_mut().seek_toward(SeekTarget::Time(start), 0);
+        }
+        let result = self.amend_fault(index, change);
+        if steps_aside {
+            self.seek(cursor);
+        }
+        result
     }
 
     /// Edits a fault. Consecutive edits to the same fault share one branch.

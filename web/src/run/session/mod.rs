@@ -35,7 +35,8 @@ use netsplit_lab::run::breakpoints::{self, Breakpoint};
 use netsplit_lab::scenario::monitoring::Panel;
 use netsplit_lab::scenario::{Fault, Problems, Scenario, limits};
 use netsplit_lab::{
-    Branches, CapAnalysis, CheckResult, Experiment, Finding, Frame, LegendEntry, LogEntry, WitnessContext,
+    Branches, CapAnalysis, CheckResult, Experiment, Finding, Frame, LegendEntry, LogEntry, SeekTarget,
+    WitnessContext,
 };
 
 use self::narration::Narration;
@@ -48,6 +49,8 @@ use crate::story::lookahead::{Lookahead, WaitCondition};
 
 /// The number of events to simulate between checks of the time budget.
 const EVENTS_PER_CHUNK: u64 = 512;
+/// The budget that a seek through user-written code gets at once. Later frames do the rest.
+const EVENTS_PER_SEEK: u64 = 20_000;
 /// The number of replies that the inspector's console shows.
 const MAX_CONSOLE_REPLIES: usize = 6;
 
@@ -87,6 +90,8 @@ pub struct Session {
     stop_message: Option<String>,
     /// The time of that pause and its explanation, which a story keeps showing.
     pause_reason: Option<(u64, String)>,
+    /// The event at which a crash of the user's code last paused playback.
+    crash_event: Option<u64>,
     /// If set, playback pauses at the first console reply after this time.
     reply_awaited_since: Option<u64>,
     pub breakpoints: Vec<Breakpoint>,
@@ -98,13 +103,15 @@ pub struct Session {
     checker_caught_up: bool,
     /// The target of a seek that is still being simulated.
     pub seek_target: Option<u64>,
+    /// The exact target of that seek, if slow user-written code has interrupted it.
+    interrupted_seek: Option<SeekTarget>,
     /// If set, the pending seek ends at the first landmark after this time.
     landmark_search_from: Option<u64>,
     /// The lesson goal at which playback pauses.
     wait_condition: WaitCondition,
     /// The time at which that goal was met, once playback has paused for it.
     condition_met_at: Option<u64>,
-    /// Whether the run's trace hash differs from the one stored in its link.
+    /// Whether the run's trace hash differs from the one stored in its link, until that has been reported.
     pub hash_mismatch: bool,
     /// The name of the selection stored in the link.
     pub linked_selection: Option<String>,
@@ -126,10 +133,17 @@ impl Session {
         let mut branches = Branches::open(&scenario)?;
         let experiment = branches.current_mut();
         let latency = distributions::typical_value(&scenario.network.latency);
-        experiment.seek_to_opening();
-        let hash_mismatch = experiment.matches_saved_hash() == Some(false);
-        // A design is about its traffic rather than single messages, so it plays in real time unless it is a story.
-        let real_time = (scenario.is_design() && scenario.moments.is_empty()).then_some(1.0);
+        // User-written code can take arbitrarily long to reach the cursor.
+        let deferred_cursor = experiment.saved_cursor().filter(|_| scenario.system.runs_code());
+        if deferred_cursor.is_none() {
+            experiment.seek_to_opening();
+        }
+        let hash_mismatch = deferred_cursor.is_none() && experiment.matches_saved_hash() == Some(false);
+        // A design or a test of the user's code is about its traffic rather than single messages, so it plays in real
+        // time unless it is a story.
+        let real_time = ((scenario.is_design() || scenario.system.runs_code())
+            && scenario.moments.is_empty())
+        .then_some(1.0);
         // A slow system takes one step a second, even if its cluster is too large for automatic speed.
         let (default_speed, speed_scale) = match step_interval(&scenario) {
             0 => (default_for_latency(latency), 1.0),
@@ -146,6 +160,7 @@ impl Session {
             reported_kinds: Vec::new(),
             stop_message: None,
             pause_reason: None,
+            crash_event: None,
             reply_awaited_since: None,
             narration: Narration::default(),
             original_story: None,
@@ -162,6 +177,7 @@ impl Session {
             playback: Playback::from_document(scenario.view.speed.or(real_time), default_speed, speed_scale),
             lookahead: None,
             seek_target: None,
+            interrupted_seek: None,
             landmark_search_from: None,
             wait_condition: WaitCondition::default(),
             condition_met_at: None,
@@ -171,6 +187,9 @@ impl Session {
             scenario,
             branches,
         };
+        if let Some(time) = deferred_cursor {
+            session.seek_toward(SeekTarget::SavedCursor, time, EVENTS_PER_SEEK);
+        }
         session.rebuild_second_run()?;
         Ok(session)
     }

@@ -3,6 +3,7 @@
 //!
 //! A run's *cursor* is the simulated time on display, and its *frontier* is the latest time simulated so far.
 
+use netsplit_lab::SeekTarget;
 use netsplit_lab::batch::compare::{
     Comparison, LatencyCurve, MetricComparison, VerdictComparison, default_titles,
 };
@@ -168,22 +169,23 @@ impl Session {
         let start = clock();
         let reached = experiment.frontier();
         if experiment.now() < reached {
-            experiment.seek(reached);
+            experiment.seek_toward(SeekTarget::Time(reached), EVENTS_PER_CHUNK);
         }
         while !experiment.advance(frontier, EVENTS_PER_CHUNK).done {
             if clock() - start >= budget_ms {
                 return true;
             }
         }
-        experiment.seek(now);
+        experiment.seek_toward(SeekTarget::Time(now), 4 * EVENTS_PER_CHUNK);
         false
     }
 
-    /// Returns whether the second run is behind the main run's frontier.
+    /// Returns whether the second run is behind the main run's frontier, or still replaying up to its cursor.
     pub fn is_catching_up(&self) -> bool {
         let frontier = self.branches.current().frontier();
         self.second_run.as_ref().is_some_and(|second_run| {
-            second_run.experiment.frontier() < frontier && !second_run.experiment.finished()
+            let experiment = &second_run.experiment;
+            (experiment.frontier() < frontier || experiment.now() < self.now()) && !experiment.finished()
         })
     }
 
@@ -195,7 +197,7 @@ impl Session {
         if now > experiment.frontier() && experiment.now() == experiment.frontier() {
             experiment.advance(now, 4 * EVENTS_PER_CHUNK);
         } else if experiment.now() != now && now <= experiment.frontier() {
-            experiment.seek(now);
+            experiment.seek_toward(SeekTarget::Time(now), 4 * EVENTS_PER_CHUNK);
         }
         let checker_steps = EVENTS_PER_CHUNK;
         experiment.run_checker(checker_steps);

@@ -10,7 +10,7 @@
 //!
 //! Faults are added while the run advances, because a later fault is aimed at the reaction to an earlier one.
 
-use netsplit_scenario::{Duration, Scenario, Seed};
+use netsplit_scenario::{Scenario, Seed};
 use netsplit_sim::fault::{FaultDeclaration, Target};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 
@@ -18,7 +18,7 @@ use super::dice::Dice;
 use super::events::Event;
 use super::goals::Attack;
 use super::random_fault::FaultMaker;
-use super::{Search, payment};
+use super::{Search, fairness, payment};
 use crate::catalog::defaults::step_interval;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
@@ -50,7 +50,7 @@ struct Plan {
     /// The typical duration of a fault, and the typical time between two faults (ns).
     fault_scale: u64,
     gap_scale: u64,
-    /// The length of the run (ns).
+    /// The length of the run, up to its [`fairness::deadline`] (ns).
     duration: u64,
 }
 
@@ -95,18 +95,19 @@ impl Plan {
 /// Picks the length of a run. Most are shorter than the scenario, because short runs find most violations
 /// sooner. Each includes the scenario's own faults, actions and operations.
 fn pick_duration(search: &Search, seed: u64, dice: &mut Dice) -> u64 {
-    let Scenario { faults, actions, operations, workload, duration, .. } = &search.base;
+    let Scenario { faults, actions, operations, workload, .. } = &search.base;
+    let end = fairness::deadline(&search.base);
     let fault_times = faults.iter().map(|fault| fault.at.0.saturating_add(fault.lasts.unwrap_or_default().0));
     let times = fault_times
         .chain(actions.iter().map(|action| action.at.0))
         .chain(operations.iter().map(|operation| operation.at.0))
         .chain([workload.start.0]);
-    let start = times.filter(|time| *time < duration.0).fold(search.from, u64::max);
+    let start = times.filter(|time| *time < end).fold(search.from, u64::max);
     let min_window = MIN_WINDOW.max(MIN_WINDOW_STEPS * step_interval(&search.base));
-    let mut draw = || dice.log_uniform(min_window, 2 * (duration.0 - start));
+    let mut draw = || dice.log_uniform(min_window, 2 * (end - start));
     // The first runs are shorter still, so that an easy violation takes only seconds to find.
     let window = if seed < DEEPENING_SEEDS[1] { draw().min(draw()) } else { draw() };
-    (start + window).next_multiple_of(SECOND).min(duration.0)
+    (start + window).next_multiple_of(SECOND).min(end)
 }
 
 /// Picks a kind of fault. Crashes and partitions get extra weight, because most bugs need one of them.
@@ -124,7 +125,13 @@ fn pick_kind(kinds: &[&'static FaultDeclaration], dice: &mut Dice) -> &'static F
 pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
     let max_events = search.census.total_events.saturating_mul(MAX_EVENT_RATIO).saturating_add(EXTRA_EVENTS);
     let advance = |experiment: &mut Experiment, until: u64| {
-        experiment.advance(until, max_events.saturating_sub(experiment.events())).done
+        // User-written code makes `advance` return before its budget of events is used up.
+        while !experiment.advance(until, max_events.saturating_sub(experiment.events())).done {
+            if experiment.events() >= max_events {
+                return false;
+            }
+        }
+        true
     };
     let open = |scenario: Scenario| Experiment::open_unchecked(scenario, search.algorithm, options);
     let mut scenario = search.base.clone();
@@ -137,7 +144,12 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
     let dice = &mut Dice::new(seed);
     let attack = dice.pick(&search.attacks);
     let plan = Plan::new(search, attack, seed, dice);
-    scenario.duration = Duration(plan.duration);
+    let runs_code = scenario.system.runs_code();
+    fairness::set_deadline(&mut scenario, plan.duration);
+    if runs_code {
+        scenario.faults.iter_mut().for_each(|fault| fairness::heal_by(fault, plan.duration));
+    }
+    let end = scenario.duration.0;
     if !plan.keeps_seed {
         scenario.seed = Seed::from_value(seed);
     }
@@ -168,9 +180,12 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
             let until = experiment.now() + 2 * plan.fault_scale;
             event = search.census.wait(&mut experiment, until, needs_message, dice);
         }
-        let Some(fault) = maker.make(&experiment, kind, event, dice) else { continue };
+        let Some(mut fault) = maker.make(&experiment, kind, event, dice) else { continue };
         if fault.at.0 <= search.from || fault.at.0 >= plan.duration {
             continue;
+        }
+        if runs_code {
+            fairness::heal_by(&mut fault, plan.duration);
         }
 
         // The next fault comes at the same time, during this one, when it heals, or some time later.
@@ -190,6 +205,6 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
             experiment = open(scenario);
         }
     }
-    advance(&mut experiment, plan.duration);
+    advance(&mut experiment, end);
     experiment
 }

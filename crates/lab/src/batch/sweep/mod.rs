@@ -19,6 +19,7 @@ use crate::i18n::text::{self, translate};
 use crate::present::report::{Report, Verdict};
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
+use crate::run::experiment::pacing::WorkLimit;
 use crate::run::setup::part_name;
 
 pub use rates::{Rate, is_sample_count, rate_of};
@@ -180,6 +181,7 @@ impl SweepRunner {
     /// # Errors
     /// Returns all validation problems if the scenario is invalid.
     pub fn new(scenario: &Scenario, from: u64, to: u64) -> Result<Self, Problems> {
+        scenario.system.refuse_recording()?;
         let mut pending_seeds = from..to;
         let current = match pending_seeds.next() {
             Some(seed) => Some((seed, open_seed(scenario, seed)?)),
@@ -191,7 +193,8 @@ impl SweepRunner {
     /// Simulates about `event_budget` more events. Returns `true` once all seeds are done.
     pub fn advance(&mut self, event_budget: u64) -> bool {
         let mut remaining = event_budget;
-        while remaining > 0 {
+        let work_limit = WorkLimit::for_budget(event_budget);
+        while remaining > 0 && !work_limit.is_exceeded() {
             let Some((seed, experiment)) = &mut self.current else { return true };
             let events_before = experiment.events();
             if experiment.advance(experiment.duration(), remaining).done {

@@ -11,6 +11,7 @@ use crate::present::spacetime::intervals::IntervalTracker;
 use crate::present::spacetime::{EventDot, Lane, MessageArrow, SpaceTime};
 use crate::present::trace_window::NO_NODE;
 use crate::run::experiment::Experiment;
+use crate::run::experiment::pacing::WorkLimit;
 use crate::run::time_travel::replay::Replay;
 
 /// The number of equal intervals into which the window is divided to sample each node's clock.
@@ -66,6 +67,14 @@ impl SpaceTimeBuilder {
     /// Replays up to `budget` more events. Returns true once the replay has reached the end of the window or
     /// `max_events`. The run must not change between calls.
     pub fn advance(&mut self, experiment: &Experiment, budget: u64) -> bool {
+        if !experiment.document().system.runs_code() {
+            return self.replay_events(experiment, budget);
+        }
+        let work_limit = WorkLimit::for_budget(budget);
+        (0..budget).take_while(|_| !work_limit.is_exceeded()).any(|_| self.replay_events(experiment, 1))
+    }
+
+    fn replay_events(&mut self, experiment: &Experiment, budget: u64) -> bool {
         let replay = &mut self.replay;
         let budget_end = replay.simulation.events().saturating_add(budget);
         let event_before_window = match self.event_before_window {

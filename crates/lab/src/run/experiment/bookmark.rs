@@ -8,7 +8,7 @@ use netsplit_scenario::{Duration, Scenario};
 
 use crate::catalog::declarations::ENGINE_SEMANTICS;
 use crate::run::experiment::Experiment;
-use crate::run::experiment::event_loop::RunOutcome;
+use crate::run::experiment::pacing::SeekTarget;
 
 /// The longest that a scenario without a cursor runs before it is first displayed (ns).
 const MAX_WARM_UP: u64 = 2_000_000_000;
@@ -49,7 +49,8 @@ impl Experiment {
             }
             self.seek_saved_cursor();
         } else if let Some(first_moment) = self.scenario.moments.first().and_then(|moment| moment.at) {
-            self.advance(first_moment.0.saturating_sub(OPENING_LEAD), CATCH_UP_EVENTS);
+            let budget = if self.scenario.system.runs_code() { WARM_UP_EVENTS } else { CATCH_UP_EVENTS };
+            self.advance(first_moment.0.saturating_sub(OPENING_LEAD), budget);
         } else {
             self.advance(default_opening_time(&self.scenario), WARM_UP_EVENTS);
         }
@@ -77,22 +78,7 @@ impl Experiment {
 
     /// Moves to the exact event of the saved cursor. Does nothing if the scenario has none.
     pub fn seek_saved_cursor(&mut self) {
-        let Some(cursor) = self.scenario.view.cursor else { return };
-        // Go to just before the cursor's time, then run the saved number of events at that time.
-        let time = cursor.time.0.min(self.duration());
-        if time == 0 {
-            self.restore_snapshot(|snapshot| snapshot.events == 0);
-        } else {
-            self.seek(time - 1);
-        }
-        // `cursor.events` counts only the events at the cursor's time.
-        let target = self.events().saturating_add(cursor.events);
-        // Run one event per pass. `OutOfBudget` means that the event ran and that more may be due.
-        while self.events() < target && self.run_until(time, 1) == RunOutcome::OutOfBudget {}
-        // No event has moved the clock to the cursor's time.
-        if cursor.events == 0 {
-            self.seek_forward(time);
-        }
+        self.seek_toward(SeekTarget::SavedCursor, u64::MAX);
     }
 
     /// Whether the trace hash saved in the scenario matches this run. Call it after

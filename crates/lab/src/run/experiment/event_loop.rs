@@ -4,11 +4,16 @@
 //! At the frontier the loop records what happens, and behind it the loop only replays. Events run in batches,
 //! which stop before each timeline *entry* (a fault, action or operation) so that it can be scheduled.
 
+use netsplit_interpreter::work_done;
+use netsplit_sim::Simulation;
+use netsplit_protocols::systems::maelstrom::BACKLOG_LIMIT;
 use netsplit_sim::cluster::Stop;
-use netsplit_sim::history::Observation;
+use netsplit_sim::history::{Observation, ObservationKind};
 
 use crate::run::experiment::Experiment;
+use crate::run::experiment::pacing::WorkLimit;
 use crate::run::experiment::stepping::MAX_EVENTS;
+use crate::run::time_travel::Position;
 use crate::run::time_travel::replay::Replay;
 use crate::run::time_travel::snapshots::Snapshot;
 
@@ -50,12 +55,26 @@ impl Experiment {
     /// snapshots too.
     pub(in crate::run) fn restore_snapshot(&mut self, condition: impl Fn(&Snapshot) -> bool) -> Snapshot {
         let snapshot = self.time_travel.snapshots.latest(condition).clone();
-        self.simulation = snapshot.restore();
-        self.timeline.scheduled = snapshot.scheduled;
+        self.resume_from(snapshot.restore(), snapshot.scheduled);
+        snapshot
+    }
+
+    /// Moves the cursor to the latest snapshot or waypoint that satisfies `condition`, unless the cursor
+    /// satisfies it too and is at least as far.
+    pub(super) fn restore_if_closer(&mut self, condition: impl Fn(Position) -> bool) {
+        let (start, scheduled) = self.time_travel.starting_point(&condition);
+        if !condition(self.cursor()) || start.events() > self.events() {
+            self.resume_from(start.fork(), scheduled);
+        }
+    }
+
+    fn resume_from(&mut self, simulation: Box<dyn Simulation>, scheduled: usize) {
+        self.simulation = simulation;
+        self.timeline.scheduled = scheduled;
+        self.time_travel.waypoints.work = 0;
         // Discard the snapshot's pending observations, which are already recorded.
         self.simulation.drain(&mut self.observation_buffer);
         self.observation_buffer.clear();
-        snapshot
     }
 
     pub(super) fn is_at_frontier(&self) -> bool {
@@ -65,12 +84,19 @@ impl Experiment {
 
     /// Runs the events that are due up to time `until`, but at most `budget` of them.
     pub(super) fn run_until(&mut self, until: u64, budget: u64) -> RunOutcome {
+        self.run_within(until, budget, WorkLimit::NONE)
+    }
+
+    /// Like [`Self::run_until`], but also stops once the interpreter has exceeded `work_limit`.
+    pub(super) fn run_within(&mut self, until: u64, budget: u64, work_limit: WorkLimit) -> RunOutcome {
+        // Any single event of user-written code can exceed the limit.
+        let max_batch = if self.scenario.system.runs_code() { 1 } else { u64::MAX };
         let mut remaining = budget;
         // Whether every event at the cursor's time has run.
         let mut settled = false;
         loop {
             self.schedule_entries_up_to(self.now());
-            if remaining == 0 {
+            if remaining == 0 || work_limit.is_exceeded() {
                 return RunOutcome::OutOfBudget;
             }
             // A resource limit has ended the run at the frontier.
@@ -92,12 +118,19 @@ impl Experiment {
             let limits = if is_recording { self.recording_limits() } else { self.replay_limits() };
             // Stop just before the next entry, so that the next pass can schedule it.
             let target = next_entry.map_or(until, |time| time - 1).min(limits.until);
-            let events_before = self.events();
-            let stop = self.simulation.run(target, remaining.min(limits.max_events));
-            remaining -= (self.events() - events_before).min(remaining);
+            let (before, work_before) = (self.cursor(), work_done());
+            let stop = self.simulation.run(target, remaining.min(limits.max_events).min(max_batch));
+            remaining -= (self.events() - before.events).min(remaining);
+            if max_batch == 1 && self.now() > before.now {
+                self.time_travel.instant_start = Some(Position { events: before.events, now: self.now() });
+            }
+            let work = work_done() - work_before;
             self.drain_observations();
             if is_recording {
+                self.time_travel.snapshots.work += work;
                 self.record_batch(stop);
+            } else {
+                self.take_waypoint_if_due(work);
             }
             self.observation_buffer.clear();
 
@@ -149,6 +182,11 @@ impl Experiment {
     /// Moves the last batch's observations into the buffer, and passes them to the stop conditions.
     fn drain_observations(&mut self) {
         self.simulation.drain(&mut self.observation_buffer);
+        if self.scenario.system.runs_code() {
+            self.observation_buffer.retain(|observation| {
+                !matches!(observation.what, ObservationKind::Fault(entry, _) if self.timeline.continues_fault(entry))
+            });
+        }
         self.stop_conditions.collect(&self.observation_buffer);
     }
 
@@ -162,7 +200,7 @@ impl Experiment {
         }
         self.time_travel.frontier = self.cursor();
         if stop == Stop::Limit {
-            self.time_travel.limit = self.simulation.core().limit_reached();
+            self.time_travel.limit = self.simulation.core().limit_reached().or(self.testbed().map(|_| BACKLOG_LIMIT));
         } else if self.events() >= MAX_EVENTS {
             self.time_travel.limit = Some("more than 200,000,000 events");
         }
@@ -182,10 +220,17 @@ impl Experiment {
 
     fn take_snapshot_if_due(&mut self) {
         self.time_travel.snapshots.preallocate(self.simulation.events());
-        if self.events() >= self.time_travel.snapshots.next_due_event() {
+        if self.time_travel.snapshots.is_due(self.events()) {
             self.rebalance_memory();
             let checkpoint = self.recorder.checkpoint(self.instance().history());
             self.time_travel.snapshots.capture(self.simulation.as_ref(), self.timeline.scheduled, checkpoint);
+        }
+    }
+
+    fn take_waypoint_if_due(&mut self, work: u64) {
+        self.time_travel.waypoints.work += work;
+        if self.time_travel.waypoints.work >= self.time_travel.snapshots.work_spacing() {
+            self.time_travel.waypoints.capture(self.simulation.as_ref(), self.timeline.scheduled);
         }
     }
 
@@ -219,6 +264,9 @@ impl Experiment {
         let now = self.now();
         if now == 0 {
             return self.events();
+        }
+        if let Some(start) = self.time_travel.instant_start.filter(|start| start.now == now) {
+            return self.events() - start.events;
         }
         let mut replay = Replay::before_time(self, now);
         replay.run(self, now - 1, u64::MAX);

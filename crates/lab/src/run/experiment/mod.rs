@@ -10,6 +10,7 @@ mod edit;
 mod event_loop;
 mod memory;
 pub(crate) mod options;
+pub(crate) mod pacing;
 mod statistics;
 pub(crate) mod stepping;
 
@@ -158,6 +159,7 @@ impl Experiment {
         options: Options,
     ) -> Self {
         simulation.listen(options.record_details);
+        let algorithm = crate::run::code::record(simulation.as_ref()).unwrap_or(algorithm);
         let node_names: Vec<String> = simulation.core().meta.iter().map(|meta| meta.name.clone()).collect();
         let blueprint = design.as_ref().map(|design| &*design.blueprint);
         let promises = blueprint.map_or_else(|| (algorithm.promises)(&settings), |it| it.promises.clone());
@@ -170,6 +172,7 @@ impl Experiment {
             blueprint,
         });
         let mut recorder = Recorder::new(scenario.duration.0, &scenario.workload, algorithm);
+        recorder.records_work_requests |= scenario.system.runs_code();
         recorder.keeps_event_log = options.record_details;
         let time_travel = TimeTravel::new(simulation.as_ref(), recorder.checkpoint(instance.history()));
         Self {

@@ -30,7 +30,8 @@ impl Experiment {
             let event = self.events() + 1;
             let snapshot = self.time_travel.snapshots.latest(|snapshot| snapshot.events < event);
             let mut counter = OperationCounter::from_checkpoint(&snapshot.checkpoint);
-            Replay::before_event(self, event).count_operations(self, self.events(), &mut counter);
+            let mut replay = Replay { simulation: snapshot.restore(), scheduled: snapshot.scheduled };
+            replay.count_operations(self, self.events(), &mut counter);
             counter.into_metrics()
         })
     }

@@ -2,13 +2,17 @@
 //!
 //! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 
+use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::event_loop::RunOutcome;
+use crate::run::experiment::pacing::WorkLimit;
 
 /// The maximum number of events in a run. A run that reaches it ends early.
 pub const MAX_EVENTS: u64 = 200_000_000;
 /// How far [`Experiment::advance`] may exceed its event budget to finish the events at the current time.
 const MAX_BUDGET_OVERRUN: u64 = 1_000_000;
+/// The same for user-written code, as a budget for a [`WorkLimit`].
+const MAX_CODE_OVERRUN: u64 = 10_000;
 
 /// The result of [`Experiment::advance`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,22 +29,35 @@ impl Experiment {
     /// the frontier. In a design, it also advances and checks the [parts](Self::part), up to the cursor.
     pub fn run_checker(&mut self, steps: u64) -> bool {
         let parts_are_checked = self.run_part_checkers(steps);
-        self.instances[0].run_checker(steps) && parts_are_checked
+        let code_is_checked = !self.scenario.system.runs_code() || self.run_code_checker();
+        self.instances[0].run_checker(steps) && parts_are_checked && code_is_checked
+    }
+
+    fn run_code_checker(&mut self) -> bool {
+        let (marks, has_caught_up) = on_demand!(crate::run::checker::code::marks(&*self));
+        let now = self.now();
+        self.instances[0].checker.set_code_marks(marks, now);
+        has_caught_up
     }
 
     /// Moves the cursor forward to `until_ns`, running about `budget_events` events at most. Stops early at a
     /// breakpoint or when the goal is met.
+    ///
+    /// An event that runs user-written code counts as several, depending on how much it computes.
     pub fn advance(&mut self, until_ns: u64, budget_events: u64) -> Advance {
         let until = until_ns.min(self.duration());
         if self.stop_conditions.is_active() {
             return self.advance_to_stop(until, budget_events);
         }
-        let mut done = until < self.now() || self.run_until(until, budget_events) == RunOutcome::Done;
+        let work_limit = WorkLimit::for_budget(budget_events);
+        let mut done =
+            until < self.now() || self.run_within(until, budget_events, work_limit) == RunOutcome::Done;
         if !done {
             // Finish the events at the current time, because users and links identify a position by its time.
             let now = self.now();
-            self.run_until(now, MAX_BUDGET_OVERRUN);
-            done = now == until;
+            let work_limit = WorkLimit::for_budget(MAX_CODE_OVERRUN);
+            self.run_within(now, MAX_BUDGET_OVERRUN, work_limit);
+            done = now == until && !work_limit.is_exceeded();
         }
         Advance { reached_ns: self.now(), done }
     }
@@ -68,7 +85,7 @@ impl Experiment {
         if start_event == 0 {
             return false;
         }
-        self.restore_snapshot(|snapshot| snapshot.events < start_event);
+        self.restore_if_closer(|position| position.events < start_event);
 
         // Get close without overshooting. One step can be many events: a fault on all nodes produces one
         // event for itself and one per node.
@@ -106,11 +123,7 @@ impl Experiment {
 
     /// Moves the cursor to the position from which `target` (ns) is the fewest events ahead.
     pub(in crate::run) fn restore_nearest_snapshot(&mut self, target: u64) {
-        let nearest = self.time_travel.snapshots.latest(|snapshot| snapshot.now <= target);
-        let is_shortcut = nearest.events > self.events();
-        if target < self.now() || is_shortcut {
-            self.restore_snapshot(|snapshot| snapshot.now <= target);
-        }
+        self.restore_if_closer(|position| position.now <= target);
     }
 
     pub(super) fn seek_forward(&mut self, target: u64) {
@@ -128,7 +141,8 @@ impl Experiment {
         let is_goal_already_met = conditions.arm(self);
         done |= is_goal_already_met;
         let last_event = self.events().saturating_add(budget);
-        while !done && self.events() < last_event {
+        let work_limit = WorkLimit::for_budget(budget);
+        while !done && self.events() < last_event && !work_limit.is_exceeded() {
             let before = self.cursor();
             let target = until.min(conditions.next_check_time(self));
             let outcome = self.run_until(target, 1);

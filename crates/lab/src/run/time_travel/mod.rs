@@ -6,11 +6,13 @@
 
 pub(crate) mod replay;
 pub(crate) mod snapshots;
+mod waypoints;
 
 use netsplit_sim::Simulation;
 
 use crate::run::recording::recorder::Checkpoint;
 use snapshots::{MEMORY_BUDGET, Snapshot, Snapshots};
+use waypoints::Waypoints;
 
 /// A position in a run. Time alone is not enough, because several events can happen at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,10 +23,19 @@ pub(crate) struct Position {
     pub now: u64,
 }
 
+impl Position {
+    fn of(simulation: &dyn Simulation) -> Self {
+        Self { events: simulation.events(), now: simulation.now() }
+    }
+}
+
 /// How far a run has been simulated, and the snapshots that lead back from there.
 #[derive(Clone)]
 pub(crate) struct TimeTravel {
     pub snapshots: Snapshots,
+    pub waypoints: Waypoints,
+    /// A recently visited time, and the number of events before it. It saves a replay.
+    pub instant_start: Option<Position>,
     /// The furthest position that has been simulated and recorded.
     pub frontier: Position,
     /// The resource limit that ended the run at the frontier, if any.
@@ -38,10 +49,28 @@ impl TimeTravel {
     pub(super) fn new(simulation: &dyn Simulation, checkpoint: Checkpoint) -> Self {
         Self {
             snapshots: Snapshots::new(simulation, checkpoint),
+            waypoints: Waypoints::default(),
+            instant_start: None,
             frontier: Position { events: 0, now: 0 },
             limit: None,
             budget: MEMORY_BUDGET,
         }
+    }
+
+    /// The latest snapshot or waypoint that satisfies `condition`, with its number of scheduled timeline
+    /// entries. The condition must also hold for all earlier positions.
+    pub(crate) fn starting_point(&self, condition: &dyn Fn(Position) -> bool) -> (&dyn Simulation, usize) {
+        let snapshot = self.snapshots.latest(|snapshot| condition(Position::of(&*snapshot.simulation)));
+        match self.waypoints.latest(|position| position.events > snapshot.events && condition(position)) {
+            Some(waypoint) => (&*waypoint.simulation, waypoint.scheduled),
+            None => (&*snapshot.simulation, snapshot.scheduled),
+        }
+    }
+
+    /// Estimates the interpreter's work for a replay that ends with this event.
+    pub(crate) fn work_to_replay(&self, event: u64) -> u64 {
+        let (start, _) = self.starting_point(&|position| position.events < event);
+        event.saturating_sub(start.events()) * self.snapshots.work_per_event_near(event)
     }
 
     /// Moves the frontier back to `snapshot`, and drops all later snapshots.
@@ -49,6 +78,8 @@ impl TimeTravel {
         self.snapshots.truncate(snapshot);
         self.frontier = Position { events: snapshot.events, now: snapshot.now };
         self.limit = None;
+        self.waypoints = Waypoints::default();
+        self.instant_start = None;
     }
 
     /// Gives the snapshots the part of the budget that the recording leaves free.

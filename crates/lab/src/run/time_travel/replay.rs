@@ -22,20 +22,20 @@ const EVENTS_PER_SLICE: u64 = 1_024;
 pub(crate) struct Replay {
     pub simulation: Box<dyn Simulation>,
     /// The number of timeline entries that have been scheduled in `simulation`.
-    scheduled: usize,
+    pub scheduled: usize,
 }
 
 impl Replay {
-    /// Starts from the latest snapshot with fewer than `event` events.
+    /// Starts from the latest snapshot or waypoint with fewer than `event` events.
     pub(crate) fn before_event(experiment: &Experiment, event: u64) -> Self {
-        let snapshot = experiment.time_travel.snapshots.latest(|snapshot| snapshot.events < event);
-        Self { simulation: snapshot.restore(), scheduled: snapshot.scheduled }
+        let (start, scheduled) = experiment.time_travel.starting_point(&|position| position.events < event);
+        Self { simulation: start.fork(), scheduled }
     }
 
-    /// Starts from the latest snapshot before `time`.
+    /// Starts from the latest snapshot or waypoint before `time`.
     pub(crate) fn before_time(experiment: &Experiment, time: u64) -> Self {
-        let snapshot = experiment.time_travel.snapshots.latest(|snapshot| snapshot.now < time);
-        Self { simulation: snapshot.restore(), scheduled: snapshot.scheduled }
+        let (start, scheduled) = experiment.time_travel.starting_point(&|position| position.now < time);
+        Self { simulation: start.fork(), scheduled }
     }
 
     /// Runs the events that are due up to time `until`, but at most `budget` of them. Returns true if it has

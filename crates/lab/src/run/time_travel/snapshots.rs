@@ -22,6 +22,10 @@ const MIN_SNAPSHOTS: usize = 3;
 /// The snapshot sizes that are worth preallocating (bytes). Smaller ones are fast anyway, and larger ones
 /// would tie up too much memory.
 const PREALLOCATED_SIZES: Range<usize> = 1 << 19..1 << 23;
+/// The least work of the interpreter between two snapshots. See [`pacing`](crate::run::experiment::pacing).
+const MIN_WORK_SPACING: u64 = 40_000;
+/// Large snapshots are further apart, so that copying stays a small part of the time.
+const BYTES_PER_WORK: u64 = 100;
 
 /// The minimum number of events between two snapshots.
 ///
@@ -44,7 +48,9 @@ pub(crate) struct Snapshot {
     pub scheduled: usize,
     /// The state of the recorder.
     pub checkpoint: Rc<Checkpoint>,
-    simulation: Rc<dyn Simulation>,
+    pub(super) simulation: Rc<dyn Simulation>,
+    /// The interpreter's work from the start of the run.
+    work: u64,
     /// The estimated size.
     bytes: usize,
 }
@@ -67,6 +73,8 @@ pub(crate) struct Snapshots {
     /// The estimated size of all snapshots.
     bytes: usize,
     min_spacing: u64,
+    /// The interpreter's work from the start of the run to the frontier.
+    pub work: u64,
     /// The limit for `bytes`.
     budget: usize,
     reserve: MemoryReserve,
@@ -89,6 +97,7 @@ impl Snapshots {
             list: Vec::new(),
             bytes: 0,
             min_spacing: min_spacing(simulation.core().nodes.len()),
+            work: 0,
             budget: MEMORY_BUDGET,
             reserve: MemoryReserve::default(),
         };
@@ -111,7 +120,8 @@ impl Snapshots {
 
     /// Drops the snapshot whose neighbors are closest together. Never drops the first or the last.
     fn drop_most_redundant(&mut self) {
-        let gap_without = |index: &usize| self.list[index + 1].events - self.list[index - 1].events;
+        let cost = |index: usize| self.list[index].events + self.list[index].work;
+        let gap_without = |index: &usize| cost(index + 1) - cost(index - 1);
         if let Some(index) = (1..self.list.len() - 1).min_by_key(gap_without) {
             self.bytes -= self.list.remove(index).bytes;
         }
@@ -130,6 +140,23 @@ impl Snapshots {
         last.events + self.min_spacing.max(last.events / affordable)
     }
 
+    /// The interpreter's work after which another copy of the simulation is worthwhile.
+    pub(crate) fn work_spacing(&self) -> u64 {
+        MIN_WORK_SPACING.max(self.list.last().map_or(0, |last| last.bytes as u64 / BYTES_PER_WORK))
+    }
+
+    /// Whether a snapshot is due, now that the frontier is at `events`.
+    pub(crate) fn is_due(&self, events: u64) -> bool {
+        events >= self.next_due_event()
+            || self.list.last().is_some_and(|last| self.work - last.work >= self.work_spacing())
+    }
+
+    /// The average work per event between the snapshots around `event`, or 0 after the last snapshot.
+    pub(super) fn work_per_event_near(&self, event: u64) -> u64 {
+        let pair = self.list.windows(2).find(|pair| event <= pair[1].events);
+        pair.map_or(0, |pair| (pair[1].work - pair[0].work) / (pair[1].events - pair[0].events).max(1))
+    }
+
     /// Takes a snapshot. `scheduled` is the number of timeline entries that the simulation has received.
     pub(crate) fn capture(&mut self, simulation: &dyn Simulation, scheduled: usize, checkpoint: Checkpoint) {
         let bytes = simulation.footprint() + checkpoint.bytes();
@@ -143,6 +170,7 @@ impl Snapshots {
             scheduled,
             checkpoint: checkpoint.into(),
             simulation: copy,
+            work: self.work,
             bytes,
         });
         self.enforce_limits();
@@ -183,6 +211,7 @@ impl Snapshots {
         let len = self.list.partition_point(is_kept).max(1);
         self.bytes -= self.list[len..].iter().map(|snapshot| snapshot.bytes).sum::<usize>();
         self.list.truncate(len);
+        self.work = self.list[len - 1].work;
     }
 
     /// The size of the snapshots that are not shared with any of `others`.

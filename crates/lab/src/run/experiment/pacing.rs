@@ -1,0 +1,99 @@
+//! Moves the cursor in bounded slices when the nodes run user-written code.
+//!
+//! An ordinary event takes about a microsecond, so counting events bounds the time of a call. An event in
+//! the interpreter takes tens of microseconds, or a large part of a second. So such runs also count *work*:
+//! the interpreter's estimate of its own time, in microseconds. Work decides where a call returns and where
+//! snapshots are taken, and never what happens in the run. Other runs do no work.
+
+use netsplit_interpreter::work_done;
+
+use crate::run::experiment::Experiment;
+use crate::run::experiment::event_loop::RunOutcome;
+
+/// The work that one event of a caller's budget stands for.
+const WORK_PER_BUDGETED_EVENT: u64 = 2;
+
+/// The point at which a call has done enough work.
+#[derive(Clone, Copy)]
+pub(crate) struct WorkLimit(u64);
+
+impl WorkLimit {
+    pub(crate) const NONE: Self = Self(u64::MAX);
+
+    /// Allows work that takes about as long as `budget_events` ordinary events, from now on.
+    pub(crate) fn for_budget(budget_events: u64) -> Self {
+        Self(work_done().saturating_add(budget_events.saturating_mul(WORK_PER_BUDGETED_EVENT)))
+    }
+
+    pub(crate) fn is_exceeded(self) -> bool {
+        work_done() > self.0
+    }
+}
+
+/// A position for [`Experiment::seek_toward`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum SeekTarget {
+    /// Just after all events at this time (ns).
+    Time(u64),
+    /// Just after the event with this number.
+    Event(u64),
+    /// The cursor that is saved in the scenario.
+    SavedCursor,
+}
+
+impl Experiment {
+    /// Moves the cursor toward `target`, ignoring stop conditions. Returns whether it has arrived.
+    ///
+    /// Only user-written code makes it return early, after about as long as `budget_events` ordinary events
+    /// take. Another call then continues the seek.
+    pub fn seek_toward(&mut self, target: SeekTarget, budget_events: u64) -> bool {
+        let limit = WorkLimit::for_budget(budget_events);
+        match target {
+            SeekTarget::Time(time) => self.seek_time_within(time.min(self.duration()), limit),
+            SeekTarget::Event(event) => {
+                self.restore_if_closer(|position| position.events < event);
+                self.step_within(event, self.duration(), limit)
+            }
+            SeekTarget::SavedCursor => self.seek_saved_cursor_within(limit),
+        }
+    }
+
+    fn seek_time_within(&mut self, time: u64, limit: WorkLimit) -> bool {
+        self.restore_nearest_snapshot(time);
+        self.run_within(time, u64::MAX, limit) == RunOutcome::Done
+    }
+
+    /// Runs one step at a time, up to event number `event` or time `until`. Returns false if `limit` came first.
+    fn step_within(&mut self, event: u64, until: u64, limit: WorkLimit) -> bool {
+        // `OutOfBudget` means that an event ran and that more may be due.
+        while self.events() < event && self.run_until(until, 1) == RunOutcome::OutOfBudget {
+            if limit.is_exceeded() {
+                return self.events() >= event;
+            }
+        }
+        true
+    }
+
+    fn seek_saved_cursor_within(&mut self, limit: WorkLimit) -> bool {
+        let Some(cursor) = self.scenario.view.cursor else { return true };
+        // Go to just before the cursor's time, then run the saved number of events at that time. An earlier
+        // call may have run some of them.
+        let time = cursor.time.0.min(self.duration());
+        let progress = (self.now() == time)
+            .then(|| self.events_at_current_time())
+            .filter(|count| *count < cursor.events);
+        if progress.is_none() {
+            if time == 0 {
+                self.restore_snapshot(|snapshot| snapshot.events == 0);
+            } else if !self.seek_time_within(time - 1, limit) {
+                return false;
+            }
+        }
+        if cursor.events == 0 {
+            // No event moves the clock to the cursor's time.
+            return self.run_within(time, u64::MAX, limit) == RunOutcome::Done || self.now() == time;
+        }
+        self.step_within(self.events().saturating_add(cursor.events - progress.unwrap_or(0)), time, limit)
+    }
+}
