@@ -4,6 +4,9 @@
 
 /** The size of the largest valid scenario (1 MiB in UTF-8) when it is saved as UTF-16 with a BOM. */
 const MAX_FILE_BYTES = 2 * 2 ** 20 + 2;
+const MAX_RECORDING_BYTES = 256 * 2 ** 20;
+/** How the recordings of `netsplit maelstrom test` start. */
+const RECORDING_SIGNATURE = [...new TextEncoder().encode('{"netsplit_recording":')];
 /** How often to offer a file to an app that is still loading. */
 const RETRY_MS = 100;
 /** The magic numbers of zip, bzip2, xz and zstd. */
@@ -26,9 +29,10 @@ const startsWith = (bytes, prefix) => prefix.every((byte, index) => bytes[index]
 async function readLimited(stream) {
   const reader = stream.getReader();
   const chunks = [];
-  for (let size = 0; size <= MAX_FILE_BYTES;) {
+  for (let size = 0, limit = MAX_FILE_BYTES; size <= limit;) {
     const { done, value } = await reader.read();
     if (done) break;
+    if (size === 0 && startsWith(value, RECORDING_SIGNATURE)) limit = MAX_RECORDING_BYTES;
     chunks.push(value);
     size += value.length;
   }
@@ -52,6 +56,9 @@ function detectEncoding(bytes) {
  * @returns {Content}
  */
 function decodeText(bytes) {
+  if (startsWith(bytes, RECORDING_SIGNATURE)) {
+    return bytes.length > MAX_RECORDING_BYTES ? { error: 'file-recording-too-large' } : { text: new TextDecoder().decode(bytes) };
+  }
   if (ARCHIVE_SIGNATURES.some((signature) => startsWith(bytes, signature))) return { error: 'file-archive' };
   if (UTF32_BOMS.some((bom) => startsWith(bytes, bom))) return { error: 'file-encoding' };
   const encoding = detectEncoding(bytes);

@@ -7,6 +7,7 @@ use std::path::Path;
 use netsplit_history::encoding;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::gallery;
+use netsplit_lab::run::code::recording::{self, Recording};
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
 use netsplit_lab::scenario::{self, Decoded, Scenario, limits};
 
@@ -31,7 +32,9 @@ pub(crate) fn load_scenario(source: &str) -> Result<LoadedScenario, Failure> {
         decode_link(source)?
     } else {
         let text = read_text(source)?;
-        if is_link_file(text.trim()) {
+        if text.starts_with(recording::SIGNATURE) {
+            Recording::parse(&text).map_err(|problems| Failure::invalid_scenario(source, &problems))?.load()
+        } else if is_link_file(text.trim()) {
             decode_link(text.trim())?
         } else {
             let scenario = parse_scenario(&text, source)?;
@@ -79,17 +82,26 @@ pub(crate) fn open(path: &str) -> Result<Box<dyn Read>, Failure> {
     Ok(Box::new(file))
 }
 
-/// Reads a scenario file, which may be gzipped or in UTF-16. Reading stops as soon as it exceeds the size limit.
-fn read_text(path: &str) -> Result<String, Failure> {
-    let max_bytes = limits::DOCUMENT_BYTES as u64;
+/// Reads a scenario or an exercise, which may be gzipped or in UTF-16. Reading stops as soon as it exceeds the size limit.
+pub(crate) fn read_text(path: &str) -> Result<String, Failure> {
     let decoded = encoding::decode(open(path)?).map_err(|error| Failure::with_context(path, error))?;
     let mut bytes = Vec::new();
-    let result = decoded.into_reader().take(max_bytes + 1).read_to_end(&mut bytes);
-    result.map_err(|error| Failure::with_context(path, encoding::describe_read_error(&error)))?;
-    if bytes.len() as u64 > max_bytes {
+    let mut reader = decoded.into_reader();
+    let mut read_up_to = |length: usize, bytes: &mut Vec<u8>| {
+        let result = reader.by_ref().take((length - bytes.len()) as u64).read_to_end(bytes);
+        result.map_err(|error| Failure::with_context(path, encoding::describe_read_error(&error)))
+    };
+    read_up_to(recording::SIGNATURE.len(), &mut bytes)?;
+    let (kind, max_bytes) = if bytes == recording::SIGNATURE.as_bytes() {
+        ("recording", recording::MAX_BYTES)
+    } else {
+        ("scenario", limits::DOCUMENT_BYTES)
+    };
+    read_up_to(max_bytes + 1, &mut bytes)?;
+    if bytes.len() > max_bytes {
         return Err(Failure::with_context(
             path,
-            format!("the file exceeds the size limit for a scenario ({max_bytes} bytes)"),
+            format!("the file exceeds the size limit for a {kind} ({max_bytes} bytes)"),
         ));
     }
     String::from_utf8(bytes)

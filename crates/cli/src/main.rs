@@ -8,6 +8,7 @@ mod args;
 mod commands;
 mod duplicate_keys;
 mod failure;
+mod grading;
 mod input;
 mod output;
 mod progress;
@@ -17,7 +18,7 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand};
 
 use commands::{
-    cards, check_history, compare, export, find, hash, lesson, link, merge, patterns, pictures, run, serve,
+    cards, check_history, compare, exercise, export, find, hash, lesson, link, maelstrom, merge, patterns, pictures, run, serve,
     shrink, story, sweep, validate,
 };
 use failure::Failure;
@@ -55,6 +56,12 @@ enum Command {
     /// Test a lesson by playing each step's solution. Exits with 1 if a step cannot be completed, or if it completes
     /// without any action from the learner. With --grade, grade the result links that students have handed in.
     Lesson(lesson::LessonArgs),
+    /// Work on a programming exercise, or grade a folder of submissions.
+    #[command(subcommand)]
+    Exercise(exercise::ExerciseCommand),
+    /// Test your own node, written in any language, with Maelstrom's protocol and workloads.
+    #[command(subcommand)]
+    Maelstrom(maelstrom::MaelstromCommand),
     /// Check a scenario and list all of its errors. Warnings do not affect the exit code.
     Validate(args::InspectArgs),
     /// Serve the web app from this machine.
@@ -86,6 +93,8 @@ fn main() -> ExitCode {
         Command::Story(args) => story::run(&args),
         Command::Pictures(args) => pictures::run(&args),
         Command::Lesson(args) => lesson::run(&args),
+        Command::Exercise(command) => exercise::run(&command),
+        Command::Maelstrom(command) => maelstrom::run(&command),
         Command::Validate(args) => validate::run(&args),
         Command::Serve(args) => serve::run(&args),
         Command::Patterns(args) => patterns::run(&args),

@@ -27,6 +27,16 @@ pub(crate) fn print_json(value: &impl Serialize) -> Result<(), Failure> {
     print_line(&text)
 }
 
+/// Prints a line that may contain untrusted text to standard error.
+pub(crate) fn print_error_line(text: &str) {
+    let _ = io::stderr().write_all((printable(text) + "\n").as_bytes());
+}
+
+/// Replaces the control characters that a terminal would act on, except for newlines and tabs.
+pub(crate) fn printable(text: &str) -> String {
+    text.replace(|c: char| c.is_control() && !matches!(c, '\n' | '\t'), "\u{fffd}")
+}
+
 /// Prints warnings to standard error.
 pub(crate) fn print_warnings(warnings: &[String]) {
     for warning in warnings {

@@ -18,3 +18,11 @@ file-no-scenario = Die Datei enthält einen Link, aber der Link enthält kein Sz
 file-remote-link = Die Datei enthält einen Link zu einem Szenario auf einer anderen Website. Füge diesen Link stattdessen in die Adressleiste ein.
 
 file-system-not-saved = Diese gespeicherte Seite enthält nur die Systeme, die ihr Lauf verwendet. Die anderen findest du auf der netsplit-Website.
+
+# Recordings of real processes.
+file-recording-invalid = Die Datei ist keine gültige Aufzeichnung.
+file-recording-too-large = Diese Aufzeichnung ist größer als 256 MB. Sie lässt sich nur mit netsplit maelstrom replay prüfen.
+file-recording-fixed = Dies ist eine Aufzeichnung echter Prozesse, die sich nur abspielen lässt. Für andere Fehler, Einstellungen oder Seeds muss netsplit maelstrom test erneut laufen.
+file-recording-no-link = Eine Aufzeichnung passt weder in einen Link noch in eine gespeicherte Seite. Sie lässt sich als Datei recording.jsonl weitergeben.
+file-recording-reopen = Aufzeichnung erneut öffnen
+file-recording-reopen-why = Dieser Lauf ist eine Aufzeichnung, die weder ein Link noch das Neuladen wiederherstellen kann. Zum Öffnen die Datei recording.jsonl auf diese Seite ziehen.

@@ -173,3 +173,14 @@ problem-shrink-nothing = Dieser Lauf verletzt keine Garantie, daher gibt es nich
 problem-shrink-holds = Dieser Lauf verletzt „{ $name }“ nicht, daher gibt es nichts zu vereinfachen.
 search-note-eventual = Kein endlicher Lauf kann Eventual Consistency verletzen, denn abweichende Replikate könnten später noch konvergieren.
 search-note-assumption = { $name }: Das Szenario selbst verletzt bei { $time } eine Annahme, daher zählen spätere Verletzungen nicht.
+problem-not-with-code = das ist nicht verfügbar, wenn die Knoten eigenen Code ausführen
+problem-no-final-reads = der Lauf endet vor den abschließenden Lesezugriffen der Clients
+
+## Recordings
+
+problem-recording-fixed = eine Aufzeichnung echter Prozesse lässt sich nur abspielen. Für andere Fehler, Einstellungen oder Seeds muss `netsplit maelstrom test` erneut laufen
+problem-recording-missing = dieser Lauf ist eine Aufzeichnung echter Prozesse und passt nicht in einen Link. Er lässt sich nur aus seiner Datei recording.jsonl öffnen
+problem-recording-line = Zeile { $line } der Aufzeichnung ist beschädigt oder fehlt
+problem-recording-checksum = die Aufzeichnung ist unvollständig oder wurde bearbeitet
+problem-recording-version = diese Aufzeichnung stammt aus einer anderen Version von netsplit und lässt sich nur mit dieser Version öffnen
+problem-search-clients-stopped = Zu diesem Zeitpunkt senden die Clients keine Anfragen mehr. Die Suche muss früher beginnen.

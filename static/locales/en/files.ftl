@@ -21,3 +21,11 @@ file-remote-link = The file contains a link to a scenario on another site. Paste
 
 # Shown in a run that was saved as one HTML file.
 file-system-not-saved = This saved page only includes the systems that its run uses. Open the netsplit website to use the others.
+
+# Recordings of real processes.
+file-recording-invalid = The file is not a valid recording.
+file-recording-too-large = This recording is larger than 256 MB. Record a shorter run, or check this one with netsplit maelstrom replay.
+file-recording-fixed = This is a recording of real processes, so it can only be replayed. To try other faults, settings or seeds, run netsplit maelstrom test again.
+file-recording-no-link = A recording does not fit in a link or a saved page. Share its recording.jsonl file instead.
+file-recording-reopen = Open the recording again
+file-recording-reopen-why = This run is a recording, which neither a link nor a reload can restore. Drop its recording.jsonl file on this page.

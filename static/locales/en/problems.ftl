@@ -177,3 +177,14 @@ problem-shrink-nothing = This run violates no guarantee, so there is nothing to 
 problem-shrink-holds = This run does not violate "{ $name }", so there is nothing to shrink.
 search-note-eventual = No finite run can violate eventual consistency, because replicas that differ might still converge later.
 search-note-assumption = { $name }: the scenario itself breaks an assumption at { $time }, so later violations do not count.
+problem-not-with-code = this is not available when the nodes run your own code
+problem-no-final-reads = the run ends before the clients' final reads
+
+## Recordings
+
+problem-recording-fixed = a recording of real processes can only be replayed. To try other faults, settings or seeds, run `netsplit maelstrom test` again
+problem-recording-missing = this run is a recording of real processes, which does not fit in a link. Open its recording.jsonl file instead
+problem-recording-line = line { $line } of the recording is damaged or missing
+problem-recording-checksum = the recording is incomplete or has been edited
+problem-recording-version = a different version of netsplit made this recording. Open it with that version, or run the test again
+problem-search-clients-stopped = The clients have already stopped sending requests at this time. Search from an earlier time.

@@ -18,3 +18,11 @@ file-no-scenario = El archivo contiene un enlace, pero el enlace no incluye ning
 file-remote-link = El archivo contiene un enlace a un escenario de otro sitio. Pega ese enlace en la barra de direcciones.
 
 file-system-not-saved = Esta página guardada solo incluye los sistemas que usa su ejecución. Abre el sitio web de netsplit para usar los demás.
+
+# Recordings of real processes.
+file-recording-invalid = El archivo no es una grabación válida.
+file-recording-too-large = Esta grabación ocupa más de 256 MB. Graba una ejecución más corta o comprueba esta con netsplit maelstrom replay.
+file-recording-fixed = Esta es una grabación de procesos reales, así que solo se puede reproducir. Para probar otros fallos, ajustes o semillas, vuelve a ejecutar netsplit maelstrom test.
+file-recording-no-link = Una grabación no cabe en un enlace ni en una página guardada. Comparte su archivo recording.jsonl.
+file-recording-reopen = Vuelve a abrir la grabación
+file-recording-reopen-why = Esta ejecución es una grabación, que no se puede restaurar con un enlace ni al recargar. Suelta su archivo recording.jsonl en esta página.

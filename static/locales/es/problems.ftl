@@ -173,3 +173,14 @@ problem-shrink-nothing = Esta ejecución no viola ninguna garantía, así que no
 problem-shrink-holds = Esta ejecución no viola «{ $name }», así que no hay nada que simplificar.
 search-note-eventual = Ninguna ejecución finita puede violar la consistencia eventual, porque las réplicas que difieren aún podrían converger más tarde.
 search-note-assumption = { $name }: el propio escenario incumple un supuesto en { $time }, así que las violaciones posteriores no cuentan.
+problem-not-with-code = esto no está disponible cuando los nodos ejecutan código propio
+problem-no-final-reads = la ejecución termina antes de las lecturas finales de los clientes
+
+## Recordings
+
+problem-recording-fixed = una grabación de procesos reales solo se puede reproducir. Para probar otros fallos, ajustes o semillas, vuelve a ejecutar `netsplit maelstrom test`
+problem-recording-missing = esta ejecución es una grabación de procesos reales y no cabe en un enlace. Abre su archivo recording.jsonl
+problem-recording-line = la línea { $line } de la grabación está dañada o falta
+problem-recording-checksum = la grabación está incompleta o se ha editado
+problem-recording-version = esta grabación es de otra versión de netsplit. Ábrela con esa versión o repite la prueba
+problem-search-clients-stopped = En ese momento los clientes ya han dejado de enviar peticiones. La búsqueda debe empezar antes.

@@ -8,6 +8,7 @@ use crate::browser;
 use crate::browser::iframe;
 use crate::language::update::WELCOME_HISTORY_PREFIX;
 use crate::lesson::update::resume_lesson;
+use crate::open_file::recording;
 use crate::shell::mode::{Mode, UrlOptions, Visit};
 use crate::story::link::opens_as_story;
 use crate::welcome::scenarios;
@@ -20,6 +21,7 @@ pub fn initial_request() -> (OpenRequest, Mode) {
     let link = browser::requested_run();
     let request = match request::from_url(&link) {
         OpenRequest::Remote(source) => remote::fetched_request(&source),
+        OpenRequest::Scenario(scenario) if scenario.system.recording().is_some() => recording::not_loaded(),
         other => other,
     };
     let visited_before = browser::storage_get(VISITED_STORAGE_KEY).is_some();

@@ -30,6 +30,9 @@ impl ChosenFile {
     /// Parses the file. As on the command line, it may contain a scenario document or a link.
     pub fn scenario(&self) -> Result<Box<Scenario>, FileError> {
         let text = self.text.as_ref().map_err(|reason_id| self.error(reason_id))?;
+        if self.is_recording() {
+            return super::recording::load(text).map(Box::new).map_err(|problems| self.invalid(&problems));
+        }
         if text.len() > limits::DOCUMENT_BYTES {
             return Err(self.error("file-too-large"));
         }
@@ -44,7 +47,9 @@ impl ChosenFile {
                 ..self.error("file-invalid")
             }),
             OpenRequest::Remote(_) => Err(self.error("file-remote-link")),
-            OpenRequest::Empty | OpenRequest::AwaitsDesigns => Err(self.error("file-no-scenario")),
+            OpenRequest::Empty | OpenRequest::AwaitsDesigns | OpenRequest::AwaitsExercises => {
+                Err(self.error("file-no-scenario"))
+            }
         }
     }
 
@@ -58,7 +63,7 @@ impl ChosenFile {
 
     /// Returns the file's text if it is a link, as opposed to a document that mentions a URL in a comment.
     pub fn link(&self) -> Option<&str> {
-        let text = self.text.as_ref().ok()?.trim();
+        let text = self.text.as_ref().ok().filter(|_| !self.is_recording())?.trim();
         let is_document = text.starts_with(['{', '[', '/']);
         let has_link = ["#s=", "s=1.", "scenario=", "src=http"].iter().any(|marker| text.contains(marker));
         // A bare link has the form `VERSION.PAYLOAD.CHECKSUM`.
@@ -70,7 +75,8 @@ impl ChosenFile {
 
     /// Returns the error for a file whose scenario has these problems.
     pub fn invalid(&self, problems: &Problems) -> FileError {
-        FileError { problems: request::list_problems(problems), ..self.error("file-invalid") }
+        let reason_id = if self.is_recording() { "file-recording-invalid" } else { "file-invalid" };
+        FileError { problems: request::list_problems(problems), ..self.error(reason_id) }
     }
 
     fn error(&self, reason_id: &str) -> FileError {

@@ -12,6 +12,8 @@ use super::model::{ChosenFile, FileError};
 use crate::app::App;
 use crate::app::msg::{BrowserMsg, Msg};
 use crate::browser::{self, Listener};
+use crate::code;
+use crate::code::model::CodeMsg;
 use crate::kubernetes::model::ManifestMsg;
 use crate::lesson::update::resume_lesson;
 use crate::navigation::request::OpenRequest;
@@ -37,6 +39,9 @@ impl App {
         // Closing an earlier error restores the page that it replaced, such as the gallery.
         if matches!(self.ui.dialog, Some(Dialog::BadFile(_))) {
             self.set_dialog(None);
+        }
+        if !file.is_recording() && code::entry::opens_file(file) {
+            return self.dispatch.emit(CodeMsg::OpenFile(Rc::new(file.clone())).into());
         }
         let is_yaml = [".yaml", ".yml"].iter().any(|suffix| file.name.to_ascii_lowercase().ends_with(suffix));
         if let (true, Ok(text)) = (is_yaml && self.has_cluster(), &file.text) {

@@ -27,6 +27,7 @@ pub(crate) struct CompareArgs {
 
 pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
     let mut scenario = args.scenario.load()?.scenario;
+    scenario.system.refuse_recording().map_err(|problems| args.scenario.invalid(&problems))?;
     args.overrides.apply(&mut scenario)?;
     if let Some(algorithm) = &args.with {
         scenario.compare = Some(Compare { algorithm: Some(algorithm.clone()), ..Compare::default() });

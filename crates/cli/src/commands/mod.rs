@@ -3,11 +3,13 @@
 pub(crate) mod cards;
 pub(crate) mod check_history;
 pub(crate) mod compare;
+pub(crate) mod exercise;
 pub(crate) mod export;
 pub(crate) mod find;
 pub(crate) mod hash;
 pub(crate) mod lesson;
 pub(crate) mod link;
+pub(crate) mod maelstrom;
 pub(crate) mod merge;
 pub(crate) mod patterns;
 pub(crate) mod pictures;

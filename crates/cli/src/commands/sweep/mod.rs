@@ -59,6 +59,7 @@ fn parse_limited_seed_range(text: &str) -> Result<Range<u64>, String> {
 pub(crate) fn run(args: &SweepArgs) -> Result<(), Failure> {
     let LoadedScenario { mut scenario, mut warnings } = args.scenario.load()?;
     args.overrides.apply(&mut scenario)?;
+    scenario.system.refuse_recording().map_err(|problems| args.scenario.invalid(&problems))?;
     // Errors in the scenario and an unwritable output file are reported before any seed runs.
     let experiment =
         Experiment::open_lightweight(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;

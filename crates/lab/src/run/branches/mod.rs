@@ -282,6 +282,7 @@ impl Branches {
 
     /// Adds a child of the current branch, makes it current, and returns its id.
     fn branch_off(&mut self, name: &str, from: u64, experiment: Experiment) -> Result<u32, Problems> {
+        experiment.document().system.refuse_recording()?;
         // The list includes the main branch, which does not count toward the limit.
         if self.branches.len() > limits::BRANCHES {
             let accepted = format!("at most {} branches", limits::BRANCHES);

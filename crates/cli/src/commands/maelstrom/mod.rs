@@ -1,0 +1,154 @@
+//! `netsplit maelstrom`: tests a program that speaks Maelstrom's protocol.
+//!
+//! Every test ends up as a scenario, which is saved and then checked. It either contains the program's JavaScript, or
+//! refers to the recording that [`live`] has made of real processes.
+
+mod live;
+mod logs;
+mod options;
+pub(crate) mod program;
+mod report;
+mod store;
+
+use std::path::PathBuf;
+
+use clap::{Args, Subcommand};
+use netsplit_lab::Experiment;
+use netsplit_lab::present::code::CrashKind;
+use netsplit_lab::run::code::TestPlan;
+use netsplit_lab::scenario::{Code, Scenario};
+
+use super::serve;
+use crate::args::ScenarioArg;
+use crate::{Failure, output};
+use logs::LogOptions;
+use options::TestArgs;
+use program::Executable;
+use report::Report;
+
+#[derive(Subcommand)]
+pub(crate) enum MaelstromCommand {
+    /// Run a workload against your program. Exits with 0 if the run is valid, and with 1 if it is not.
+    Test(Box<TestArgs>),
+    /// Check a saved run again, from its scenario or its recording. No process is started.
+    Replay(ReplayArgs),
+    /// Serve the web app, in which you can open saved runs.
+    Serve(serve::ServeArgs),
+}
+
+#[derive(Args)]
+pub(crate) struct ReplayArgs {
+    #[command(flatten)]
+    scenario: ScenarioArg,
+    #[command(flatten)]
+    logs: LogOptions,
+    /// Print the result as a JSON object.
+    #[arg(long)]
+    json: bool,
+}
+
+const PROCESS_OFFER: &str =
+    "To run the program with Node.js instead of the embedded interpreter, add --process.";
+
+pub(crate) fn run(command: &MaelstromCommand) -> Result<(), Failure> {
+    match command {
+        MaelstromCommand::Test(args) if program::is_script(&args.bin) && !args.process => {
+            let plan = args.plan()?;
+            let code = load_script(args)?;
+            repeat(args, plan, |plan| test_script(args, plan, &code))
+        }
+        MaelstromCommand::Test(args) => {
+            let plan = args.plan()?;
+            let executable = Executable::new(&args.bin, &args.program_args)?;
+            let runner = live::Runner::new(executable, args.init_timeout, args.logs.log_stderr)?;
+            repeat(args, plan, |plan| test_processes(args, plan, &runner))
+        }
+        MaelstromCommand::Replay(args) => {
+            Report::new(&simulate(&args.scenario.load()?.scenario, args.logs)?)?.print(args.json)
+        }
+        MaelstromCommand::Serve(args) => serve::run(args),
+    }
+}
+
+/// Tests consecutive seeds, and reports the first run that is not valid, or else the last run.
+fn repeat(
+    args: &TestArgs,
+    mut plan: TestPlan,
+    test: impl Fn(&TestPlan) -> Result<Report, Failure>,
+) -> Result<(), Failure> {
+    let mut report = test(&plan)?;
+    for number in 1..args.test_count {
+        if !report.is_valid() {
+            break;
+        }
+        output::print_error_line(&format!(
+            "Run {number} of {} (seed {}) is valid.",
+            args.test_count, plan.seed
+        ));
+        plan.seed = plan.seed.wrapping_add(1);
+        report = test(&plan)?;
+    }
+    report.print(args.json)
+}
+
+fn load_script(args: &TestArgs) -> Result<Code, Failure> {
+    if !args.program_args.is_empty() {
+        return Err(Failure::BadInput(format!(
+            "Only a process can take arguments after \"--\".\n{PROCESS_OFFER}"
+        )));
+    }
+    program::load(&args.bin, None)
+        .map_err(|error| if args.bin.is_file() { offer_process(&error) } else { Failure::BadInput(error) })
+}
+
+fn offer_process(problem: &str) -> Failure {
+    Failure::BadInput(format!("{}\n{PROCESS_OFFER}", output::printable(problem)))
+}
+
+fn test_script(args: &TestArgs, plan: &TestPlan, code: &Code) -> Result<Report, Failure> {
+    let mut scenario = plan.scenario(code);
+    scenario.title = format!("{}: {}", plan.workload.name(), code.main);
+    // The plan is valid, so a problem here concerns the code or the interpreter.
+    let mut experiment =
+        Experiment::open(&scenario).map_err(|problems| offer_process(&problems.to_string()))?;
+    let path = create_run_folder(args, plan)?.join("scenario.json");
+    output::write_file(&path, scenario.to_json_pretty())?;
+    logs::run_to_end(&mut experiment, args.logs);
+    if let Some(crash) =
+        experiment.crashes().iter().find(|crash| matches!(crash.kind, CrashKind::NeedsNode(_)))
+    {
+        let place = crash.location.as_ref().map_or_else(|| code.main.clone(), ToString::to_string);
+        return Err(offer_process(&format!("{place}: {}", crash.message)));
+    }
+    Ok(Report::new(&experiment)?.saved_as(&path))
+}
+
+fn test_processes(args: &TestArgs, plan: &TestPlan, runner: &live::Runner) -> Result<Report, Failure> {
+    let mut scenario = plan.scenario_without_code();
+    scenario.title = format!("{}: recorded run", plan.workload.name());
+    let folder = create_run_folder(args, plan)?;
+    if !args.json {
+        output::print_error_line(&format!(
+            "Running {} in real time, for up to {}.",
+            args.bin.display(),
+            scenario.duration
+        ));
+    }
+    let live::Recorded { recording, warnings } = runner.record(&scenario, &folder)?;
+    let path = folder.join("recording.jsonl");
+    store::write_recording(&path, &recording)?;
+    // Standard error has already been printed live.
+    let experiment = simulate(&recording.load(), LogOptions { log_stderr: false, ..args.logs })?;
+    Ok(Report::new(&experiment)?.saved_as(&path).with_warnings(warnings))
+}
+
+fn create_run_folder(args: &TestArgs, plan: &TestPlan) -> Result<PathBuf, Failure> {
+    store::create_run_folder(&args.store, plan.workload.name())
+}
+
+fn simulate(scenario: &Scenario, logs: LogOptions) -> Result<Experiment, Failure> {
+    let mut experiment =
+        Experiment::open(scenario).map_err(|problems| Failure::BadInput(problems.to_string()))?;
+    logs::run_to_end(&mut experiment, logs);
+    Ok(experiment)
+}

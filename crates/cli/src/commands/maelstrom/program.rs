@@ -1,0 +1,94 @@
+//! Finds the program that `--bin` names: JavaScript for the embedded interpreter, or an executable.
+
+use std::ffi::OsString;
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Read as _};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use netsplit_history::encoding;
+use netsplit_lab::run::code::Program;
+use netsplit_lab::scenario::{Code, limits};
+
+use crate::Failure;
+
+/// Returns whether the embedded interpreter runs this file.
+pub(crate) fn is_script(path: &Path) -> bool {
+    has_extension(path, &["js", "cjs"])
+}
+
+pub(crate) fn has_extension(path: &Path, extensions: &[&str]) -> bool {
+    path.extension()
+        .is_some_and(|actual| extensions.iter().any(|extension| actual.eq_ignore_ascii_case(extension)))
+}
+
+/// Reads a JavaScript file and the files that it requires. With a `root`, files outside that folder are refused.
+pub(crate) fn load(path: &Path, root: Option<&Path>) -> Result<Code, String> {
+    let resolve =
+        |path: &Path| fs::canonicalize(path).map_err(|error| format!("{}: {error}", path.display()));
+    let root = root.map(resolve).transpose()?;
+    let program = Program::collect(&resolve(path)?, |file| read_source(file, root.as_deref()))?;
+    let mut code = Code::named(&*program.main, "");
+    code.files = program.files.iter().map(|(name, source)| (name.to_string(), source.to_string())).collect();
+    Ok(code)
+}
+
+fn read_source(path: &Path, root: Option<&Path>) -> io::Result<String> {
+    if !path.is_file() {
+        return Err(io::Error::new(ErrorKind::NotFound, "this is not a file"));
+    }
+    if let Some(root) = root
+        && !fs::canonicalize(path)?.starts_with(root)
+    {
+        return Err(io::Error::other(format!("the file is outside {}", root.display())));
+    }
+    let decoded = encoding::decode(File::open(path)?).map_err(|error| io::Error::other(error.to_string()))?;
+    let mut bytes = Vec::new();
+    decoded.into_reader().take(limits::DOCUMENT_BYTES as u64 + 1).read_to_end(&mut bytes)?;
+    if bytes.len() > limits::DOCUMENT_BYTES {
+        return Err(io::Error::other(format!("the file is larger than {} bytes", limits::DOCUMENT_BYTES)));
+    }
+    String::from_utf8(bytes).map_err(|_| io::Error::other("the file is not valid text. Save it as UTF-8"))
+}
+
+/// A program and its arguments.
+pub(super) struct Executable {
+    program: PathBuf,
+    args: Vec<OsString>,
+}
+
+impl Executable {
+    /// A bare name refers to a file in the current folder, or else to a command on the `PATH`.
+    pub(super) fn new(bin: &Path, args: &[OsString]) -> Result<Self, Failure> {
+        let local_path = Path::new(".").join(bin);
+        if has_extension(bin, &["js", "cjs", "mjs"]) {
+            fs::metadata(bin).map_err(|error| Failure::with_context(bin.display(), error))?;
+            return Ok(Self { program: "node".into(), args: [&[local_path.into()], args].concat() });
+        }
+        let is_bare_file_name = bin.components().count() == 1 && bin.is_file();
+        Ok(Self { program: if is_bare_file_name { local_path } else { bin.into() }, args: args.to_vec() })
+    }
+
+    pub(super) fn command(&self) -> Command {
+        let mut command = Command::new(&self.program);
+        command.args(&self.args);
+        command
+    }
+
+    pub(super) fn start_failure(&self, error: &io::Error) -> Failure {
+        const EXEC_FORMAT_ERROR: i32 = 8;
+        let hint = match error.kind() {
+            _ if self.program.is_dir() => " This is a folder.",
+            ErrorKind::PermissionDenied => " Make the file executable with `chmod +x`.",
+            ErrorKind::NotFound if self.program.exists() => {
+                " Check that the interpreter in its #! line is installed, and that the file has Unix line endings."
+            }
+            ErrorKind::NotFound if self.program == Path::new("node") => " Install Node.js.",
+            _ if cfg!(unix) && error.raw_os_error() == Some(EXEC_FORMAT_ERROR) => {
+                " A script must start with a line such as #!/usr/bin/env python3."
+            }
+            _ => "",
+        };
+        Failure::BadInput(format!("could not start {}: {error}.{hint}", self.program.display()))
+    }
+}

@@ -1,0 +1,126 @@
+//! The simulated side of a run whose nodes are real processes. The caller owns the processes and the wall clock.
+
+use std::rc::Rc;
+
+use netsplit_protocols::systems::maelstrom::Testbed;
+pub use netsplit_protocols::systems::maelstrom::external::ProcessInput;
+use netsplit_protocols::systems::maelstrom::external::Tape;
+use netsplit_scenario::{Duration, Problems, Scenario};
+use netsplit_sim::cluster::Stop;
+use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::{NodeId, Simulation};
+
+use super::recording::{OutputKind, Recording};
+use crate::run::experiment::Experiment;
+
+/// A run that is being recorded. Nodes are identified by their indices, and times are in nanoseconds.
+pub struct LiveRun {
+    scenario: Scenario,
+    testbed: Testbed,
+    tape: Rc<Tape>,
+    has_hit_limit: bool,
+}
+
+impl LiveRun {
+    /// Starts a scenario from [`TestPlan::scenario_without_code`](super::TestPlan::scenario_without_code).
+    ///
+    /// # Errors
+    /// Fails if the scenario is invalid.
+    pub fn start(scenario: &Scenario) -> Result<Self, Problems> {
+        // Opening an empty recording sets the run up exactly as its replay will be.
+        let tape = Rc::new(Tape::live());
+        let experiment =
+            Experiment::open_lightweight(&Recording::of_run(scenario.clone(), tape.clone())?.load())?;
+        let mut testbed =
+            Testbed::of(experiment.simulation.as_ref()).expect("a recording runs in a testbed").clone();
+        for entry in &experiment.timeline.entries {
+            entry.prepare(&experiment, &testbed).schedule(&mut testbed);
+        }
+        Ok(Self { scenario: scenario.clone(), testbed, tape, has_hit_limit: false })
+    }
+
+    /// Simulates up to `time`, and returns what the processes must get.
+    ///
+    /// The run stops at a new nanosecond that has no event, so it may go slightly further.
+    pub fn advance(&mut self, time: u64) -> Vec<(usize, ProcessInput)> {
+        let mut time = time.max(self.now() + 1);
+        loop {
+            self.has_hit_limit |= self.testbed.run(time - 1, u64::MAX) == Stop::Limit;
+            if self.testbed.next_event_time().is_none_or(|next| next > time) {
+                break;
+            }
+            time += 1;
+        }
+        self.testbed.run(time, u64::MAX);
+        self.testbed.drain(&mut Vec::new());
+        self.tape.take_inputs()
+    }
+
+    /// Records the output of a node that is up and not paused. Call [`Self::advance`] before each output.
+    pub fn output(&mut self, node: usize, kind: OutputKind, text: String) {
+        if !self.has_ended() {
+            self.tape.record(&mut self.testbed, NodeId(node as u32), kind, text);
+        }
+    }
+
+    /// Returns the simulated time.
+    #[must_use]
+    pub fn now(&self) -> u64 {
+        self.testbed.now()
+    }
+
+    /// Returns how long the caller may wait for output before it has to call [`Self::advance`].
+    pub fn time_to_next_event(&mut self) -> u64 {
+        if self.tape.has_inputs() {
+            return 0;
+        }
+        self.testbed.next_event_time().unwrap_or(u64::MAX).saturating_sub(self.now())
+    }
+
+    /// Returns the number of nodes that run the program.
+    #[must_use]
+    pub fn node_count(&self) -> usize {
+        self.testbed.directory().server_names().len()
+    }
+
+    /// Returns a node's name, such as `n0`.
+    #[must_use]
+    pub fn node_name(&self, node: usize) -> &str {
+        self.testbed.directory().name(NodeId(node as u32))
+    }
+
+    /// Returns whether a node's process should exist.
+    #[must_use]
+    pub fn is_up(&self, node: usize) -> bool {
+        self.testbed.core().nodes[node].up
+    }
+
+    /// Returns whether a node's process should be paused.
+    #[must_use]
+    pub fn is_paused(&self, node: usize) -> bool {
+        self.testbed.core().nodes[node].paused()
+    }
+
+    /// Returns whether a program has failed, which makes the run invalid.
+    #[must_use]
+    pub fn has_failed(&self) -> bool {
+        !self.testbed.journal().crashes().is_empty()
+    }
+
+    /// Returns whether the time is up, a program has failed, or the simulation has reached a limit.
+    #[must_use]
+    pub fn has_ended(&self) -> bool {
+        self.now() >= self.scenario.duration.0 || self.has_failed() || self.has_hit_limit
+    }
+
+    /// Returns the recording of the run so far.
+    ///
+    /// # Errors
+    /// Fails if the scenario is not valid once it has been cut to that length.
+    pub fn finish(mut self) -> Result<Recording, Problems> {
+        let end = Duration((self.now() + 1).next_multiple_of(MILLISECOND)).min(self.scenario.duration);
+        self.scenario.duration = end;
+        self.scenario.faults.retain(|fault| fault.at <= end);
+        Recording::of_run(self.scenario, Rc::new(self.tape.finish()))
+    }
+}

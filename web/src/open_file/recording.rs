@@ -1,0 +1,59 @@
+//! Opens recordings of real processes, and refuses the actions that a recording cannot support.
+
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::run::code::recording::{Recording, SIGNATURE};
+use netsplit_lab::scenario::{Problems, Scenario};
+
+use super::model::ChosenFile;
+use crate::app::App;
+use crate::app::msg::Msg;
+use crate::navigation::request::{BadLink, OpenRequest};
+use crate::sheets::model::{Sheet, SheetMsg};
+use crate::shell::model::{Dialog, ShellMsg};
+use crate::stage::model::StageMsg;
+use crate::sweep::model::SweepMsg;
+
+impl ChosenFile {
+    /// Returns whether the file is a recording, which cannot be read until the parts for user-written nodes have loaded.
+    pub fn is_recording(&self) -> bool {
+        self.text.as_ref().is_ok_and(|text| text.starts_with(SIGNATURE))
+    }
+}
+
+/// Calls through pointers, which keeps the parser out of the first download.
+pub(super) fn load(text: &str) -> Result<Scenario, Problems> {
+    let parse: fn(&str) -> Result<Recording, Problems> = std::hint::black_box(Recording::parse);
+    let load: fn(Recording) -> Scenario = std::hint::black_box(Recording::load);
+    parse(text).map(load)
+}
+
+/// Explains why a page that has just loaded cannot show the recording that its URL or history entry refers to.
+pub fn not_loaded() -> OpenRequest {
+    OpenRequest::Invalid(BadLink {
+        title: translate("file-recording-reopen", &[]),
+        reason: translate("file-recording-reopen-why", &[]),
+        problems: Vec::new(),
+        requested_by_name: true,
+    })
+}
+
+impl App {
+    /// Returns why `msg` cannot be handled, if the run is a recording.
+    pub fn recording_refusal(&self, msg: &Msg) -> Option<String> {
+        self.run.scenario.system.recording()?;
+        let reason = match msg {
+            Msg::Shell(ShellMsg::OpenShareDialog | ShellMsg::ExportPage) => "file-recording-no-link",
+            Msg::Run(_)
+            | Msg::Setup(_)
+            | Msg::Branch(_)
+            | Msg::Compare(_)
+            | Msg::Search(_)
+            | Msg::Sweep(SweepMsg::Start)
+            | Msg::Stage(StageMsg::SelectTool(Some(_)))
+            | Msg::Sheets(SheetMsg::Open(Some(Sheet::Sweep | Sheet::Cap(_))))
+            | Msg::Shell(ShellMsg::SetDialog(Some(Dialog::Faults))) => "file-recording-fixed",
+            _ => return None,
+        };
+        Some(translate(reason, &[]))
+    }
+}
