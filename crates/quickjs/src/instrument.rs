@@ -34,6 +34,8 @@ const FRAME_BYTES: u32 = 400;
 const LOCAL_BYTES: u32 = 16;
 /// The exports to keep. The others are QuickJS's C API, and only slow down instantiation.
 const EXPORT_PREFIXES: [&str; 4] = ["qjs_", "wasm_", "_", "memory"];
+/// The factor by which QuickJS multiplies a number or an address to hash it. It occurs nowhere else.
+const HASH_FACTOR: i32 = 3163;
 /// The first byte of a function type.
 const FUNCTION_TYPE: u8 = 0x60;
 
@@ -189,6 +191,7 @@ impl<'a> Functions<'a> {
         if entry_fuel > 0 {
             limits::charge(&mut InstructionSink::new(&mut output), entry_fuel as i32);
         }
+        let mut previous = Nop;
         while !operators.eof() {
             let (operator, start) = operators.read_with_offset()?;
             let stack_bytes = self.stack_bytes(function, &operator) as i32;
@@ -212,9 +215,11 @@ impl<'a> Functions<'a> {
                 | F32Trunc | F32Nearest | F32DemoteF64 => _ = after.call(index_of(Helper::CanonicalF32)),
                 F64Add | F64Sub | F64Mul | F64Div | F64Sqrt | F64Min | F64Max | F64Ceil | F64Floor
                 | F64Trunc | F64Nearest | F64PromoteF32 => _ = after.call(index_of(Helper::CanonicalF64)),
+                I32Mul if previous == (I32Const { value: HASH_FACTOR }) => mix_hash(after),
                 _ if stack_bytes > 0 => limits::leave_call(after, stack_bytes),
                 _ => {}
             }
+            previous = operator;
         }
         Ok(output)
     }
@@ -242,6 +247,12 @@ impl<'a> Functions<'a> {
     fn is_large(&self, function: u32) -> bool {
         self.local_counts[function as usize] >= LARGE_FRAME_LOCALS
     }
+}
+
+/// Moves a hash's high bits into the low ones, which select the bucket. Without this, small integers collide in
+/// a `Map` or a `Set`, and filling one takes quadratic time.
+fn mix_hash(code: &mut InstructionSink) {
+    code.i32_const(0x9e37_79b1_u32.cast_signed()).i32_mul().i32_const(16).i32_rotl();
 }
 
 fn local_count(body: &FunctionBody) -> Result<u32> {

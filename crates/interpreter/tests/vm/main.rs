@@ -45,6 +45,13 @@ fn ordinary_programs_stay_within_the_limits() {
 }
 
 #[test]
+fn small_integers_do_not_collide_in_a_set() {
+    let mut vm = vm_with("");
+    vm.set_fuel(2000 * 300);
+    assert_eq!(eval(&mut vm, "new Set(Array(2000).keys()).size"), "2000");
+}
+
+#[test]
 fn nodes_of_a_larger_cluster_get_less_memory() {
     for (node_count, expected) in [(1, Ok(String::new())), (25, Err(Trap::Memory.into()))] {
         let mut vm = vm_with("");
