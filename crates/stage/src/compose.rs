@@ -14,6 +14,8 @@ const MIN_HEIGHT_FOR_BOARD: f64 = 150.0;
 const MIN_MAP_HEIGHT: f64 = 90.0;
 /// A narrower picture never has its board beside the map.
 const MIN_WIDTH_FOR_SIDE_BY_SIDE: f64 = 640.0;
+/// The smallest width of a board beside a topology.
+const MIN_SIDE_BOARD_WIDTH: f64 = 325.0;
 /// The height of the strip that is kept free for a callout that fits nowhere else.
 const CALLOUT_STRIP: f64 = 34.0;
 /// A callout gets that strip if it would be farther from its subject than this fraction of the picture's width.
@@ -102,6 +104,13 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
         return below(area, area.height * (1.0 - share.clamp(0.1, 0.85)));
     }
     let needs = boards::needs(board);
+    if snapshot.scene.topology.is_some() {
+        // A topology tells its story without the board, which therefore gets only the space that is left over.
+        let share = (MIN_SIDE_BOARD_WIDTH / area.width).max(0.3);
+        let side = (!options.stacks).then(|| beside(area, share, needs.roomy_height * 1.1));
+        let mut splits = side.into_iter().chain([below(area, needs.min_height)]);
+        return splits.find(|split| map::lost_detail(snapshot, split.map) <= 0.0).unwrap_or(whole);
+    }
     let heights = [needs.roomy_height, (needs.roomy_height + needs.min_height) / 2.0, needs.min_height];
     // A frontend that stacks lets the user work on the map, which therefore keeps about half of the height.
     let max_share = if options.stacks { 0.52 } else { 0.62 };
@@ -147,7 +156,5 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
             best = (cost, candidate);
         }
     }
-    let crowds_topology = snapshot.scene.topology.is_some()
-        && map::lost_detail(snapshot, best.1.map) > map::topology::MAX_LOST_DETAIL;
-    if crowds_topology { whole } else { best.1 }
+    best.1
 }

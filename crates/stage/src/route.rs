@@ -85,7 +85,8 @@ fn exit(node: &NodePlace, target: Point) -> Point {
     }
     // Cards are stacked closely, so a route leaves through the middle of a side.
     let is_beside = match node.ports {
-        Ports::Any | Ports::Direct => (target.x - center.x).abs() > body.width,
+        Ports::Direct => (target.x - center.x).abs() > (target.y - center.y).abs(),
+        Ports::Any => (target.x - center.x).abs() > body.width,
         Ports::LeftAndRight => (target.x - center.x).abs() > body.width / 2.0,
         Ports::TopAndBottom | Ports::Top => false,
     };

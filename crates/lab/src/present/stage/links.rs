@@ -5,7 +5,7 @@ use netsplit_sim::trace::{Kind, Ring};
 use netsplit_stage::{Link, LinkState, Snapshot, Status};
 
 use crate::i18n::labels;
-use crate::present::frame::Frame;
+use crate::present::frame::{Frame, LinkFrame};
 
 /// How long a link stays visible after its last message, and how many events are searched for one.
 const RECENT_NS: u64 = 400_000_000;
@@ -16,17 +16,27 @@ const MAX_NODES_WITH_TRAFFIC: usize = 60;
 /// More lines per node than this make a mesh. The least recently used ones are dropped.
 const MAX_LINKS_PER_NODE: f64 = 1.5;
 
-pub(super) fn links(frame: &Frame, trace: Option<&Ring>, snapshot: &Snapshot) -> Vec<Link> {
+pub(super) fn fault_state(link: &LinkFrame) -> LinkState {
+    if link.is_cut() { LinkState::Cut } else { LinkState::Degraded(labels::fault(&link.state)) }
+}
+
+pub(super) fn links(
+    frame: &Frame,
+    faulty_links: &[LinkFrame],
+    trace: Option<&Ring>,
+    snapshot: &Snapshot,
+) -> Vec<Link> {
     let mut links: Map<(u32, u32), LinkState> = Map::new();
     let key = |a: u32, b: u32| (a.min(b), a.max(b));
-    for link in &frame.links {
+    for link in faulty_links {
         if links.len() < MAX_FAULTY_LINKS {
-            let state =
-                if link.is_cut() { LinkState::Cut } else { LinkState::Degraded(labels::fault(&link.state)) };
-            links.get_or_insert_with(key(link.from, link.to), || state);
+            links.get_or_insert_with(key(link.from, link.to), || fault_state(link));
         }
     }
-    if snapshot.actors.len() <= MAX_NODES_WITH_TRAFFIC {
+    // A topology hides most of its clients.
+    let node_count =
+        snapshot.scene.topology.as_ref().map_or(snapshot.actors.len(), |topology| topology.servers.len());
+    if node_count <= MAX_NODES_WITH_TRAFFIC {
         let limit = links.len() + (snapshot.actors.len() as f64 * MAX_LINKS_PER_NODE) as usize;
         let since = frame.time.saturating_sub(RECENT_NS);
         let records = trace.into_iter().flat_map(|trace| trace.iter().rev()).take(RECENT_EVENTS);

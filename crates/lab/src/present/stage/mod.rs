@@ -4,6 +4,7 @@
 
 mod actors;
 mod clients;
+mod code;
 mod groups;
 mod links;
 
@@ -16,6 +17,7 @@ use netsplit_stage::{InFlight, Partition, Snapshot};
 
 use crate::i18n::{numbers, text};
 use crate::present::frame::{Frame, GroupFrame, LegendEntry, PartitionFrame};
+use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 
 /// A still picture shows at most this many messages.
@@ -34,6 +36,9 @@ impl Experiment {
         let mut snapshot = snapshot(frame, scene, &self.scenario.topology.zones, Some(&context.core.trace));
         if let Some(sides) = clients::scripted_sides(&self.scenario) {
             clients::place_by_side(&mut snapshot, sides);
+        }
+        if snapshot.scene.topology.is_some() {
+            on_demand!(code::complete(self, frame, &mut snapshot));
         }
         snapshot.hues_are_shards = self.instance().algorithm().hues == Hues::Shards;
         snapshot
@@ -60,7 +65,7 @@ fn snapshot(frame: &Frame, scene: Scene, zones: &[Zone], trace: Option<&Ring>) -
     snapshot.actors = actors::actors(frame, &scene);
     snapshot.scene = scene;
     groups::complete(&mut snapshot, zones);
-    snapshot.links = links::links(frame, trace, &snapshot);
+    snapshot.links = links::links(frame, &frame.links, trace, &snapshot);
     let partition = |frame: &PartitionFrame| Partition { fault: frame.fault, sides: frame.sides.clone() };
     snapshot.partitions = frame.partitions.iter().map(partition).collect();
     snapshot.translate = translate;

@@ -59,6 +59,11 @@ pub(super) fn place_clients(
         .iter()
         .filter_map(|(a, b)| center_of(*a).zip(center_of(*b)))
         .collect();
+    let has_state =
+        |node: &&NodePlace| painter.snapshot.actor(node.id).is_some_and(|actor| !actor.state.text.is_empty());
+    let state_area =
+        |node: &NodePlace| Rect::around(point(node.body.center().x, node.body.bottom() + 10.0), 90.0, 12.0);
+    let server_states: Vec<Rect> = nodes.iter().filter(has_state).map(state_area).collect();
     for (client, server) in &topology.clients {
         let actor = painter.snapshot.actor(*client);
         let actor = actor.filter(|actor| !actor.state.text.is_empty() || painter.is_subject(&actor.name));
@@ -67,19 +72,22 @@ pub(super) fn place_clients(
         let candidate = |(gap, step): (f64, u32)| {
             let at = center.orbit(layout.radius + gap, 0.75 + f64::from(step) / 16.0);
             let body = Rect::around(at, width, CLIENT_HEIGHT);
-            let request = Rect::around(point(at.x, body.bottom() + 9.0), REQUEST_WIDTH, 12.0);
+            let request_x =
+                at.x.max(layout.body.x + REQUEST_WIDTH / 2.0).min(layout.body.right() - REQUEST_WIDTH / 2.0);
+            let request = Rect::around(point(request_x, body.bottom() + 9.0), REQUEST_WIDTH, 12.0);
             let is_crossed = |area: Rect| edges.iter().any(|(a, b)| area.grow(3.0).is_crossed_by(*a, *b));
             let is_behind_node =
                 nodes.iter().any(|node| node.id != *server && node.body.is_crossed_by(center, at));
             let penalties = [
                 (is_behind_node, 800.0),
                 (is_crossed(body), 400.0),
+                (server_states.iter().any(|state| state.overlaps(body) || state.overlaps(request)), 120.0),
                 (!is_free(request, nodes, layout), 90.0),
                 (is_crossed(request), 30.0),
             ];
             let penalty: f64 = penalties.iter().filter(|(applies, _)| *applies).map(|(_, cost)| cost).sum();
             // The best place is level with the server, on the side that faces away from the others.
-            let cost = penalty + (at.y - center.y).abs() * 0.8 - at.distance(layout.body.center());
+            let cost = penalty + (at.y - center.y).abs() * 0.8 - gap - at.distance(layout.body.center());
             is_free(body, nodes, layout).then_some((cost, body))
         };
         let spots = [62.0, 40.0, 22.0].into_iter().flat_map(|gap| (0..16).map(move |step| (gap, step)));

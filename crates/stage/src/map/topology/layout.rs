@@ -44,7 +44,7 @@ impl Layout {
         let count = topology.servers.len();
         let is_small = count <= SMALL_CLUSTER;
         let height_share = if is_small { 0.1 } else { 0.056 };
-        let max_radius = (body.height * height_share).min(body.width * 0.055).clamp(12.0, 28.0);
+        let max_radius = (body.height * height_share).min(body.width * 0.06).clamp(12.0, 28.0);
         let client_room = if is_small { (body.width * 0.22).min(170.0) } else { 4.0 };
         let (above, below) = if is_small || body.height > 200.0 { (12.0, STATE_HEIGHT) } else { (2.0, 2.0) };
         let field = body.grow(-max_radius).trim(client_room, above, client_room, below);

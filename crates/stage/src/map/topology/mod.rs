@@ -25,16 +25,17 @@ use crate::snapshot::{Actor, Snapshot};
 
 /// The opacity of a colored server's fill. It is stronger than on other maps, because here color is the message.
 pub(super) const TINT: f64 = 0.32;
-/// The board is left out if it would cost the map more steps of detail than this.
-pub(crate) const MAX_LOST_DETAIL: f64 = 5.0;
 
+/// Returns 0 if the area has room for the servers with their names, states and clients, and otherwise 1.
 pub(super) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
-    let Some(topology) = &snapshot.scene.topology else { return 0.0 };
-    let shortfall = |needed: f64, actual: f64| (1.0 - actual / needed).max(0.0);
-    let has_names = Layout::new(topology, area).radius >= NAMED_RADIUS;
-    10.0 * shortfall(340.0, area.height)
-        + 6.0 * shortfall(480.0, area.width)
-        + if has_names { 0.0 } else { 20.0 }
+    let count = snapshot.scene.topology.as_ref().map_or(0, |topology| topology.servers.len());
+    let (width, height) = match count {
+        0..=2 => (330.0, 200.0),
+        3 => (330.0, 250.0),
+        4..=7 => (440.0, 280.0),
+        _ => (640.0, 340.0),
+    };
+    if area.width >= width && area.height >= height { 0.0 } else { 1.0 }
 }
 
 pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
