@@ -3,6 +3,9 @@
 const script = new URL('./netsplit-web.js?v=__VERSION__', import.meta.url);
 const wasm = new URL('./netsplit-web_bg.wasm?v=__VERSION__', import.meta.url);
 
+// The JavaScript interpreter for user-written nodes.
+const interpreter = new URL('./interpreter.wasm?v=__VERSION__', import.meta.url);
+
 // The workers of sweeps and searches.
 const worker = new URL('./worker.js?v=__VERSION__', import.meta.url);
 
@@ -21,13 +24,17 @@ const glossary = new URL(`./glossary.${lang}.json?v=__VERSION__`, import.meta.ur
 // The text of "About this model".
 const fidelity = new URL('./fidelity.json?v=__VERSION__', import.meta.url);
 
+// The code editor and the exercises.
+const editor = new URL('./code-editor.js?v=__VERSION__', import.meta.url);
+const exercises = new URL('./exercises.json?v=__VERSION__', import.meta.url);
+
 // The page as one file, made when somebody asks for it.
 const onefile = new URL('./onefile.js?v=__VERSION__', import.meta.url);
 globalThis.netsplitPage = async (...contents) => (await import(onefile.href)).make(...contents);
 
 // Workers run the same file: this says where it is, and where the other files are.
 globalThis.netsplitProgram = Object.fromEntries(
-  Object.entries({ script, wasm, words, cards, glossary, fidelity, worker }).map(([name, address]) => [name, address.href]),
+  Object.entries({ script, wasm, interpreter, words, cards, glossary, fidelity, editor, exercises, worker }).map(([name, address]) => [name, address.href]),
 );
 
 // What is said before those words are there, by language.

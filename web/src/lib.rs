@@ -23,6 +23,7 @@
 //! | `playback`, `timeline` | Playing, seeking, and the lanes under the stage |
 //! | `stage`, `faults` | The cluster drawing and the fault injection tools |
 //! | `build` | The Build page: the map, the editor and the request traces of a design with several systems |
+//! | `code` | "Write your own node": the code editor, the exercises' goals and the nodes' console |
 //! | `monitoring`, `dashboard` | The Grafana-style panel and alerts, and the calls into them |
 //! | `setup` | The parameter panel |
 //! | `verdict`, `sheets` | The checker's results, and explanations of violations and partitions |
@@ -53,6 +54,7 @@ mod breakpoints;
 mod browser;
 mod build;
 mod charts;
+mod code;
 mod compare;
 mod dashboard;
 mod embed;
@@ -89,9 +91,7 @@ use netsplit_lab::i18n::text;
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
 
 use crate::app::App;
-use crate::build::entry::DESIGN_PART;
 use crate::loading::systems;
-use crate::navigation::request::OpenRequest;
 use crate::navigation::{remote, startup};
 use crate::workers::thread;
 
@@ -126,15 +126,13 @@ fn out_of_line<T>(work: impl FnOnce() -> T) -> T {
 
 fn load_systems_then_mount() {
     let (request, mode) = startup::initial_request();
-    // A design can be read only once its part has loaded. Then a second round loads its systems.
-    let awaits_designs = request == OpenRequest::AwaitsDesigns;
-    let required = if awaits_designs {
-        vec![DESIGN_PART]
-    } else {
-        systems::for_scenario(&startup::initial_scenario(&request, mode))
-    };
+    // A design or an exercise can be read only once its parts have loaded. Then a second round loads its systems.
+    let awaited = request.awaited_parts();
+    let is_waiting = awaited.is_some();
+    let required =
+        awaited.unwrap_or_else(|| systems::for_scenario(&startup::initial_scenario(&request, mode)));
     systems::load_all(&required, move |success| {
-        if success && awaits_designs {
+        if success && is_waiting {
             load_systems_then_mount();
         } else if success {
             mount();

@@ -13,6 +13,7 @@ use crate::branches::model::BranchMsg;
 use crate::breakpoints::model::BreakpointMsg;
 use crate::browser;
 use crate::build::model::BuildMsg;
+use crate::code::model::CodeMsg;
 use crate::compare::model::CompareMsg;
 use crate::dashboard::DashboardMsg;
 use crate::faults::tool::PALETTE;
@@ -102,6 +103,17 @@ impl App {
         }
         let tag = target.as_ref().map(Element::tag_name).unwrap_or_default();
         if !self.accepts_keys_from(target.as_ref()) {
+            return None;
+        }
+        if key == "Enter"
+            && (event.ctrl_key() || event.meta_key())
+            && self.code.is_some()
+            && self.ui.dialog.is_none()
+        {
+            return Some(KeyAction::Send(CodeMsg::Run.into()));
+        }
+        // The code editor uses every other key itself, including Escape.
+        if tag == "CODE-EDITOR" {
             return None;
         }
         let in_slider = target

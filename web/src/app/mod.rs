@@ -39,6 +39,7 @@ use self::timers::Timers;
 use crate::browser::{AnimationLoop, Listener, iframe};
 use crate::build::model::Editor;
 use crate::charts::model::ChartSettings;
+use crate::code::model::Workspace;
 use crate::compare::model::Comparison;
 use crate::embed::update::HostConnection;
 use crate::event_log::model::EventLog;
@@ -86,6 +87,8 @@ pub struct App {
     pub search: Option<Box<SearchSheet>>,
     /// The Build page, which exists while a design is open.
     pub build: Option<Box<Editor>>,
+    /// The "Write your own node" screen, which exists while the user's code is running.
+    pub code: Option<Box<Workspace>>,
     pub kubectl: KubectlState,
 
     /// The DOM elements that are accessed outside the virtual DOM.
@@ -151,6 +154,7 @@ impl Component for App {
             search: None,
             kubectl: KubectlState::default(),
             build: None,
+            code: None,
             refs: Refs::default(),
             surfaces: Surfaces::default(),
             focus: FocusState::default(),
@@ -272,7 +276,10 @@ impl App {
                     self.show_notes();
                 }
             }
-            OpenRequest::Empty | OpenRequest::Remote(_) | OpenRequest::AwaitsDesigns => {
+            OpenRequest::Empty
+            | OpenRequest::Remote(_)
+            | OpenRequest::AwaitsDesigns
+            | OpenRequest::AwaitsExercises => {
                 self.open_scenario(initial, PlayState::playing_if(autoplay));
             }
             OpenRequest::Invalid(bad_link) => {

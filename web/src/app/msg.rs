@@ -9,6 +9,7 @@ use crate::branches::model::BranchMsg;
 use crate::breakpoints::model::BreakpointMsg;
 use crate::build::model::BuildMsg;
 use crate::charts::model::ChartMsg;
+use crate::code::model::CodeMsg;
 use crate::compare::model::CompareMsg;
 use crate::dashboard::DashboardMsg;
 use crate::event_log::model::EventLogMsg;
@@ -59,6 +60,8 @@ pub enum Msg {
     Search(SearchMsg),
     /// An action on the Build page.
     Build(BuildMsg),
+    /// An action on the "Write your own node" screen.
+    Code(CodeMsg),
     Dashboard(DashboardMsg),
     Kubectl(KubectlMsg),
     Manifest(ManifestMsg),
@@ -120,6 +123,7 @@ impl_from_feature_msg! {
     Sweep: SweepMsg,
     Search: SearchMsg,
     Build: BuildMsg,
+    Code: CodeMsg,
     Dashboard: DashboardMsg,
     Kubectl: KubectlMsg,
     Manifest: ManifestMsg,

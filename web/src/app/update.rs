@@ -5,6 +5,7 @@ use super::msg::{BrowserMsg, Msg};
 use super::timers::{SAVE_DEBOUNCE_MS, Timer};
 use crate::browser;
 use crate::charts::model::ChartMsg;
+use crate::code::model::CodeMsg;
 use crate::navigation::request;
 use crate::playback::model::PlaybackMsg;
 use crate::shell::model::Toast;
@@ -15,6 +16,11 @@ impl App {
     /// Handles a message, unless it must wait for a system to load or the lesson forbids it. Returns whether
     /// the page needs to render.
     pub(super) fn update_guarded(&mut self, msg: Msg) -> bool {
+        if let Some(reason) = self.recording_refusal(&msg) {
+            self.stage.menu = None;
+            self.show_toast(Toast::notice(reason, 8000.0));
+            return true;
+        }
         if self.defer_until_loaded(&msg) {
             return false;
         }
@@ -36,6 +42,11 @@ impl App {
             Msg::Browser(BrowserMsg::KeyDown(event)) => self.on_key_down(&event),
             // Hovering over a chart does not affect the run.
             Msg::Charts(msg @ ChartMsg::SetReadout(_)) => self.charts.update(msg),
+            // Neither does typing code.
+            Msg::Code(msg @ CodeMsg::Edit { .. }) => {
+                self.update_code(msg);
+                true
+            }
             Msg::Browser(BrowserMsg::StageWheel(event)) => {
                 self.on_stage_wheel(&event);
                 false
@@ -107,6 +118,7 @@ impl App {
             Msg::Sweep(msg) => self.update_sweep(msg),
             Msg::Search(msg) => self.update_search(msg),
             Msg::Build(msg) => self.update_build(msg),
+            Msg::Code(msg) => self.update_code(msg),
             Msg::Dashboard(msg) => self.update_dashboard(msg),
             Msg::Lesson(msg) => self.update_lesson(&msg),
             Msg::Story(msg) => self.update_story(msg),

@@ -13,6 +13,7 @@ use yew::prelude::*;
 use super::App;
 use super::surfaces::SHORT_VIEWPORT_QUERY;
 use crate::build::entry::Region;
+use crate::code::entry::CodeRegion;
 use crate::compare::results::{self, ResultsLocation, comparison_results};
 use crate::compare::view::{
     RESULTS_BELOW_STAGES_QUERY, first_run_header, second_run_pane, shows_results_in_panel, shows_two_runs,
@@ -84,9 +85,12 @@ impl App {
                 }
             })
             .child(welcome.then(|| workbench_button(dispatch)));
+        let code_actions = self.view_code(CodeRegion::Actions);
         let header = match ui.mode {
-            Mode::Embed => out_of_line(|| embed_header(run, ui, dispatch)),
-            Mode::Workbench | Mode::Welcome | Mode::Story => top_bar(run, ui, dispatch),
+            Mode::Embed => out_of_line(|| embed_header(run, ui, code_actions, dispatch)),
+            Mode::Workbench | Mode::Welcome | Mode::Story => {
+                top_bar(run, ui, self.view_code(CodeRegion::Title), code_actions, dispatch)
+            }
         };
         let rail = self.view_rail();
         let body = el("div")
@@ -98,7 +102,7 @@ impl App {
             .child(self.view_main(layout))
             .child(if welcome { empty_side_panel() } else { out_of_line(|| self.view_side()) })
             .child(footer)
-            .child((!welcome).then(|| out_of_line(|| phone_nav(ui, dispatch))));
+            .child((!welcome).then(|| out_of_line(|| phone_nav(ui, self.rail_label(), dispatch))));
         el("div")
             .node_ref(&refs.root)
             // These attributes expose the state of the run to scripts, such as the browser tests.
@@ -139,6 +143,11 @@ impl App {
             .build()
     }
 
+    /// Returns the ids of the left column's label and icon.
+    fn rail_label(&self) -> (&'static str, &'static str) {
+        if self.code.is_some() { ("editor-name", "i-code") } else { ("label-setup", "i-sliders") }
+    }
+
     /// Builds the left column, which holds the lesson or the setup panel.
     fn view_rail(&self) -> El {
         let Self { run, ui, refs, dispatch, .. } = self;
@@ -152,9 +161,14 @@ impl App {
             let content = if ui.mode == Mode::Welcome {
                 pattern_tabs(&run.catalog, &run.scenario.system.pattern, dispatch)
             } else {
-                self.view_build(Region::Palette).unwrap_or_else(setup_panel)
+                self.view_build(Region::Palette)
+                    .or_else(|| self.view_code(CodeRegion::Editor))
+                    .unwrap_or_else(setup_panel)
             };
-            return el("aside").class(class).attr("aria-label", raw_message("label-setup")).child(content);
+            return el("aside")
+                .class(class)
+                .attr("aria-label", raw_message(self.rail_label().0))
+                .child(content);
         };
         let (unlocked_tools, _) = lesson::tools(&active_lesson.lesson, active_lesson.step_index);
         let required_settings = active_lesson.required_settings();
@@ -218,6 +232,7 @@ impl App {
                 (!welcome && !story_mode && ui.sheet.is_none()).then(|| operator_notices(run, ui, dispatch)),
             )
             .child(narrates.then(|| out_of_line(|| narration(run, snapshot, dispatch))))
+            .child(self.view_code(CodeRegion::Goals))
             .child(has_tools.then(|| out_of_line(|| fault_palette(run, ui, stage_state, dispatch))))
             .child((!welcome && !story_mode).then(|| self.view_kubectl()).flatten())
             .child(stages)
@@ -232,6 +247,7 @@ impl App {
             )
             .child(ui.sheet.map(sheet))
             .child(ui.shows_diagram().then(|| out_of_line(|| diagram_view(&self.diagram, refs, dispatch))))
+            .child(self.view_code(CodeRegion::Console))
             .child(match &ui.lesson {
                 Some(active_lesson) => out_of_line(|| goal_tracker(run, active_lesson, dispatch)),
                 None if welcome => fragment(),
@@ -264,8 +280,10 @@ impl App {
             Tab::Events => event_log_panel(run, &self.event_log, refs, dispatch),
             Tab::SpaceTime => causes_panel(run, &self.diagram, dispatch),
         };
-        let can_add = ui.options.editable && ui.lesson.is_none() && !run.frame.nodes.is_empty();
+        let can_add =
+            ui.options.editable && self.code.is_none() && ui.lesson.is_none() && !run.frame.nodes.is_empty();
         side_panel(run, ui, dispatch, body)
+            .child(self.view_code(CodeRegion::SideClose))
             .child(self.view_dashboard(Slot::Side))
             .child(add_prometheus_button(&run.scenario, dispatch).filter(|_| can_add))
     }
@@ -292,7 +310,11 @@ impl App {
             (mode == Mode::Story, "story"),
             (ui.narrates(&self.run), "narrated"),
             (single_line, "oneline"),
-            (mode != Mode::Welcome && (single_line || browser::media_matches(SHORT_VIEWPORT_QUERY)), "flat"),
+            (
+                mode != Mode::Welcome
+                    && (single_line || self.code.is_some() || browser::media_matches(SHORT_VIEWPORT_QUERY)),
+                "flat",
+            ),
             (!ui.options.show_controls, "bare"),
             (!ui.options.editable, "fixed"),
             (ui.is_drawer_open(Drawer::Faults), "tools"),
@@ -306,6 +328,7 @@ impl App {
             (ui.lesson.as_ref().is_some_and(|active_lesson| active_lesson.is_step_complete()), "solved"),
             (ui.sheet.is_some(), "sheeted"),
             (self.build.is_some(), "design"),
+            (self.code.is_some(), self.code.as_ref().map_or("", |workspace| workspace.root_classes())),
             (self.build.as_ref().is_some_and(|editor| editor.is_tracing()), "tracing"),
             (matches!(ui.sheet, Some(Sheet::Cap(_) | Sheet::Sweep)), "costs"),
             (ui.shows_diagram(), "times"),

@@ -159,6 +159,8 @@ fn latency_chart(results: &ComparisonResults) -> El {
         return el("div").class("chart").child(svg);
     }
 
+    // If every latency is zero, there is no smallest positive one.
+    let min_ms = if max_ms > 0.0 { min_ms } else { 1.0 };
     let ticks = scale::log_ticks(min_ms, max_ms.max(min_ms * 1.01));
     let (axis_min, axis_max) = (ticks[0], ticks[ticks.len() - 1]);
     let x = |ms: f64| {

@@ -133,9 +133,10 @@ impl App {
                     .map(|LinkProblem { path, message }| format!("\n{path}: {message}"));
                 Err(lines.fold(summary, |error, line| error + &line))
             }
-            OpenRequest::Empty | OpenRequest::Remote(_) | OpenRequest::AwaitsDesigns => {
-                Err("there is no scenario in this link".to_owned())
-            }
+            OpenRequest::Empty
+            | OpenRequest::Remote(_)
+            | OpenRequest::AwaitsDesigns
+            | OpenRequest::AwaitsExercises => Err("there is no scenario in this link".to_owned()),
         }
     }
 

@@ -14,7 +14,7 @@ use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
 /// Builds the header with the title, the drawer buttons and the link to the full app.
-pub fn embed_header(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
+pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback<Msg>) -> El {
     let toggle = |drawer: Drawer, icon_id: &str, label: &'static str| {
         el("button")
             .class("btn sm")
@@ -54,6 +54,7 @@ pub fn embed_header(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
             return_button(run, "btn sm line", dispatch)
                 .or_else(|| ui.offers_search().then(|| search_button("btn sm find-open", dispatch))),
         )
+        .child(actions)
         .child(panel)
         .child(faults)
         // Work in the full app would not count toward the progress that the host page keeps.

@@ -9,6 +9,8 @@ use crate::app::msg::{BrowserMsg, Msg};
 use crate::app::timers::Timer;
 use crate::browser;
 use crate::build::entry::DESIGN_PART;
+use crate::code::entry::exercise_parts;
+use crate::code::model::CodeMsg;
 use crate::compare::difference::{self, Difference};
 use crate::compare::model::CompareMsg;
 use crate::dashboard::MONITORING_PARTS;
@@ -72,6 +74,10 @@ impl App {
                 Ok(HostCommand::Open(request)) => systems_for_request(&request),
                 _ => Vec::new(),
             },
+            // All workloads need the same parts.
+            Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_recording() => {
+                systems::for_algorithm("code", "code_echo")
+            }
             Msg::Browser(BrowserMsg::FileChosen(file)) if file.awaits_designs() => vec![DESIGN_PART],
             Msg::Browser(BrowserMsg::FileChosen(file)) => file.scenario().map_or_else(
                 |_| Vec::new(),
@@ -93,6 +99,7 @@ impl App {
                 let scenario = self.run.session.as_ref().and_then(|session| msg.scenario(session));
                 scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
             }
+            Msg::Code(CodeMsg::OpenFile(_) | CodeMsg::OpenTask(_) | CodeMsg::Reset) => exercise_parts(),
             Msg::Dashboard(_) => MONITORING_PARTS.to_vec(),
             Msg::Manifest(_) => vec![MANIFEST_PART],
             Msg::Search(_) => vec![SEARCH_PART],
@@ -136,11 +143,7 @@ impl App {
 }
 
 fn systems_for_request(request: &OpenRequest) -> Vec<&'static str> {
-    let scenario = match request {
-        OpenRequest::Scenario(scenario) => scenario,
-        OpenRequest::AwaitsDesigns => return vec![DESIGN_PART],
-        _ => return Vec::new(),
-    };
+    let OpenRequest::Scenario(scenario) = request else { return request.awaited_parts().unwrap_or_default() };
     match resume_lesson(scenario) {
         Some(active_lesson) => systems::for_scenario(&active_lesson.first_scenario()),
         None => systems::for_scenario(scenario),

@@ -9,7 +9,8 @@ use netsplit_lab::scenario::{
 };
 use netsplit_lab::{default_scenario, gallery};
 
-use crate::build::entry::{BUILD_FRAGMENT, EMPTY_DESIGN};
+use crate::build::entry::{BUILD_FRAGMENT, DESIGN_PART, EMPTY_DESIGN};
+use crate::code;
 use crate::lesson::result::link::attach_result;
 use crate::loading::systems::awaits_designs;
 
@@ -26,7 +27,20 @@ pub enum OpenRequest {
     Remote(String),
     /// A design, which cannot be read until the code for designs has loaded.
     AwaitsDesigns,
+    /// An exercise, which cannot be opened until the exercises and the code screen have loaded.
+    AwaitsExercises,
     Invalid(BadLink),
+}
+
+impl OpenRequest {
+    /// Returns the parts that must load before the request can be read, if it is waiting for any.
+    pub fn awaited_parts(&self) -> Option<Vec<&'static str>> {
+        match self {
+            Self::AwaitsDesigns => Some(vec![DESIGN_PART]),
+            Self::AwaitsExercises => Some(code::entry::exercise_parts()),
+            _ => None,
+        }
+    }
 }
 
 /// A translated explanation of why a link cannot be opened.
@@ -66,6 +80,9 @@ pub fn has_guided_steps(scenario: &Scenario) -> bool {
 pub fn from_url(suffix: &str) -> OpenRequest {
     if suffix.ends_with(BUILD_FRAGMENT) {
         return from_json(EMPTY_DESIGN, BUILD_FRAGMENT);
+    }
+    if let Some(request) = code::entry::request_from_url(suffix) {
+        return request;
     }
     match url_params::target(suffix) {
         UrlTarget::Nothing => OpenRequest::Empty,
@@ -118,6 +135,9 @@ pub fn from_gallery(id: &str) -> OpenRequest {
 
 /// Parses a scenario file. `name` identifies it in error messages.
 pub fn from_json(text: &str, name: &str) -> OpenRequest {
+    if let Some(request) = code::entry::request_from_json(text) {
+        return request;
+    }
     if awaits_designs(text) {
         return OpenRequest::AwaitsDesigns;
     }

@@ -8,6 +8,7 @@ use super::request::{self, OpenRequest};
 use crate::app::App;
 use crate::browser;
 use crate::build::entry::BUILD_FRAGMENT;
+use crate::code::entry::is_exercise_url;
 use crate::pages::route::Route;
 use crate::shell::mode::Mode;
 use crate::shell::model::Dialog;
@@ -41,7 +42,7 @@ impl App {
         if matches!(self.ui.dialog, Some(Dialog::Page(_))) {
             self.set_dialog(None);
         }
-        let suffix = browser::url_suffix();
+        let (suffix, fragment) = (browser::url_suffix(), browser::url_fragment());
         let has_saved_run = self.restore_from_history();
         if has_saved_run {
             browser::set_run_url_suffix(&suffix);
@@ -54,9 +55,11 @@ impl App {
                 }
                 other => self.open_request(other, &suffix),
             }
-            // Opening a scenario clears the URL. Put back the Build page's address, or a gallery id that opened.
+            // Opening a scenario clears the URL. Put back the address of the Build page, exercise or gallery scenario.
             if suffix.ends_with(BUILD_FRAGMENT) {
                 browser::replace_run_url(BUILD_FRAGMENT);
+            } else if is_exercise_url(&suffix) && self.ui.dialog.is_none() {
+                browser::replace_run_url(&fragment);
             } else if let (UrlTarget::Gallery(id), None) = (url_params::target(&suffix), &self.ui.dialog) {
                 browser::set_scenario_url(&id);
             }

@@ -55,6 +55,8 @@ impl App {
                     browser::push_run_url();
                 }
                 self.open_request(OpenRequest::Scenario(scenario), file.link().unwrap_or_default());
+                // A recording opens at its end, where its verdict is known.
+                self.restore_cursor(file.is_recording().then_some(self.run.scenario.duration.0));
             }
             Err(error) => self.set_dialog(Some(Dialog::BadFile(Rc::new(error)))),
         }

@@ -10,6 +10,7 @@ use super::glossary::Glossary;
 use super::route::Route;
 use crate::browser;
 use crate::build::entry::BUILD_FRAGMENT;
+use crate::code::entry::CODE_FRAGMENT;
 use crate::language::view::language_picker;
 use crate::widgets::icons::icon;
 
@@ -51,6 +52,7 @@ pub fn PageLayout(props: &Props) -> Html {
                         {nav_label("i-left", "pages-back")}
                     </button>
                     {nav_link(BUILD_FRAGMENT, false, nav_label("i-service", "build-name"))}
+                    {nav_link(CODE_FRAGMENT, false, nav_label("i-code", "editor-name"))}
                     {nav_link("#course", is_course, nav_label("i-book", "pages-course"))}
                     {nav_link("#gallery", is_gallery, nav_label("i-gallery", "pages-gallery"))}
                     {nav_link("#glossary", !is_course && !is_gallery, nav_label("i-list", "pages-glossary"))}

@@ -90,6 +90,8 @@ fn state_message_id(run: &Run, session: &Session) -> &'static str {
         "state-playing"
     } else if run.breakpoints.hit.is_some_and(|hit| hit.time == now) {
         "state-breakpoint"
+    } else if session.is_at_crash() {
+        "editor-paused-on-error"
     } else if session.finished() {
         "state-end"
     } else if now == 0 {

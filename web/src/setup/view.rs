@@ -49,6 +49,8 @@ pub fn pattern_icon(pattern: &str) -> &'static str {
 /// The network and workload parameters that are always visible. The others are collapsed under "More".
 const MAIN_NETWORK_PARAMS: [&str; 2] = ["latency", "loss"];
 const MAIN_WORKLOAD_PARAMS: [&str; 6] = ["clients", "mode", "rate", "think", "read_share", "skew"];
+/// The workload parameters that apply to the clients of the user's code.
+const CODE_WORKLOAD_PARAMS: [&str; 2] = ["clients", "rate"];
 
 /// The state that the panel's controls are rendered from.
 struct SetupPanel<'a> {
@@ -128,6 +130,21 @@ pub fn setup_panel(
     let about_button = about_button
         .emit_on_click(dispatch, ShellMsg::SetDialog(Some(Dialog::AboutModel)))
         .child(raw_message("fidelity-title"));
+    if system.runs_code() {
+        let controls =
+            catalog.workload.iter().filter(|decl| CODE_WORKLOAD_PARAMS.contains(&decl.id.as_str()));
+        let workload = el("section")
+            .class("sec")
+            .child(el("h2").child(raw_message("rail-workload")))
+            .children(controls.map(|decl| panel.setting_control(Section::Workload, decl)));
+        let scroll = el("div")
+            .class("scroll")
+            .child(algorithm.map(|algorithm| panel.cluster_section(algorithm)))
+            .child(workload)
+            .child(panel.network_section())
+            .child(el("div").class("sec").child(about_button));
+        return fragment().child(scroll).child(seed_row(props));
+    }
     let header = el("div").class("sec").child(panel.algorithm_picker()).child(about_button);
     // Some systems have no clients, so the workload does not apply to them.
     let workload = has_clients.then(|| {

@@ -10,13 +10,14 @@ use super::mode::Mode;
 use super::model::{Dialog, Drawer, ShellMsg, Ui};
 use crate::app::msg::Msg;
 use crate::build::entry::BUILD_FRAGMENT;
+use crate::code::entry::CODE_FRAGMENT;
 use crate::language::view::language_picker;
 use crate::open_file::view::open_file_button;
 use crate::run::model::Run;
 use crate::search::entry::search_button;
 use crate::search::watch::return_button;
 use crate::setup::params;
-use crate::widgets::dom::{El, el};
+use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
 /// Counts the clients on the stage. This can differ from the workload's setting, which some systems ignore.
@@ -47,6 +48,8 @@ pub fn run_title(run: &Run) -> RunTitle {
     let servers = match algorithm {
         // In Kubernetes, "node" means a worker, and not a process of the control plane.
         Some(algorithm) if algorithm.id == KUBERNETES => algorithm.node_count(scenario).into(),
+        // Services such as lin-kv do not run the user's code.
+        Some(algorithm) if scenario.system.runs_code() => algorithm.node_count(scenario).into(),
         _ => server_count(&run.frame).saturating_sub(monitors.count() as u64),
     };
     let mut subtitle = format!("{name}, {}", translate_count("count-nodes", servers));
@@ -83,8 +86,8 @@ pub fn run_title(run: &Run) -> RunTitle {
     RunTitle { title, subtitle }
 }
 
-/// Renders the top bar.
-pub fn top_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
+/// Renders the top bar. A screen can bring its own `heading`, and `actions` that come before the usual ones.
+pub fn top_bar(run: &Run, ui: &Ui, heading: Option<El>, actions: Option<El>, dispatch: &Callback<Msg>) -> El {
     let RunTitle { title, subtitle } = run_title(run);
     let brand = el("a")
         .class("brand")
@@ -119,6 +122,7 @@ pub fn top_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         if story_mode { ("i-sliders", "first-workbench") } else { ("i-play", "story-name") };
     let nav = el("nav")
         .attr("aria-label", raw_message("top-nav"))
+        .child(actions)
         .child(return_button(run, "btn line find-back", dispatch))
         .child(
             (ui.mode == Mode::Workbench && ui.offers_search())
@@ -134,6 +138,14 @@ pub fn top_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
                 .attr("href", BUILD_FRAGMENT)
                 .child(icon("i-service", ""))
                 .child(label("build-name"))
+        }))
+        .child((!run.scenario.system.runs_code()).then(|| {
+            el("a")
+                .class("btn")
+                .attr("href", CODE_FRAGMENT)
+                .attr("title", raw_message("editor-title"))
+                .child(icon("i-code", ""))
+                .child(label("editor-name"))
         }))
         .child(course_link)
         .child(gallery_link.child(icon("i-gallery", "")).child(label("pages-gallery")))
@@ -161,10 +173,10 @@ pub fn top_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         .child(help_button.attr("aria-label", raw_message("top-help")).child(icon("i-help", "")))
         .child(drawer_button(Drawer::Setup, "i-sliders", "label-setup"))
         .child(drawer_button(Drawer::Analysis, "i-chart", "top-panels"));
-    let heading = el("h1").attr("title", &title).child(title);
-    el("header")
-        .class("top")
-        .child(brand)
-        .child(el("div").class("title").child(heading).child(el("span").class("sub").child(subtitle)))
-        .child(nav)
+    let heading = heading.unwrap_or_else(|| {
+        fragment()
+            .child(el("h1").attr("title", &title).child(title))
+            .child(el("span").class("sub").child(subtitle))
+    });
+    el("header").class("top").child(brand).child(el("div").class("title").child(heading)).child(nav)
 }

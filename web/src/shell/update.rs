@@ -30,7 +30,7 @@ impl App {
             ShellMsg::SelectTab(tab) => {
                 self.ui.tab = tab;
                 self.diagram.needs_redraw = true;
-                if self.run.is_comparing() && !self.is_compact() {
+                if (self.run.is_comparing() || self.code.is_some()) && !self.is_compact() {
                     self.ui.drawer = Drawer::Analysis;
                 }
                 self.reveal_selected_event();

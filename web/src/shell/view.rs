@@ -72,7 +72,11 @@ pub fn toast_view(ui: &Ui, dispatch: &Callback<Msg>) -> El {
 }
 
 /// Renders the bottom navigation bar for phones.
-pub fn phone_nav(ui: &Ui, dispatch: &Callback<Msg>) -> El {
+pub fn phone_nav(
+    ui: &Ui,
+    (rail_label_id, rail_icon): (&'static str, &'static str),
+    dispatch: &Callback<Msg>,
+) -> El {
     let (drawer, tab) = (ui.drawer, ui.tab);
     let analysis_open = drawer == Drawer::Analysis;
     let open_tab = |tab: Tab| {
@@ -97,7 +101,7 @@ pub fn phone_nav(ui: &Ui, dispatch: &Callback<Msg>) -> El {
                 .emit_on_click(dispatch, ShellMsg::ToggleDrawer(Drawer::Closed)),
         )
         .child(
-            nav_button("label-setup", "i-sliders", drawer == Drawer::Setup)
+            nav_button(rail_label_id, rail_icon, drawer == Drawer::Setup)
                 .emit_on_click(dispatch, ShellMsg::ToggleDrawer(Drawer::Setup)),
         )
         .child(

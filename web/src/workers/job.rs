@@ -1,6 +1,7 @@
 //! The two halves of a job, which exchange strings. The [`Job`] hands out requests and collects the replies,
 //! and each worker has a [`Runner`] that executes one request at a time.
 
+use crate::code::entry::new_goal_runner;
 use crate::search::entry::new_search_runner;
 use crate::sweep::runner::new_sweep_runner;
 
@@ -27,6 +28,7 @@ pub trait Runner {
 /// The names of the kinds of runner.
 pub const SWEEP_RUNNER: &str = "sweep";
 pub const SEARCH_RUNNER: &str = "search";
+pub const GOAL_RUNNER: &str = "goals";
 
 /// Describes a runner: its kind, the WebAssembly parts that it needs, and the data that all requests share.
 pub fn runner_setup(kind: &str, parts: &[&str], data: &str) -> String {
@@ -44,6 +46,7 @@ pub fn new_runner(setup: &str) -> Option<Box<dyn Runner>> {
     match (lines.next()?, lines.nth(1)?) {
         (SWEEP_RUNNER, data) => new_sweep_runner(data),
         (SEARCH_RUNNER, data) => new_search_runner(data),
+        (GOAL_RUNNER, _) => Some(new_goal_runner()),
         _ => None,
     }
 }

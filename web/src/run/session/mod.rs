@@ -135,7 +135,9 @@ impl Session {
         let latency = distributions::typical_value(&scenario.network.latency);
         // User-written code can take arbitrarily long to reach the cursor.
         let deferred_cursor = experiment.saved_cursor().filter(|_| scenario.system.runs_code());
-        if deferred_cursor.is_none() {
+        // It also gets no warm-up, because playback must be able to pause at its first error.
+        let skips_warm_up = scenario.system.runs_code() && scenario.moments.is_empty();
+        if deferred_cursor.is_none() && !skips_warm_up {
             experiment.seek_to_opening();
         }
         let hash_mismatch = deferred_cursor.is_none() && experiment.matches_saved_hash() == Some(false);

@@ -11,6 +11,7 @@ use netsplit_lab::{Experiment, Grade};
 
 use super::Session;
 use super::panels::ViolationKind;
+use crate::code::entry::crash_since;
 use crate::story::lookahead::WaitCondition;
 
 /// The checker's step budget per animation frame.
@@ -99,6 +100,24 @@ impl Session {
             self.cancel_seek();
         }
         self.condition_met_at = met_at;
+    }
+
+    /// Pauses at a crash of the user's code after this event, unless a story is being told. Returns whether it did.
+    pub(super) fn pause_at_crash(&mut self, event: u64) -> bool {
+        let Some(crash) = crash_since(self.experiment(), event).filter(|_| !self.narration.is_visible) else {
+            return false;
+        };
+        self.go_to_event(crash.event, crash.time);
+        self.crash_event = Some(crash.event);
+        // The crash also violates an invariant, which must not pause playback again.
+        self.reported_kinds.push(crash.invariant);
+        self.stop_message = Some(translate("stop-here", &[("what", crash.description)]));
+        true
+    }
+
+    /// Returns whether the cursor is at the crash that last paused playback.
+    pub fn is_at_crash(&self) -> bool {
+        self.crash_event == Some(self.event_count())
     }
 
     /// Advances the checker, and pauses playback at the first violation of each finding id in either run.

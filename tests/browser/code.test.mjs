@@ -1,0 +1,193 @@
+// "Write your own node": the editor, the goals, the console, and never losing the user's code.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { axe } from './axe.mjs';
+import { linkTo } from './links.mjs';
+import { fileChooser, ready, shot, suite, workersEnded } from './support.mjs';
+
+const site = suite();
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+const ECHO = '?exercise=echo&autoplay=0';
+const SOLUTION = 'node.on("echo", (message) => node.reply(message, { echo: message.body.echo }));';
+const MARKUP = '<img src=x>';
+
+/** A program that logs in one file, and throws in another on its second request. */
+const CRASHING = {
+  main: 'main.js',
+  files: {
+    'main.js': `const count = require('./count.js');
+node.on('echo', (message) => {
+  console.log('${MARKUP}');
+  count();
+  node.reply(message, { echo: message.body.echo });
+});`,
+    'count.js': `let calls = 0;\nmodule.exports = () => {\n  if (++calls === 2) throw new Error('${MARKUP}');\n};`,
+  },
+};
+
+const linkWith = (code) => linkTo({
+  version: 1,
+  duration: '5s',
+  system: { pattern: 'code', algorithm: 'code_echo', nodes: 2, code },
+  workload: { clients: 2, rate: 20 },
+  view: { story: 'exercise-echo' },
+});
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const editor = (page) => page.locator('.cm-content');
+const source = (page) => page.locator('code-editor').evaluate((element) => element.value);
+const shows = (page, text) => editor(page).filter({ hasText: text }).waitFor();
+const time = async (page) => Number(await page.locator('[data-time]').getAttribute('data-time'));
+const noViolations = async (page) => assert.deepEqual(
+  (await axe(page)).map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`), []);
+
+async function write(page, text) {
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(text);
+  await page.waitForFunction((text) => document.querySelector('code-editor').dataset.text === text, text);
+}
+
+async function download(page, name) {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+  return [file.suggestedFilename(), readFileSync(await file.path(), 'utf8')];
+}
+
+async function openFile(page, name, text) {
+  const chooser = await fileChooser(page, () => page.locator('.code-files [data-open-file]').click());
+  await chooser.setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+}
+
+test('a student fails the first exercise, solves it and hands it in', async () => {
+  const { page, errors } = await site.open('#course');
+  const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name).join());
+  assert.doesNotMatch(loaded, /code-editor|exercises\.json/);
+  await page.locator('.course').getByRole('link', { name: 'Write your own node' }).click();
+  await page.getByRole('button', { name: /^Show hint 1/ }).click();
+  await page.getByRole('button', { name: /^Show hint 2/ }).waitFor();
+  assert.equal(await page.locator('.code-hints li').count(), 1);
+
+  await button(page, 'Run').click();
+  await button(page, 'Go to the failure').click();
+  assert.match(await page.locator('.code-status').innerText(), /shown below.*Hello!/s);
+  await noViolations(page);
+
+  await write(page, SOLUTION);
+  await page.keyboard.press('Control+Enter');
+  await page.getByText('Your code meets every goal.').waitFor();
+  await workersEnded(page);
+  assert.deepEqual(await download(page, 'Download'), ['echo.js', SOLUTION]);
+  assert.match((await download(page, 'Export for Maelstrom'))[1], /^#!.*message\.body\.echo/s);
+
+  await button(page, 'Next exercise').click();
+  await page.getByRole('tab', { name: 'unique-ids.js' }).waitFor();
+  assert.match(await page.locator('.title option').first().textContent(), /solved/);
+  await page.goBack();
+  await shows(page, SOLUTION);
+  errors.none();
+});
+
+test('an exception pauses playback at its line, and console lines lead to their moment and source', async () => {
+  const { page, errors } = await site.open(linkWith(CRASHING), { colorScheme: 'dark' });
+  await page.getByText('paused on an error').waitFor();
+  assert.match(await page.locator('.cm-crash-line').innerText(), /throw new Error/);
+  assert.match(await page.locator('.cm-crash').innerText(), /Error: <img src=x>\s+n\d crashed at .*"type":"echo"/s);
+  assert.equal(await page.locator('#app img').count(), 0);
+  await noViolations(page);
+  await shot(page, 'code-exception');
+
+  const crashTime = await time(page);
+  await page.getByRole('button', { name: /^n\d 1 error$/ }).click();
+  const lines = page.locator('.code-lines li');
+  await lines.first().getByText(MARKUP).click();
+  await page.locator('.cm-crash').waitFor({ state: 'detached' });
+  assert.ok(await time(page) < crashTime);
+  assert.equal(await lines.count(), 3, 'the later lines stay, so that the user can jump forward again');
+  await button(lines.first(), 'main.js:3').click();
+  await page.locator('.cm-activeLine', { hasText: 'console.log' }).waitFor();
+
+  await button(page, 'Analysis').click();
+  await page.getByRole('tab', { name: 'Space-time' }).click();
+  await page.locator('.code-side-close').click();
+  await button(page, 'Faults').click();
+  await page.locator('[data-tool=crash]').waitFor();
+  // Every latency is zero here, which a logarithmic axis must survive.
+  await button(page, 'Compare').click();
+  await page.locator('.app.two').waitFor();
+  errors.none();
+});
+
+test('typing completes the API, triggers no shortcuts and does not trap the keyboard', async () => {
+  const { page, errors } = await site.open(ECHO);
+  await write(page, 'x');
+  await page.keyboard.type(' / a ? node.disk.s');
+  await page.getByRole('option', { name: /^sync/ }).waitFor();
+  assert.equal(await source(page), 'x / a ? node.disk.s');
+  assert.equal(await page.locator('.dlg, .pages, .presenting, [data-playing=true]').count(), 0);
+  // The first Escape closes the completions.
+  for (const key of ['Escape', 'Escape', 'Tab']) await page.keyboard.press(key);
+  await page.locator('.code-files :focus').waitFor();
+  errors.none();
+});
+
+test('saved code survives a reload, Reset, a link and another tab', async () => {
+  const { page, context, errors } = await site.open(ECHO);
+  await write(page, 'mine is unfinished');
+  await page.reload();
+  await shows(page, 'mine is unfinished');
+  await button(page, 'Reset').click();
+  await shows(page, 'Hello!');
+  await button(page, 'Previous version').click();
+  await shows(page, 'mine is unfinished');
+
+  const other = await context.newPage();
+  await other.goto(site.server.url + linkWith('// theirs'));
+  await shows(other, '// theirs');
+  await write(other, '// theirs, edited');
+  await button(other, 'Load my saved code').click();
+  await shows(other, 'mine is unfinished');
+  await write(other, '// second tab');
+  await other.close();
+
+  await write(page, '// first tab');
+  await page.getByText('Another tab has saved different code').waitFor();
+  await button(page, 'Save this instead').click();
+  await button(page, 'Previous version').click();
+  await shows(page, '// second tab');
+  errors.none();
+});
+
+test("a lecturer's exercise and a script open from files", async () => {
+  const { page, errors } = await site.open(ECHO);
+  const exercise = JSON.parse(readFileSync(new URL('../../crates/lab/exercises/echo.json', import.meta.url), 'utf8'));
+  const homework = { ...exercise, id: 'week-1', title: MARKUP, starter: '// Start here' };
+  await openFile(page, 'week-1.json', JSON.stringify({ ...homework, goals: 3 }));
+  await page.getByRole('alertdialog').filter({ hasText: 'goals' }).waitFor();
+  await page.keyboard.press('Escape');
+  await openFile(page, 'week-1.json', JSON.stringify(homework));
+  await page.getByRole('heading', { name: MARKUP }).waitFor();
+  await page.reload();
+  await shows(page, '// Start here');
+  await page.locator('.code-status').waitFor();
+  await openFile(page, 'answer.js', SOLUTION);
+  await page.getByText('Your code meets every goal.').waitFor();
+  errors.none();
+});
+
+test('a phone without CodeMirror, storage or workers can still solve an exercise', async () => {
+  const { page, errors } = await site.page(PHONE);
+  await page.route('**/code-editor.js*', (route) => route.abort());
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); };
+    delete globalThis.Worker;
+  });
+  await page.goto(site.server.url + ECHO);
+  await ready(page);
+  await page.locator('textarea.code-source').fill(SOLUTION);
+  await page.getByText('Your code could not be saved').waitFor();
+  await button(page, 'Run').click();
+  await page.getByText('Your code meets every goal.').waitFor();
+  await noViolations(page);
+  errors.none(/code-editor\.js/);
+});

@@ -1,0 +1,22 @@
+// Bundles the editor into one script, and prints it. crates/xtask/src/editor.rs runs this.
+
+import { readFileSync } from 'node:fs';
+import { stdout } from 'node:process';
+import { fileURLToPath } from 'node:url';
+import { buildSync } from 'esbuild';
+
+const read = (/** @type {string} */ path) => readFileSync(new URL(path, import.meta.url), 'utf8');
+const declarations = read('../../crates/interpreter/node.d.ts');
+
+const { outputFiles } = buildSync({
+  stdin: {
+    contents: `import { defineEditor } from './element.js'; defineEditor(${JSON.stringify(declarations)});`,
+    resolveDir: fileURLToPath(new URL('.', import.meta.url)),
+  },
+  banner: { js: `/*! Includes CodeMirror and Lezer.\n\n${read('node_modules/@codemirror/view/LICENSE')}*/` },
+  bundle: true,
+  minify: true,
+  target: 'es2022',
+  write: false,
+});
+stdout.write(outputFiles[0].text);

@@ -1,0 +1,173 @@
+//! The console with the nodes' output, and the descriptions of their crashes.
+
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::present::code::{CodeCrash, ConsoleLine, Level, Location};
+use netsplit_lab::{Experiment, NodeFrame};
+
+use super::entry::CrashStop;
+use super::header::tool_toggles;
+use super::model::CodeMsg;
+use super::screen::Screen;
+use crate::setup::params::algorithm_of;
+use crate::util::format;
+use crate::widgets::controls::option;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
+
+/// The number of nodes that get a filter button. The others are in a dropdown.
+const NODE_BUTTONS: usize = 4;
+/// The most characters of a message that a crash's description quotes.
+const MAX_CAUSE_CHARS: usize = 600;
+
+/// See [`super::entry::crash_since`].
+pub fn crash_since(experiment: &Experiment, event: u64) -> Option<CrashStop> {
+    let crashes = experiment.crashes();
+    let is_repetition = |crash: &CodeCrash| {
+        let mut earlier = crashes.iter().take_while(|other| other.event < crash.event);
+        earlier.any(|other| (&other.location, &other.message) == (&crash.location, &crash.message))
+    };
+    let crash = crashes.iter().find(|crash| crash.event > event && !is_repetition(crash))?;
+    let description = format!("{}: {}", crash.node_name, crash.message);
+    // The node goes down in the event after the one in which its program failed.
+    Some(CrashStop { event: crash.event + 1, time: crash.time, invariant: crash.id, description })
+}
+
+/// Says which node crashed, and when.
+pub fn crash_context(crash: &CodeCrash) -> String {
+    let text_id = if crash.cause.is_some() { "editor-crash-on-message" } else { "editor-crash" };
+    translate(text_id, &[("node", crash.node_name.clone()), ("time", format::time(crash.time))])
+}
+
+/// Returns the message that the node was handling, shortened if it is long.
+pub fn crash_cause(crash: &CodeCrash) -> Option<String> {
+    let cause = crash.cause.as_ref()?;
+    let cut = cause.char_indices().nth(MAX_CAUSE_CHARS);
+    Some(cut.map_or_else(|| cause.clone(), |(end, _)| format!("{}…", &cause[..end])))
+}
+
+/// Describes a crash that the editor cannot show at its line.
+pub fn crash_card(screen: &Screen<'_>, crash: &CodeCrash) -> El {
+    el("div")
+        .class("code-crash")
+        .attr("tabindex", "0")
+        .child(el("strong").child(&crash.message))
+        .child(el("span").child(crash_context(crash)))
+        .child(crash_cause(crash).map(|cause| el("code").child(cause)))
+        .child(source_link(screen, crash.location.as_ref()))
+}
+
+fn source_link(screen: &Screen<'_>, location: Option<&Location>) -> Option<El> {
+    let (file, line) = (location?.file.to_string(), location?.line);
+    let files = &screen.workspace.draft.as_ref()?.code().files;
+    let label = if files.len() > 1 {
+        format!("{file}:{line}")
+    } else {
+        translate("editor-line", &[("line", line.to_string())])
+    };
+    files.contains_key(&file).then(|| screen.button("link", CodeMsg::RevealLine { file, line }).child(label))
+}
+
+pub fn console_view(screen: &Screen<'_>) -> El {
+    let workspace = screen.workspace;
+    let is_open = workspace.layout.shows_console;
+    let toggle = screen
+        .button("btn sm", CodeMsg::ToggleConsole)
+        .attr("aria-expanded", is_open)
+        .child(raw_message("editor-console"))
+        .child(icon(if is_open { "i-down" } else { "i-up" }, "i16"));
+    let hint = if is_open && !workspace.lines.is_empty() { raw_message("editor-console-hint") } else { "" };
+    let header = el("header")
+        .child(el("h2").child(toggle))
+        .child(node_filters(screen))
+        .child(el("span").class("muted").child(el("span").child(hint)))
+        .child(workspace.draft.is_some().then(|| tool_toggles(screen)));
+    el("section")
+        .class("code-console")
+        .attr("aria-label", raw_message("editor-console"))
+        .child(header)
+        .child(is_open.then(|| line_list(screen)))
+}
+
+fn node_filters(screen: &Screen<'_>) -> El {
+    let Screen { workspace, run, dispatch, .. } = *screen;
+    let selected = workspace.layout.console_node;
+    let count =
+        algorithm_of(&run.catalog, &run.scenario).map_or(0, |algorithm| algorithm.node_count(&run.scenario));
+    let servers = || run.frame.nodes.iter().take(count as usize);
+    // The selected node and the latest one to crash always get a button.
+    let mut featured: Vec<u32> = Vec::new();
+    for node in selected.into_iter().chain(workspace.crashes.last().map(|crash| crash.node)).chain(0..count) {
+        if !featured.contains(&node) && (featured.len() < NODE_BUTTONS || count as usize == NODE_BUTTONS + 1)
+        {
+            featured.push(node);
+        }
+    }
+    let errors = |node: &NodeFrame| {
+        let count = workspace.crashes.iter().filter(|crash| crash.node == node.id).count() as u64;
+        (count > 0).then(|| translate_count("editor-errors", count))
+    };
+    let chip =
+        |node| screen.button("chip", CodeMsg::FilterConsole(node)).attr("aria-pressed", node == selected);
+    let node_chip = |node: &NodeFrame| {
+        let errors = errors(node).map(|errors| fragment().child(" ").child(el("small").child(errors)));
+        chip(Some(node.id)).key(node.name.clone()).child(&node.name).child(errors)
+    };
+    let entry = |node: &NodeFrame| {
+        let label =
+            errors(node).map_or_else(|| node.name.clone(), |errors| format!("{} ({errors})", node.name));
+        option(node.id.to_string(), label, false).key(node.name.clone())
+    };
+    let others: Vec<El> = servers().filter(|node| !featured.contains(&node.id)).map(entry).collect();
+    let dropdown = (!others.is_empty()).then(|| {
+        el("select")
+            .class("chip")
+            .attr("aria-label", raw_message("editor-other-nodes"))
+            .emit_on_change(dispatch, |node| CodeMsg::FilterConsole(node.parse().ok()))
+            .child(option(String::new(), translate_count("editor-more-nodes", others.len() as u64), true))
+            .children(others)
+    });
+    el("div")
+        .class("code-filters")
+        .child(chip(None).child(raw_message("editor-all-nodes")))
+        .children(servers().filter(|node| featured.contains(&node.id)).map(node_chip))
+        .child(dropdown)
+}
+
+fn line_list(screen: &Screen<'_>) -> El {
+    let workspace = screen.workspace;
+    if workspace.lines.is_empty() {
+        let text_id = if workspace.draft.is_some() { "editor-console-empty" } else { "editor-no-stderr" };
+        return el("p").class("code-lines muted").child(raw_message(text_id));
+    }
+    let row = |(index, line): (usize, &ConsoleLine)| {
+        let class = match line.level {
+            _ if line.is_crash => "crash",
+            Level::Warning | Level::Error => "warning",
+            _ => "",
+        };
+        let moment = screen
+            .button("", CodeMsg::GoToEvent { event: line.event + u64::from(line.is_crash), time: line.time })
+            .attr("title", raw_message("editor-console-hint"))
+            .child(
+                el("span").child(format::localize_decimal(&format!(
+                    "{:.3} ",
+                    (line.time / 1_000_000) as f64 / 1e3
+                ))),
+            )
+            .child(el("b").child(format!("{} ", line.node_name)))
+            .child(el("samp").child(line.text.clone()));
+        let position =
+            workspace.lines[..index].iter().rev().take_while(|other| other.event == line.event).count();
+        el("li")
+            .key(format!("{}.{position}", line.event))
+            .class(class)
+            .optional_attr("aria-current", (line.time == screen.run.panels.now).then_some(true))
+            .child(moment)
+            .child(source_link(screen, line.location.as_ref()))
+    };
+    let earlier = || screen.button("btn sm", CodeMsg::ShowEarlierLines).child(raw_message("editor-earlier"));
+    let content = el("div")
+        .child((workspace.lines.len() >= workspace.layout.console_limit).then(earlier))
+        .child(el("ol").children(workspace.lines.iter().enumerate().map(row)));
+    el("div").class("code-lines").child(content)
+}

@@ -1,0 +1,116 @@
+//! The instructions with their hints, and the reference for the messages and the API.
+
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::run::code::Workload;
+use netsplit_lab::teach::exercise::{Guide, Library, MessageFormat};
+
+use super::model::CodeMsg;
+use super::screen::Screen;
+use super::task::{Task, library};
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
+
+/// Each call of the API, with the id of its description.
+const API: [(&str, &str); 11] = [
+    ("node.id, node.ids, node.peers", "editor-api-ids"),
+    ("node.on(type, (message) => { … })", "editor-api-on"),
+    ("node.onInit(() => { … })", "editor-api-init"),
+    ("node.reply(message, body)", "editor-api-reply"),
+    ("node.send(dest, body)", "editor-api-send"),
+    ("await node.rpc(dest, body, { timeout: 1000 })", "editor-api-rpc"),
+    ("throw new RpcError(code, text)", "editor-api-error"),
+    ("await node.sleep(ms), setTimeout, setInterval", "editor-api-timers"),
+    ("node.disk.get(key), set(key, value), delete(key), keys(), sync()", "editor-api-disk"),
+    ("node.show({ role: \"leader\" })", "editor-api-show"),
+    ("console.log(…)", "editor-api-log"),
+];
+
+/// Renders text in which backticks mark code.
+fn prose(tag: &'static str, text: &str) -> El {
+    let span = |(index, part): (usize, &str)| {
+        if index % 2 == 1 { el("code") } else { fragment() }.child(part.to_owned())
+    };
+    el(tag).children(text.split('`').enumerate().map(span))
+}
+
+fn workload_guide<'a>(screen: &Screen<'_>, library: Option<&'a Library>) -> Option<&'a Guide> {
+    library?.workload(Workload::of_algorithm(&screen.run.scenario.system.algorithm)?.name())
+}
+
+pub fn instructions(screen: &Screen<'_>) -> El {
+    let workspace = screen.workspace;
+    let close = screen
+        .button("btn sm sq", CodeMsg::ToggleInstructions)
+        .attr("aria-label", raw_message("editor-hide-instructions"))
+        .child(icon("i-x", "i16"));
+    let section = el("section")
+        .key(workspace.task.key())
+        .class("code-guide code-instructions")
+        .attr("tabindex", "0")
+        .attr("aria-label", raw_message("editor-instructions"))
+        .child(close);
+    let Some(exercise) = &workspace.exercise else {
+        let is_free_play = matches!(workspace.task, Task::FreePlay(_));
+        return section
+            .child(el("h2").child(raw_message("editor-instructions")))
+            .child(workload_guide(screen, library().as_deref()).map(|guide| prose("p", &guide.summary)))
+            .child(prose(
+                "p",
+                raw_message(if is_free_play { "editor-free-play-help" } else { "editor-no-exercise" }),
+            ));
+    };
+    let hint_count = workspace.layout.hint_count;
+    let hints = exercise.hints.iter().take(hint_count).map(|hint| prose("li", hint).attr("tabindex", "-1"));
+    let next_hint = (hint_count < exercise.hints.len()).then(|| {
+        let args = [("number", (hint_count + 1).to_string()), ("of", exercise.hints.len().to_string())];
+        screen.button("btn line sm", CodeMsg::NextHint).child(translate("editor-hint", &args))
+    });
+    section
+        .child(el("h2").child(&exercise.title))
+        .children(exercise.instructions.iter().map(|paragraph| prose("p", paragraph)))
+        .child(el("ol").class("code-hints").children(hints))
+        .child(next_hint)
+}
+
+fn message_example(message: &MessageFormat) -> El {
+    let row = |label_id, body: &String| {
+        let row = || {
+            fragment()
+                .child(el("dt").child(raw_message(label_id)))
+                .child(el("dd").child(el("code").child(body)))
+        };
+        (!body.is_empty()).then(row)
+    };
+    let bodies =
+        el("dl").child(row("editor-request", &message.request)).child(row("editor-reply", &message.reply));
+    fragment().child(prose("p", &message.description)).child(bodies.class("code-example"))
+}
+
+pub fn message_format(screen: &Screen<'_>) -> El {
+    let library = library();
+    let section = |heading_id, guide: &Guide| {
+        fragment()
+            .child(el("h2").child(translate(heading_id, &[("name", guide.name.clone())])))
+            .child(prose("p", &guide.summary))
+            .children(guide.messages.iter().map(message_example))
+    };
+    let exercise = screen.workspace.exercise.as_ref();
+    let is_allowed =
+        |service: &&Guide| exercise.is_none_or(|exercise| exercise.services.contains(&service.name));
+    let services = library.iter().flat_map(|library| &library.services).filter(is_allowed);
+    let call = |(call, text_id): (&'static str, &'static str)| {
+        fragment().child(el("dt").child(el("code").child(call))).child(prose("dd", raw_message(text_id)))
+    };
+    el("div")
+        .class("code-guide")
+        .attr("tabindex", "0")
+        .child(prose("p", raw_message("editor-envelope")))
+        .child(workload_guide(screen, library.as_deref()).map(|guide| section("editor-workload", guide)))
+        .child(el("h2").child(raw_message("editor-api")))
+        .child(el("dl").class("code-api").children(API.map(call)))
+        .children(services.map(|guide| section("editor-service", guide)))
+        .child(library.as_ref().map(|library| {
+            let heading = el("h2").child(raw_message("editor-common"));
+            fragment().child(heading).children(library.common.iter().map(message_example))
+        }))
+}

@@ -1,0 +1,196 @@
+//! Handles the messages of the code screen.
+
+use netsplit_lab::scenario::Code;
+
+use super::check::{self, CheckState, GoalCheck};
+use super::draft::Draft;
+use super::model::{CONSOLE_PAGE, CodeMsg, Workspace};
+use super::task::Task;
+use super::{editor, files, header, refresh};
+use crate::app::App;
+use crate::browser;
+use crate::playback::model::PlayState;
+use crate::run::model::error_toast;
+use crate::shell::model::{Dialog, Drawer, Selection, Tab};
+
+pub fn update(app: &mut App, msg: CodeMsg) {
+    if let CodeMsg::OpenFile(file) = &msg {
+        return files::open(app, file);
+    }
+    let Some(workspace) = app.code.as_deref_mut() else { return };
+    let layout = &mut workspace.layout;
+    match msg {
+        CodeMsg::OpenFile(_) => {}
+        CodeMsg::OpenTask(key) => Task::from_key(&key).iter().for_each(|task| open_task(app, task)),
+        CodeMsg::ExercisesLoaded => workspace.read_library(),
+        CodeMsg::EditorLoaded => {
+            if browser::element_exists(".code-source:focus") {
+                app.focus.pending_selector = Some(editor::TAG);
+            }
+        }
+        CodeMsg::Edit { file, text } => {
+            layout.offers_undo = false;
+            if let Some(draft) = &mut workspace.draft {
+                draft.edit(file, text);
+            }
+        }
+        CodeMsg::Run => run(app),
+        CodeMsg::CancelCheck => workspace.check.iter_mut().for_each(GoalCheck::cancel),
+        CodeMsg::ShowGoal(index) => drop(show_goal(app, index)),
+        CodeMsg::Reset => workspace.replace_code(workspace.task.starter()),
+        CodeMsg::RestorePrevious => {
+            let is_undo = layout.offers_undo;
+            workspace.replace_code(workspace.draft.as_ref().and_then(Draft::previous).cloned());
+            workspace.layout.offers_undo = !is_undo;
+        }
+        CodeMsg::ResolveConflict { keep_draft } => {
+            layout.offers_undo = keep_draft;
+            workspace.draft.iter_mut().for_each(|draft| draft.resolve(keep_draft));
+            workspace.reload_editor();
+            if !keep_draft {
+                run(app);
+            }
+        }
+        CodeMsg::Download => files::download(workspace),
+        CodeMsg::ExportForMaelstrom => files::export_for_maelstrom(app),
+        CodeMsg::SelectFile(file) => workspace.select_file(&file),
+        CodeMsg::SelectPane(pane) => layout.pane = pane,
+        CodeMsg::ToggleInstructions => {
+            let is_column_hidden = editor::is_drawer(&app.ui) && !app.ui.is_drawer_open(Drawer::Setup);
+            layout.shows_instructions = !layout.shows_instructions || is_column_hidden;
+            uncover_editor(app);
+        }
+        CodeMsg::NextHint => {
+            layout.hint_count += 1;
+            app.focus.pending_selector = Some(".code-hints li:last-child");
+        }
+        CodeMsg::ToggleConsole => layout.shows_console = !layout.shows_console,
+        CodeMsg::FilterConsole(node) => {
+            (layout.console_node, layout.console_limit, layout.shows_console) = (node, CONSOLE_PAGE, true);
+            workspace.jumped_to = None;
+        }
+        CodeMsg::ShowEarlierLines => {
+            layout.console_limit *= 2;
+            workspace.jumped_to = None;
+            app.run.session.iter_mut().for_each(|session| session.playback.set_playing(false));
+        }
+        CodeMsg::GoToEvent { event, time } => {
+            if let Some(session) = &mut app.run.session {
+                session.go_to_event(event, time);
+                workspace.jumped_to = Some(event);
+            }
+        }
+        CodeMsg::RevealLine { file, line } => {
+            workspace.select_file(&file);
+            workspace.layout.reveal = Some(line);
+            workspace.layout.reveal_count += 1;
+            uncover_editor(app);
+        }
+        CodeMsg::ToggleFaultTools => {
+            layout.shows_fault_tools = !layout.shows_fault_tools;
+            app.stage.tool = None;
+        }
+        CodeMsg::ToggleSidePanel if header::is_side_panel_open(&app.ui) => close_side_panel(app),
+        CodeMsg::ToggleSidePanel => app.ui.drawer = Drawer::Analysis,
+    }
+}
+
+impl Workspace {
+    /// Replaces the editor's code, if there is a replacement, and offers to undo that.
+    pub(super) fn replace_code(&mut self, code: Option<Code>) {
+        let Some((draft, code)) = self.draft.as_mut().zip(code) else { return };
+        self.layout.offers_undo |= *draft.code() != code;
+        draft.replace(code);
+        self.reload_editor();
+    }
+}
+
+fn close_side_panel(app: &mut App) {
+    (app.ui.drawer, app.ui.selection, app.ui.tab) = (Drawer::Closed, Selection::None, Tab::default());
+    app.code.iter_mut().for_each(|workspace| workspace.layout.side_tab = Tab::default());
+}
+
+fn uncover_editor(app: &mut App) {
+    close_side_panel(app);
+    app.ui.sheet = None;
+    if editor::is_drawer(&app.ui) {
+        app.ui.drawer = Drawer::Setup;
+    }
+}
+
+/// Opens a task in a new history entry.
+pub(super) fn open_task(app: &mut App, task: &Task) {
+    let Some(request) = task.request() else { return };
+    // If a page is open, closing it adds the history entry.
+    if !matches!(app.ui.dialog, Some(Dialog::Page(_))) {
+        app.save_run_to_history();
+        browser::push_run_url();
+    }
+    app.open_request(request, "");
+    browser::replace_run_url(&task.url());
+    // A file may have replaced the open exercise with a new version of it.
+    let revision = app.code.take().map_or(0, |workspace| workspace.revision);
+    refresh::refresh(app);
+    app.code.iter_mut().for_each(|workspace| workspace.revision += revision);
+}
+
+/// Restarts the run with the editor's code, keeping its settings and faults, and starts checking the goals.
+pub(super) fn run(app: &mut App) {
+    let (Some(workspace), Some(session)) = (app.code.as_mut(), app.run.session.as_ref()) else { return };
+    let Some(draft) = workspace.draft.as_mut().filter(|_| app.ui.options.editable) else { return };
+    let code = draft.code().clone();
+    match session.reopen_with(&mut |scenario| scenario.system.set_code(Some(&code))) {
+        Ok(next) => {
+            draft.record_run(&code);
+            workspace.check = workspace.exercise.as_ref().map(|exercise| GoalCheck::start(exercise, &code));
+            app.install_session(next, PlayState::Playing);
+            if app.ui.is_drawer_open(Drawer::Setup) {
+                app.ui.drawer = Drawer::Closed;
+            }
+        }
+        Err(problems) => app.show_toast(error_toast(&problems)),
+    }
+}
+
+/// Opens the run that decided a goal. If the goal failed at a particular time, the run pauses there.
+fn show_goal(app: &mut App, index: usize) -> Option<()> {
+    let workspace = app.code.as_ref()?;
+    let goal = workspace.check.as_ref()?.goals.get(index)?;
+    let time = goal.failure.as_ref().and_then(|failure| failure.time);
+    if goal.run != workspace.open_run {
+        let scenario = workspace.task.scenario(goal.run?, workspace.draft.as_ref()?.running())?;
+        if !app.open_paused(scenario) {
+            app.show_open_error();
+            return None;
+        }
+    }
+    let session = app.run.session.as_mut()?;
+    session.playback.set_playing(time.is_none());
+    session.seek(time.unwrap_or(0));
+    Some(())
+}
+
+/// Advances the check of the goals. Returns whether the page needs to render.
+pub fn poll(app: &mut App, budget_ms: f64) -> bool {
+    let Some(workspace) = app.code.as_deref_mut() else { return false };
+    let (Some(check), Some(exercise)) = (&mut workspace.check, &workspace.exercise) else { return false };
+    if !check.poll(exercise, budget_ms) {
+        return false;
+    }
+    if check.state != CheckState::Finished {
+        return true;
+    }
+    if let Some(index) = check.failed_goal(workspace.open_run) {
+        // Show the failure, unless the user has changed the open run or is examining it.
+        let session = app.run.session.as_ref();
+        let is_watching = session.is_some_and(|session| session.playback.playing || session.finished());
+        let is_busy = app.ui.dialog.is_some() || app.ui.sheet.is_some() || app.stage.tool.is_some();
+        if workspace.open_run.is_some() && is_watching && !is_busy && !header::is_side_panel_open(&app.ui) {
+            app.dispatch.emit(CodeMsg::ShowGoal(index).into());
+        }
+    } else if workspace.draft.as_ref().is_some_and(|draft| draft.conflict().is_none()) {
+        check::mark_solved(&workspace.task);
+        workspace.read_library();
+    }
+    true
+}
