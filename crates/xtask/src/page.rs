@@ -9,7 +9,10 @@ use crate::languages::Languages;
 use crate::shell::log;
 use crate::wasm::{self, API_PACKAGE, BuildMode};
 use crate::workspace::{root, target_dir};
-use crate::{Result, cards, entry_page, gallery, scenario_pages};
+use crate::{Result, cards, editor, entry_page, gallery, interpreter, scenario_pages};
+
+/// The file with the programming exercises.
+pub const EXERCISES_FILE: &str = "exercises.json";
 
 /// Returns the path of the output folder.
 pub fn dist() -> PathBuf {
@@ -35,9 +38,12 @@ pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Re
         fs::remove_dir_all(&staging).map_err(io_error)?;
     }
     copy_dir(&wasm_dir, &staging).map_err(io_error)?;
+    interpreter::write(&staging)?;
 
     let languages = Languages::load()?;
     let language_bytes = languages.write_files(&staging)?;
+    editor::write(&staging)?;
+    write_exercises(&staging)?;
     let scenarios = gallery::load()?;
     scenario_pages::write(&staging, site_url, &scenarios)?;
     match mode {
@@ -65,6 +71,7 @@ pub fn build_api() -> Result {
     let io_error = |error: io::Error| format!("dist/api: {error}");
     copy_dir(&wasm_dir, &out_dir).map_err(io_error)?;
     copy_dir(&root().join("crates/wasm/npm"), &out_dir).map_err(io_error)?;
+    interpreter::write(&out_dir)?;
     for file in ["embed.js", "embed.d.ts"] {
         fs::copy(root().join("web").join(file), out_dir.join(file)).map_err(io_error)?;
     }
@@ -91,12 +98,22 @@ fn portable_declarations(generated: &str) -> String {
 
 /// Writes the assets that Trunk cannot generate itself: the language files, scenario pages and thumbnails.
 pub fn write_assets_for_trunk(out_dir: &Path) -> Result {
+    interpreter::write(out_dir)?;
     let languages = Languages::load()?;
     languages.write_files(out_dir)?;
+    editor::write(out_dir)?;
     languages.write_selector_script(out_dir, None)?;
+    write_exercises(out_dir)?;
     let scenarios = gallery::load()?;
     scenario_pages::write(out_dir, None, &scenarios)?;
     cards::render_if_stale(out_dir, &scenarios)
+}
+
+/// Writes the programming exercises, which the page downloads when the editor opens.
+fn write_exercises(out_dir: &Path) -> Result {
+    let path = out_dir.join(EXERCISES_FILE);
+    let bundle = netsplit_words::exercises::bundle(&root())?;
+    fs::write(&path, bundle).map_err(|error| format!("{}: {error}", path.display()))
 }
 
 /// Hashes the concatenation of `contents` for use in a cache-busting URL. Returns the top 44 bits of its

@@ -1,9 +1,10 @@
 //! Guided runs: the [`first_screen`] that introduces a scenario, a [`story`] that plays at a pace the viewer
 //! can follow, a [`lesson`] with goals for the learner to reach, and a [`counterexample`] that explains a
-//! violation.
+//! violation. In an [`exercise`], the learner writes the nodes' code.
 
 mod condition_warnings;
 pub mod counterexample;
+pub mod exercise;
 pub mod first_screen;
 pub mod lesson;
 pub mod story;

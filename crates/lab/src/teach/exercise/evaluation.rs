@@ -1,0 +1,159 @@
+//! Simulates one run of an exercise, and keeps the facts that goals depend on.
+
+use std::collections::BTreeMap;
+
+use netsplit_interpreter::work_done;
+use netsplit_scenario::Scenario;
+use serde::{Deserialize, Serialize};
+
+use super::Measure;
+use crate::Experiment;
+use crate::check::code::{CodeResults, Validity};
+use crate::i18n::numbers::format_count;
+use crate::i18n::text::translate;
+
+/// The events that a run may take per node and simulated second, on average. This ends a message storm early. Unlike
+/// a timeout, it gives the same grade on every machine.
+const EVENTS_PER_NODE_SECOND: f64 = 500.0;
+/// The events that a run may take in addition, per node and client request.
+const EVENTS_PER_NODE_REQUEST: f64 = 20.0;
+/// The interpreter's [work](work_done) that a run may take per allowed event. A small message takes about 30.
+const WORK_PER_EVENT: u64 = 100;
+
+/// The reason why a run does not meet a goal.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RunFailure {
+    /// One of [`FAILURE_IDS`](crate::check::code::FAILURE_IDS), or `missed_mark`, `not_measured`,
+    /// `forbidden_service`, `too_many_events`, `too_slow`, `undecided` or `not_started`.
+    pub id: String,
+    /// An explanation for the student. It may quote the student's output.
+    pub text: String,
+    /// The simulated time of the failure (ns), if it has one.
+    pub time: Option<u64>,
+}
+
+impl RunFailure {
+    pub(super) fn new(id: &str, args: &[(&str, String)]) -> Self {
+        Self { id: id.to_owned(), text: translate(&format!("exercise-failure-{id}"), args), time: None }
+    }
+}
+
+/// The outcome of one run, as input for [`Exercise::grade`](super::Exercise::grade).
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct RunResult {
+    /// The earliest failure.
+    failure: Option<RunFailure>,
+    /// The measured values, by the measure's id.
+    values: BTreeMap<String, f64>,
+    /// The services that received a request.
+    used_services: Vec<String>,
+}
+
+impl RunResult {
+    fn failed(failure: RunFailure) -> Self {
+        Self { failure: Some(failure), values: BTreeMap::new(), used_services: Vec::new() }
+    }
+
+    fn not_started(reason: String) -> Self {
+        Self::failed(RunFailure::new("not_started", &[("reason", reason)]))
+    }
+
+    fn new(results: &CodeResults) -> Self {
+        let failure = results.failures.first().map(|failure| RunFailure {
+            id: failure.id.to_owned(),
+            text: failure.sentence.clone(),
+            time: Some(failure.time),
+        });
+        let undecided =
+            || RunFailure::new("undecided", &[("reason", results.undecided.clone().unwrap_or_default())]);
+        let value = |measure: &Measure| Some((measure.id().to_owned(), measure.value_in(results)?));
+        let used_services = results.service_requests.iter().filter(|(_, requests)| **requests > 0);
+        Self {
+            failure: failure.or_else(|| (results.validity != Validity::Valid).then(undecided)),
+            values: Measure::ALL.iter().filter_map(value).collect(),
+            used_services: used_services.map(|(name, _)| (*name).to_owned()).collect(),
+        }
+    }
+
+    pub(super) fn failure(&self, allowed_services: &[String]) -> Option<RunFailure> {
+        match self.used_services.iter().find(|service| !allowed_services.contains(service)) {
+            Some(service) => Some(RunFailure::new("forbidden_service", &[("service", service.clone())])),
+            None => self.failure.clone(),
+        }
+    }
+
+    pub(super) fn value(&self, measure: Measure) -> Option<f64> {
+        self.values.get(measure.id()).copied()
+    }
+}
+
+/// A run that is evaluated in slices, so that a frontend can stay responsive.
+pub struct Evaluation {
+    /// The run, or the reason why it could not start.
+    experiment: Result<Experiment, String>,
+    event_limit: u64,
+    /// The interpreter's work for this run so far.
+    work: u64,
+}
+
+impl Evaluation {
+    /// Opens the scenario of a [`Run`](super::Run).
+    #[must_use]
+    pub fn new(scenario: &Scenario) -> Self {
+        let experiment = Experiment::open_for_sweep(scenario).map_err(|problems| problems.to_string());
+        Self { experiment, event_limit: event_limit(scenario), work: 0 }
+    }
+
+    /// Simulates up to `max_events` events, and returns the result once it is known. The result does not depend on
+    /// the size of the slices.
+    pub fn step(&mut self, max_events: u64) -> Option<RunResult> {
+        let experiment = match &mut self.experiment {
+            Ok(experiment) => experiment,
+            Err(reason) => return Some(RunResult::not_started(reason.clone())),
+        };
+        let slice_end = self.work.saturating_add(max_events.saturating_mul(WORK_PER_EVENT));
+        for _ in 0..max_events {
+            // A step never replays earlier events, so the work that it adds is the same on every machine.
+            let work_before = work_done();
+            let has_ended = !experiment.step();
+            self.work += work_done() - work_before;
+            // One error in the code fails the run, so do not wait for the same endless loop on every node.
+            if has_ended || experiment.crash_count() > 0 {
+                return Some(match experiment.code_results() {
+                    Some(results) => RunResult::new(&results),
+                    None => RunResult::not_started(translate("exercise-no-code", &[])),
+                });
+            }
+            let failure = if experiment.events() >= self.event_limit {
+                RunFailure::new("too_many_events", &[("limit", format_count(self.event_limit))])
+            } else if self.work / WORK_PER_EVENT >= self.event_limit {
+                RunFailure::new("too_slow", &[])
+            } else if self.work >= slice_end {
+                break;
+            } else {
+                continue;
+            };
+            return Some(RunResult::failed(RunFailure { time: Some(experiment.now()), ..failure }));
+        }
+        None
+    }
+}
+
+fn event_limit(scenario: &Scenario) -> u64 {
+    let requests = scenario.workload.rate * scenario.workload.stop.unwrap_or(scenario.duration).as_secs_f64();
+    let per_node =
+        scenario.duration.as_secs_f64() * EVENTS_PER_NODE_SECOND + requests * EVENTS_PER_NODE_REQUEST;
+    (f64::from(scenario.system.nodes.unwrap_or(1)) * per_node) as u64
+}
+
+/// Simulates the scenario of a [`Run`](super::Run) until its result is known.
+#[must_use]
+pub fn evaluate(scenario: &Scenario) -> RunResult {
+    let mut evaluation = Evaluation::new(scenario);
+    loop {
+        if let Some(result) = evaluation.step(u64::MAX) {
+            return result;
+        }
+    }
+}
