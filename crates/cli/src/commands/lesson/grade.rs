@@ -7,9 +7,9 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson::{self, Attempt, Lesson, StepGrade, Submission};
 use rayon::prelude::*;
 
-use super::sheet::{self, Row, Status};
+use super::sheet::{Row, Status};
 use super::submissions::{self, Entry};
-use crate::{Failure, input, output};
+use crate::{Failure, grading, input};
 
 const CAVEAT: &str = "A result link proves that a solution works, not who made it. Names, first answers and \
                       whether a solution was shown are self-reported.";
@@ -56,12 +56,7 @@ pub(super) fn run(
     let rows: Vec<Row> =
         entries.into_par_iter().map(|entry| grade_entry(entry, assigned.as_ref(), &built_in)).collect();
 
-    let csv = sheet::to_csv(&rows)?;
-    match out {
-        // Without a byte order mark, Excel misreads names that are not ASCII.
-        Some(path) => output::write_file(path, format!("\u{feff}{csv}"))?,
-        None => output::print(&csv)?,
-    }
+    grading::write_csv(&rows, out)?;
     let passed = rows.iter().filter(|row| row.status == Status::Passed).count();
     eprintln!("Submissions passed: {passed} of {}.\n{CAVEAT}", rows.len());
     Ok(())

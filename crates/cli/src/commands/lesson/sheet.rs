@@ -1,8 +1,8 @@
-//! Writes grades as CSV that is safe to open in a spreadsheet.
+//! The columns of a lesson's grade sheet.
 
 use serde::{Serialize, Serializer};
 
-use crate::Failure;
+use crate::grading::escape_formulas;
 
 /// The overall outcome of a submission.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -45,52 +45,6 @@ pub(super) struct Row {
     pub reason: String,
 }
 
-/// Formats the rows as CSV with a heading.
-pub(super) fn to_csv(rows: &[Row]) -> Result<String, Failure> {
-    let mut bytes = Vec::new();
-    let mut writer = csv::Writer::from_writer(&mut bytes);
-    rows.iter()
-        .try_for_each(|row| writer.serialize(row))
-        .map_err(|error| Failure::with_context("CSV", error))?;
-    // Dropping the writer flushes it.
-    drop(writer);
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
-}
-
 fn as_text<S: Serializer>(text: &str, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(&escape_formulas(text))
-}
-
-/// Puts an apostrophe before anything that a spreadsheet would evaluate, and replaces control characters.
-///
-/// Spreadsheets in many locales split lines at semicolons, so text after one may start a cell too.
-fn escape_formulas(text: &str) -> String {
-    let mut escaped = String::new();
-    let mut may_start_cell = true;
-    for c in text.chars().map(|c| if c.is_control() { ' ' } else { c }) {
-        if may_start_cell && "=+-@＝＋－＠".contains(c) {
-            escaped.push('\'');
-        }
-        may_start_cell = c == ';' || (may_start_cell && (c.is_whitespace() || c == '"'));
-        escaped.push(c);
-    }
-    escaped
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn formulas_become_text() {
-        for (text, expected) in [
-            ("=1+1", "'=1+1"),
-            ("\t @SUM(A1)", "  '@SUM(A1)"),
-            ("Ann;-2;\"+3", "Ann;'-2;\"'+3"),
-            ("Ann\r\n=1", "Ann  =1"),
-            ("Jean-Luc O'Neill", "Jean-Luc O'Neill"),
-        ] {
-            assert_eq!(escape_formulas(text), expected);
-        }
-    }
 }

@@ -2,13 +2,14 @@
 
 use std::fs;
 use std::io::Read as _;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use netsplit_history::encoding;
 use netsplit_lab::scenario::BrokenLinkKind;
 use netsplit_lab::teach::lesson::Submission;
 
 use super::scan::{FoundLink, find_result_links};
+use crate::grading::files_in;
 use crate::{Failure, input};
 
 /// The most text that is read from one file.
@@ -40,33 +41,13 @@ pub(super) fn collect(path: &Path, output: Option<&Path>) -> Result<Vec<Entry>, 
     }
     let output = output.and_then(|output| output.canonicalize().ok());
     let mut entries = Vec::new();
-    for file in files_in(path)? {
+    for file in files_in(path).map_err(Failure::BadInput)? {
         if output.is_none() || file.canonicalize().ok() != output {
             let text = fs::File::open(&file).map_err(|error| error.to_string()).and_then(read_text);
             entries.extend(file_entries(&file.display().to_string(), text));
         }
     }
     Ok(entries)
-}
-
-/// Lists the files in a folder and its subfolders, sorted by path, without hidden ones.
-fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
-    let children = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
-    let mut files = Vec::new();
-    for child in children.map_err(|error| Failure::with_context(folder.display(), error))? {
-        let name = child.file_name();
-        if name.to_string_lossy().starts_with('.') || name == "__MACOSX" {
-            continue;
-        }
-        // `file_type` does not follow symbolic links, so a cycle of folders is never entered.
-        if child.file_type().is_ok_and(|kind| kind.is_dir()) {
-            files.extend(files_in(&child.path())?);
-        } else if child.path().is_file() {
-            files.push(child.path());
-        }
-    }
-    files.sort();
-    Ok(files)
 }
 
 fn read_text(file: impl std::io::Read) -> Result<String, String> {

@@ -1,0 +1,150 @@
+//! `netsplit exercise`: shows programming exercises, checks a solution, and grades a folder of submissions.
+
+mod check;
+mod grade;
+mod source;
+mod submissions;
+
+use std::fmt::Write as _;
+use std::fs::File;
+use std::io::{ErrorKind, Write as _};
+use std::path::{Path, PathBuf};
+
+use clap::{Args, Subcommand};
+use netsplit_lab::teach::exercise::Exercise;
+
+use crate::{Failure, output};
+
+/// The width at which paragraphs are wrapped.
+const LINE_WIDTH: usize = 80;
+
+#[derive(Subcommand)]
+pub(crate) enum ExerciseCommand {
+    /// List the built-in exercises.
+    List,
+    /// Print an exercise's instructions, goals and message format.
+    Show {
+        #[command(flatten)]
+        exercise: ExerciseArg,
+        /// Also print the first N hints.
+        #[arg(long, value_name = "N", default_value_t = 0)]
+        hints: usize,
+    },
+    /// Write an exercise's starter code to a new file.
+    Start {
+        #[command(flatten)]
+        exercise: ExerciseArg,
+        /// The file to create. The default is the exercise's id with `.js`.
+        file: Option<PathBuf>,
+    },
+    /// Check a solution against an exercise's goals. Exits with 1 if a goal fails.
+    Check(check::CheckArgs),
+    /// Check a folder of submissions, and print one CSV row for each.
+    Grade(grade::GradeArgs),
+    /// Validate an exercise, and print it as one JSON file that includes the starter code. The web app opens this file.
+    Pack(ExerciseArg),
+}
+
+#[derive(Args)]
+pub(crate) struct ExerciseArg {
+    /// The id of a built-in exercise, or an exercise file.
+    exercise: String,
+}
+
+impl ExerciseArg {
+    fn load(&self) -> Result<Exercise, Failure> {
+        Ok(source::load(&self.exercise)?.0)
+    }
+}
+
+pub(crate) fn run(command: &ExerciseCommand) -> Result<(), Failure> {
+    match command {
+        ExerciseCommand::List => list(),
+        ExerciseCommand::Show { exercise, hints } => show(&exercise.load()?, *hints),
+        ExerciseCommand::Start { exercise, file } => start(exercise, file.as_deref()),
+        ExerciseCommand::Check(args) => check::run(args),
+        ExerciseCommand::Grade(args) => grade::run(args),
+        ExerciseCommand::Pack(arg) => output::print_line(&source::load(&arg.exercise)?.1),
+    }
+}
+
+/// The default name of the student's file.
+fn file_name(exercise: &Exercise) -> PathBuf {
+    format!("{}.js", exercise.id).into()
+}
+
+fn list() -> Result<(), Failure> {
+    let exercises = source::library()?.exercises;
+    let width = exercises.iter().map(|exercise| exercise.id.len()).max().unwrap_or_default();
+    exercises
+        .iter()
+        .try_for_each(|exercise| output::print_line(&format!("{:width$}  {}", exercise.id, exercise.summary)))
+}
+
+fn show(exercise: &Exercise, hint_count: usize) -> Result<(), Failure> {
+    let mut out = wrap("", &exercise.title);
+    for paragraph in &exercise.instructions {
+        out += &format!("\n{}", wrap("", paragraph));
+    }
+    out += "\nGoals\n";
+    for goal in &exercise.goals {
+        out += &wrap("  - ", &format!("{}: {}", goal.title, goal.description));
+    }
+
+    let library = source::library()?;
+    let workload = library.workload(exercise.workload()).map(|guide| ("from clients".to_owned(), guide));
+    let services = library.services.iter().filter(|guide| exercise.services.contains(&guide.name));
+    for (direction, guide) in
+        workload.into_iter().chain(services.map(|guide| (format!("to {}", guide.name), guide)))
+    {
+        let _ = writeln!(out, "\nRequests {direction}");
+        for message in &guide.messages {
+            out += &wrap("  - ", &message.description);
+            let _ = writeln!(out, "      request: {}\n      reply:   {}", message.request, message.reply);
+        }
+    }
+
+    for (number, hint) in (1..=hint_count).zip(&exercise.hints) {
+        out += &format!("\n{}", wrap(&format!("Hint {number}: "), hint));
+    }
+    if hint_count < exercise.hints.len() {
+        let next = hint_count + 1;
+        let _ = writeln!(out, "\nUse --hints {next} to see hint {next} of {}.", exercise.hints.len());
+    }
+    output::print(&out)
+}
+
+fn start(arg: &ExerciseArg, file: Option<&Path>) -> Result<(), Failure> {
+    let exercise = arg.load()?;
+    let path = file.map_or_else(|| file_name(&exercise), Path::to_owned);
+    let written = File::create_new(&path).and_then(|mut file| file.write_all(exercise.starter.as_bytes()));
+    let (name, path) = (&arg.exercise, path.display());
+    written.map_err(|error| match error.kind() {
+        ErrorKind::AlreadyExists => {
+            Failure::with_context(&path, "this file already exists. To start over, name a new file.")
+        }
+        _ => Failure::with_context(&path, error),
+    })?;
+    output::print_line(&format!(
+        "Created {path}.\nRead the task:   netsplit exercise show {name}\nCheck your code: netsplit exercise check {name} {path}"
+    ))
+}
+
+/// Formats `text` as a paragraph that starts with `prefix` and has a hanging indent. Control characters are removed.
+fn wrap(prefix: &str, text: &str) -> String {
+    let mut out = prefix.to_owned();
+    let mut column = prefix.len();
+    for (index, word) in text.split_whitespace().map(output::printable).enumerate() {
+        let length = word.chars().count();
+        if index > 0 && column + 1 + length > LINE_WIDTH {
+            column = prefix.len();
+            let _ = write!(out, "\n{:column$}", "");
+        } else if index > 0 {
+            column += 1;
+            out.push(' ');
+        }
+        column += length;
+        out += &word;
+    }
+    out + "\n"
+}
