@@ -9,12 +9,13 @@ use netsplit_sim::declare::Promise;
 use serde::Serialize;
 
 use crate::check::assumptions::broken_since;
-use crate::check::explain;
 use crate::check::grade::{Grade, grade_violation, severity};
+use crate::check::{code, explain};
 use crate::i18n::labels;
 use crate::i18n::numbers::format_count;
 use crate::i18n::text::translate;
 use crate::run::checker::{ObjectSummary, OnlineChecker, ViolationMark};
+use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 
 /// The consistency verdict on the clients' history up to the cursor.
@@ -71,6 +72,9 @@ pub(crate) fn consistency(
     checker: &OnlineChecker,
     event: u64,
 ) -> Option<Consistency> {
+    if experiment.scenario.system.runs_code() {
+        return on_demand!(code::verdicts::consistency(experiment));
+    }
     let promises = experiment.instance().promises();
     let mut verdicts = Vec::new();
     for (object_index, summary) in checker.summaries(experiment.instance().history(), event) {
@@ -137,6 +141,9 @@ pub(crate) fn violation_grades(experiment: &Experiment) -> Vec<Grade> {
     let checker = experiment.instance().checker();
     if checker.violations().is_empty() {
         return Vec::new();
+    }
+    if experiment.scenario.system.runs_code() {
+        return on_demand!(code::verdicts::violation_grades(experiment));
     }
     let promises = experiment.instance().promises();
     let mut promised_objects = Vec::new();

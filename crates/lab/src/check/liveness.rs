@@ -188,6 +188,10 @@ pub(super) fn liveness_evidence(experiment: &Experiment, conditions: &[Condition
 ///
 /// The load is not measured. Assumptions about load are taken to hold unless a fault breaks them.
 pub(crate) fn unanswered_grade(experiment: &Experiment) -> Option<Grade> {
+    // The availability of the user's code is judged over the whole run.
+    if experiment.scenario.system.runs_code() {
+        return None;
+    }
     let promises = experiment.instance().promises();
     let promise = promises.iter().find(|promise| promise.aspect == Aspect::Liveness)?;
     if !promise.promised {

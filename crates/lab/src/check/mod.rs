@@ -8,12 +8,14 @@
 //! - [`promises`] and [`invariants`] produce one result for each promise and invariant.
 //! - [`consistency`] summarizes the online checker's verdict, and [`explain`] shows why an operation is a
 //!   violation.
+//! - [`code`] judges the user's own programs.
 //! - [`client_impact`] measures outages.
 //! - [`remedy`] and [`warnings`] report what needs the user's attention.
 
 pub(crate) mod assumptions;
 pub mod checks;
 pub mod client_impact;
+pub mod code;
 pub mod consistency;
 pub(crate) mod design;
 pub mod explain;

@@ -16,11 +16,11 @@ use serde::Serialize;
 
 use crate::catalog::ids::StringId;
 use crate::check::assumptions::{has_failing_backend, is_broken_at, is_too_slow_or_lossy};
-use crate::check::design;
 use crate::check::grade::Grade;
 use crate::check::invariants::{evidence_for_promise, invariant_results};
 use crate::check::liveness::liveness_evidence;
 use crate::check::models::{MODEL_IDS, ModelChecker};
+use crate::check::{code, design};
 use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::{self, translate};
@@ -171,6 +171,9 @@ pub(crate) fn run_own_checks(
     scope: Scope,
     only_id: Option<&str>,
 ) -> Vec<CheckResult> {
+    if experiment.scenario.system.runs_code() {
+        return on_demand!(code::verdicts::check_results(experiment));
+    }
     let is_wanted = |id: &str| only_id.is_none_or(|only_id| only_id == id);
     let promises = experiment.instance().promises();
     let model_checker = ModelChecker::new(experiment);
@@ -310,7 +313,7 @@ fn object_evidence(experiment: &Experiment, promise_id: &str, step_budget: u64) 
 }
 
 /// Grades the evidence about the property `id`. `promise` is the system's declaration that covers it, if any.
-fn grade_evidence(
+pub(super) fn grade_evidence(
     experiment: &Experiment,
     id: &str,
     aspect: Aspect,

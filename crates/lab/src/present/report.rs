@@ -174,6 +174,10 @@ fn build_report(experiment: &Experiment, scope: Scope) -> Report {
     };
     let faults = experiment.faults();
     let stop = experiment.scenario.workload.stop.map(|stop| stop.0);
+    let mut own_metrics = series_values(experiment);
+    if experiment.scenario.system.runs_code() {
+        own_metrics.extend(on_demand!(crate::check::code::statistics::metrics(experiment)));
+    }
     Report {
         title: experiment.scenario.title.clone(),
         pattern: experiment.scenario.system.pattern.clone(),
@@ -197,7 +201,7 @@ fn build_report(experiment: &Experiment, scope: Scope) -> Report {
             latency_from_intended_ms,
             longest_write_outage: metrics.write_gaps.longest(experiment.now(), metrics.warm_up, stop),
             queues: queues(experiment),
-            own: series_values(experiment).into_iter().map(|(id, value)| (id.to_owned(), value)).collect(),
+            own: own_metrics.into_iter().map(|(id, value)| (id.to_owned(), value)).collect(),
         },
         verdicts: verdicts(experiment, DEFAULT_STEP_BUDGET, scope),
         no_effect: faults.into_iter().filter(|fault| fault.no_effect).map(|fault| fault.label).collect(),

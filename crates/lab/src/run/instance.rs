@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use netsplit_checker::History;
 use netsplit_protocols::registry::Algorithm;
+use netsplit_protocols::systems::maelstrom::CODE;
 use netsplit_sim::declare::{Promise, Settings};
 
 use crate::run::checker::OnlineChecker;
@@ -25,7 +26,7 @@ pub struct Instance {
     /// Whether monitoring has been added to the system.
     pub(crate) has_overlay: bool,
     pub(super) history: History,
-    checker: OnlineChecker,
+    pub(super) checker: OnlineChecker,
     /// `None` if monitors are off, or if the system declares no promise about durability.
     pub(crate) lost_writes: Option<LostWriteMonitor>,
     /// `None` if monitors are off.
@@ -41,7 +42,9 @@ impl Instance {
         options: Options,
     ) -> Self {
         // Monitors are polled when a sample is taken, so they need samples.
-        let is_monitored = options.watch_invariants && options.record_details;
+        // The user's code is judged only by its workload.
+        let is_monitored =
+            options.watch_invariants && options.record_details && algorithm.pattern.id != CODE.id;
         let declares_durability = promises.iter().any(|promise| promise.id == "durable");
         Self {
             name: algorithm.id.to_owned(),

@@ -210,7 +210,7 @@ fn operations_to_show(
 }
 
 /// Explains a violation on a register.
-pub(super) fn register_finding(
+pub(crate) fn register_finding(
     experiment: &Experiment,
     checker: &LiveChecker,
     violation: &Violation,

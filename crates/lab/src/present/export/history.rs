@@ -12,6 +12,7 @@ use netsplit_sim::history::{Function, Step};
 use serde_json::{Value, json};
 
 use crate::run::checker::objects::function_of;
+use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 
 /// Returns the name of the `netsplit check-history` model for an object. "text" and "search" have no checker.
@@ -107,6 +108,9 @@ pub fn history_line(experiment: &Experiment, record: &Record) -> String {
         Event::Complete { outcome: Outcome::Fail(_), .. } => ("fail", None),
         Event::Complete { outcome: Outcome::Unknown(_), .. } => ("info", None),
     };
+    if experiment.scenario.system.runs_code() && call.key().is_none() {
+        return on_demand!(super::code::history_line(experiment, record, kind)).unwrap_or_default();
+    }
     let (name, value) = match call {
         Call::Read { .. } => ("read", json!(outcome.flatten())),
         Call::Write { value, .. } => ("write", json!(Some(value).filter(|value| **value != Call::NOTHING))),

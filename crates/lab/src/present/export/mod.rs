@@ -6,6 +6,7 @@
 //! - [`svg`]: the space-time diagram and the cluster as images.
 //! - [`mod@card`]: the thumbnail of a cluster for the gallery.
 
+mod code;
 pub mod card;
 pub mod history;
 pub mod metrics;

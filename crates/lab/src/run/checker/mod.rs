@@ -10,10 +10,15 @@
 //!
 //! When an edit truncates the history, the checker starts over.
 
+pub(crate) mod code;
 pub(crate) mod finding;
 pub(crate) mod objects;
 mod specifications;
 mod transactions;
+
+use std::any::Any;
+use std::cell::RefCell;
+use std::rc::Rc;
 
 use netsplit_checker::History;
 use netsplit_checker::live::{LiveChecker, Violation};
@@ -33,7 +38,8 @@ pub(crate) struct ViolationMark {
     pub event: u64,
     /// The time of that event (ns).
     pub time: u64,
-    /// The index of the object in [`ObjectCheckers`], or `None` for a register.
+    /// The index of the object in [`ObjectCheckers`], or `None` for a register. For the user's code, it is
+    /// an index into [`code::CodeChecker::found`].
     pub object_index: Option<usize>,
 }
 
@@ -70,6 +76,11 @@ pub(crate) struct OnlineChecker {
     /// The length of the history at the last call of [`Self::feed`].
     history_len: usize,
     violations: Vec<ViolationMark>,
+    /// The [`code::CodeChecker`]. Its type is erased so that the page can download that code on demand.
+    code: RefCell<Option<Rc<dyn Any>>>,
+    code_marks: Vec<ViolationMark>,
+    /// The cursor's time at the last call of [`Self::set_code_marks`].
+    code_checked_at: u64,
 }
 
 impl OnlineChecker {
@@ -80,6 +91,19 @@ impl OnlineChecker {
             objects: None,
             history_len: 0,
             violations: Vec::new(),
+            code: RefCell::default(),
+            code_marks: Vec::new(),
+            code_checked_at: 0,
+        }
+    }
+
+    /// Replaces the violations of the user's code, which were looked for with the cursor at `now`.
+    pub(crate) fn set_code_marks(&mut self, marks: Vec<ViolationMark>, now: u64) {
+        self.code_checked_at = now;
+        if marks != self.code_marks {
+            self.code_marks = marks;
+            self.violations.clear();
+            self.merge_violations();
         }
     }
 
@@ -98,6 +122,7 @@ impl OnlineChecker {
     /// Merges the sorted violations of both checkers into `violations`.
     fn merge_violations(&mut self) {
         let object_marks = self.objects.as_ref().map_or(&[][..], ObjectCheckers::violations);
+        let object_marks = if self.code_marks.is_empty() { object_marks } else { &self.code_marks };
         // Equal counts mean that neither checker has found anything new.
         if self.violations.len() == self.registers.violations().len() + object_marks.len() {
             return;
@@ -116,7 +141,7 @@ impl OnlineChecker {
 
     /// Resets the checker if truncating the history to `len` records removed any that it may have processed.
     pub(crate) fn truncate(&mut self, len: usize) {
-        if len < self.history_len {
+        if len < self.history_len || self.code.get_mut().is_some() {
             *self = Self::new(self.algorithm);
         }
     }

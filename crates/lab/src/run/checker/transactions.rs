@@ -27,7 +27,7 @@ use crate::run::checker::specifications::Interner;
 use crate::run::experiment::Experiment;
 
 /// The step budget for finding the shortest cycles.
-const CYCLE_SEARCH_STEPS: u64 = 1_000_000;
+pub(super) const CYCLE_SEARCH_STEPS: u64 = 1_000_000;
 /// The estimated cost of one full check, in steps per history record.
 const STEPS_PER_RECORD: u64 = 50;
 
@@ -194,12 +194,12 @@ fn has_real_time_link(cycle: &[Link]) -> bool {
     cycle.iter().any(|link| link.why == LinkReason::RealTime)
 }
 
-fn forbids(level: Level, anomaly: Anomaly) -> bool {
+pub(super) fn forbids(level: Level, anomaly: Anomaly) -> bool {
     !RuledOut::from_levels(anomaly.rules_out()).allows(level)
 }
 
 /// The last part of the id of the message that explains a witness.
-fn message_suffix(witness: &Witness) -> &'static str {
+pub(super) fn message_suffix(witness: &Witness) -> &'static str {
     match witness {
         Witness::Cycle(cycle) if has_real_time_link(cycle) => "cycle-in-real-time",
         Witness::Cycle(_) | Witness::Versions { .. } => "cycle",

@@ -6,6 +6,7 @@
 
 use netsplit_checker::{Call, History, ObjectCall};
 use netsplit_protocols::operations::{self, Model, Object};
+use netsplit_protocols::systems::maelstrom::workload::EXPECTS_ZERO;
 use netsplit_sim::history::{Function, Operation, Outcome};
 use netsplit_sim::small::Map;
 
@@ -29,6 +30,7 @@ pub(crate) fn to_call(operation: &Operation, objects: &'static [Object]) -> Call
         // Treat a published record as a version of its key, so that losing it counts as a lost write.
         Function::Write | Function::Publish => Call::Write { key, value },
         Function::Delete => Call::Write { key, value: Call::NOTHING },
+        Function::Cas if expected == EXPECTS_ZERO => Call::Cas { key, old: Some(0), new: value },
         // An expected value of 0 means that the key has no value.
         Function::Cas => Call::Cas { key, old: Some(expected).filter(|old| *old != 0), new: value },
         Function::Call => Call::Work,

@@ -14,6 +14,7 @@ use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_one};
 use crate::i18n::labels;
 use crate::i18n::text::{self, lookup, translate};
 use crate::run::checker::{Finding, FindingKind};
+use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
 use crate::run::recording::records::ViolationRecord;
@@ -121,6 +122,9 @@ fn account(experiment: &Experiment, result: &CheckResult) -> Account {
         result.operations.iter().filter_map(|invoke| Operation::new(experiment, *invoke)).collect();
     let account = match (result.id.as_str(), witness.first()) {
         (_, None) => violated_invariant(experiment, result),
+        (id, _) if experiment.document().system.runs_code() && id != LINEARIZABLE => {
+            Some(workload_failure(experiment, result))
+        }
         (_, Some(first)) if result.aspect() == Some(Aspect::Liveness) => stall(experiment, first),
         ("durable" | "read_lasts" | "lost_updates", Some(first)) if first.call.key().is_some() => {
             Some(loss(experiment, result, first))
@@ -139,6 +143,24 @@ fn account(experiment: &Experiment, result: &CheckResult) -> Account {
         let step = Draft::new(at, Topic::Violation, result.sentence.clone(), String::new(), Vec::new());
         Account { kind: result.id.clone(), step, operations: Vec::new() }
     })
+}
+
+/// The account of a failure of the user's code, whose check has described it already.
+fn workload_failure(experiment: &Experiment, result: &CheckResult) -> Account {
+    let to_draft = |invoke: &usize| {
+        let operation = on_demand!(crate::check::code::explain::describe_step(experiment, *invoke))?;
+        let at = operation.to.unwrap_or(operation.from);
+        let mut draft =
+            Draft::new(at, Topic::Operation, operation.sentence, operation.words, vec![operation.client]);
+        draft.period.from = operation.from;
+        Some(Draft { invoke: Some(*invoke), ..draft })
+    };
+    let at = result.first.map_or(experiment.duration(), |(_, time)| time);
+    Account {
+        kind: result.id.clone(),
+        step: Draft::new(at, Topic::Violation, result.sentence.clone(), String::new(), Vec::new()),
+        operations: result.operations.iter().filter_map(to_draft).collect(),
+    }
 }
 
 fn violated_invariant(experiment: &Experiment, result: &CheckResult) -> Option<Account> {
