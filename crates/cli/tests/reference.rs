@@ -164,7 +164,7 @@ fn generate_reference(catalog: &Catalogue) -> String {
         let params = params_cell(&fault.params);
         let _ = writeln!(out, "| `{}` | {effect} | {target} | {lasts} | {params} |", fault.kind);
     }
-    for pattern in &catalog.patterns {
+    for pattern in catalog.patterns.iter().chain(catalog.pattern("code")) {
         let _ = write!(out, "\n## `{}`\n\n", pattern.id);
         out += "| Algorithm | Description | Nodes | Guarantees | Actions | Message types |\n| --- | --- | --- | --- | --- | --- |\n";
         for algorithm in pattern.offered() {

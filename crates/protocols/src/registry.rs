@@ -3,14 +3,14 @@
 pub use netsplit_parts::record::*;
 use netsplit_sim::declare::{Promise, Settings};
 
-use crate::systems::{FOLDERS, SYSTEMS, design};
+use crate::systems::{FOLDERS, SYSTEMS, design, maelstrom};
 
 /// Every algorithm that can run on its own, in the order of the table.
 pub fn algorithms() -> impl Iterator<Item = &'static Algorithm> + Clone {
-    records().filter(|record| record.pattern.id != design::ARCHITECTURE.id)
+    records().filter(|record| ![design::ARCHITECTURE.id, maelstrom::CODE.id].contains(&record.pattern.id))
 }
 
-/// The [`algorithms`], and the record that all designs share, which has no nodes or settings of its own.
+/// The [`algorithms`], the record that all designs share, and the workloads for the user's own programs.
 pub fn records() -> impl Iterator<Item = &'static Algorithm> + Clone {
     SYSTEMS.iter().flat_map(|records| records.iter().copied())
 }

@@ -55,4 +55,5 @@ systems! {
     spark: netsplit_system_spark,
     flink: netsplit_system_flink,
     design: netsplit_system_design,
+    maelstrom: netsplit_system_maelstrom,
 }

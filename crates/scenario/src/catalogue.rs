@@ -368,7 +368,7 @@ impl Catalogue {
         if id == design::PATTERN {
             return self.designs().map(|designs| &designs.pattern);
         }
-        self.patterns.iter().find(|pattern| pattern.id == id)
+        self.patterns_with_code().find(|pattern| pattern.id == id)
     }
 
     /// Looks up an algorithm by pattern id and algorithm id.
@@ -431,9 +431,10 @@ impl AlgorithmDecl {
 
     /// Returns the names of the initial nodes in role order, excluding clients.
     pub fn node_names(&self, scenario: &Scenario) -> Vec<String> {
+        let first = u32::from(!self.runs_code());
         self.node_ranges(scenario.system.nodes, &scenario.system.params)
             .into_iter()
-            .flat_map(|(prefix, count)| (1..=count).map(move |index| format!("{prefix}{index}")))
+            .flat_map(|(prefix, count)| (first..first + count).map(move |index| format!("{prefix}{index}")))
             .collect()
     }
 
@@ -445,10 +446,12 @@ impl AlgorithmDecl {
             scenario.actions.iter().chain(scenario.branches.iter().flat_map(|branch| &branch.actions));
         let adds_node =
             |action: &&Action| self.action(&action.kind).is_some_and(|decl| decl.node == NodeUse::New);
-        NodeNames {
-            ranges,
-            added: actions.filter(adds_node).filter_map(|action| action.node.clone()).collect(),
+        let added = actions.filter(adds_node).filter_map(|action| action.node.clone()).collect();
+        let mut names = NodeNames { ranges, added };
+        if self.runs_code() {
+            names.use_maelstrom_names();
         }
+        names
     }
 
     /// Returns whether `name` is a role's prefix followed by an index within [`crate::limits::NODES`].

@@ -90,6 +90,9 @@ impl Record for Scenario {
         visitor.optional("topology", &mut self.topology);
         visitor.optional("network", &mut self.network);
         visitor.optional("workload", &mut self.workload);
+        if self.system.runs_code() {
+            crate::code::write_workload(&self.workload, visitor);
+        }
         visitor.optional("operations", &mut self.operations);
         visitor.optional("faults", &mut self.faults);
         visitor.optional("actions", &mut self.actions);
@@ -195,7 +198,14 @@ impl Record for System {
         visitor.optional("params", &mut self.params);
         let mut manifest = self.manifest().map(str::to_owned);
         self.set_manifest(None);
+        let mut code = self.take_code_field();
+        let mut recording = self.recording().map(str::to_owned);
+        self.set_recording(None);
         visitor.optional("overrides", &mut self.overrides);
+        visitor.optional(crate::code::FIELD, &mut code);
+        self.put_code_field(code);
+        visitor.optional(crate::recording::FIELD, &mut recording);
+        self.set_recording(recording);
         visitor.optional(crate::initial_manifest::FIELD, &mut manifest);
         self.set_manifest(manifest);
         visitor.with_default("restart_time", &mut self.restart_time, &mut { Duration::ZERO });

@@ -26,6 +26,8 @@ pub struct LazyAlgorithm {
     build_names: Option<Box<dyn Fn() -> ProductNames + Send + Sync>>,
     /// See [`crate::Catalogue::with_designs`].
     pub(crate) designs: Option<fn() -> &'static DesignCatalog>,
+    /// See [`crate::Catalogue::with_code`].
+    pub(crate) code: Option<fn() -> &'static crate::PatternDecl>,
 }
 
 /// The serialized form: the declaration's fields, followed by its product names.
@@ -48,6 +50,7 @@ impl LazyAlgorithm {
             names: OnceLock::new(),
             build_names: None,
             designs: None,
+            code: None,
         }
     }
 
@@ -72,6 +75,7 @@ impl From<AlgorithmDecl> for LazyAlgorithm {
             names: OnceLock::new(),
             build_names: None,
             designs: None,
+            code: None,
         }
     }
 }
@@ -101,6 +105,7 @@ impl Clone for LazyAlgorithm {
         Self {
             names: self.names().clone().into(),
             designs: self.designs,
+            code: self.code,
             ..AlgorithmDecl::clone(self).into()
         }
     }

@@ -36,7 +36,7 @@
 //!
 //! | Purpose | Modules |
 //! |---|---|
-//! | Sections of the document | [`document`], [`design`], [`topology`], [`timeline`], [`breakpoint`], [`moment`], [`story`], [`lesson`] |
+//! | Sections of the document | [`document`], [`design`], [`code`], [`topology`], [`timeline`], [`breakpoint`], [`moment`], [`story`], [`lesson`] |
 //! | Value types | [`duration`], [`distribution`], [`seed`], [`names`] |
 //! | What a document may refer to | [`catalogue`], [`declarations`], [`product`], [`lazy`] |
 //! | Parsing and serialization | [`json`], [`migrate`], [`mod@validate`], [`record`], [`limits`], [`schema`] |
@@ -45,6 +45,7 @@
 
 pub mod breakpoint;
 pub mod catalogue;
+pub mod code;
 mod compat;
 pub mod declarations;
 pub mod design;
@@ -64,6 +65,7 @@ pub mod monitoring;
 pub mod names;
 pub mod product;
 pub mod record;
+mod recording;
 pub mod schema;
 pub mod seed;
 pub mod story;
@@ -74,6 +76,7 @@ pub mod validate;
 
 pub use breakpoint::BreakpointSpec;
 pub use catalogue::{AlgorithmDecl, Catalogue, FaultDecl, ParamDecl, ParamKind, ParamValue, PatternDecl};
+pub use code::Code;
 pub use compat::root::*;
 pub use distribution::{Distribution, MixturePart};
 pub use document::{

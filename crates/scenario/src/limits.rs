@@ -16,6 +16,12 @@ pub const TEXT_CHARS: usize = 4096;
 pub const NOTES_CHARS: usize = 16 * 1024;
 /// The length of a Kubernetes manifest, in characters.
 pub const MANIFEST_CHARS: usize = 100_000;
+/// The size of all source files in `system.code` together: 256 KiB.
+pub const CODE_BYTES: usize = 256 * 1024;
+/// The number of files in `system.code`.
+pub const CODE_FILES: usize = 64;
+/// The length of the path of one of those files, in bytes.
+pub const CODE_PATH_BYTES: usize = 255;
 /// The length of a name, such as that of a zone, branch or key, in characters.
 pub const NAME_CHARS: usize = 128;
 /// The number of nodes in a system.

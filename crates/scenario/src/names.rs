@@ -1,5 +1,6 @@
 //! The names by which documents refer to nodes (`n1`), links (`n1>n2`) and messages (`n1>n2@12.5`).
 
+use crate::code::FIRST_SERVER;
 use crate::limits;
 use crate::record::{impl_serde, impl_string_field};
 use std::fmt;
@@ -60,13 +61,16 @@ impl NodeNames {
     pub fn describe(&self) -> String {
         let mut parts: Vec<String> = Vec::new();
         for (prefix, count) in &self.ranges {
-            match count {
-                0 => {}
-                1 => parts.push(format!("{prefix}1")),
-                count => parts.push(format!("{prefix}1 to {prefix}{count}")),
+            let first = u32::from(!self.added.contains(&format!("{prefix}0")));
+            match count.checked_sub(first) {
+                None => {}
+                Some(0) => parts.push(format!("{prefix}{first}")),
+                Some(_) => parts.push(format!("{prefix}{first} to {prefix}{count}")),
             }
         }
-        parts.extend(self.added.iter().take(MAX_LISTED_ADDED_NODES).cloned());
+        parts.extend(
+            self.added.iter().filter(|name| *name != FIRST_SERVER).take(MAX_LISTED_ADDED_NODES).cloned(),
+        );
         if parts.is_empty() { "a node, but the scenario has none".to_owned() } else { parts.join(", ") }
     }
 }
@@ -95,7 +99,7 @@ fn without_part(text: &str) -> &str {
 }
 
 fn is_node_name(text: &str) -> bool {
-    text.len() <= limits::NAME_CHARS && split_node(without_part(text)).is_some()
+    text == FIRST_SERVER || text.len() <= limits::NAME_CHARS && split_node(without_part(text)).is_some()
 }
 
 /// A link between two nodes: `n1>n2` for one direction, or `n1<>n2` for both. In a design, an end can also

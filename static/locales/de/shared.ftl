@@ -755,3 +755,4 @@ stopped-title = netsplit ist bei { $time } abgestürzt
 stopped-about = Das ist ein Bug in netsplit, nicht im simulierten System. Der Link unten reproduziert den Lauf. Bitte füge ihn einem Fehlerbericht bei.
 stopped-link = Link zu diesem Lauf
 stopped-again = Neu starten
+cap-not-with-code = Die Kosten einer Partition lassen sich nur für die eingebauten Systeme messen.

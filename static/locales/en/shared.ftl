@@ -770,3 +770,4 @@ stopped-title = netsplit crashed at { $time }
 stopped-about = This is a bug in netsplit, not in the simulated system. The link below reproduces the run, so please include it in a bug report.
 stopped-link = Link to this run
 stopped-again = Start over
+cap-not-with-code = The cost of a partition can be measured only for the built-in systems.

@@ -760,3 +760,4 @@ stopped-title = netsplit falló a los { $time }
 stopped-about = Es un bug de netsplit, no del sistema simulado. El enlace de abajo reproduce la ejecución; inclúyelo en tu informe del error.
 stopped-link = Enlace a esta ejecución
 stopped-again = Empezar de nuevo
+cap-not-with-code = El coste de una partición solo se puede medir en los sistemas incluidos.

@@ -4,7 +4,9 @@ use std::iter::once;
 
 use netsplit_lab::NodeFrame;
 use netsplit_lab::i18n::text::{from_english, raw_message, translate};
-use netsplit_lab::present::breakpoint_choices::{fact_choices, fact_label, metric_choices, promise_choices};
+use netsplit_lab::present::breakpoint_choices::{
+    fact_choices, fact_label, message_choices, metric_choices, promise_choices,
+};
 use yew::prelude::*;
 
 use super::model::{BreakpointKind, BreakpointMsg, EVENT_OPTIONS, FormField, GRADE_OPTIONS};
@@ -93,11 +95,8 @@ impl Form<'_> {
     fn event_fields(&self) -> El {
         let mut events = translated_choices(&EVENT_OPTIONS);
         // The option for the arrival of a message type has the value "m" followed by the type's index.
-        for (index, message_type) in self.session.legend.iter().enumerate() {
-            events.push((
-                format!("m{index}"),
-                translate("breaks-arrives", &[("what", message_type.label.clone())]),
-            ));
+        for (index, label) in message_choices(self.session.experiment()) {
+            events.push((format!("m{index}"), translate("breaks-arrives", &[("what", label)])));
         }
         // A breakpoint on a message type cannot be limited to one node.
         let is_message = self.value(FormField::Event).starts_with('m');

@@ -103,6 +103,10 @@ pub fn default_comparison(
     match difference {
         Difference::Branch(name) => Some(Compare { branch: Some(name.clone()), ..Compare::default() }),
         // A design has neither of its own. The size of a worker pool is a setting that most designs have.
+        // A program solves only one workload.
+        Difference::Algorithm if scenario.system.runs_code() => {
+            default_comparison(catalog, scenario, &Difference::Nodes)
+        }
         Difference::Algorithm | Difference::Nodes if scenario.is_design() => {
             let declared = params::system_params(catalog, scenario);
             let workers = declared.iter().find(|decl| decl.id.ends_with(".workers"));

@@ -106,7 +106,7 @@ fn second_run_header(run: &Run, comparison: &Comparison, dispatch: &Callback<Msg
         (Difference::Nodes, raw_message("label-nodes")),
     ];
     let applies = |candidate: &Difference| match candidate {
-        Difference::Algorithm => limits::allows_clients(&algorithm.id),
+        Difference::Algorithm => limits::allows_clients(&algorithm.id) && !scenario.system.runs_code(),
         _ => algorithm.nodes.min < algorithm.nodes.max,
     };
     let system_options =

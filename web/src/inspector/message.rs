@@ -2,6 +2,7 @@
 
 use netsplit_lab::MessageFrame;
 use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::present::code::message_body;
 use netsplit_lab::scenario::Target;
 use yew::prelude::*;
 
@@ -30,9 +31,10 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, message: &MessageFrame) -> El {
     } else {
         "message-gone"
     });
+    let accepts_faults = is_in_flight && !run.is_immune(message.from) && !run.is_immune(message.to);
     let button = |kind: &'static str, label_id: &'static str| {
         let target = message.id.parse().map(Target::Message).unwrap_or_default();
-        fault_button(dispatch, kind, raw_message(label_id), target).bool_attr("disabled", !is_in_flight)
+        fault_button(dispatch, kind, raw_message(label_id), target).bool_attr("disabled", !accepts_faults)
     };
     let arrival_rows = || {
         fragment().child(property_row(raw_message("message-arrives"), format::time(message.due))).child(
@@ -57,5 +59,11 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, message: &MessageFrame) -> El {
                 .child(button("delay_message", "message-delay"))
                 .child(button("duplicate_message", "message-duplicate")),
         );
-    el("div").class("ins").child(section)
+    let fields = run.session.as_ref().map(|session| message_body(session.experiment(), message));
+    let body = fields.filter(|fields| !fields.is_empty()).map(|fields| {
+        el("section")
+            .child(el("h3").child(raw_message("code-message-body")))
+            .children(fields.into_iter().map(|(name, value)| property_row(name, value)))
+    });
+    el("div").class("ins").child(section).child(body)
 }

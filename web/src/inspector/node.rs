@@ -30,12 +30,16 @@ const MAX_LOG_CELLS: usize = 120;
 pub fn view(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
     let hues_are_shards = hues_are_shards(&run.scenario);
     let diff = last_change::for_node(run, node.id);
-    let console =
-        if node.client || is_stopped(node) { None } else { console::view(run, dispatch, &node.name) };
+    let accepts_commands = run.has_clients() && !run.scenario.system.runs_code();
+    let console = if !accepts_commands || node.client || is_stopped(node) {
+        None
+    } else {
+        console::view(run, dispatch, &node.name)
+    };
     let facts = || {
         // A crashed node has lost its memory, so its facts describe its disk.
         el("section")
-            .child(el("h3").child(if is_crashed(node) {
+            .child(el("h3").child(if is_crashed(node) && !run.scenario.system.runs_code() {
                 raw_message("node-on-disk")
             } else {
                 raw_message("field-state")
@@ -61,9 +65,9 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
             .child(el("h3").child(format::sentence_case(title)))
             .children(rows.iter().take(MAX_ROWS).map(table_row))
     });
-    // Without clients, there is no console, and the tables are the only place that shows a system's data.
+    // Without a console, the tables are the only place that shows a system's data.
     let (upper_machine_sections, lower_machine_sections) =
-        if run.has_clients() { (machine_sections, None) } else { (None, machine_sections) };
+        if accepts_commands { (machine_sections, None) } else { (None, machine_sections) };
     el("div")
         .class("ins")
         .child(summary(run, dispatch, node))
@@ -125,7 +129,8 @@ fn summary(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
     } else {
         fragment().children(["crash", POWER_CUT, "pause"].map(button))
     };
-    let slow_button = (!is_stopped(node) && !node.client).then(|| button("slow"));
+    let slow_button =
+        (!is_stopped(node) && !node.client && !run.scenario.system.runs_code()).then(|| button("slow"));
     // The toolbar's faults hit a whole machine, so the actions on its containers need buttons here.
     let has_containers = run.scenario.system.pattern == "operations";
     let has_buttons = has_containers || featured_actions(run).next().is_some();
@@ -138,7 +143,9 @@ fn summary(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
         .child((!node.caption.is_empty()).then(|| property_row(caption_label, &node.caption)))
         .children(node.badges.iter().map(badge_row))
         .child(node.queue.map(queue_rows))
-        .child(el("div").class("acts").child(start_stop_buttons).child(slow_button).children(action_buttons))
+        .child((!run.is_immune(node.id)).then(|| {
+            el("div").class("acts").child(start_stop_buttons).child(slow_button).children(action_buttons)
+        }))
 }
 
 /// Renders the node's log as cells: solid if the entry is committed, dashed otherwise.

@@ -135,6 +135,13 @@ impl Run {
         self.session.as_ref().is_none_or(|session| session.experiment().instance().has_clients())
     }
 
+    /// Returns whether no fault can affect this node or its messages.
+    pub fn is_immune(&self, node: u32) -> bool {
+        self.session
+            .as_ref()
+            .is_some_and(|session| netsplit_lab::present::code::is_immune(session.experiment(), node))
+    }
+
     /// Looks up a palette tool, which is a fault or an operator action.
     pub fn find_tool(&self, kind: &str) -> Option<FaultDecl> {
         let fault = tool::available_faults(&self.catalog).find(|decl| decl.kind == kind);

@@ -1,11 +1,13 @@
 //! Handles sheet messages and keeps the open sheet up to date.
 
+use netsplit_lab::i18n::text::translate;
+
 use super::model::{Sheet, SheetMsg};
 use crate::app::App;
 use crate::browser;
 use crate::loading::systems;
 use crate::run::session::Session;
-use crate::shell::model::{Drawer, Selection, Tab};
+use crate::shell::model::{Drawer, Selection, Tab, Toast};
 
 /// Lists the systems that must be loaded before the CAP analysis can run.
 pub fn cap_systems(session: &Session) -> Vec<&'static str> {
@@ -15,6 +17,9 @@ pub fn cap_systems(session: &Session) -> Vec<&'static str> {
 impl App {
     /// Opens a sheet and pauses playback. `None` returns to the stage.
     pub fn open_sheet(&mut self, sheet: Option<Sheet>) {
+        if matches!(sheet, Some(Sheet::Cap(_))) && self.run.scenario.system.runs_code() {
+            return self.show_toast(Toast::notice(translate("cap-not-with-code", &[]), 8000.0));
+        }
         let previous = std::mem::replace(&mut self.ui.sheet, sheet);
         if let Some(session) = self.run.session.as_mut().filter(|_| sheet.is_some()) {
             session.playback.set_playing(false);

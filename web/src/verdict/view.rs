@@ -48,7 +48,8 @@ pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     };
     let why_link = why_msg.map(|msg| link(msg.into(), raw_message("verdict-why")));
 
-    let offers_cap_sheet = consistency.is_some() && !matches!(ui.sheet, Some(Sheet::Cap(_)));
+    let offers_cap_sheet =
+        consistency.is_some() && !run.scenario.system.runs_code() && !matches!(ui.sheet, Some(Sheet::Cap(_)));
     let cost_link = offers_cap_sheet.then(|| {
         link(SheetMsg::Open(Some(Sheet::Cap(latest_partition(run)))).into(), raw_message("verdict-cost"))
     });

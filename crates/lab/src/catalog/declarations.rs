@@ -10,6 +10,7 @@ use std::sync::OnceLock;
 use netsplit_protocols::aliases::Alias;
 use netsplit_protocols::operations::Object;
 use netsplit_protocols::registry::{self, Algorithm, Preset, PresetValue};
+use netsplit_protocols::systems::maelstrom;
 use netsplit_scenario::catalogue::{
     ActionDecl, AlgorithmDecl, Catalogue, FaultDecl, NodeCount, NodeUse, OPERATIONS, ParamDecl, ParamKind,
     PatternDecl, PresetDecl, PresetValueDecl, RoleCount, RoleDecl, TargetKind,
@@ -61,6 +62,16 @@ pub fn catalog() -> &'static Catalogue {
             faults: declare_faults(),
         }
         .with_designs(designs)
+        .with_code(code_pattern)
+    })
+}
+
+fn code_pattern() -> &'static PatternDecl {
+    static PATTERN: OnceLock<PatternDecl> = OnceLock::new();
+    PATTERN.get_or_init(|| PatternDecl {
+        id: maelstrom::CODE.id.to_owned(),
+        label: labels::pattern(maelstrom::CODE.id),
+        algorithms: maelstrom::RECORDS.iter().copied().map(lazy_algorithm).collect(),
     })
 }
 
@@ -131,7 +142,7 @@ pub(super) fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
         roles: algorithm
             .roles
             .iter()
-            .filter(|role| !role.client)
+            .filter(|role| is_server_role(role))
             .map(|role| declare_role(algorithm, role))
             .collect(),
     }
@@ -183,6 +194,11 @@ fn manual_operations(algorithm: &Algorithm) -> Vec<String> {
         ids.extend(OPERATIONS.map(str::to_owned));
     }
     ids
+}
+
+/// Whether the nodes with this role are servers. Maelstrom's services, which have no name prefix, are not.
+pub(crate) fn is_server_role(role: &NodeRole) -> bool {
+    !role.client && !role.prefix.is_empty()
 }
 
 /// Declares a role and works out how many nodes have it.

@@ -2,6 +2,7 @@
 //! injecting them.
 
 use netsplit_protocols::registry;
+use netsplit_protocols::systems::maelstrom::workload::Workload;
 use netsplit_scenario::catalogue::AlgorithmDecl;
 use netsplit_scenario::{Mode, Scenario, Transport};
 
@@ -32,6 +33,7 @@ pub fn no_op_reason(scenario: &Scenario, kind: &str) -> Option<String> {
     let has_requests = scenario.workload.clients > 0 && uses.clients;
     // Each reason names what is missing or in the way, and selects the message `idle-REASON`.
     let reason = match kind {
+        "traffic_spike" | "hot_key" if system.runs_code() => "code",
         "traffic_spike" | "hot_key" if !has_requests => "clients",
         "traffic_spike" if scenario.workload.mode != Mode::Open && !scenario.is_design() => "closed",
         "hot_key" if !uses.keys => "keys",
@@ -52,5 +54,6 @@ pub fn check_membership_changes(algorithm: &AlgorithmDecl) -> Result<(), String>
     if algorithm.actions.iter().any(|action| action.kind == ADD_NODE) {
         return Ok(());
     }
-    Err(text::translate(&format!("members-{}", algorithm.id.replace('_', "-")), &[]))
+    let id = if Workload::of_algorithm(&algorithm.id).is_some() { "code" } else { &algorithm.id };
+    Err(text::translate(&format!("members-{}", id.replace('_', "-")), &[]))
 }

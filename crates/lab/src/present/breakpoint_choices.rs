@@ -27,6 +27,21 @@ pub fn metric_choices(experiment: &Experiment) -> Vec<(String, String)> {
     common.into_iter().chain(declared).collect()
 }
 
+/// Returns the index and label of each kind of message that a breakpoint can watch. For the user's own program,
+/// these are the types that it has sent so far.
+#[must_use]
+pub fn message_choices(experiment: &Experiment) -> Vec<(usize, String)> {
+    let counts = experiment.testbed().map(|testbed| testbed.journal().sent_by_kind());
+    let mut choices: Vec<(usize, String)> = Vec::new();
+    for (kind, entry) in experiment.instance().legend().into_iter().enumerate() {
+        let is_new = choices.iter().all(|(_, label)| *label != entry.label);
+        if counts.is_none_or(|counts| is_new && counts.get(kind).is_some_and(|count| *count > 0)) {
+            choices.push((kind, entry.label));
+        }
+    }
+    choices
+}
+
 /// Describes a promise's outcome in a sentence, such as "Clients are answered". Any grade other than "kept"
 /// or "violated" is named in the sentence too.
 #[must_use]

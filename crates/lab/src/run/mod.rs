@@ -3,11 +3,12 @@
 //! Start with [`experiment`]. An experiment simulates one [`instance`] of a system, feeds it faults from the
 //! [`timeline`], and keeps a [`recording`] that the online [`checker`] and the [`monitors`] examine.
 //! [`breakpoints`] stop a run, and [`branches`] keeps several runs that share a common past. [`design`] runs
-//! several systems together.
+//! several systems together, and [`code`] runs the user's own program.
 
 pub mod branches;
 pub mod breakpoints;
 pub mod checker;
+pub mod code;
 pub mod design;
 pub mod experiment;
 pub mod instance;

@@ -75,11 +75,18 @@ pub(crate) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> Built
 /// Like [`build`], but with a [`system_setup`] that the caller may have changed.
 pub(super) fn build_from(scenario: &Scenario, algorithm: &'static Algorithm, setup: Setup) -> BuiltSystem {
     let settings = setup.settings.clone();
-    let mut simulation = (algorithm.build)(&setup);
+    let build = |setup: &Setup| {
+        if scenario.system.runs_code() {
+            on_demand!(crate::run::code::build(scenario, setup))
+        } else {
+            (algorithm.build)(setup)
+        }
+    };
+    let mut simulation = build(&setup);
     if !scenario.topology.links.is_empty() {
         // Link overrides need node indices, which only a built simulation knows, so build it a second time.
         let network = build_network(scenario, &|name| node_index(simulation.as_ref(), name));
-        simulation = (algorithm.build)(&Setup { network, ..setup });
+        simulation = build(&Setup { network, ..setup });
     }
     // The restart time applies to servers only.
     for node in (0..simulation.core().meta.len() as u32).map(NodeId) {

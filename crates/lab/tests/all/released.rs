@@ -38,7 +38,8 @@ fn retired_algorithms_match_their_golden_hashes() {
 /// actions, promises and operations.
 fn accepted_names() -> BTreeSet<String> {
     let mut names = BTreeSet::new();
-    for pattern in &owned_catalog().patterns {
+    let catalog = owned_catalog();
+    for pattern in catalog.patterns.iter().chain(catalog.pattern("code")) {
         for decl in &pattern.algorithms {
             let mut add = |kind: &str, name: &str| {
                 names.insert(format!("{}/{} {kind} {name}", pattern.id, decl.id));

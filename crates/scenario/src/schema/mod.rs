@@ -16,8 +16,8 @@ use crate::timeline::{CHAOS, LEADER};
 use crate::{LazyAlgorithm, VERSION, limits};
 use serde_json::{Map, Value, json};
 
-/// The regular expression for a node's name, such as `n1`.
-const NODE_PATTERN: &str = "[A-Za-z]+[1-9][0-9]*";
+/// The regular expression for a node's name, such as `n1`, or `n0` and `lin-kv` in the pattern `code`.
+const NODE_PATTERN: &str = "([A-Za-z]+[1-9][0-9]*|n0|[a-z]{3}-(kv|tso))";
 
 /// Returns the schema of scenarios that run the given algorithm.
 pub fn algorithm_schema(catalogue: &Catalogue, pattern: &PatternDecl, algorithm: &AlgorithmDecl) -> Value {
@@ -44,8 +44,7 @@ pub fn algorithm_schema(catalogue: &Catalogue, pattern: &PatternDecl, algorithm:
 /// Returns the schema of scenarios that run any algorithm in the catalog, or a design.
 pub fn scenario_schema(catalogue: &Catalogue) -> Value {
     let algorithms = catalogue
-        .patterns
-        .iter()
+        .patterns_with_code()
         .flat_map(|pattern| pattern.algorithms.iter().map(move |algorithm| (pattern, algorithm)));
     let systems: Vec<Value> = algorithms
         .clone()
@@ -183,6 +182,13 @@ fn system(pattern: &PatternDecl, algorithm: &AlgorithmDecl, names: &ProductNames
     if algorithm.accepts_manifest() {
         schema["properties"][crate::initial_manifest::FIELD] =
             json!({"type": "string", "maxLength": limits::MANIFEST_CHARS});
+    }
+    if algorithm.runs_code() {
+        let source = json!({"type": "string", "maxLength": limits::CODE_BYTES});
+        let files = json!({"type": "object", "additionalProperties": source});
+        let program = object(json!({"main": {"type": "string"}, "files": files}), &["main", "files"]);
+        schema["properties"][crate::code::FIELD] = json!({"anyOf": [source, program]});
+        schema["properties"][crate::recording::FIELD] = json!({"type": "string"});
     }
     // The keyword `pattern` constrains only a string, and `properties` only an object.
     schema["type"] = json!(["object", "string"]);

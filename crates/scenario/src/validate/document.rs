@@ -165,6 +165,9 @@ impl<'a> Validator<'a> {
         if let Some(algorithm) = self.scope.algorithm {
             self.scope.nodes.ranges = initial_nodes(document, algorithm);
             self.scope.nodes.added = added_nodes(document, algorithm);
+            if algorithm.runs_code() {
+                self.scope.nodes.use_maelstrom_names();
+            }
         }
         if self.allows_clients() {
             self.scope.nodes.ranges.push((CLIENT_PREFIX.to_owned(), client_count(document)));
@@ -190,11 +193,23 @@ impl<'a> Validator<'a> {
         let accepts_manifest = algorithm.is_some_and(|algorithm| algorithm.accepts_manifest());
         let mut fields = with_preset(field_names::<System>());
         fields.retain(|name| accepts_manifest || *name != crate::initial_manifest::FIELD);
+        let accepts_code = pattern.is_some_and(|pattern| pattern.id == crate::code::PATTERN);
+        fields.retain(|name| accepts_code || ![crate::code::FIELD, crate::recording::FIELD].contains(name));
         let Some(map) = self.check_object("system", value, &fields) else { return };
+        if let Some(value) = map.get(crate::code::FIELD) {
+            self.check_code(value);
+        }
+        if let Some(value) = map.get(crate::recording::FIELD) {
+            self.check_string("system.recording", value, limits::NAME_CHARS);
+        }
+        if accepts_code && map.contains_key("overrides") {
+            self.report_unsupported_by_code("system.overrides");
+        }
         if let Some(value) = map.get(crate::initial_manifest::FIELD) {
             self.check_string("system.manifest", value, limits::MANIFEST_CHARS);
         }
-        let patterns: Vec<&str> = self.catalogue.patterns.iter().map(|pattern| pattern.id.as_str()).collect();
+        let patterns: Vec<&str> =
+            self.catalogue.patterns_with_code().map(|pattern| pattern.id.as_str()).collect();
         if let Some(value) = map.get("pattern") {
             self.check_one_of("system.pattern", value, "problem-a-pattern", &patterns);
         }

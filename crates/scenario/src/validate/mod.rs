@@ -12,6 +12,7 @@
 
 mod breakpoint;
 mod catalogue;
+mod code;
 mod design;
 mod distribution;
 mod document;

@@ -13,6 +13,9 @@ const RESOLUTION: Duration = Duration::from_millis(1);
 impl Validator<'_> {
     #[inline(never)]
     pub(super) fn check_monitoring(&mut self, value: &Value, run_end: Duration) {
+        if self.runs_code() {
+            return self.report_unsupported_by_code(FIELD);
+        }
         let Some(map) = self.check_object(FIELD, value, &field_names::<Monitoring>()) else { return };
         let lookup = |name: &str| Some((map.get(name)?, field_path(FIELD, name)));
         let mut check_duration = |name: &str, min, max| {

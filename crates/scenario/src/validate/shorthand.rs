@@ -19,7 +19,8 @@ use serde_json::{Map, Value};
 pub(super) const PRESET: &str = "preset";
 
 /// Fields that hold names or user data. Their values are left alone even if they look like durations.
-const VERBATIM_FIELDS: [&str; 9] = ["title", "seed", "key", "value", "becomes", "name", "zone", "from", "to"];
+const VERBATIM_FIELDS: [&str; 11] =
+    ["code", "recording", "title", "seed", "key", "value", "becomes", "name", "zone", "from", "to"];
 
 /// The parameter that may be a list with one value per node.
 const PER_NODE_PARAM: &str = "hash_rate";
@@ -47,6 +48,9 @@ impl<'a> Validator<'a> {
         }
         if let Some((pattern, main_algorithm)) = selected {
             self.expand_replay(map, pattern, main_algorithm);
+            if main_algorithm.runs_code() {
+                super::code::add_defaults(map, main_algorithm);
+            }
             if limits::is_slow_system(&main_algorithm.id) {
                 map.entry("duration").or_insert(limits::SLOW_SYSTEM_DEFAULT_DURATION.to_string().into());
             }
@@ -190,8 +194,7 @@ pub(super) fn system_names(catalogue: &Catalogue) -> Vec<&str> {
 
 fn all_algorithms(catalogue: &Catalogue) -> impl Iterator<Item = SystemRef<'_>> + Clone {
     catalogue
-        .patterns
-        .iter()
+        .patterns_with_code()
         .flat_map(|pattern| pattern.algorithms.iter().map(move |algorithm| (pattern, algorithm)))
 }
 

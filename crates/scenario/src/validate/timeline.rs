@@ -31,6 +31,9 @@ const STEP_ACCEPTED: &str = "[\"r\", key], or [\"append\", key, value]";
 
 impl Validator<'_> {
     pub(super) fn check_operations(&mut self, path: &str, value: &Value, earliest: Duration) {
+        if self.runs_code() && value.as_array().is_some_and(|list| !list.is_empty()) {
+            return self.report_unsupported_by_code(path);
+        }
         let is_design = self.scope.design.is_some();
         if (is_design || !self.allows_clients()) && value.as_array().is_some_and(|list| !list.is_empty()) {
             let message = if is_design { "problem-design-operations" } else { "problem-no-clients" };

@@ -68,6 +68,10 @@ impl Guarantees {
 /// The experiment's own scenario, followed by the alternatives. Returns `None` if CAP does not apply to its
 /// system.
 pub(super) fn scenarios_to_compare(experiment: &Experiment) -> Option<Vec<Candidate>> {
+    // The probes are manual operations, and there is no other configuration of the user's program.
+    if experiment.scenario.system.runs_code() {
+        return None;
+    }
     let algorithm = experiment.instance().algorithm();
     let mut base = experiment.expanded_scenario();
     base.view.clear_cursor();

@@ -5,7 +5,7 @@ use netsplit_scenario::Scenario;
 use netsplit_sim::declare::{Aspect, Condition, Promise};
 use netsplit_sim::fault::{FAULTS, FaultDeclaration};
 
-use super::{Query, SearchError};
+use super::{Query, SearchError, fairness};
 use crate::batch::sweep::check_title;
 use crate::catalog::no_op_faults::no_op_reason;
 use crate::check::terms::{self, Terms};
@@ -68,7 +68,11 @@ pub fn goals(scenario: &Scenario) -> Result<Vec<Goal>, SearchError> {
             promised: terms.promised,
             declared: declared.is_some(),
             assuming: terms.conditions.iter().copied().map(text::condition_name).collect(),
-            faults: kinds.iter().filter(|kind| is_default(&terms, kind)).map(ToString::to_string).collect(),
+            faults: kinds
+                .iter()
+                .filter(|kind| is_default(scenario, &terms, kind))
+                .map(ToString::to_string)
+                .collect(),
         }
     };
     let ids = terms::checkable_ids(&experiment);
@@ -84,7 +88,10 @@ pub fn fault_kinds(scenario: &Scenario) -> Vec<&'static str> {
 }
 
 /// Whether a search uses this kind of fault unless the user chooses the kinds.
-fn is_default(terms: &Terms, kind: &str) -> bool {
+fn is_default(scenario: &Scenario, terms: &Terms, kind: &str) -> bool {
+    if scenario.system.runs_code() && !fairness::expects_fault(scenario, kind) {
+        return false;
+    }
     // Wiping disks is a trivial way to violate what is not promised, and it would hide the instructive ways.
     let is_trivial = kind == "disk_lost" && !terms.promised;
     // Liveness means that the system recovers after a fault has healed, so temporary faults are fair.
@@ -113,8 +120,8 @@ pub(super) struct Attack {
 }
 
 impl Attack {
-    fn new(id: &str, terms: Terms, available: &[&'static str], query: &Query) -> Self {
-        let is_allowed = |kind: &str| query.faults.is_some() || is_default(&terms, kind);
+    fn new(scenario: &Scenario, id: &str, terms: Terms, available: &[&'static str], query: &Query) -> Self {
+        let is_allowed = |kind: &str| query.faults.is_some() || is_default(scenario, &terms, kind);
         let kinds = FAULTS.iter().filter(|kind| available.contains(&kind.id) && is_allowed(kind.id));
         let goes_outside = query.outside_assumptions
             && query.faults.is_some()
@@ -133,10 +140,14 @@ impl Attack {
     }
 }
 
-/// The attacks that a query asks for. The result is never empty.
-pub(super) fn attacks(experiment: &Experiment, query: &Query) -> Result<Vec<Attack>, SearchError> {
+/// The attacks that a query asks for. `scenario` still has the faults that the query drops. The result is never empty.
+pub(super) fn attacks(
+    experiment: &Experiment,
+    scenario: &Scenario,
+    query: &Query,
+) -> Result<Vec<Attack>, SearchError> {
     let available = requested_kinds(experiment.document(), query)?;
-    let attack = |id: &str, terms: Terms| Attack::new(id, terms, &available, query);
+    let attack = |id: &str, terms: Terms| Attack::new(scenario, id, terms, &available, query);
     if let Some(id) = &query.promise {
         check_known(experiment, id)?;
         return Ok(vec![attack(id, Terms::of(experiment, id))]);

@@ -30,6 +30,7 @@ mod coverage;
 mod dice;
 mod error;
 mod events;
+mod fairness;
 mod goals;
 mod payment;
 mod random_fault;
@@ -123,15 +124,22 @@ impl Search {
     pub fn new(scenario: &Scenario, query: &Query) -> Result<Self, SearchError> {
         let mut base = plain_scenario(scenario)?;
         let from = query.from.unwrap_or(0).min(base.duration.0);
+        if base.system.runs_code() && from >= fairness::deadline(&base) {
+            return Err(SearchError::new("problem-search-clients-stopped", &[]));
+        }
         if query.from.is_some() {
             base.faults.retain(|fault| from > 0 && fault.at.0 <= from);
         }
         if from > 0 {
-            base.duration = Duration(base.duration.0.max(from + MIN_TIME_AFTER_START));
+            let deadline = fairness::deadline(&base).max(from + MIN_TIME_AFTER_START);
+            fairness::set_deadline(&mut base, deadline);
+            if base.system.runs_code() {
+                base.faults.iter_mut().for_each(|fault| fairness::heal_by(fault, deadline));
+            }
         }
         let adds_payment = payment::prepare(&mut base, query, from);
         let experiment = Experiment::open_with_options(&base, Options::FORWARD_ONLY)?;
-        let attacks = goals::attacks(&experiment, query)?;
+        let attacks = goals::attacks(&experiment, scenario, query)?;
         let coverage = Coverage::new(&experiment, &attacks, from);
         let algorithm = experiment.instance().algorithm();
         let census = Census::take(experiment, from);
@@ -184,6 +192,9 @@ impl Search {
         let is_outside = |attack: &Attack| !attack.outside_kinds.is_empty();
         let mut results = violations(experiment, self.promise.as_deref(), step_budget);
         results.retain(|result| match result.grade {
+            _ if !is_named && fairness::excuses(&self.base, &result.id) => {
+                *experiment.document() == self.base
+            }
             Grade::NeverPromised => is_named,
             Grade::AssumptionBroken if is_named => self.attacks.iter().any(is_outside),
             // Almost any long fault stalls requests, which is of no interest unless the user asked about it.
@@ -199,6 +210,7 @@ impl Search {
 
 /// The scenario's main timeline, with its chaos entries expanded and without anything that only presents it.
 fn plain_scenario(scenario: &Scenario) -> Result<Scenario, SearchError> {
+    scenario.system.refuse_recording()?;
     let Scenario {
         seed,
         duration,

@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use super::dice::Dice;
 use super::events::Event;
+use super::fairness;
 use super::goals::Attack;
 use crate::catalog::defaults::step_interval;
 use crate::run::experiment::Experiment;
@@ -60,14 +61,22 @@ impl<'a> FaultMaker<'a> {
         let is_in_focus = |name: &String| focus.as_ref().is_none_or(|part| part == part_name(name));
         let (servers, mut others): (Vec<_>, Vec<_>) =
             experiment.timeline.servers.iter().cloned().partition(is_in_focus);
-        others.extend(clients(experiment));
+        // Maelstrom's clients are immune to faults.
+        let runs_code = experiment.document().system.runs_code();
+        if !runs_code {
+            others.extend(clients(experiment));
+        }
         Self {
             attack,
             servers,
             clients: others,
             focus,
             scale,
-            max_delay: step_interval(experiment.document()).max(10 * SECOND),
+            max_delay: if runs_code {
+                fairness::MAX_DELAY
+            } else {
+                step_interval(experiment.document()).max(10 * SECOND)
+            },
             leader_percent: *dice.pick(&[0, 30, 60]),
             brief_percent: *dice.pick(&[0, 20, 70]),
             last_victim: None,

@@ -20,7 +20,7 @@ use crate::present::frame::{
 };
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
-use crate::run::timeline::entry::Origin;
+use crate::run::timeline::entry::{EntryKind, Origin};
 
 /// The fault index of a partition that comes from neither the scenario nor chaos.
 const UNKNOWN_FAULT: usize = usize::MAX;
@@ -93,7 +93,7 @@ fn update_frame(experiment: &Experiment, frame: &mut Frame, update: FrameUpdate)
             None => frame.nodes.push(rebuilt),
         }
     }
-    frame.links = faulty_links(core);
+    frame.links = faulty_links(experiment);
     frame.partitions = partitions(experiment);
     frame.ring = overview.ring.iter().map(arc_frame).collect();
     frame.split = sharding_frame(experiment, &overview.split, &frame.nodes);
@@ -176,9 +176,23 @@ pub(super) fn active_faults(core: &Core) -> impl Iterator<Item = (u32, &Fault)> 
     })
 }
 
-fn faulty_links(core: &Core) -> Vec<LinkFrame> {
+/// Like [`active_faults`], but with the partitions that a run of the user's code carries out as cuts.
+fn displayed_faults(experiment: &Experiment) -> impl Iterator<Item = (u32, &Fault)> {
+    let (timeline, runs_code) = (&experiment.timeline, experiment.scenario.system.runs_code());
+    active_faults(experiment.core_with_overlay()).filter_map(move |(index, fault)| {
+        match timeline.entries.get(index as usize).map(|entry| &entry.kind) {
+            Some(EntryKind::Fault(fault)) if runs_code => {
+                (!timeline.continues_fault(index)).then_some((index, fault))
+            }
+            _ => Some((index, fault)),
+        }
+    })
+}
+
+fn faulty_links(experiment: &Experiment) -> Vec<LinkFrame> {
+    let core = experiment.core_with_overlay();
     let mut links: Vec<LinkFrame> = Vec::new();
-    for (_, fault) in active_faults(core) {
+    for (_, fault) in displayed_faults(experiment) {
         let fault_type = match &fault.kind {
             FaultKind::OneWay | FaultKind::Cut => FaultType::Cut,
             FaultKind::Flap(_) => FaultType::Flap,
@@ -215,14 +229,17 @@ fn faulty_links(core: &Core) -> Vec<LinkFrame> {
 fn partitions(experiment: &Experiment) -> Vec<PartitionFrame> {
     let core = experiment.core_with_overlay();
     let mut partitions = Vec::new();
-    for (index, fault) in active_faults(core) {
+    for (index, fault) in displayed_faults(experiment) {
         let FaultKind::Partition(groups) = &fault.kind else { continue };
         let mut sides: Vec<Vec<u32>> =
             groups.iter().map(|group| core.selected(group).iter().map(|node| node.0).collect()).collect();
         // The nodes that the fault does not list form one more side.
         let is_unlisted = |id: &u32| !sides.iter().any(|side: &Vec<u32>| side.contains(id));
         let rest: Vec<u32> = (0..core.nodes.len() as u32).filter(is_unlisted).collect();
-        sides.push(rest);
+        // Maelstrom's clients and services reach every side.
+        if !experiment.scenario.system.runs_code() {
+            sides.push(rest);
+        }
         // Absent nodes belong to no side.
         sides.iter_mut().for_each(|side| side.retain(|id| !core.nodes[*id as usize].absent));
         sides.retain(|side| !side.is_empty());

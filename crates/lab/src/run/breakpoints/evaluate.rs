@@ -172,7 +172,13 @@ pub(super) fn has_occurred(
     match condition {
         StopCondition::At(time) => before.now < *time && *time <= experiment.now(),
         StopCondition::Message(kind) => {
-            trace_since(experiment, before).any(|record| record.kind == Kind::Arrive && record.label == *kind)
+            // A program's type has one kind for the clients' messages, and one for those between nodes.
+            let label = |kind: u8| {
+                experiment.instance().algorithm().messages.get(usize::from(kind)).map(|it| it.label)
+            };
+            let runs_code = experiment.scenario.system.runs_code();
+            let matches = |other: u8| other == *kind || (runs_code && label(other) == label(*kind));
+            trace_since(experiment, before).any(|record| record.kind == Kind::Arrive && matches(record.label))
         }
         StopCondition::Event(kind, node_filter) => {
             let matches_node = |node: u32| node_filter.is_none_or(|wanted| wanted == node);

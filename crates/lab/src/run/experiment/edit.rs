@@ -81,9 +81,10 @@ impl Experiment {
         Ok(index)
     }
 
-    /// Removes a fault and reruns the simulation up to the cursor. Does nothing if `index` is out of range.
+    /// Removes a fault and reruns the simulation up to the cursor. Does nothing if `index` is out of range,
+    /// or if the run is a recording.
     pub fn remove_fault(&mut self, index: usize) {
-        if index < self.scenario.faults.len() {
+        if index < self.scenario.faults.len() && self.scenario.system.recording().is_none() {
             let mut changed = self.scenario.clone();
             let fault = changed.faults.remove(index);
             // A chaos entry's random draws depend on its position among the chaos entries, so the others may
@@ -118,8 +119,11 @@ impl Experiment {
         Ok(())
     }
 
-    /// Heals a fault 1 ns after the cursor. A fault that has not begun yet is removed.
+    /// Heals a fault 1 ns after the cursor. A fault that has not begun yet is removed. Does nothing in a recording.
     pub fn end_fault(&mut self, index: usize) {
+        if self.scenario.system.recording().is_some() {
+            return;
+        }
         let Some(fault) = self.scenario.faults.get(index) else { return };
         let start = fault.at.0;
         if start > self.now() {
@@ -233,7 +237,10 @@ impl Experiment {
 
 /// Validates a scenario by converting it to JSON, so that the same rules apply as to a document.
 pub(super) fn validate(scenario: &Scenario) -> Result<Scenario, Problems> {
-    let scenario = netsplit_scenario::validate(netsplit_scenario::to_value(scenario), catalog())?;
+    let mut scenario = netsplit_scenario::validate(netsplit_scenario::to_value(scenario), catalog())?;
+    if scenario.system.runs_code() {
+        on_demand!(crate::run::code::complete(&mut scenario))?;
+    }
     if uses_kubectl(&scenario) {
         on_demand!(kubernetes::check(&scenario))?;
     }

@@ -5,8 +5,8 @@
 //! which stop before each timeline *entry* (a fault, action or operation) so that it can be scheduled.
 
 use netsplit_interpreter::work_done;
-use netsplit_sim::Simulation;
 use netsplit_protocols::systems::maelstrom::BACKLOG_LIMIT;
+use netsplit_sim::Simulation;
 use netsplit_sim::cluster::Stop;
 use netsplit_sim::history::{Observation, ObservationKind};
 
@@ -200,7 +200,8 @@ impl Experiment {
         }
         self.time_travel.frontier = self.cursor();
         if stop == Stop::Limit {
-            self.time_travel.limit = self.simulation.core().limit_reached().or(self.testbed().map(|_| BACKLOG_LIMIT));
+            self.time_travel.limit =
+                self.simulation.core().limit_reached().or(self.testbed().map(|_| BACKLOG_LIMIT));
         } else if self.events() >= MAX_EVENTS {
             self.time_travel.limit = Some("more than 200,000,000 events");
         }

@@ -69,6 +69,14 @@ impl Timeline {
         self.leader_hits.iter().filter(|(hit, _)| *hit == entry).map(|(_, node)| *node).collect()
     }
 
+    /// Whether the entry with this index only completes the previous one, because their fault takes several entries.
+    pub(crate) fn continues_fault(&self, entry: u32) -> bool {
+        let origin = self.origin(entry);
+        matches!(origin, Some(Origin::Fault(_) | Origin::Chaos(_)))
+            && entry > 0
+            && self.origin(entry - 1) == origin
+    }
+
     /// The part of the scenario that the entry with this index came from.
     pub(crate) fn origin(&self, entry: u32) -> Option<Origin> {
         self.entries.get(entry as usize).map(|entry| entry.origin)

@@ -15,7 +15,7 @@ use netsplit_sim::{Simulation, small};
 use serde_json::Value;
 
 use crate::catalog::action_params::is_kubectl_kind;
-use crate::catalog::declarations::catalog;
+use crate::catalog::declarations::{catalog, is_server_role};
 use crate::catalog::params::resolve_settings;
 use crate::run::design::{Blueprint, on_demand};
 use crate::run::experiment::Experiment;
@@ -74,6 +74,9 @@ pub(crate) fn resolve_entries(resolver: &Resolver<'_>, servers: &[String]) -> Ve
     for (index, operation) in scenario.operations.iter().enumerate() {
         entries.extend(resolver.operation(operation, Origin::Operation(index)));
     }
+    if scenario.system.runs_code() {
+        entries = on_demand!(crate::run::code::confine_faults(resolver.simulation, entries));
+    }
     // The sort is stable, so entries with the same time keep the order in which they were added.
     small::sort_by_key(&mut entries, |entry| entry.at);
     entries
@@ -82,10 +85,9 @@ pub(crate) fn resolve_entries(resolver: &Resolver<'_>, servers: &[String]) -> Ve
 impl Resolver<'_> {
     /// The names of the initial servers, which excludes clients and spare nodes.
     pub(crate) fn servers(&self) -> Vec<String> {
-        let is_client =
-            |index: u8| self.algorithm.roles.get(usize::from(index)).is_some_and(|role| role.client);
+        let is_server = |index: u8| self.algorithm.roles.get(usize::from(index)).is_none_or(is_server_role);
         let nodes = self.simulation.core().meta.iter();
-        nodes.filter(|node| !is_client(node.role) && !node.absent).map(|node| node.name.clone()).collect()
+        nodes.filter(|node| is_server(node.role) && !node.absent).map(|node| node.name.clone()).collect()
     }
 
     /// The faults that the scenario's chaos entries generate. They depend only on the scenario and its seed.

@@ -106,7 +106,7 @@ fn effective_disturbances(experiment: &Experiment) -> Vec<(u64, Disturbance)> {
             }
             Origin::Operation(_) => continue,
         };
-        let fault = faults.next().filter(|_| !block.no_effect);
+        let fault = faults.next().filter(|_| !block.no_effect && !experiment.timeline.continues_fault(index));
         disturbances.extend(fault.map(|fault| (entry.at, Disturbance::Fault(fault))));
     }
     disturbances
@@ -295,7 +295,10 @@ fn partition_sides(experiment: &Experiment, groups: &[Vec<Selector>]) -> (Vec<No
     let mut sides: Vec<Vec<NodeId>> = groups.iter().map(|group| select(experiment, group)).collect();
     let mut unlisted = select(experiment, &[Selector::All]);
     unlisted.retain(|node| !sides.iter().any(|side| side.contains(node)));
-    sides.push(unlisted);
+    // Maelstrom's clients and services reach every side.
+    if !experiment.scenario.system.runs_code() {
+        sides.push(unlisted);
+    }
     sides.retain(|side| !side.is_empty());
     let server_count =
         |side: &&Vec<NodeId>| side.iter().filter(|node| !is_client(experiment, **node)).count();

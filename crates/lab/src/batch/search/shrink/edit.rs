@@ -5,6 +5,7 @@ use std::ops::Range;
 use netsplit_scenario::{Duration, Fault, Operation, Scenario, Target};
 use netsplit_sim::time::MILLISECOND;
 
+use crate::batch::search::fairness;
 use crate::run::timeline::faults::names_mut;
 
 /// The precision to which the run and the gaps in it are shortened (ns).
@@ -33,6 +34,8 @@ pub(super) enum Edit {
     Remove(List, Range<usize>),
     /// Ends the run at this time, if that is earlier, and drops the entries that would come later.
     EndAt(u64),
+    /// Stops a program's clients and heals its faults at this time, if that is earlier.
+    StopClientsAt(u64),
     /// Cuts this period out of the run: whatever comes after it happens earlier.
     Cut(Range<u64>),
     /// Cuts the beginning of the run, so that the first fault starts at about this time, if that is earlier.
@@ -77,7 +80,11 @@ impl Case {
             Edit::Remove(List::Actions, range) => drop(scenario.actions.drain(range.clone())),
             Edit::Remove(List::Operations, range) => drop(scenario.operations.drain(range.clone())),
             Edit::EndAt(end) if *end < scenario.duration.0 => case.end_at(*end),
-            Edit::EndAt(_) => {}
+            Edit::StopClientsAt(time) if *time < fairness::deadline(scenario) => {
+                fairness::set_deadline(scenario, *time);
+                scenario.faults.iter_mut().for_each(|fault| fairness::heal_by(fault, *time));
+            }
+            Edit::EndAt(_) | Edit::StopClientsAt(_) => {}
             Edit::Cut(period) => cut(scenario, period),
             Edit::FirstFaultAt(time) => {
                 let first = scenario.faults.iter().map(|fault| fault.at.0).min().unwrap_or(0);

@@ -13,12 +13,12 @@ use netsplit_scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
 use super::goals::check_known;
-use super::{SearchError, plain_scenario, replay, violations};
+use super::{SearchError, fairness, plain_scenario, replay, violations};
 use crate::check::grade::Grade;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET};
 use crate::run::experiment::Experiment;
 use edit::{Case, Edit};
-use passes::{Pass, REMOVAL_PASSES, SIMPLIFYING_PASSES};
+use passes::{CODE_PASSES, Pass, REMOVAL_PASSES, SIMPLIFYING_PASSES};
 
 /// The result of shrinking.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -104,6 +104,7 @@ impl Shrinker {
             check_known(&experiment, id)?;
             return Err(SearchError::new("problem-shrink-holds", &[("name", id.to_owned())]));
         };
+        let passes = if original.system.runs_code() { CODE_PASSES } else { SIMPLIFYING_PASSES };
         Ok(Self {
             witness: Witness::new(&experiment, &result),
             promise: result.id,
@@ -111,7 +112,7 @@ impl Shrinker {
             best: Case::new(original.clone()),
             original,
             unscripted: None,
-            tasks: SIMPLIFYING_PASSES.iter().rev().copied().map(Task::Plan).collect(),
+            tasks: passes.iter().rev().copied().map(Task::Plan).collect(),
             has_changed: true,
             runs: 1,
         })
@@ -131,7 +132,9 @@ impl Shrinker {
                 }
                 Some(Task::Try(edit)) => {
                     let candidate = self.best.with(&edit);
-                    if candidate.scenario != self.best.scenario {
+                    if candidate.scenario != self.best.scenario
+                        && fairness::allows_shrinking(&self.best.scenario, &candidate.scenario, &self.promise)
+                    {
                         self.try_candidate(candidate, &edit);
                         return false;
                     }

@@ -50,6 +50,15 @@ pub(super) const SIMPLIFYING_PASSES: &[Pass] = &[
     Pass::Shorten(u64::MAX),
 ];
 
+/// The same for the user's own program, whose clients cannot be scripted and whose run needs its final reads.
+pub(super) const CODE_PASSES: &[Pass] = &[
+    Pass::Remove(List::Faults, usize::MAX),
+    Pass::StopClientsEarly,
+    Pass::StartEarly,
+    Pass::SimplifyFaults,
+    Pass::StopClientsEarly,
+];
+
 /// The passes that are repeated until none of them removes anything.
 pub(super) const REMOVAL_PASSES: &[Pass] =
     &[Pass::Remove(List::Faults, 1), Pass::Remove(List::Actions, 1), Pass::Remove(List::Operations, 1)];
@@ -63,6 +72,8 @@ pub(super) enum Pass {
     RemoveAndRetime,
     /// Moves the faults to several times near the beginning of the run, until the violation recurs.
     StartEarly,
+    /// Stops the clients at later and later times, until the violation recurs.
+    StopClientsEarly,
     EndAtViolation,
     /// Shortens the run by at most this much (ns), then by half as much, and so on. This finds the end for a
     /// violation that shows only some time after the operation that it concerns, such as a lost write.
@@ -118,6 +129,12 @@ impl Pass {
             }
             Self::StartEarly => {
                 try_all((1..=RETRIES).map(|step| Edit::FirstFaultAt(step * TIME_STEP)).collect())
+            }
+            Self::StopClientsEarly => {
+                let last_start =
+                    scenario.faults.iter().map(|fault| fault.at).fold(scenario.workload.start, Ord::max);
+                let stop = |doublings| last_start.0.next_multiple_of(TIME_STEP) + (TIME_STEP << doublings);
+                try_all((0..RETRIES).map(stop).map(Edit::StopClientsAt).collect())
             }
             Self::EndAtViolation => try_all(vec![Edit::EndAt(earliest_end(witness))]),
             Self::Shorten(limit) => {

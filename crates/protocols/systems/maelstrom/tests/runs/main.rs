@@ -1,6 +1,6 @@
 //! Whole runs of programs, through `netsplit-lab`.
 mod exercises;
+mod pacing;
 mod picture;
 mod system;
-mod pacing;
 mod workloads;

@@ -1,0 +1,152 @@
+//! The console, the crashes and the messages of a run of the user's own code, up to the cursor.
+//!
+//! All text comes from the program. It has no control characters except line breaks and tabs, but is not escaped.
+
+use netsplit_protocols::systems::maelstrom::text::displayable;
+use netsplit_protocols::systems::maelstrom::{Journal, LogLine, NodeCrash, Testbed, Transfer};
+use netsplit_scenario::MessageName;
+use netsplit_sim::Simulation;
+
+pub use netsplit_protocols::systems::maelstrom::interpreter::{CrashKind, Level, Location};
+
+use crate::present::frame::MessageFrame;
+use crate::run::design::on_demand;
+use crate::run::experiment::Experiment;
+
+const MAX_MESSAGE_CHARS: usize = 4_096;
+
+/// One entry of the console.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ConsoleLine {
+    /// The time at which it was printed (ns).
+    pub time: u64,
+    /// The number of that event.
+    pub event: u64,
+    /// The index of the node.
+    pub node: u32,
+    /// The name of the node.
+    pub node_name: String,
+    /// The severity.
+    pub level: Level,
+    /// The text, which may have several lines.
+    pub text: String,
+    /// Where the program printed it.
+    pub location: Option<Location>,
+    /// Whether it reports a [`CodeCrash`].
+    pub is_crash: bool,
+}
+
+/// A failure of the program, which stopped its node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CodeCrash {
+    /// The time of the failure (ns).
+    pub time: u64,
+    /// The number of the event during which the program failed. The node goes down in the next one.
+    pub event: u64,
+    /// The index of the node.
+    pub node: u32,
+    /// The name of the node.
+    pub node_name: String,
+    /// `node_crashed`, `malformed_output` or `no_init`.
+    pub id: &'static str,
+    /// The cause, if `id` is `node_crashed`.
+    pub kind: CrashKind,
+    /// A description in English, such as `TypeError: not a function`.
+    pub message: String,
+    /// The position in the source, if it is known.
+    pub location: Option<Location>,
+    /// The program's calls, innermost first, one per line.
+    pub stack: String,
+    /// The message that the program was handling, as JSON. A long one is cut off.
+    pub cause: Option<String>,
+}
+
+impl Experiment {
+    fn journal(&self) -> Option<&Journal> {
+        self.testbed().map(Testbed::journal)
+    }
+
+    /// The last `count` lines that one node or all nodes printed, oldest first. The console keeps about a megabyte.
+    #[must_use]
+    pub fn console(&self, node: Option<u32>, count: usize) -> Vec<ConsoleLine> {
+        let convert = |line: &LogLine| ConsoleLine {
+            time: line.time,
+            event: line.event,
+            node: line.node.0,
+            node_name: self.node_name(line.node.0),
+            level: line.level,
+            text: line.text.to_string(),
+            location: line.location.clone(),
+            is_crash: line.is_crash,
+        };
+        let newest_first = self.journal().into_iter().flat_map(Journal::console).rev();
+        let selected = newest_first.filter(|line| node.is_none_or(|node| node == line.node.0));
+        let mut lines: Vec<ConsoleLine> = selected.take(count).map(convert).collect();
+        lines.reverse();
+        lines
+    }
+
+    /// The number of lines printed, including those that the console no longer keeps.
+    #[must_use]
+    pub fn console_len(&self) -> u64 {
+        self.journal().map_or(0, Journal::lines_printed)
+    }
+
+    /// The messages that programs read and wrote during the last event.
+    #[must_use]
+    pub fn latest_messages(&self) -> &[Transfer] {
+        self.journal().map_or(&[], |journal| journal.transfers(self.events()))
+    }
+
+    /// The program's failures, oldest first.
+    #[must_use]
+    pub fn crashes(&self) -> Vec<CodeCrash> {
+        let convert = |NodeCrash { time, event, node, failure, .. }: &NodeCrash| CodeCrash {
+            time: *time,
+            event: *event,
+            node: node.0,
+            node_name: self.node_name(node.0),
+            id: failure.kind.id(),
+            kind: failure.crash.kind.clone(),
+            message: failure.crash.message.clone(),
+            location: failure.crash.location.clone(),
+            stack: failure.crash.stack.clone(),
+            cause: failure.cause.as_ref().map(|packet| displayable(packet.line(), MAX_MESSAGE_CHARS)),
+        };
+        self.journal().into_iter().flat_map(Journal::crashes).map(|crash| convert(crash)).collect()
+    }
+
+    /// The length of [`Self::crashes`].
+    #[must_use]
+    pub fn crash_count(&self) -> usize {
+        self.journal().map_or(0, |journal| journal.crashes().len())
+    }
+}
+
+/// Returns whether faults spare a node, because it is a client or a service of the user's program.
+#[must_use]
+pub fn is_immune(experiment: &Experiment, node: u32) -> bool {
+    experiment.testbed().is_some_and(|testbed| node >= testbed.directory().server_count)
+}
+
+/// Returns the fields of a message's body, each with its value as JSON. The list is empty unless the message is in
+/// flight in a run of the user's code.
+#[must_use]
+pub fn message_body(experiment: &Experiment, message: &MessageFrame) -> Vec<(String, String)> {
+    experiment.testbed().map_or_else(Vec::new, |testbed| on_demand!(body_fields(testbed, message)))
+}
+
+fn body_fields(testbed: &Testbed, message: &MessageFrame) -> Vec<(String, String)> {
+    const MAX_FIELDS: usize = 50;
+    let count = message.id.parse::<MessageName>().map_or(0, |name| name.nth);
+    let wanted = (message.from, message.to, message.sent, count, message.kind);
+    let mut in_flight = testbed.core().in_flight();
+    let found =
+        in_flight.find(|other| (other.from.0, other.to.0, other.sent, other.count, other.kind) == wanted);
+    let body = found.and_then(|found| Some(testbed.packet(&found)?.body())).unwrap_or_default();
+    let safe = |text: &str| displayable(text, MAX_MESSAGE_CHARS);
+    let fields = body.as_object().into_iter().flatten().take(MAX_FIELDS);
+    fields.map(|(name, value)| (safe(name), safe(&value.to_string()))).collect()
+}

@@ -1,0 +1,42 @@
+//! Nodes that run the user's own program, tested with the workloads of [Maelstrom].
+//!
+//! A [`Testbed`] simulates three kinds of node, which exchange JSON messages:
+//!
+//! - The [servers](Server) `n0`, `n1` and so on each run one copy of the program.
+//! - The services, such as `lin-kv`, store data for the servers.
+//! - The clients send the requests of a [`workload`] and record the replies, which `netsplit-lab` checks.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+//!
+//! [Maelstrom]: https://github.com/jepsen-io/maelstrom
+
+mod backlog;
+mod client;
+mod directory;
+pub mod external;
+mod journal;
+mod kinds;
+mod member;
+mod message;
+mod network;
+mod records;
+mod scene;
+mod server;
+mod services;
+mod testbed;
+pub mod text;
+pub mod topology;
+pub mod workload;
+
+pub use backlog::BACKLOG_LIMIT;
+pub use client::Client;
+pub use directory::Directory;
+pub use journal::{Failure, FailureKind, Journal, LogLine, NodeCrash, Transfer};
+pub use kinds::OTHER;
+pub use member::Member;
+pub use message::Packet;
+pub use netsplit_interpreter as interpreter;
+pub use records::{CODE, DEFAULT_NODES, MAX_NODES, RECORDS, record_of};
+pub use server::{Server, Source};
+pub use services::Service;
+pub use testbed::Testbed;

@@ -1,0 +1,247 @@
+//! A node that runs the user's program: it passes events to the program and carries out the effects.
+
+mod disk;
+mod handshake;
+mod process;
+mod view;
+
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
+
+use netsplit_interpreter::{Clocks, Crash, CrashKind, Effect, Input, Start};
+use netsplit_sim::draw::Purpose;
+use netsplit_sim::node::{Storage, TimerId};
+use netsplit_sim::{Ctx, NodeId, digest};
+
+use crate::directory::{Directory, SETUP_CLIENT};
+use crate::journal::{Failure, FailureKind, Report, Transfer};
+use crate::member::{Member, Timer};
+use crate::message::{Packet, parse_output};
+use crate::text::{displayable, excerpt};
+pub use disk::Disk;
+use handshake::{Handshake, Step};
+use process::Process;
+pub use process::Source;
+
+const RANDOM_SEED: Purpose = Purpose::named("code.random");
+/// The length at which an error cuts off the line that it quotes.
+const MAX_QUOTED_CHARS: usize = 240;
+const MAX_LOG_CHARS: usize = 4_096;
+
+/// A node that runs the user's program.
+#[derive(Clone)]
+pub struct Server {
+    directory: Arc<Directory>,
+    source: Source,
+    /// `None` while the node is down.
+    process: Option<Process>,
+    handshake: Option<Handshake>,
+    /// Client requests that arrived during the handshake.
+    held_requests: Vec<Packet>,
+    /// Messages to pass to the program before the current event ends.
+    inbox: VecDeque<Packet>,
+    timers: BTreeMap<u32, TimerId>,
+    /// The disk as the program sees it, including unsynced writes.
+    disk: Disk,
+    /// The names and values from `node.show`, which are safe to display.
+    pub(crate) shown_values: Vec<(String, String)>,
+    messages_received: u64,
+    messages_sent: u64,
+    pub(crate) report: Report,
+}
+
+fn clocks(ctx: &Ctx<'_, Member>) -> Clocks {
+    Clocks { monotonic: ctx.elapsed(), wall: ctx.clock() }
+}
+
+impl Server {
+    pub(crate) fn new(directory: Arc<Directory>, source: Source) -> Self {
+        Self {
+            directory,
+            source,
+            process: None,
+            handshake: None,
+            held_requests: Vec::new(),
+            inbox: VecDeque::new(),
+            timers: BTreeMap::new(),
+            disk: Disk::default(),
+            shown_values: Vec::new(),
+            messages_received: 0,
+            messages_sent: 0,
+            report: Report::default(),
+        }
+    }
+
+    /// Returns whether the program is running and has answered `init` and, if it got one, `topology`.
+    #[must_use]
+    pub fn is_ready(&self) -> bool {
+        self.process.is_some() && self.handshake.is_none()
+    }
+
+    pub(crate) fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
+        self.recall(disk);
+        let (process, effects) = self.source.start(Start {
+            seed: ctx.draw(RANDOM_SEED, 0),
+            incarnation: ctx.incarnation(),
+            clocks: clocks(ctx),
+            node_id: self.directory.name(ctx.me()).to_owned(),
+            node_ids: self.directory.server_names().to_vec(),
+            disk: disk.entries.iter().map(|(key, value)| (key.to_string(), value.to_string())).collect(),
+        });
+        self.process = Some(process);
+        self.begin_handshake(Step::Init, ctx);
+        self.apply(effects, None, ctx);
+        self.deliver_inbox(ctx);
+    }
+
+    pub(crate) fn recall(&mut self, disk: &Disk) {
+        self.disk = disk.clone();
+    }
+
+    pub(crate) fn receive(&mut self, sender: NodeId, packet: Packet, ctx: &mut Ctx<'_, Member>) {
+        self.report.received = Some((sender, packet.clone()));
+        if !self.directory.is_server(sender) {
+            self.count(&packet, ctx.me());
+        }
+        if self.handshake.is_some() && self.directory.is_client(sender) {
+            self.held_requests.push(packet);
+        } else {
+            self.inbox.push_back(packet);
+            self.deliver_inbox(ctx);
+        }
+    }
+
+    pub(crate) fn timer(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
+        self.timers.remove(&id);
+        self.run(Input::Timer(id), None, ctx);
+        self.deliver_inbox(ctx);
+    }
+
+    pub(crate) fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
+        self.run(Input::Synced(ticket), None, ctx);
+        self.deliver_inbox(ctx);
+    }
+
+    fn deliver_inbox(&mut self, ctx: &mut Ctx<'_, Member>) {
+        while let Some(packet) = self.inbox.pop_front() {
+            let id = self.messages_received * u64::from(self.directory.server_count) + u64::from(ctx.me().0);
+            self.messages_received += 1;
+            self.report.transfers.push(Transfer {
+                node: ctx.me(),
+                is_outgoing: false,
+                packet: packet.clone(),
+            });
+            self.run(Input::Message(&packet.line_with_id(id)), Some(&packet), ctx);
+        }
+    }
+
+    fn run(&mut self, input: Input<'_>, cause: Option<&Packet>, ctx: &mut Ctx<'_, Member>) {
+        if let Some(process) = &mut self.process {
+            let effects = process.handle(clocks(ctx), ctx.disk_is_full(), input);
+            self.apply(effects, cause, ctx);
+        }
+    }
+
+    /// Carries out effects in order, until one of them stops the program.
+    fn apply(&mut self, effects: Vec<Effect>, cause: Option<&Packet>, ctx: &mut Ctx<'_, Member>) {
+        for effect in effects {
+            if self.process.is_none() {
+                return;
+            }
+            match effect {
+                Effect::Output(line) => self.send(&line, cause, ctx),
+                Effect::SetTimer { id, delay } => {
+                    self.timers.insert(id, ctx.set_timer(delay, Timer::Program(id)));
+                }
+                Effect::CancelTimer(id) => {
+                    if let Some(timer) = self.timers.remove(&id) {
+                        ctx.cancel(timer);
+                    }
+                }
+                Effect::Log { level, text, location } => {
+                    self.report.logs.push((level, displayable(&text, MAX_LOG_CHARS), location));
+                }
+                Effect::Show(values) => {
+                    let safe = |text: &str| excerpt(text, MAX_QUOTED_CHARS);
+                    self.shown_values =
+                        values.iter().map(|(name, value)| (safe(name), safe(value))).collect();
+                }
+                Effect::DiskWrite { key, value } => {
+                    let write = (Arc::from(key), value.map(Arc::from));
+                    if ctx.write(write.clone()).is_ok() {
+                        self.disk.apply(write);
+                    }
+                }
+                Effect::Sync(ticket) => ctx.sync(ticket),
+                Effect::Crash(crash) => self.fail(FailureKind::Crashed, *crash, cause, ctx),
+                _ => {}
+            }
+        }
+    }
+
+    fn send(&mut self, line: &str, cause: Option<&Packet>, ctx: &mut Ctx<'_, Member>) {
+        let parsed = parse_output(&self.directory, line);
+        if let Ok((_, packet)) = &parsed {
+            self.report.transfers.push(Transfer {
+                node: ctx.me(),
+                is_outgoing: true,
+                packet: packet.clone(),
+            });
+        }
+        match parsed {
+            Ok((SETUP_CLIENT, reply)) => self.handle_handshake_reply(&reply, ctx),
+            Ok((dest, packet)) => {
+                self.messages_sent += 1;
+                self.count(&packet, dest);
+                ctx.send(dest, packet);
+            }
+            Err(reason) => {
+                let line = if line.trim().is_empty() { "(an empty line)" } else { line };
+                let line = excerpt(line, MAX_QUOTED_CHARS);
+                let message = format!("This output is not a valid message, because {reason}: {line}");
+                self.fail(
+                    FailureKind::MalformedOutput,
+                    Crash::new(CrashKind::Exception, message),
+                    cause,
+                    ctx,
+                );
+            }
+        }
+    }
+
+    fn count(&mut self, packet: &Packet, dest: NodeId) {
+        self.report.kinds.push(packet.kind);
+        self.report.largest_message = self.report.largest_message.max(packet.line().len());
+        let has_client = self.directory.is_client(packet.src) || self.directory.is_client(dest);
+        self.report.server_messages += u64::from(!has_client);
+    }
+
+    /// Ends the program. The node stays down until a fault restarts it.
+    fn fail(
+        &mut self,
+        mut kind: FailureKind,
+        mut crash: Crash,
+        cause: Option<&Packet>,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        if let Some(Process::External(player)) = &self.process {
+            player.explain(&mut kind, &mut crash);
+        }
+        crash.message = displayable(&crash.message, MAX_LOG_CHARS);
+        crash.stack = displayable(&crash.stack, MAX_LOG_CHARS);
+        self.report.failure = Some(Failure { kind, crash, cause: cause.cloned() });
+        self.process = None;
+        self.handshake = None;
+        ctx.halt();
+    }
+
+    /// The program's memory is left out. The trace hash covers every message that it sends.
+    pub(crate) fn digest(&self) -> u64 {
+        digest::of(&[self.messages_received, self.messages_sent, self.timers.len() as u64])
+    }
+
+    pub(crate) fn heap(&self) -> usize {
+        let timers = self.timers.len() * 2 * size_of::<(u32, TimerId)>();
+        size_of::<Self>() + timers + self.disk.heap() + self.process.as_ref().map_or(0, Process::heap)
+    }
+}

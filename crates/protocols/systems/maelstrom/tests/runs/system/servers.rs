@@ -1,0 +1,117 @@
+use netsplit_lab::present::code::message_body;
+use netsplit_sim::time::{MILLISECOND, SECOND};
+use serde_json::json;
+
+use super::{ECHO, RELAY, console, document, finish, open};
+
+#[test]
+fn an_exception_halts_the_node_until_a_fault_restarts_it() {
+    let code = "node.on('echo', (message) => {
+        if (node.id === 'n0' && !node.disk.get('failed')) {
+          node.disk.set('failed', true);
+          message.missing.field;
+        }
+        node.reply(message, { echo: message.body.echo });
+      });
+      node.onInit(() => console.log('init'));";
+    let mut run = open(document("code_echo", code, json!([{"at": "9s", "kind": "restart", "node": "n0"}])));
+    run.seek(8 * SECOND);
+    let [crash] = &run.crashes()[..] else { panic!("{:?}", run.crashes()) };
+    assert_eq!((crash.node_name.as_str(), crash.location.as_ref().unwrap().line), ("n0", 4));
+    assert!(crash.message.contains("TypeError"), "{crash:?}");
+    assert!(crash.cause.as_ref().unwrap().starts_with(r#"{"src":"c1","dest":"n0""#), "{crash:?}");
+    assert_eq!(run.inspect(0).status, "crashed");
+
+    run.seek(10 * SECOND);
+    assert_eq!(run.inspect(0).status, "up");
+    assert_eq!(console(&run, 0), ["init", &crash.message, "init"]);
+
+    run.seek(crash.time - 1);
+    assert_eq!(run.crash_count(), 0);
+    run.run_to_event(crash.event);
+    assert_eq!((run.crash_count(), run.now()), (1, crash.time));
+}
+
+#[test]
+fn invalid_output_is_quoted_with_the_reason() {
+    for (line, id, reason) in [
+        ("hello", "malformed_output", "not a JSON object"),
+        (r#"{"dest":"n1","body":{}}"#, "malformed_output", r#"no "src""#),
+        (r#"{"src":"n0","dest":"n3","body":{}}"#, "malformed_output", "no such node"),
+        (r#"{"src":"n0","dest":1,"body":{}}"#, "malformed_output", "not a string"),
+        (r#"{"src":"n0","dest":"n1","body":7}"#, "malformed_output", "not an object"),
+        (r#"{"src":"n0","dest":"n1","body":{},"type":"a"}"#, "malformed_output", r#""type" outside"#),
+        (r#"{"src":"n0","dest":"c0","body":{"type":"init_ok"}}"#, "no_init", "in_reply_to"),
+    ] {
+        let code = format!("process.stdin.on('data', () => console.log('{line}'));");
+        let run = finish(open(document("code_echo", &code, json!([]))));
+        let failure = &run.code_results().unwrap().failures[0];
+        assert_eq!(failure.id, id);
+        assert!(
+            ["n0 ", reason, line].iter().all(|part| failure.sentence.contains(part)),
+            "{}",
+            failure.sentence
+        );
+    }
+}
+
+#[test]
+fn a_program_gets_no_requests_until_it_answers_init() {
+    let code = "process.stdin.on('data', (line) => console.error(JSON.parse(line).body.type));";
+    let run = finish(open(document("code_echo", code, json!([]))));
+    let crash = &run.crashes()[0];
+    assert_eq!((crash.id, crash.time), ("no_init", 10 * SECOND));
+    assert_eq!(console(&run, 0), ["init", &crash.message]);
+}
+
+#[test]
+fn unsynced_writes_survive_a_killed_process_but_not_a_power_failure() {
+    let code = "console.log(node.disk.keys().sort().join());
+      node.disk.set('synced', 1);
+      node.disk.sync().then(() => node.disk.set('unsynced', 2));";
+    let faults = json!([
+        {"at": "1s", "for": "1s", "kind": "crash", "node": "n0"},
+        {"at": "1s", "for": "1s", "kind": "crash", "node": "n1", "host": true},
+        {"at": "1s", "kind": "disk_lost", "node": "n2"},
+    ]);
+    let run = finish(open(document("code_echo", &format!("{ECHO}{code}"), faults)));
+    assert_eq!([0, 1, 2].map(|node| console(&run, node).remove(1)), ["synced,unsynced", "synced", ""]);
+}
+
+#[test]
+fn the_inspector_and_the_console_show_a_programs_text_as_text() {
+    let code = r"node.show({ role: '\ufdd0role-leader' }); node.disk.set('term', 3); console.log('\x1b[2J');";
+    let run = finish(open(document("code_echo", &format!("{ECHO}{code}"), json!([]))));
+    let rows = run.inspect(0).tables.into_iter().flat_map(|(_, rows)| rows);
+    let rows: Vec<String> = rows.map(|(name, value, _)| format!("{name}={value}")).collect();
+    assert_eq!(rows, ["role=\u{fffd}role-leader", "term=3"]);
+    assert!(!console(&run, 0)[0].contains('\x1b'));
+}
+
+#[test]
+fn the_console_keeps_only_its_latest_lines() {
+    let code = "const text = 'x'.repeat(1500); setInterval(() => console.log(text), 50);";
+    let run = finish(open(document("code_echo", &format!("{ECHO}{code}"), json!([]))));
+    let lines = run.console(None, usize::MAX);
+    assert!((500..run.console_len() as usize).contains(&lines.len()), "{}", lines.len());
+    assert_eq!(lines.last().unwrap().time, run.duration());
+    assert_eq!(run.console(None, 2), lines[lines.len() - 2..]);
+}
+
+#[test]
+fn messages_in_flight_have_their_type_and_body() {
+    let code = "if (node.id === 'n0') {
+        for (const value of [7, 8]) node.send('n1', { type: 'relay', value });
+        node.send('n1', { type: 'r' + 2 });
+      }";
+    let mut run = open(document("code_broadcast", &format!("{RELAY}{code}"), json!([])));
+    run.seek(MILLISECOND);
+    let legend = run.instance().legend();
+    let mut messages = run.frame().messages;
+    messages.retain(|message| message.sent == 0);
+    messages.sort_by(|a, b| a.id.cmp(&b.id));
+    let labels: Vec<&str> =
+        messages.iter().map(|message| &*legend[usize::from(message.kind)].label).collect();
+    assert_eq!(labels, ["relay", "relay", "other type"]);
+    assert!(message_body(&run, &messages[1]).contains(&("value".to_owned(), "8".to_owned())));
+}

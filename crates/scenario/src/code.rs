@@ -1,0 +1,140 @@
+//! The `system.code` field: the JavaScript that every node runs in a scenario of the pattern `code`.
+//!
+//! The field holds source text, and never names a file or a program on the reader's machine.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+use crate::catalogue::{Catalogue, PatternDecl};
+use crate::record::{FieldVisitor, from_value, to_value};
+use crate::{AlgorithmDecl, NodeNames, Params, System, Workload};
+
+/// The id of the pattern. Its algorithms are the workloads, such as `code_broadcast`.
+pub const PATTERN: &str = "code";
+/// The name of the field in `system`.
+pub const FIELD: &str = "code";
+/// The default number of requests per second, as in Maelstrom.
+pub const DEFAULT_RATE: f64 = 5.0;
+/// The key in [`System::overrides`] that holds the field, because that released struct cannot gain one.
+const RESERVED_KEY: &str = "$code";
+const ALGORITHM_PREFIX: &str = "code_";
+/// The name of the file if the field is a string.
+const DEFAULT_FILE: &str = "main.js";
+/// As in Maelstrom, servers are numbered from 0.
+pub(crate) const FIRST_SERVER: &str = "n0";
+/// The nodes that answer the servers' requests for storage and timestamps.
+pub(crate) const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
+
+/// A program's source files.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Code {
+    /// The path of the file that runs first.
+    pub main: String,
+    /// Source text by relative path, such as `lib/node.js`.
+    pub files: BTreeMap<String, String>,
+}
+
+impl Code {
+    /// Creates a program with one file, `main.js`.
+    pub fn single(source: impl Into<String>) -> Self {
+        Self::named(DEFAULT_FILE, source)
+    }
+
+    /// Creates a program with one file.
+    pub fn named(file: impl Into<String>, source: impl Into<String>) -> Self {
+        let mut code = Self { main: file.into(), files: BTreeMap::new() };
+        code.files.insert(code.main.clone(), source.into());
+        code
+    }
+
+    /// Returns the text of the main file.
+    pub fn main_source(&self) -> &str {
+        self.files.get(&self.main).map_or("", String::as_str)
+    }
+}
+
+impl System {
+    /// Returns whether the nodes run a user's program.
+    pub fn runs_code(&self) -> bool {
+        self.pattern == PATTERN
+    }
+
+    /// Returns a copy of the program.
+    pub fn code(&self) -> Option<Code> {
+        match self.overrides.get(RESERVED_KEY)?.get(FIELD)? {
+            Value::String(source) => Some(Code::single(source)),
+            value => Some(Code {
+                main: value["main"].as_str()?.to_owned(),
+                files: from_value(&value["files"]).ok()?,
+            }),
+        }
+    }
+
+    /// Sets or removes the program.
+    pub fn set_code(&mut self, code: Option<&Code>) {
+        self.overrides.remove(RESERVED_KEY);
+        self.put_code_field(code.map(|code| match code.files.get(DEFAULT_FILE) {
+            Some(source) if code.main == DEFAULT_FILE && code.files.len() == 1 => source.as_str().into(),
+            _ => json!({"main": code.main, "files": to_value(&code.files)}),
+        }));
+    }
+
+    pub(crate) fn take_code_field(&mut self) -> Option<Value> {
+        self.overrides.remove(RESERVED_KEY)?.get_mut(FIELD).map(Value::take)
+    }
+
+    pub(crate) fn put_code_field(&mut self, value: Option<Value>) {
+        if let Some(value) = value {
+            let mut fields = Params::new();
+            fields.insert(FIELD.to_owned(), value);
+            self.overrides.insert(RESERVED_KEY.to_owned(), fields);
+        }
+    }
+}
+
+/// Writes the workload again with `clients` and `rate`, for which validation would fill in other defaults.
+pub(crate) fn write_workload(workload: &Workload, visitor: &mut FieldVisitor<'_>) {
+    let mut value = to_value(workload);
+    value["clients"] = to_value(&workload.clients);
+    value["rate"] = to_value(&workload.rate);
+    visitor.write("workload", &mut value);
+}
+
+impl AlgorithmDecl {
+    pub(crate) fn runs_code(&self) -> bool {
+        self.id.starts_with(ALGORITHM_PREFIX)
+    }
+}
+
+impl NodeNames {
+    /// Numbers the servers, which are the first range, from 0 and adds the services.
+    pub(crate) fn use_maelstrom_names(&mut self) {
+        if let Some((_, count)) = self.ranges.first_mut() {
+            *count = count.saturating_sub(1);
+        }
+        for name in SERVICES.into_iter().chain([FIRST_SERVER]) {
+            self.added.insert(name);
+        }
+    }
+}
+
+impl Catalogue {
+    /// Makes the catalog accept the pattern `code`.
+    ///
+    /// [`Catalogue::pattern`] then finds it, but [`Catalogue::patterns`] does not list it, because it needs a program.
+    #[must_use]
+    pub fn with_code(mut self, pattern: fn() -> &'static PatternDecl) -> Self {
+        for algorithm in self.patterns.iter_mut().flat_map(|pattern| &mut pattern.algorithms) {
+            algorithm.code = Some(pattern);
+        }
+        self
+    }
+
+    /// Returns the listed patterns, followed by `code` if the catalog accepts it.
+    pub(crate) fn patterns_with_code(&self) -> impl Iterator<Item = &PatternDecl> + Clone {
+        let mut algorithms = self.patterns.iter().flat_map(|pattern| &pattern.algorithms);
+        let code = algorithms.find_map(|algorithm| algorithm.code);
+        self.patterns.iter().chain(code.into_iter().map(|pattern| -> &PatternDecl { pattern() }))
+    }
+}
