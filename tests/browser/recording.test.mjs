@@ -48,18 +48,17 @@ test('a recording replays with the same hash and verdict, and refuses changes', 
 
   await openFile(page, recording);
   await page.getByRole('heading', { name: 'unique-ids: recorded run' }).first().waitFor();
-  await skip(page, 30);
   await page.locator(`[data-hash="${report.trace_hash}"]`).waitFor({ state: 'attached' });
   await page.getByText('<b>generate</b>').last().waitFor();
-  await shot(page, 'recording');
+  await page.getByText(report.failures[0].sentence).first().waitFor();
 
-  await page.getByRole('button', { name: /^Fork/ }).click();
+  await page.locator('button.fork').click();
   await page.getByText('it can only be replayed').first().waitFor();
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByText('does not fit in a link').first().waitFor();
 
   await page.getByRole('button', { name: 'Show why' }).first().click();
-  await page.locator('.sheet').getByText(report.failures[0].sentence).first().waitFor();
+  await page.locator('.chain li').filter({ hasText: 'generate' }).first().waitFor();
   await page.keyboard.press('Escape');
   await skip(page, -15);
   await page.keyboard.press('4');

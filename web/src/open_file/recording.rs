@@ -8,6 +8,7 @@ use super::model::ChosenFile;
 use crate::app::App;
 use crate::app::msg::Msg;
 use crate::navigation::request::{BadLink, OpenRequest};
+use crate::run::actions::RunMsg;
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::model::{Dialog, ShellMsg};
 use crate::stage::model::StageMsg;
@@ -43,6 +44,8 @@ impl App {
         self.run.scenario.system.recording()?;
         let reason = match msg {
             Msg::Shell(ShellMsg::OpenShareDialog | ShellMsg::ExportPage) => "file-recording-no-link",
+            // The start of the drag has been refused already.
+            Msg::Run(RunMsg::DragFaultTo(_) | RunMsg::EndFaultDrag) => return None,
             Msg::Run(_)
             | Msg::Setup(_)
             | Msg::Branch(_)

@@ -63,7 +63,7 @@ fn await_log(child: &mut Child, word: &str) -> String {
 
 #[test]
 fn nemeses_restart_and_continue_the_processes() {
-    for (nemesis, word) in [("crash", "n0 restarted"), ("pause", "n0 continued")] {
+    for (nemesis, word) in [("crash --bin restarts.sh", "n0 restarted"), ("pause", "n0 continued")] {
         let mut child =
             start(&format!("{FAULTY} --nemesis {nemesis} --nemesis-interval 1 --log-stderr -- lifecycle"));
         await_log(&mut child, word);

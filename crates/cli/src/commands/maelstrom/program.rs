@@ -40,7 +40,7 @@ fn read_source(path: &Path, root: Option<&Path>) -> io::Result<String> {
     if let Some(root) = root
         && !fs::canonicalize(path)?.starts_with(root)
     {
-        return Err(io::Error::other(format!("the file is outside {}", root.display())));
+        return Err(io::Error::other("a submission cannot use files outside its own file or folder"));
     }
     let decoded = encoding::decode(File::open(path)?).map_err(|error| io::Error::other(error.to_string()))?;
     let mut bytes = Vec::new();

@@ -21,9 +21,6 @@ if mode in ("children", "daemon"):
     log(f"pids {os.getpid()} {child.pid}")
 elif mode == "lifecycle":
     signal.signal(signal.SIGCONT, lambda *_: log("continued"))
-    with open(os.path.join(os.environ["NETSPLIT_DATA_DIR"], "starts"), "a") as starts:
-        log("restarted" if starts.tell() else "started")
-        starts.write(".")
 elif mode == "stderr-flood":
     for _ in range(70):
         sys.stderr.write("e" * 2**20)
