@@ -118,6 +118,15 @@ exports.flush = () => {
 /** Runs on top of the stack of a program that was stopped. */
 exports.postMortem = () => {
   Error.stackTraceLimit = 20;
-  emit('stopped', '', new Error().stack);
+  const frames = new Error().stack?.split('\n') ?? [];
+  // A function that has not called anything yet has no current position, so report where it starts.
+  if (frames[1]?.endsWith('(missing)')) {
+    Error.prepareStackTrace = (_, sites) => {
+      const { fileName, lineNumber, columnNumber } = /** @type {any} */ (sites[1].getFunction());
+      return `(${fileName}:${lineNumber}:${columnNumber})`;
+    };
+    frames[1] = frames[1].replace('(missing)', String(new Error().stack));
+  }
+  emit('stopped', '', frames.join('\n'));
   return takeOutput();
 };

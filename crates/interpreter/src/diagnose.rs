@@ -95,7 +95,9 @@ pub(crate) fn vm_error(program: &Program, error: VmError, trap_stack: &str) -> C
         && let Some(location) = &mut crash.location
         && let Some(position) = following_loop(&program.files[&location.file], location.line)
     {
+        let reported = location.to_string();
         (location.line, location.column) = position;
+        crash.stack = crash.stack.replacen(&reported, &location.to_string(), 1);
     }
     crash
 }

@@ -156,6 +156,14 @@ impl Process {
             Err(error) => (vm.call(image.entry_points.flush, "").ok(), Some(error)),
         };
         let stack = wire::decode(records.as_deref().unwrap_or_default(), image, limits, effects)?;
-        error.map_or(Ok(()), |error| Err(diagnose::vm_error(&image.program, error, stack)))
+        let Some(error) = error else { return Ok(()) };
+        let mut crash = diagnose::vm_error(&image.program, error, stack);
+        // There is no stack trace if the trap interrupted another one, which is common in a loop that logs.
+        if crash.location.is_none()
+            && let Some(Effect::Log { location, .. }) = effects.last()
+        {
+            crash.location.clone_from(location);
+        }
+        Err(crash)
     }
 }

@@ -38,11 +38,11 @@ fn budgets_refill_only_while_time_passes() {
 #[test]
 fn a_trap_keeps_the_line_and_the_earlier_logs() {
     for (source, kind) in [
-        ("while (true) {}", CrashKind::EndlessLoop),
-        ("(function again() { again() })()", CrashKind::Stack),
-        ("for (const all = []; ; ) all.push('x'.repeat(1e5))", CrashKind::Memory),
+        ("node.onInit(() => {\n  while (true) {}\n})", CrashKind::EndlessLoop),
+        ("\n(function again() { again() })()", CrashKind::Stack),
+        ("\nfor (const all = []; ; ) all.push('x'.repeat(1e5))", CrashKind::Memory),
     ] {
-        let node = small_node(&format!("console.log('before');\n\n{source}"));
+        let node = small_node(&format!("console.log('before');\n{source}"));
         let crash = node.crash();
         assert_eq!((crash.kind, crash.location.map(|location| location.line)), (kind, Some(3)));
         assert_eq!(node.logs()[0], "before");

@@ -50,14 +50,14 @@ impl Experiment {
             return self.advance_to_stop(until, budget_events);
         }
         let work_limit = WorkLimit::for_budget(budget_events);
+        let overrun_limit = WorkLimit::for_budget(budget_events.saturating_add(MAX_CODE_OVERRUN));
         let mut done =
             until < self.now() || self.run_within(until, budget_events, work_limit) == RunOutcome::Done;
         if !done {
             // Finish the events at the current time, because users and links identify a position by its time.
             let now = self.now();
-            let work_limit = WorkLimit::for_budget(MAX_CODE_OVERRUN);
-            self.run_within(now, MAX_BUDGET_OVERRUN, work_limit);
-            done = now == until && !work_limit.is_exceeded();
+            self.run_within(now, MAX_BUDGET_OVERRUN, overrun_limit);
+            done = now == until && !overrun_limit.is_exceeded();
         }
         Advance { reached_ns: self.now(), done }
     }

@@ -16,7 +16,7 @@ fn slow_run() -> Experiment {
             if (left > 0) node.send(src, { type: 'ping', left: left - 1 });
         });
         if (node.id === 'n0') setTimeout(() => node.send('n1', { type: 'ping', left: 80 }), 10);";
-    open(code, "100ms", "0ms")
+    open(code, "2s", "0ms")
 }
 
 fn open(code: &str, duration: &str, latency: &str) -> Experiment {
