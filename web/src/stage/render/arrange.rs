@@ -99,7 +99,8 @@ impl Renderer {
         let mut options = Options::new(width, height);
         options.spotlight = spotlight;
         options.hides_board = hides_board;
-        options.stacks = stacks;
+        // A topology needs the height, and its board is narrow.
+        options.stacks = stacks && self.snapshot.scene.topology.is_none();
         options.panel = overlay.framing.panel;
         options.map_share = map_share;
         options.blank_map = self.draws_crowd(frame);

@@ -23,6 +23,9 @@ use crate::util::math;
 /// Glyphs have tails for up to this many messages.
 const MAX_TAILS: usize = 60;
 const MAX_TAIL_LENGTH: f64 = 44.0;
+/// A topology with more servers than this has short edges, on which full-size glyphs would pile up.
+const SMALL_GLYPH_THRESHOLD: usize = 12;
+const SMALL_GLYPH_SCALE: f64 = 0.6;
 const DOT_RADIUS: f64 = 2.4;
 const SMALL_DOT_RADIUS: f64 = 1.7;
 /// With more messages than this, dots are small.
@@ -94,6 +97,8 @@ impl Renderer {
         overlay: &Overlay,
     ) {
         self.message_positions.clear();
+        let topology = self.snapshot.scene.topology.as_ref();
+        let has_small_glyphs = topology.is_some_and(|map| map.servers.len() > SMALL_GLYPH_THRESHOLD);
         let mut loss_markers = Vec::new();
         for (index, message) in frame.messages.iter().enumerate() {
             let Some(route) = self.lane(message.from, message.to) else { continue };
@@ -115,7 +120,14 @@ impl Renderer {
             let (direction_x, direction_y) = route.direction_at(progress);
             let angle = math::atan2(direction_y, direction_x);
             canvas.set_global_alpha(opacity);
-            shapes::draw_message_glyph(canvas, &self.theme, color, shape, x, y, angle);
+            if has_small_glyphs {
+                canvas.save();
+                let _ = canvas.transform(SMALL_GLYPH_SCALE, 0.0, 0.0, SMALL_GLYPH_SCALE, x, y);
+                shapes::draw_message_glyph(canvas, &self.theme, color, shape, 0.0, 0.0, angle);
+                canvas.restore();
+            } else {
+                shapes::draw_message_glyph(canvas, &self.theme, color, shape, x, y, angle);
+            }
             canvas.set_global_alpha(1.0);
             if overlay.selected_message.as_ref().is_some_and(|selected| selected.is_same_message(message)) {
                 self.draw_selection_ring(canvas, x, y);
