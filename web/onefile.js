@@ -79,6 +79,7 @@ export async function make(run, systems, galleryId) {
   const languages = globalThis.netsplitLanguages;
   const parts = ['bg', 'shared', 'finder', ...systems.split(' ').flatMap((name) => globalThis.netsplitParts?.withNeeds(name) ?? name)];
   const wanted = (/** @type {string} */ address) => {
+    if (/^(interpreter\.wasm|code-editor\.js|exercises\.json)/.test(address)) return parts.includes('interpreter');
     const part = /^netsplit-web_(\w+)\.wasm/.exec(address)?.[1];
     return part ? parts.includes(part) || part.startsWith('board_') : !/^(cards\.svg|icon|first\.js|onefile\.js)/.test(address);
   };

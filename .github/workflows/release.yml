@@ -71,7 +71,10 @@ jobs:
       - name: Build the command with the embedded web app
         env:
           NETSPLIT_DIST: ${{ github.workspace }}/dist
+          # If Cargo's own download failed, it would only warn, and leave out the JavaScript interpreter.
+          NETSPLIT_QUICKJS: ${{ github.workspace }}/crates/quickjs/npm/node_modules/quickjs-wasi/quickjs.wasm
         run: |
+          (cd crates/quickjs/npm && npm ci --ignore-scripts)
           mkdir dist
           tar -xzf "release/netsplit-$GITHUB_REF_NAME-page.tar.gz" -C dist
           cargo build --release --locked -p netsplit-cli --features page --target "$TARGET"

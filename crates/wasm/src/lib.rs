@@ -10,6 +10,8 @@
     reason = "types.d.ts documents the types, and the structs that wasm_bindgen generates cannot have docs"
 )]
 
+#[cfg(target_arch = "wasm32")]
+mod interpreter;
 pub mod search;
 
 use netsplit_lab::catalog::declarations;

@@ -480,3 +480,9 @@ export interface SearchProgress extends ShrinkProgress {
   runs: number;
   max_runs: number;
 }
+
+/**
+ * Downloads the JavaScript interpreter. In a browser, await this before opening a scenario that contains code.
+ * In Node.js, the interpreter is always available.
+ */
+export function loadInterpreter(): Promise<void>;

@@ -35,13 +35,23 @@ pub fn build(
     let wasm =
         fs::read(out_dir.join(format!("{PAGE_PACKAGE}_bg.wasm"))).map_err(|error| error.to_string())?;
     let thumbnails = fs::read(out_dir.join(cards::FILE_NAME)).unwrap_or_default();
+    let read = |name: &str| fs::read(out_dir.join(name)).map_err(|error| format!("{name}: {error}"));
     let worker = read_web_file("worker.js")?;
     // `onefile.js` saves a run, together with the page, as a single file.
     let onefile = read_script_with_file_list("onefile.js")?;
     fs::write(out_dir.join("onefile.js"), &onefile).map_err(|error| error.to_string())?;
     // All files that `boot.js` refers to share this version.
-    let version =
-        content_hash(&[&bindings, &wasm, language_bytes, &thumbnails, worker.as_bytes(), onefile.as_bytes()]);
+    let version = content_hash(&[
+        &bindings,
+        &wasm,
+        &read(crate::interpreter::FILE_NAME)?,
+        &read(crate::editor::FILE_NAME)?,
+        &read(crate::page::EXERCISES_FILE)?,
+        language_bytes,
+        &thumbnails,
+        worker.as_bytes(),
+        onefile.as_bytes(),
+    ]);
 
     // Show the download size while the page is loading.
     let megabytes = format!("{:.1}", (bindings.len() + wasm.len()) as f64 / 1e6);

@@ -22,9 +22,11 @@
 mod browser;
 mod cards;
 mod checks;
+mod editor;
 mod entry_page;
 mod gallery;
 mod html;
+mod interpreter;
 mod javascript;
 mod languages;
 mod page;

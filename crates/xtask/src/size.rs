@@ -12,17 +12,19 @@ use wasmparser::{Parser, Payload, TypeRef};
 use crate::shell::{capture_output, command};
 use crate::split::{self, SEARCH_PART, SHARED_PART};
 use crate::wasm::{self, BuildMode, PAGE_PACKAGE};
-use crate::{Result, page};
+use crate::{Result, interpreter, page};
 
 /// The base limit for the main module, which a first visit must download before the simulation starts. With
 /// the allowances below, that takes 0.4 s at 20 Mbit/s, out of a startup budget of 1.5 s
 /// (`cargo xtask start`).
-const MAIN_MODULE_BASE_LIMIT: u64 = 1003 * 1000;
+const MAIN_MODULE_BASE_LIMIT: u64 = 1018 * 1000;
 /// The amount by which each on-demand system raises the main module's limit, so that adding a system needs no
 /// new limit. A system's declaration stays in the main module, and takes about 1.3 KB with five parameters.
 const ALLOWANCE_PER_SYSTEM: u64 = 2 * 1000;
 /// The limit for a system's part plus the shared part. This takes 0.1 s to download at 20 Mbit/s.
 const SYSTEM_LIMIT: u64 = 250 * 1000;
+/// The limit for the JavaScript interpreter with its guest scripts.
+const INTERPRETER_LIMIT: u64 = 300 * 1000;
 
 /// The number of rows in the table of crates.
 const MAX_CRATE_ROWS: usize = 40;
@@ -92,6 +94,8 @@ fn measure_modules() -> Result<Vec<ModuleRow>> {
         let limit = if name == SHARED_PART { SYSTEM_LIMIT } else { SYSTEM_LIMIT.saturating_sub(shared_size) };
         rows.push(ModuleRow { name, sizes: measure(&path)?, limit });
     }
+    let sizes = measure(&page::dist().join(interpreter::FILE_NAME))?;
+    rows.push(ModuleRow { name: "interpreter".to_owned(), sizes, limit: INTERPRETER_LIMIT });
     Ok(rows)
 }
 

@@ -97,7 +97,9 @@ fn crates_depend_on_each_other_as_the_table_says() {
 
 #[test]
 fn only_the_page_and_the_javascript_api_use_the_browser() {
-    for package in packages().iter().filter(|package| !["web", "wasm"].contains(&package.name.as_str())) {
+    // The interpreter uses only the host's WebAssembly engine.
+    let exempt = ["web", "wasm", "interpreter"];
+    for package in packages().iter().filter(|package| !exempt.contains(&package.name.as_str())) {
         for browser_crate in BROWSER_CRATES {
             assert!(!package.dependencies.contains(browser_crate), "{}: {browser_crate}", package.name);
         }
@@ -107,7 +109,9 @@ fn only_the_page_and_the_javascript_api_use_the_browser() {
 #[test]
 fn the_engine_and_the_systems_know_no_documents() {
     for Package { name, dependencies } in packages() {
-        if ["sim", "chaos", "parts", "protocols"].contains(&name.as_str()) || name.starts_with("system-") {
+        // Maelstrom's messages are JSON.
+        let is_checked_system = name.starts_with("system-") && name != "system-maelstrom";
+        if ["sim", "chaos", "parts", "protocols"].contains(&name.as_str()) || is_checked_system {
             assert!(!dependencies.iter().any(|dependency| dependency.starts_with("serde")), "{name}");
         }
     }

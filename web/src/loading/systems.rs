@@ -11,10 +11,15 @@ use netsplit_lab::catalog::declarations;
 use netsplit_lab::scenario::Scenario;
 use wasm_bindgen::prelude::*;
 
+use super::exercises::{self, EXERCISES_PART};
+use super::interpreter::{self, INTERPRETER_PART};
 use crate::browser;
 use crate::build::entry::{DESIGN_PART, member_systems, mentions_design};
 use crate::dashboard::MONITORING_PARTS;
 use crate::kubernetes::entry::MANIFEST_PART;
+
+/// The pattern of user-written nodes, and the part with their editor and exercises.
+const CODE: &str = "code";
 
 #[wasm_bindgen]
 extern "C" {
@@ -35,7 +40,11 @@ pub fn asked() -> usize {
 
 /// Returns whether a system's code is available.
 pub fn is_loaded(system: &str) -> bool {
-    is_ready(system).unwrap_or(true)
+    match system {
+        INTERPRETER_PART => interpreter::module().is_some(),
+        EXERCISES_PART => exercises::text().is_some(),
+        _ => is_ready(system).unwrap_or(true),
+    }
 }
 
 /// Returns whether reading a document needs the code for designs, and that has not loaded yet.
@@ -44,10 +53,14 @@ pub fn awaits_designs(document: &str) -> bool {
     cfg!(target_arch = "wasm32") && mentions_design(document) && !is_loaded(DESIGN_PART)
 }
 
-/// Returns the system that implements an algorithm, or an empty list if the algorithm is unknown.
+/// Returns the parts that implement an algorithm, or an empty list if the algorithm is unknown.
 /// `pattern` is the algorithm's family, such as `leader_election`.
 pub fn for_algorithm(pattern: &str, algorithm: &str) -> Vec<&'static str> {
-    declarations::folder(pattern, algorithm).into_iter().collect()
+    let mut parts: Vec<_> = declarations::folder(pattern, algorithm).into_iter().collect();
+    if pattern == CODE {
+        parts.extend([CODE, INTERPRETER_PART]);
+    }
+    parts
 }
 
 /// Returns the systems that a scenario needs, including the one for an active comparison.
@@ -83,6 +96,14 @@ pub fn load_all(systems: &[&str], done: impl FnOnce(bool) + 'static) {
     });
     for system in systems {
         let batch = batch.clone();
+        if matches!(*system, INTERPRETER_PART | EXERCISES_PART) {
+            let load_file = if *system == INTERPRETER_PART { interpreter::load } else { exercises::load };
+            load_file(Box::new(move |is_loaded| {
+                batch.success.set(batch.success.get() && is_loaded);
+                batch.finish_one();
+            }));
+            continue;
+        }
         match load(system) {
             Ok(promise) => browser::on_settled(&promise, move |value| {
                 if value.is_none() {

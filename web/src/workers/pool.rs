@@ -10,6 +10,7 @@ use super::job::{Job, Runner, new_runner};
 use super::thread::{FAILED, IDLE};
 use crate::browser;
 use crate::browser::Listener;
+use crate::loading::interpreter;
 
 /// If no worker is ready after this long, the main thread runs the job (wall-clock ms).
 const WORKER_TIMEOUT_MS: f64 = 4000.0;
@@ -114,8 +115,9 @@ impl WorkerPool {
         let mut shared = self.shared.borrow_mut();
         (shared.job, shared.ready_count) = (Some(job), 0);
         let cores = browser::window().navigator().hardware_concurrency() as usize;
-        for index in 0..cores.saturating_sub(1).clamp(1, max_workers) {
-            let Some(worker) = spawn_worker(&setup) else { break };
+        let worker_count = cores.saturating_sub(1).clamp(1, max_workers);
+        for index in 0..worker_count {
+            let Some(worker) = spawn_worker(&setup, worker_count) else { break };
             let state = self.shared.clone();
             self.listeners.push(Listener::new(&worker, "message", move |event| {
                 let text = event.dyn_into::<MessageEvent>().ok().and_then(|event| event.data().as_string());
@@ -189,9 +191,9 @@ impl WorkerPool {
     }
 }
 
-/// Starts a worker and sends it the compiled WebAssembly module, the current locale and its runner's setup.
+/// Starts a worker and sends it the compiled WebAssembly modules, the current locale and its runner's setup.
 /// Returns `None` if the browser does not allow that.
-fn spawn_worker(setup: &str) -> Option<Worker> {
+fn spawn_worker(setup: &str, worker_count: usize) -> Option<Worker> {
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
     let worker = Worker::new_with_options(&browser::asset_url("worker", "worker.js"), &options).ok()?;
@@ -200,6 +202,8 @@ fn spawn_worker(setup: &str) -> Option<Worker> {
     let script = browser::absolute_url(&browser::asset_url("script", "netsplit-web.js"));
     let is_complete = set_field("script", &script.into())
         && set_field("module", &wasm_bindgen::module())
+        && set_field("interpreter", &interpreter::module().into())
+        && set_field("workerCount", &worker_count.into())
         && set_field("runner", &setup.into())
         // The locale's messages.
         && set_field("words", &netsplit_lab::i18n::bundle::contents().into());

@@ -14,7 +14,7 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
 use super::job::{new_runner, required_parts};
 use crate::language;
-use crate::loading::systems;
+use crate::loading::{interpreter, systems};
 
 /// The message with which a worker asks for a request.
 pub(super) const IDLE: &str = "idle";
@@ -34,6 +34,7 @@ pub fn serve() {
     if let Some(locale) = global("netsplitWords") {
         language::install_locale(locale);
     }
+    interpreter::install_in_worker();
     let setup = global("netsplitRunner").unwrap_or_default();
     systems::load_all(&required_parts(&setup.clone()), move |is_loaded| {
         let Some(mut runner) = is_loaded.then(|| new_runner(&setup)).flatten() else { return send(FAILED) };

@@ -5,7 +5,7 @@ pub const SEARCH_PART: &str = "finder";
 
 /// Each feature's part, with the paths whose functions belong to it. The first match wins. The page loads the
 /// parts by these names.
-const FEATURES: [(&str, &[&str]); 6] = [
+const FEATURES: [(&str, &[&str]); 8] = [
     ("manifest", &["::manifest::", "saphyr_parser::"]),
     // `netsplit_scenario::monitoring` is left out, because the page reads a document before it loads any part.
     (
@@ -28,15 +28,30 @@ const FEATURES: [(&str, &[&str]); 6] = [
         SEARCH_PART,
         &["netsplit_web::search::", "netsplit_lab::batch::search::", "netsplit_lab::teach::counterexample::"],
     ),
+    ("code", &["netsplit_web::code::", "netsplit_lab::teach::exercise::"]),
+    // As with monitoring, `netsplit_scenario::code` is left out.
+    (
+        "maelstrom",
+        &[
+            "run::code::",
+            "check::code::",
+            "checker::code::",
+            "present::code::",
+            "export::code::",
+            "stage::code::",
+            "stage::code::",
+            "netsplit_interpreter::",
+        ],
+    ),
 ];
 
 /// Pairs of a part and its *base*, which is always loaded with it. Code that both need goes into the base, so
 /// that it does not enlarge the shared part.
-pub const BASES: [(&str, &str); 3] =
-    [("manifest", "kubernetes"), ("kubernetes", "etcd"), ("prometheus", "monitoring")];
+pub const BASES: [(&str, &str); 4] =
+    [("manifest", "kubernetes"), ("kubernetes", "etcd"), ("prometheus", "monitoring"), ("code", "maelstrom")];
 
 /// The parts that are cached for offline use only after a visitor has opened them.
-pub const OPTIONAL_PARTS: [&str; 11] = [
+pub const OPTIONAL_PARTS: [&str; 14] = [
     "kubernetes",
     "manifest",
     "docker",
@@ -48,6 +63,9 @@ pub const OPTIONAL_PARTS: [&str; 11] = [
     "flink",
     "board_panels",
     "board_stream",
+    "code",
+    "maelstrom",
+    "board_topology",
 ];
 
 /// Returns the part of the feature that `function_name` mentions, if it is downloaded on demand.
