@@ -56,6 +56,10 @@ fn model_definition_id(verdict: &CheckResult) -> Option<String> {
 
 /// Lists the consistency models, strongest first, each with its verdict on the run up to the playhead.
 fn model_picker(run: &Run, sheets: &SheetData, dispatch: &Callback<Msg>) -> El {
+    // The user's code is checked only against its workload.
+    if run.session.as_ref().is_some_and(|session| session.experiment().document().system.runs_code()) {
+        return fragment();
+    }
     let verdicts = &sheets.model_verdicts;
     let selected = verdicts.iter().find(|verdict| verdict.id == sheets.selected_model).or(verdicts.first());
     let entry = |verdict: &CheckResult| {

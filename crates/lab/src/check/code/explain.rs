@@ -181,7 +181,7 @@ pub(super) fn explain(experiment: &Experiment, checker: &CodeChecker, found: &Oc
         shown: violation.witness.iter().map(show).collect(),
         links: violation.links.clone(),
         because: attribute("because"),
-        proof: translate("finding-checked", &args),
+        proof: translate("code-operations-checked", &args),
         ..Finding::default()
     }
 }

@@ -297,12 +297,17 @@ pub(crate) fn consistency(experiment: &Experiment) -> Option<Consistency> {
     };
     let promise_id = latest.map_or(judgment.checker.workload.main_promise(), |graded| graded.failure.promise);
     let promise = experiment.instance().promises().into_iter().find(|promise| promise.id == promise_id)?;
+    // The timeline marks every violation of linearizability, but only the first of any other kind.
+    let mark_count = |graded: &GradedFailure| match graded.kind {
+        Kind::NotLinearizable => graded.failure.count as usize,
+        _ => 1,
+    };
     Some(Consistency {
         grade,
         promised: true,
         operations: counts.ok,
         unknown: counts.unknown,
-        violations: failures().map(|graded| graded.failure.count as usize).sum(),
+        violations: failures().map(mark_count).sum(),
         title,
         sentence,
         promise: labels::promise(experiment.instance().algorithm(), &promise),

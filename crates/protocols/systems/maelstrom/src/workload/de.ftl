@@ -51,6 +51,7 @@ counterexample-effect-no-lost-values = einen Knoten falsche Werte liefern zu las
 counterexample-effect-counter-converges = einen falschen Endstand zu verursachen
     .outcome = Der Endstand ist falsch
 
+code-operations-checked = Geprüfte Operationen: { $all }.
 code-kept-so-far = Bisher keine Verletzung
 code-undecided = Der Lauf ist noch nicht zu Ende.
     .limit = Der Lauf endete vorzeitig an einer Grenze: { $detail }.

@@ -51,6 +51,7 @@ counterexample-effect-no-lost-values = make a node return the wrong values
 counterexample-effect-counter-converges = cause a wrong final count
     .outcome = The final count is wrong
 
+code-operations-checked = Operations checked: { $all }.
 code-kept-so-far = No violation so far
 code-undecided = The run has not ended yet.
     .limit = The run ended early because it reached a limit: { $detail }.

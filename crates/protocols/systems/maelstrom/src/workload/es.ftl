@@ -51,6 +51,7 @@ counterexample-effect-no-lost-values = hacer que un nodo devuelva valores incorr
 counterexample-effect-counter-converges = provocar un recuento final incorrecto
     .outcome = El recuento final es incorrecto
 
+code-operations-checked = Operaciones comprobadas: { $all }.
 code-kept-so-far = Ninguna violación por ahora
 code-undecided = La ejecución aún no ha terminado.
     .limit = La ejecución terminó antes de tiempo al alcanzar un límite: { $detail }.

@@ -49,7 +49,9 @@ fn tree4() {
     assert_figures("tree4", 100, 12.0, 386.0);
 }
 
+/// Maelstrom's figure is for `--latency 10`, but its `net.clj` rounds the remaining delay down to whole
+/// milliseconds, and so sleeps for 9 ms. With exactly 10 ms per hop, the median is 103 ms.
 #[test]
-fn line() {
-    assert_figures("line", 10, 12.0, 86.0);
+fn line_with_maelstroms_rounded_latency() {
+    assert_figures("line", 9, 12.0, 86.0);
 }

@@ -90,9 +90,11 @@ fn assert_fails(experiment: &Experiment, id: &str) -> Failure {
     assert!(experiment.checks().witness_context(index).unwrap().bars.iter().any(|bar| bar.odd));
     let steps = finding.shown.iter().map(|operation| &operation.sentence);
     let links = finding.links.iter().map(|link| &link.sentence);
-    for text in [&finding.sentence].into_iter().chain(steps).chain(links).chain([&finding.because]) {
+    for text in
+        [&finding.sentence].into_iter().chain(steps).chain(links).chain([&finding.because, &finding.proof])
+    {
         println!("{id}: {text}");
-        assert!(text.ends_with('.') && !text.contains("code-") && !text.contains("  "), "{text}");
+        assert!(text.ends_with('.') && !text.contains("code-") && !text.contains('$'), "{text}");
     }
     failure.clone()
 }
