@@ -7,10 +7,10 @@ use netsplit_scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
 use super::Measure;
-use crate::Experiment;
 use crate::check::code::{CodeResults, Validity};
 use crate::i18n::numbers::format_count;
 use crate::i18n::text::translate;
+use crate::run::experiment::Experiment;
 
 /// The events that a run may take per node and simulated second, on average. This ends a message storm early. Unlike
 /// a timeout, it gives the same grade on every machine.
@@ -19,6 +19,7 @@ const EVENTS_PER_NODE_SECOND: f64 = 500.0;
 const EVENTS_PER_NODE_REQUEST: f64 = 20.0;
 /// The interpreter's [work](work_done) that a run may take per allowed event. A small message takes about 30.
 const WORK_PER_EVENT: u64 = 100;
+const MIN_EVENTS_BETWEEN_CHECKS: u64 = 256;
 
 /// The reason why a run does not meet a goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -95,6 +96,8 @@ pub struct Evaluation {
     event_limit: u64,
     /// The interpreter's work for this run so far.
     work: u64,
+    /// The event after which the history is next checked for failures.
+    next_check_event: u64,
 }
 
 impl Evaluation {
@@ -102,7 +105,12 @@ impl Evaluation {
     #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
         let experiment = Experiment::open_for_sweep(scenario).map_err(|problems| problems.to_string());
-        Self { experiment, event_limit: event_limit(scenario), work: 0 }
+        Self {
+            experiment,
+            event_limit: event_limit(scenario),
+            work: 0,
+            next_check_event: MIN_EVENTS_BETWEEN_CHECKS,
+        }
     }
 
     /// Simulates up to `max_events` events, and returns the result once it is known. The result does not depend on
@@ -124,6 +132,15 @@ impl Evaluation {
                     Some(results) => RunResult::new(&results),
                     None => RunResult::not_started(translate("exercise-no-code", &[])),
                 });
+            }
+            // Wrong code often goes on to cause a message storm, which would hide the first failure.
+            if experiment.events() >= self.next_check_event {
+                self.next_check_event += MIN_EVENTS_BETWEEN_CHECKS.max(self.next_check_event / 4);
+                if let Some(results) = experiment.code_results()
+                    && results.validity == Validity::Invalid
+                {
+                    return Some(RunResult::new(&results));
+                }
             }
             let failure = if experiment.events() >= self.event_limit {
                 RunFailure::new("too_many_events", &[("limit", format_count(self.event_limit))])

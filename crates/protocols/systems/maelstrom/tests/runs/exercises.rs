@@ -9,6 +9,10 @@ use serde_json::Value;
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../..");
 
+fn is_soak() -> bool {
+    std::env::var_os("NETSPLIT_SOAK").is_some()
+}
+
 fn library() -> Library {
     Library::parse(Library::BUILT_IN).unwrap()
 }
@@ -125,7 +129,7 @@ fn transactions() {
 
 #[test]
 fn raft() {
-    check("raft", ("failover", "low_availability"), ("partition", "not_linearizable"));
+    check("raft", ("failover", "no_success"), ("partition", "not_linearizable"));
     assert_goal("raft", &read("mistakes", "raft"), "linearizable", "passed");
 }
 
@@ -138,7 +142,7 @@ fn raft_catches_the_usual_bugs() {
         ("isMajority(copies) && ", "", "partition"),
         ("node.disk.sync()", "Promise.resolve()", "power"),
     ];
-    let count = if std::env::var_os("NETSPLIT_SOAK").is_some() { bugs.len() } else { 1 };
+    let count = if is_soak() { bugs.len() } else { 1 };
     for (old, new, goal) in &bugs[..count] {
         assert_goal("raft", &solution_with("raft", old, new), goal, "not_linearizable");
     }
@@ -159,7 +163,11 @@ fn ignoring_or_refusing_requests_meets_no_goal() {
         let source = format!(
             r#"node.onMessage((message) => message.body.type === "topology" ? node.reply(message) : {reaction});"#
         );
-        for exercise in library().exercises {
+        for mut exercise in library().exercises {
+            if !is_soak() {
+                exercise.runs.truncate(1);
+                exercise.goals.retain(|goal| goal.runs.contains(&0));
+            }
             assert_every_goal(&exercise, &source, GoalStatus::Failed);
         }
     }
