@@ -64,7 +64,7 @@ pub(super) fn draw(run: &Run<'_>, scene: &mut Scene, topology: &mut Topology) {
         let Some(read) = read else { continue };
         if !label.state.text.is_empty() {
             // The program's own values have the line below the server.
-            label.quantity = text!("scene-code-read", value = read.value);
+            label.quantity = read.value.to_string();
         } else if is_current {
             label.state = text!("scene-code-read", value = read.value).into();
         } else {
