@@ -38,7 +38,8 @@ pub(crate) struct TestArgs {
     /// The number of clients, such as 10, or 2n for two per node.
     #[arg(long, value_name = "CLIENTS")]
     concurrency: Option<Concurrency>,
-    /// The mean delay of a message between nodes. The default is 0.
+    /// The mean delay of a message between nodes. The default is 0. As in Maelstrom, a constant delay comes out
+    /// 1 ms shorter.
     #[arg(long, value_name = "MILLISECONDS")]
     latency: Option<f64>,
     /// The distribution of that delay: constant (the default), uniform or exponential.
@@ -128,6 +129,9 @@ impl TestArgs {
             let option = error.field.replace("nemeses", "nemesis").replace('_', "-");
             Failure::with_context(format!("--{option}"), error.message)
         })?;
+        if plan.latency_dist == LatencyDist::Constant {
+            plan.latency = TestPlan::maelstrom_delay(plan.latency);
+        }
         Ok(plan)
     }
 }

@@ -251,6 +251,15 @@ impl TestPlan {
         params
     }
 
+    /// Returns the delay that Maelstrom gives a message with a constant `--latency` of this many milliseconds.
+    ///
+    /// Its receiver sleeps for the remaining time, rounded down to whole milliseconds (`recv!` in `net.clj`). Some
+    /// time has always passed by then, so 10 ms become 9 ms. Latencies of up to 1 ms are left as they are.
+    #[must_use]
+    pub fn maelstrom_delay(latency: f64) -> f64 {
+        if latency > 1.0 { latency.ceil() - 1.0 } else { latency }
+    }
+
     fn latency_distribution(&self) -> Distribution {
         let mean = Duration((self.latency * MILLISECOND as f64).round() as u64);
         match self.latency_dist {

@@ -1,5 +1,6 @@
 //! Reproduces the measurements in Maelstrom's `doc/03-broadcast/02-performance.md`.
 
+use netsplit_lab::run::code::TestPlan;
 use netsplit_scenario::Code;
 use serde_json::json;
 
@@ -28,7 +29,7 @@ fn assert_figures(topology: &str, latency_ms: u32, messages_per_operation: f64, 
     for seed in 1..=seeds {
         let options = json!({
             "node_count": 25, "rate": 100, "time_limit": seconds, "recovery_time": 10,
-            "topology": topology, "latency": latency_ms, "seed": seed,
+            "topology": topology, "latency": TestPlan::maelstrom_delay(latency_ms.into()), "seed": seed,
         });
         let results = assert_valid(&run(&scenario("broadcast", options, &Code::single(FLOOD))));
         messages += results.messages_per_operation.unwrap() / f64::from(seeds);
@@ -49,9 +50,7 @@ fn tree4() {
     assert_figures("tree4", 100, 12.0, 386.0);
 }
 
-/// Maelstrom's figure is for `--latency 10`, but its `net.clj` rounds the remaining delay down to whole
-/// milliseconds, and so sleeps for 9 ms. With exactly 10 ms per hop, the median is 103 ms.
 #[test]
-fn line_with_maelstroms_rounded_latency() {
-    assert_figures("line", 9, 12.0, 86.0);
+fn line() {
+    assert_figures("line", 10, 12.0, 86.0);
 }
