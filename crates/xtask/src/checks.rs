@@ -22,6 +22,7 @@ const XTASK_PACKAGE: [&str; 4] = ["-p", "xtask", "--profile", "xtask"];
 pub fn run_quick() -> Result {
     let start = Instant::now();
     setup::ensure_rustfmt_and_clippy()?;
+    setup::ensure_python()?;
     let mut steps = Steps::default();
     run_native_checks(&mut steps, "test");
     steps.report(start)
@@ -32,6 +33,7 @@ pub fn run_full() -> Result {
     let start = Instant::now();
     // Set up the required tools first, so that a missing one fails now and not after twenty minutes.
     setup::ensure_rustfmt_and_clippy()?;
+    setup::ensure_python()?;
     setup::ensure_wasm_target()?;
     setup::ensure_wasm_opt()?;
     let page_build = BackgroundPageBuild::spawn()?;

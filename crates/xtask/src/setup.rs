@@ -41,6 +41,14 @@ pub fn ensure_rustfmt_and_clippy() -> Result {
     Ok(())
 }
 
+/// Installs Python 3 if it is missing. The tests of `netsplit maelstrom` run nodes that are written in it.
+pub fn ensure_python() -> Result {
+    if find_on_path("python3").is_some() || try_apt_install("Python", &["python3"])? {
+        return Ok(());
+    }
+    Err("the tests need `python3`, but it was not found. Install it from https://www.python.org".into())
+}
+
 /// Returns the path of the wasm-opt script, which runs in Node.js. It is installed in the target directory,
 /// because `cargo install` must not write to the source tree.
 pub fn ensure_wasm_opt() -> Result<PathBuf> {
@@ -151,7 +159,7 @@ fn try_apt_install(description: &str, packages: &[&str]) -> Result<bool> {
     if !is_root || !Path::new("/usr/bin/apt-get").exists() {
         return Ok(false);
     }
-    log(&format!("setup: installing {description} for the browser tests (apt-get)"));
+    log(&format!("setup: installing {description} for the tests (apt-get)"));
     run(command("apt-get").args(["update", "-qq"]))?;
     run(command("apt-get")
         .args(["install", "-y", "-qq", "--no-install-recommends"])
