@@ -20,6 +20,8 @@ const EVENTS_PER_NODE_REQUEST: f64 = 20.0;
 /// The interpreter's [work](work_done) that a run may take per allowed event. A small message takes about 30.
 const WORK_PER_EVENT: u64 = 100;
 const MIN_EVENTS_BETWEEN_CHECKS: u64 = 256;
+/// Bounds the search for a linearization in each check before the end of the run.
+const CHECKER_STEPS: u64 = 100_000;
 
 /// The reason why a run does not meet a goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -136,6 +138,7 @@ impl Evaluation {
             // Wrong code often goes on to cause a message storm, which would hide the first failure.
             if experiment.events() >= self.next_check_event {
                 self.next_check_event += MIN_EVENTS_BETWEEN_CHECKS.max(self.next_check_event / 4);
+                experiment.run_checker(CHECKER_STEPS);
                 if let Some(results) = experiment.code_results()
                     && results.validity == Validity::Invalid
                 {
