@@ -50,7 +50,7 @@ editor-load-saved = Gespeicherten Code laden
 editor-keep-draft = Stattdessen diesen speichern
 editor-replaced = Dein Code wurde ersetzt.
 editor-reset = Zurücksetzen
-editor-reset-title = Deinen Code durch die Vorlage ersetzen
+editor-reset-title = Deinen Code durch den Startcode ersetzen
 editor-restore = Vorige Version
 editor-restore-title = Zu dem Code wechseln, den du vor dem letzten Ersetzen hattest
 editor-open-title = Eine JavaScript-Datei oder eine Aufgabe öffnen
@@ -97,7 +97,10 @@ editor-console-empty = Bisher keine Ausgabe. Hier erscheinen die Zeilen von cons
 editor-no-stderr = Bisher keine Ausgabe. Hier erscheint, was die Knoten auf stderr geschrieben haben.
 editor-all-nodes = Alle Knoten
 editor-other-nodes = Ausgabe eines anderen Knotens anzeigen
-editor-more-nodes = { $count } weitere
+editor-more-nodes = { $count ->
+    [one] 1 weiterer
+   *[other] { $count } weitere
+}
 editor-errors = { $count ->
     [one] 1 Fehler
    *[other] { $count } Fehler

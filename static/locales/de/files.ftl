@@ -22,7 +22,7 @@ file-system-not-saved = Diese gespeicherte Seite enthält nur die Systeme, die i
 # Recordings of real processes.
 file-recording-invalid = Die Datei ist keine gültige Aufzeichnung.
 file-recording-too-large = Diese Aufzeichnung ist größer als 256 MB. Sie lässt sich nur mit netsplit maelstrom replay prüfen.
-file-recording-fixed = Dies ist eine Aufzeichnung echter Prozesse, die sich nur abspielen lässt. Für andere Fehler, Einstellungen oder Seeds muss netsplit maelstrom test erneut laufen.
+file-recording-fixed = Dies ist eine Aufzeichnung echter Prozesse, die sich nur abspielen lässt. Für andere Störungen, Einstellungen oder Seeds muss netsplit maelstrom test erneut laufen.
 file-recording-no-link = Eine Aufzeichnung passt weder in einen Link noch in eine gespeicherte Seite. Sie lässt sich als Datei recording.jsonl weitergeben.
 file-recording-reopen = Aufzeichnung erneut öffnen
-file-recording-reopen-why = Dieser Lauf ist eine Aufzeichnung, die weder ein Link noch das Neuladen wiederherstellen kann. Zum Öffnen die Datei recording.jsonl auf diese Seite ziehen.
+file-recording-reopen-why = Dieser Lauf ist eine Aufzeichnung, die weder ein Link noch das Neuladen wiederherstellen kann. Ziehe die Datei recording.jsonl auf diese Seite.

@@ -178,9 +178,9 @@ problem-no-final-reads = der Lauf endet vor den abschließenden Lesezugriffen de
 
 ## Recordings
 
-problem-recording-fixed = eine Aufzeichnung echter Prozesse lässt sich nur abspielen. Für andere Fehler, Einstellungen oder Seeds muss `netsplit maelstrom test` erneut laufen
+problem-recording-fixed = eine Aufzeichnung echter Prozesse lässt sich nur abspielen. Für andere Störungen, Einstellungen oder Seeds muss `netsplit maelstrom test` erneut laufen
 problem-recording-missing = dieser Lauf ist eine Aufzeichnung echter Prozesse und passt nicht in einen Link. Er lässt sich nur aus seiner Datei recording.jsonl öffnen
 problem-recording-line = Zeile { $line } der Aufzeichnung ist beschädigt oder fehlt
 problem-recording-checksum = die Aufzeichnung ist unvollständig oder wurde bearbeitet
-problem-recording-version = diese Aufzeichnung stammt aus einer anderen Version von netsplit und lässt sich nur mit dieser Version öffnen
+problem-recording-version = diese Aufzeichnung stammt aus einer anderen Version von netsplit. Öffne sie mit der damaligen Version oder wiederhole den Test
 problem-search-clients-stopped = Zu diesem Zeitpunkt senden die Clients keine Anfragen mehr. Die Suche muss früher beginnen.

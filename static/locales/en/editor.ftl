@@ -125,6 +125,6 @@ editor-api-send = Sends a message, which the network may lose.
 editor-api-rpc = Sends a request and returns the reply's body. Throws an `RpcError` on an error reply, or with code 0 on a timeout.
 editor-api-error = In a request's handler, sends an error reply. Any other uncaught exception crashes the node.
 editor-api-timers = Timers and `Date` use simulated time, and `Math.random` uses the run's seed.
-editor-api-disk = Stores JSON values that survive a crash. A power failure can lose a write until `await node.disk.sync()` returns.
+editor-api-disk = Stores JSON values that survive a crash. A write is safe from power failures only after `await node.disk.sync()` returns.
 editor-api-show = Shows values on this node in the picture.
 editor-api-log = Prints a line to the console.

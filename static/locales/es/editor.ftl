@@ -125,6 +125,6 @@ editor-api-send = Envía un mensaje, que la red puede perder.
 editor-api-rpc = Envía una petición y devuelve el cuerpo de la respuesta. Lanza un `RpcError` si la respuesta es un error, o con el código 0 si se agota el tiempo.
 editor-api-error = En el manejador de una petición, envía una respuesta de error. Cualquier otra excepción no capturada hace caer el nodo.
 editor-api-timers = Los temporizadores y `Date` usan el tiempo simulado, y `Math.random` usa la semilla de la ejecución.
-editor-api-disk = Guarda valores JSON que sobreviven a una caída. Un corte de luz puede perder una escritura hasta que termine `await node.disk.sync()`.
+editor-api-disk = Guarda valores JSON que sobreviven a una caída. Una escritura solo queda a salvo de un corte de energía cuando termina `await node.disk.sync()`.
 editor-api-show = Muestra valores junto a este nodo en la imagen.
 editor-api-log = Escribe una línea en la consola.

@@ -6,7 +6,7 @@ exercise-goal-valid = el verificador no encuentra errores
 exercise-under = menos de { $limit }
 exercise-at-least = al menos { $limit }
 exercise-percent = { $value } %
-exercise-measure-availability = Solicitudes con éxito
+exercise-measure-availability = Peticiones con éxito
 exercise-measure-messages_per_operation = Mensajes por operación
 exercise-measure-median_response_time_ms = Tiempo de respuesta mediano
 exercise-measure-max_response_time_ms = Tiempo de respuesta máximo
@@ -16,10 +16,10 @@ exercise-measure-max_stable_latency_ms = Latencia máxima
 ## Reasons why a goal failed
 
 exercise-failure-missed_mark = El resultado es { $value }, pero el objetivo es { $requirement }.
-exercise-failure-not_measured = No hubo suficientes solicitudes con éxito para medirlo.
+exercise-failure-not_measured = No hubo suficientes peticiones con éxito para medirlo.
 exercise-failure-forbidden_service = El código usa el servicio { $service }, que no está permitido en este ejercicio.
 exercise-failure-too_many_events = La ejecución se detuvo tras { $limit } eventos. Busca mensajes que circulen sin fin o temporizadores demasiado frecuentes.
-exercise-failure-too_slow = La ejecución se detuvo porque el código calcula demasiado. Busca bucles largos o valores grandes que se copien en cada mensaje o temporizador.
+exercise-failure-too_slow = La ejecución se detuvo porque el código superó su límite de cómputo. Busca bucles largos o valores grandes que se copien en cada mensaje o temporizador.
 exercise-failure-undecided = El verificador no llegó a un veredicto. { $reason }
 exercise-failure-not_started = No se pudo iniciar la ejecución: { $reason }
 exercise-no-code = el escenario no tiene código

@@ -39,8 +39,8 @@ code-node-received = empfangene Nachrichten
 code-node-sent = gesendete Nachrichten
 code-node-timers = laufende Timer
 code-node-values = Werte aus node.show
-code-node-disk = Festplatte
-code-node-disk-keys = Die Festplatte enthält insgesamt { $total } Schlüssel.
+code-node-disk = Platte
+code-node-disk-keys = Die Platte enthält insgesamt { $total } Schlüssel.
 code-message-body = Inhalt
 
 invariant-node-crashed = das Programm stürzt nicht ab

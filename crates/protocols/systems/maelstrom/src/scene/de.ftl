@@ -16,7 +16,7 @@ scene-code-crashed = { $node } ist abgestürzt
 scene-code-crashed-on = { $node } ist beim Verarbeiten von „{ $kind }“ von { $sender } abgestürzt
 scene-code-bad-output = { $node } wurde wegen einer ungültigen Nachricht gestoppt
 scene-code-no-init = { $node } konnte nicht starten
-scene-code-values-everywhere = Ganz verteilte Werte
+scene-code-values-everywhere = Überall angekommen
 scene-code-no-values = Noch keine Werte
 scene-code-has-value = Hat Wert { $value } (laut Nachricht oder Lesezugriff)
 scene-code-lacks-value = Nicht gesehen
@@ -78,8 +78,8 @@ scene-code-no-match = passt nicht
 scene-code-not-found = nicht gefunden
 scene-code-records =
     { $count ->
-        [one] { $count } Datensatz
-       *[other] { $count } Datensätze
+        [one] { $count } Eintrag
+       *[other] { $count } Einträge
     }
 scene-code-error = Fehler
 scene-code-timeout = Timeout

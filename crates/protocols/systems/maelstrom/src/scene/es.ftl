@@ -11,8 +11,8 @@ scene-code-mesh = malla completa, { $latency } por salto
 scene-code-messages-per-operation = Mensajes por op.
 scene-code-requests =
     { $count ->
-        [one] { $count } solicitud
-       *[other] { $count } solicitudes
+        [one] { $count } petición
+       *[other] { $count } peticiones
     }
 scene-code-starting = iniciando
 scene-code-line = línea { $line }
@@ -78,9 +78,9 @@ scene-code-duplicates = ID duplicados
 scene-code-id-repeated = { $node } devolvió el ID { $id } dos veces
 scene-code-id-shared = { $node } y { $other } devolvieron el mismo ID, { $id }
 scene-code-id-times = Las respuestas llegaron a los { $first } y a los { $second }.
-scene-code-board = Solicitudes recientes
+scene-code-board = Peticiones recientes
 scene-code-newest-first = la más reciente primero
-scene-code-request = Solicitud
+scene-code-request = Petición
 scene-code-reply = Respuesta
 scene-code-no-match = no coincide
 scene-code-not-found = no encontrado
@@ -90,7 +90,7 @@ scene-code-records =
        *[other] { $count } registros
     }
 scene-code-error = error
-scene-code-timeout = tiempo agotado
+scene-code-timeout = timeout
 scene-code-malformed = mal formada
 scene-code-replied-error = { $node } respondió a «{ $request }» con un error
 scene-code-replied-malformed = { $node } respondió a «{ $request }» con un formato incorrecto
