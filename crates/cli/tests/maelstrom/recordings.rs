@@ -66,3 +66,13 @@ fn a_recording_keeps_its_verdict_and_cannot_be_changed() {
         assert_output(&netsplit(&["maelstrom", "replay", &copy.to_string_lossy()]), exit_code, &[expected]);
     }
 }
+
+/// Users keep their recordings. If a new semantics number makes this fail, keep replaying the old ones correctly
+/// instead of replacing the file.
+#[test]
+fn a_released_recording_still_opens() {
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/maelstrom/recording-v1.jsonl");
+    let report = json_report(&netsplit(&["maelstrom", "replay", file, "--json"]), 0);
+    assert_eq!(report["operations"]["ok"], 18);
+    assert_eq!(report["latency"]["median"], 30_613_354);
+}
