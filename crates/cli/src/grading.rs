@@ -1,4 +1,4 @@
-//! What the grading of lessons and of exercises share: listing submitted files, and writing CSV for spreadsheets.
+//! Shared code for grading lessons and exercises: listing submitted files, and writing CSV for spreadsheets.
 
 use std::ffi::OsStr;
 use std::fs;

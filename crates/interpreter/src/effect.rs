@@ -1,4 +1,4 @@
-//! What a program does in response to an input.
+//! A program's responses to an input.
 
 use std::fmt;
 use std::sync::Arc;

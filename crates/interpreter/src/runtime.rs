@@ -16,7 +16,7 @@ pub struct Clocks {
     pub wall: u64,
 }
 
-/// What a process knows when it starts.
+/// The initial state of a process.
 #[derive(Clone, Debug, Default)]
 pub struct Start {
     /// Seeds `Math.random`. It should differ for each node and incarnation.

@@ -11,7 +11,7 @@ use crate::image::Image;
 use crate::limits::Limits;
 use crate::{Clocks, Crash, CrashKind, Effect, Level, Start, diagnose};
 
-/// What `flush` returns instead of records if promise jobs have to run first.
+/// The result of `flush`, in place of records, if promise jobs have to run first.
 pub(crate) const BUSY: &str = "busy";
 const FIELD_END: &str = "\x1f\x1e\x1d";
 const NANOS_PER_MILLI: u64 = 1_000_000;

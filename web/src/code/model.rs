@@ -72,7 +72,7 @@ pub enum CodeMsg {
     ToggleSidePanel,
 }
 
-/// What the user has opened and selected. Choosing another task resets it.
+/// The user's open panels and selections. Choosing another task resets them.
 #[derive(Default)]
 pub(super) struct Layout {
     pub pane: Pane,
@@ -118,7 +118,7 @@ pub struct Workspace {
     pub(super) lines: Vec<ConsoleLine>,
     pub(super) crashes: Vec<CodeCrash>,
     pub(super) results: Option<CodeResults>,
-    /// The number of events at the console line that the user jumped to. Later lines stay while the cursor is there.
+    /// The time of the console line that the user jumped to. Later lines stay while the cursor is there.
     pub(super) jumped_to: Option<u64>,
 }
 

@@ -29,7 +29,7 @@ const MAX_NEMESIS_INTERVALS: f64 = 600.0;
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct TestPlan {
-    /// What the clients ask for.
+    /// The workload that the clients run.
     #[serde(with = "options::workload")]
     pub workload: Workload,
     /// The number of nodes that run the program.
@@ -110,7 +110,7 @@ fn default_seed() -> u64 {
 pub struct PlanError {
     /// The name of the field, such as `node_count`.
     pub field: &'static str,
-    /// What is wrong with it, such as "must be between 1 and 100, but is 0".
+    /// The problem, such as "must be between 1 and 100, but is 0".
     pub message: String,
 }
 

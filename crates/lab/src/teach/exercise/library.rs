@@ -28,7 +28,7 @@ pub struct Library {
 pub struct Guide {
     /// Maelstrom's name, such as `g-set`.
     pub name: String,
-    /// What the workload checks, or what the service guarantees.
+    /// A summary of the workload's checks or the service's guarantees.
     pub summary: String,
     /// An entry for each type of request.
     pub messages: Vec<MessageFormat>,
@@ -40,7 +40,7 @@ pub struct Guide {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct MessageFormat {
-    /// What the request asks for.
+    /// The purpose of the request.
     pub description: String,
     /// The request's body, as one line of JSON.
     pub request: String,

@@ -15,10 +15,10 @@ use crate::workload::Workload;
 pub(crate) const SETUP_CLIENT: NodeId = NodeId(u32::MAX);
 const SETUP_CLIENT_NAME: &str = "c0";
 
-/// What all nodes know about a run. The servers come first, then the services, then the clients.
+/// The names and settings that all nodes share. The servers come first, then the services, then the clients.
 #[derive(Debug)]
 pub struct Directory {
-    /// What the clients ask for.
+    /// The workload that the clients run.
     pub workload: Workload,
     /// The neighbors that the broadcast workload suggests.
     pub topology: Topology,

@@ -64,7 +64,7 @@ pub struct Output {
     pub text: Box<str>,
 }
 
-/// What a live run needs done to a server's process.
+/// An instruction from a live run to a server's process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProcessInput {
     /// Start a new process, in place of any earlier one.

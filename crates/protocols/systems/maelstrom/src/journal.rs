@@ -1,4 +1,4 @@
-//! What the programs printed and sent, and why they crashed.
+//! A record of the programs' logs, messages and crashes.
 //!
 //! A node loses its state when it crashes, and knows neither the true time nor the event's number. So it only
 //! fills in a [`Report`], which the testbed moves to the [`Journal`] after each event. The journal is part of
@@ -128,7 +128,7 @@ pub struct Transfer {
     pub packet: Packet,
 }
 
-/// What a server did during one event.
+/// A server's activity during one event.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Report {
     pub logs: Vec<(Level, String, Option<Location>)>,

@@ -49,7 +49,7 @@ impl Budget {
     }
 }
 
-/// What the threads have found out about a process.
+/// The state of a process's pipes, as seen by their threads.
 #[derive(Default)]
 pub(super) struct Status {
     /// Why standard output is no longer read.

@@ -10,7 +10,7 @@ use netsplit_protocols::systems::maelstrom::workload::{Reply, Request};
 use super::Operation;
 use super::violation::{Kind, Violation};
 
-/// What clients know about one key. Each `usize` is the operation that showed the fact.
+/// The facts that clients have seen about one key. Each `usize` is the operation that showed the fact.
 #[derive(Clone, Default)]
 struct Log {
     /// The send of each message.

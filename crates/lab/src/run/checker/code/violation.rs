@@ -1,4 +1,4 @@
-//! What the checks of a workload report.
+//! The violations that a workload's checks report.
 
 use netsplit_protocols::systems::maelstrom::workload::{AVAILABLE, NODES_RUN, VALID_REPLIES, Workload};
 

@@ -27,7 +27,7 @@ pub(super) struct Completion {
     pub is_duplicate: bool,
 }
 
-/// What can be seen of a run from outside its programs. Only the scene reads it.
+/// The state of a run as seen from outside its programs. Only the scene reads it.
 #[derive(Clone, Default)]
 pub(crate) struct Observer {
     /// For each client, the number of its requests that have been summarized.

@@ -66,7 +66,7 @@ pub(super) struct Journey {
     pub obstacle: Option<Obstacle>,
 }
 
-/// What is known about one incarnation of a server.
+/// The observed state of one incarnation of a server.
 #[derive(Clone, Default)]
 struct Replica {
     incarnation: u32,

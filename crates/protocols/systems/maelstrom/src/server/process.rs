@@ -7,7 +7,7 @@ use netsplit_interpreter::{Clocks, Effect, Input, Program, Runtime, Start};
 use crate::external::{Player, Tape};
 use crate::kinds::quoted_words;
 
-/// What the servers of a run execute.
+/// The program that the servers of a run execute.
 #[derive(Clone)]
 #[non_exhaustive]
 pub enum Source {

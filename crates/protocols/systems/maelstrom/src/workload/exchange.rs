@@ -21,7 +21,7 @@ const EXCERPT_LEN: usize = 120;
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Exchange {
-    /// What the client asked for.
+    /// The client's request.
     pub request: Request,
     /// How the request ended.
     pub response: Response,

@@ -16,7 +16,7 @@ const REQUESTS_PER_REGISTER: u64 = 64;
 /// The values of `lin-kv` are below this bound.
 const REGISTER_VALUES: u32 = 5;
 
-/// What a client is to do.
+/// A client's next task.
 #[derive(Clone, Debug)]
 pub(crate) enum Task {
     /// Send this request.

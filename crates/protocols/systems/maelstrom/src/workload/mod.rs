@@ -178,7 +178,7 @@ impl Workload {
         self.objects()[0].promise
     }
 
-    /// What a correct solution guarantees.
+    /// Returns the guarantees of a correct solution.
     #[must_use]
     pub fn promises(self, _settings: &Settings) -> Vec<Promise> {
         let promise = |id, aspect, assuming| Promise { id, aspect, promised: true, assuming, sentence: "" };

@@ -1,4 +1,4 @@
-//! What the stage shows of small programs, correct and faulty.
+//! Tests of the pictures of small programs, correct and faulty.
 
 use netsplit_lab::Experiment;
 use netsplit_lab::run::code::TestPlan;
