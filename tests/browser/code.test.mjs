@@ -118,7 +118,7 @@ test('an exception pauses playback at its line, and console lines lead to their 
   errors.none();
 });
 
-test('typing completes the API, triggers no shortcuts and does not trap the keyboard', async () => {
+test('typing completes the API without triggering shortcuts or trapping the keyboard, and a syntax error is shown', async () => {
   const { page, errors } = await site.open(ECHO);
   await write(page, 'x');
   await page.keyboard.type(' / a ? node.disk.s');
@@ -128,6 +128,11 @@ test('typing completes the API, triggers no shortcuts and does not trap the keyb
   // The first Escape closes the completions.
   for (const key of ['Escape', 'Escape', 'Tab']) await page.keyboard.press(key);
   await page.locator('.code-files :focus').waitFor();
+
+  await page.keyboard.press('Control+Enter');
+  await page.getByText('paused on an error').waitFor();
+  assert.match(await page.locator('.cm-crash').innerText(), /SyntaxError/);
+  assert.doesNotMatch(await page.locator('.verdict').innerText(), /[3-9] nodes down/);
   errors.none();
 });
 

@@ -28,8 +28,7 @@ pub fn crash_since(experiment: &Experiment, event: u64) -> Option<CrashStop> {
     };
     let crash = crashes.iter().find(|crash| crash.event > event && !is_repetition(crash))?;
     let description = format!("{}: {}", crash.node_name, crash.message);
-    // The node goes down in the event after the one in which its program failed.
-    Some(CrashStop { event: crash.event + 1, time: crash.time, invariant: crash.id, description })
+    Some(CrashStop { time: crash.time, invariant: crash.id, description })
 }
 
 /// Says which node crashed, and when.
@@ -145,6 +144,7 @@ fn line_list(screen: &Screen<'_>) -> El {
             Level::Warning | Level::Error => "warning",
             _ => "",
         };
+        // A node goes down in the event after the one in which its program failed.
         let moment = screen
             .button("", CodeMsg::GoToEvent { event: line.event + u64::from(line.is_crash), time: line.time })
             .attr("title", raw_message("editor-console-hint"))

@@ -228,7 +228,7 @@ fn file_buttons(screen: &Screen<'_>, draft: &Draft) -> El {
     let restore = || button(CodeMsg::RestorePrevious, "i-undo", "editor-restore", "editor-restore-title");
     el("div")
         .class("code-files")
-        .child((screen.ui.mode != Mode::Embed).then(|| open()))
+        .child((screen.ui.mode != Mode::Embed).then(open))
         .child(button(CodeMsg::Download, "i-download", "editor-download", "editor-download-title"))
         .child(button(CodeMsg::Reset, "i-restart", "editor-reset", "editor-reset-title"))
         .child(draft.previous().is_some().then(restore))

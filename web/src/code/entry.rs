@@ -120,7 +120,6 @@ pub fn new_goal_runner() -> Box<dyn Runner> {
 
 /// A crash of the user's code at which playback pauses.
 pub struct CrashStop {
-    pub event: u64,
     pub time: u64,
     /// The id of the invariant that the crash violates.
     pub invariant: &'static str,

@@ -148,7 +148,7 @@ impl Workspace {
             self.open_run = None;
         }
         self.jumped_to =
-            self.jumped_to.filter(|events| *events == session.event_count() || session.seek_target.is_some());
+            self.jumped_to.filter(|time| *time == session.now() || session.seek_target.is_some());
         if self.jumped_to.is_none() {
             self.lines = experiment.console(self.layout.console_node, self.layout.console_limit);
         }

@@ -76,8 +76,14 @@ pub fn update(app: &mut App, msg: CodeMsg) {
         }
         CodeMsg::GoToEvent { event, time } => {
             if let Some(session) = &mut app.run.session {
-                session.go_to_event(event, time);
-                workspace.jumped_to = Some(event);
+                if time == 0 {
+                    // Between the first events, the nodes that have yet to start would be drawn as down.
+                    session.playback.set_playing(false);
+                    session.seek(0);
+                } else {
+                    session.go_to_event(event, time);
+                }
+                workspace.jumped_to = Some(time);
             }
         }
         CodeMsg::RevealLine { file, line } => {

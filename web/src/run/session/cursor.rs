@@ -33,7 +33,7 @@ impl Session {
         self.pause_when_condition_met();
         self.pause_at_awaited_reply();
         self.sync_second_run();
-        let has_crashed = is_playing && self.pause_at_crash(start_events);
+        let has_crashed = is_playing && self.pause_at_crash(start_time, start_events);
         self.run_checker(start_time, is_playing && !has_crashed);
         self.viewed_until = self.viewed_until.max(self.now());
         (start_time, start_events) != (self.now(), self.event_count())

@@ -90,8 +90,8 @@ pub struct Session {
     stop_message: Option<String>,
     /// The time of that pause and its explanation, which a story keeps showing.
     pause_reason: Option<(u64, String)>,
-    /// The event at which a crash of the user's code last paused playback.
-    crash_event: Option<u64>,
+    /// The time at which a crash of the user's code last paused playback.
+    crash_time: Option<u64>,
     /// If set, playback pauses at the first console reply after this time.
     reply_awaited_since: Option<u64>,
     pub breakpoints: Vec<Breakpoint>,
@@ -162,7 +162,7 @@ impl Session {
             reported_kinds: Vec::new(),
             stop_message: None,
             pause_reason: None,
-            crash_event: None,
+            crash_time: None,
             reply_awaited_since: None,
             narration: Narration::default(),
             original_story: None,
@@ -191,6 +191,9 @@ impl Session {
         };
         if let Some(time) = deferred_cursor {
             session.seek_toward(SeekTarget::SavedCursor, time, EVENTS_PER_SEEK);
+        } else if skips_warm_up {
+            // Start the nodes, which are drawn as down until then.
+            session.seek_toward(SeekTarget::Time(0), 0, 5 * EVENTS_PER_SEEK);
         }
         session.rebuild_second_run()?;
         Ok(session)

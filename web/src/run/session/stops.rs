@@ -103,12 +103,15 @@ impl Session {
     }
 
     /// Pauses at a crash of the user's code after this event, unless a story is being told. Returns whether it did.
-    pub(super) fn pause_at_crash(&mut self, event: u64) -> bool {
+    pub(super) fn pause_at_crash(&mut self, time: u64, event: u64) -> bool {
+        // The nodes start before playback does, so a syntax error is already in the past.
+        let event = if time == 0 && self.crash_time.is_none() { 0 } else { event };
         let Some(crash) = crash_since(self.experiment(), event).filter(|_| !self.narration.is_visible) else {
             return false;
         };
-        self.go_to_event(crash.event, crash.time);
-        self.crash_event = Some(crash.event);
+        self.playback.set_playing(false);
+        self.seek(crash.time);
+        self.crash_time = Some(crash.time);
         // The crash also violates an invariant, which must not pause playback again.
         self.reported_kinds.push(crash.invariant);
         self.stop_message = Some(translate("stop-here", &[("what", crash.description)]));
@@ -117,7 +120,7 @@ impl Session {
 
     /// Returns whether the cursor is at the crash that last paused playback.
     pub fn is_at_crash(&self) -> bool {
-        self.crash_event == Some(self.event_count())
+        self.crash_time == Some(self.now())
     }
 
     /// Advances the checker, and pauses playback at the first violation of each finding id in either run.
