@@ -114,7 +114,7 @@ fn every_submission_gets_a_row() {
         ("loop.js", b"for (;;) {}", "failed", "loop"),
         ("formula.js", b"throw new Error('a;=1+1\\x1b[2J');", "failed", "a;'=1+1"),
         ("empty.js", b"\n", "unreadable", "empty"),
-        ("latin1.js", b"// Zo\xeb", "unreadable", "UTF-8"),
+        ("latin1.js", &[b"// Zo\xeb\n", ECHO.as_bytes()].concat(), "passed", ""),
         ("essay.pdf", b"%PDF", "unreadable", "not a .js file"),
         ("packed/work.zip", b"PK", "unreadable", "extract"),
         ("two/a.js", ECHO.as_bytes(), "unreadable", "a.js, b.js"),
@@ -136,7 +136,7 @@ fn every_submission_gets_a_row() {
     assert_output(
         &run(folder, "exercise grade echo . --out grades.csv"),
         0,
-        &["4 passed, 3 failed, 7 unreadable"],
+        &["5 passed, 3 failed, 6 unreadable"],
     );
 
     let csv = fs::read_to_string(folder.join("grades.csv")).unwrap();

@@ -51,3 +51,30 @@ fn a_program_that_needs_node_js_runs_as_a_process() {
     assert_output(&run_source("needs-node", source, ""), 2, &["main.js:2", "zlib", "--process"]);
     assert_output(&run_source("needs-node", source, "--process"), 0, &["real processes"]);
 }
+
+#[test]
+fn a_limit_of_the_interpreter_suggests_a_process() {
+    let source = "const depth = (n) => n && 1 + depth(n - 1); depth(2000);";
+    assert_output(&run_source("deep", source, ""), 1, &["n0 failed", "--process"]);
+}
+
+#[test]
+fn the_default_latency_exposes_a_race() {
+    let folder = temp_dir("race");
+    let source = "node.on('generate', async (request) => {
+        const id = await node.rpc('lin-kv', { type: 'read', key: 0 }).then(({ value }) => value, () => 0);
+        await node.rpc('lin-kv', { type: 'write', key: 0, value: id + 1 });
+        node.reply(request, { id });
+    });";
+    std::fs::write(folder.join("main.js"), source).expect("it is written");
+    let options = "-w unique-ids --bin main.js --node-count 2 --time-limit 0.05 --rate 1000 --json";
+    let output = test_command(options).current_dir(folder).output().expect("the binary starts");
+    assert_eq!(json_report(&output, 1)["failures"][0]["id"], "duplicate_id");
+}
+
+#[test]
+fn a_rate_of_zero_runs_the_nodes_without_requests() {
+    let report = json_report(&run_source("idle", "", "--rate 0 --json"), 1);
+    assert_eq!(report["validity"], "unknown");
+    assert_eq!(report["operations"]["invoked"], 0);
+}

@@ -11,6 +11,9 @@ mod report;
 mod store;
 
 use std::path::PathBuf;
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::thread;
+use std::time::Duration;
 
 use clap::{Args, Subcommand};
 use netsplit_lab::Experiment;
@@ -49,10 +52,12 @@ pub(crate) struct ReplayArgs {
 
 const PROCESS_OFFER: &str =
     "To run the program with Node.js instead of the embedded interpreter, add --process.";
+const LIMIT_WARNING: &str = "A node exceeded a limit of the embedded interpreter. If the program is written for \
+    Node.js, add --process to run it without that limit.";
 
 pub(crate) fn run(command: &MaelstromCommand) -> Result<(), Failure> {
     match command {
-        MaelstromCommand::Test(args) if program::is_script(&args.bin) && !args.process => {
+        MaelstromCommand::Test(args) if args.is_embedded() => {
             let plan = args.plan()?;
             let code = load_script(args)?;
             repeat(args, plan, |plan| test_script(args, plan, &code))
@@ -113,14 +118,35 @@ fn test_script(args: &TestArgs, plan: &TestPlan, code: &Code) -> Result<Report, 
         Experiment::open(&scenario).map_err(|problems| offer_process(&problems.to_string()))?;
     let path = create_run_folder(args, plan)?.join("scenario.json");
     output::write_file(&path, scenario.to_json_pretty())?;
-    logs::run_to_end(&mut experiment, args.logs);
-    if let Some(crash) =
-        experiment.crashes().iter().find(|crash| matches!(crash.kind, CrashKind::NeedsNode(_)))
-    {
+    note_if_slow(Duration::from_nanos(scenario.duration.0), || logs::run_to_end(&mut experiment, args.logs));
+    let crashes = experiment.crashes();
+    if let Some(crash) = crashes.iter().find(|crash| matches!(crash.kind, CrashKind::NeedsNode(_))) {
         let place = crash.location.as_ref().map_or_else(|| code.main.clone(), ToString::to_string);
         return Err(offer_process(&format!("{place}: {}", crash.message)));
     }
-    Ok(Report::new(&experiment)?.saved_as(&path))
+    let warning =
+        crashes.iter().any(|crash| is_interpreter_limit(&crash.kind)).then(|| LIMIT_WARNING.to_owned());
+    Ok(Report::new(&experiment)?.saved_as(&path).with_warnings(Vec::from_iter(warning)))
+}
+
+/// Calls `simulate`, and suggests processes once they would have finished, so that a long run does not look stuck.
+fn note_if_slow(real_time: Duration, simulate: impl FnOnce()) {
+    const MIN_WAIT: Duration = Duration::from_secs(10);
+    let (_running, finished) = mpsc::channel::<()>();
+    thread::spawn(move || {
+        if finished.recv_timeout(real_time.max(MIN_WAIT)) == Err(RecvTimeoutError::Timeout) {
+            output::print_error_line(
+                "This run is slower than real time. A program written for Node.js can finish sooner with --process.",
+            );
+        }
+    });
+    simulate();
+}
+
+/// Returns whether a correct program can crash in this way, although Node.js would run it.
+fn is_interpreter_limit(kind: &CrashKind) -> bool {
+    use CrashKind::{EndlessLoop, Memory, MessageFlood, Overload, Stack, TimerFlood};
+    matches!(kind, EndlessLoop | Memory | MessageFlood | Overload | Stack | TimerFlood)
 }
 
 fn test_processes(args: &TestArgs, plan: &TestPlan, runner: &live::Runner) -> Result<Report, Failure> {

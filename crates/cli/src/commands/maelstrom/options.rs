@@ -8,7 +8,12 @@ use clap::Args;
 use netsplit_lab::run::code::{Concurrency, LatencyDist, Nemesis, TestPlan, Topology, Workload};
 
 use super::logs::LogOptions;
+use super::program;
 use crate::Failure;
+
+/// The delay in milliseconds that replaces a latency of 0 for embedded JavaScript, which takes no simulated time to
+/// run. Without a delay, requests would never overlap, and a loop that retries an RPC would stop the clock.
+const EMBEDDED_LATENCY: f64 = 0.5;
 
 #[derive(Args)]
 #[command(args_override_self = true, allow_negative_numbers = true)]
@@ -22,7 +27,7 @@ pub(crate) struct TestArgs {
     pub bin: PathBuf,
     /// Run a .js file as Node.js processes, in real time.
     #[arg(long)]
-    pub process: bool,
+    process: bool,
     /// The number of nodes. The default is 5.
     #[arg(long, value_name = "N")]
     node_count: Option<u32>,
@@ -38,8 +43,8 @@ pub(crate) struct TestArgs {
     /// The number of clients, such as 10, or 2n for two per node.
     #[arg(long, value_name = "CLIENTS")]
     concurrency: Option<Concurrency>,
-    /// The mean delay of a message between nodes. The default is 0. As in Maelstrom, a constant delay comes out
-    /// 1 ms shorter.
+    /// The mean delay of a message between nodes. The default is 0, which means 0.5 for embedded JavaScript. As in
+    /// Maelstrom, a constant delay comes out 1 ms shorter.
     #[arg(long, value_name = "MILLISECONDS")]
     latency: Option<f64>,
     /// The distribution of that delay: constant (the default), uniform or exponential.
@@ -99,6 +104,11 @@ pub(crate) struct TestArgs {
 }
 
 impl TestArgs {
+    /// Returns whether the program runs in the embedded interpreter.
+    pub(super) fn is_embedded(&self) -> bool {
+        program::is_script(&self.bin) && !self.process
+    }
+
     /// Returns the validated plan of the first run.
     pub(super) fn plan(&self) -> Result<TestPlan, Failure> {
         if let Some(word) = self.stray_words.first() {
@@ -129,7 +139,9 @@ impl TestArgs {
             let option = error.field.replace("nemeses", "nemesis").replace('_', "-");
             Failure::with_context(format!("--{option}"), error.message)
         })?;
-        if plan.latency_dist == LatencyDist::Constant {
+        if plan.latency == 0.0 && self.is_embedded() {
+            plan.latency = EMBEDDED_LATENCY;
+        } else if plan.latency_dist == LatencyDist::Constant {
             plan.latency = TestPlan::maelstrom_delay(plan.latency);
         }
         Ok(plan)

@@ -48,7 +48,8 @@ fn read_source(path: &Path, root: Option<&Path>) -> io::Result<String> {
     if bytes.len() > limits::DOCUMENT_BYTES {
         return Err(io::Error::other(format!("the file is larger than {} bytes", limits::DOCUMENT_BYTES)));
     }
-    String::from_utf8(bytes).map_err(|_| io::Error::other("the file is not valid text. Save it as UTF-8"))
+    // Node.js also replaces invalid bytes, so a comment in a legacy encoding does no harm.
+    Ok(String::from_utf8_lossy(&bytes).into_owned())
 }
 
 /// A program and its arguments.

@@ -166,7 +166,7 @@ impl TestPlan {
     pub fn validate(&self) -> Result<(), PlanError> {
         check_range("node_count", self.node_count.into(), 1.0..=MAX_NODES.into())?;
         check_range("time_limit", self.time_limit, 0.01..=MAX_SECONDS)?;
-        check_range("rate", self.rate, 0.001..=(MAX_OPERATIONS / self.time_limit.max(1.0)).floor())?;
+        check_range("rate", self.rate, 0.0..=(MAX_OPERATIONS / self.time_limit.max(1.0)).floor())?;
         check_range("concurrency", self.client_count().into(), 1.0..=limits::CLIENTS.into())?;
         check_range("latency", self.latency, 0.0..=10_000.0)?;
         let min_interval = (self.time_limit / MAX_NEMESIS_INTERVALS * 1e3).ceil() / 1e3;
