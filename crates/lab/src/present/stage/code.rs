@@ -1,10 +1,11 @@
 //! Completes the picture of a run of the user's code.
 
-use netsplit_sim::scene::{self, Annotation, Tone};
+use netsplit_sim::scene::{Annotation, Tone};
 use netsplit_stage::{Link, LinkState, Snapshot};
 
 use super::links;
 use crate::check::code::first_failure;
+use crate::i18n::numbers::format_time;
 use crate::present::frame::Frame;
 use crate::run::experiment::Experiment;
 
@@ -23,7 +24,7 @@ pub(super) fn complete(experiment: &Experiment, frame: &Frame, snapshot: &mut Sn
         && let Some(failure) = first_failure(experiment)
     {
         let nodes = snapshot.actors.iter().filter(|actor| failure.nodes.contains(&actor.name));
-        let title = format!("{} ({})", failure.title, scene::time(failure.time));
+        let title = format!("{} ({})", failure.title, format_time(failure.time));
         let annotation = Annotation::new(nodes.map(|actor| actor.id).collect(), title);
         topology.annotation = Some(annotation.detail(failure.sentence).tone(Tone::Bad));
     }

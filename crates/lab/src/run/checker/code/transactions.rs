@@ -194,6 +194,7 @@ impl Isolation {
         };
         let reason = translate(&format!("anomaly-{}", message_suffix(&evidence)), &[("name", anomaly.id())]);
         let violation = Violation::new(Kind::Anomaly, culprit, &[])
+            .case(if links.is_empty() { "read" } else { "sentence" })
             .with("level", level.id())
             .with("name", anomaly.id())
             .with("reason", reason);

@@ -16,7 +16,7 @@ pub(super) fn draw(run: &Run<'_>, scene: &mut Scene, topology: &mut Topology) {
     scene
         .counters
         .push(Counter::part(text!("scene-code-values-everywhere"), complete, total).tone(Tone::Normal));
-    let Some(journey) = spread.followed(core) else {
+    let Some(journey) = spread.followed(run.final_reads_at(), core) else {
         topology.legend = vec![Chip::new(text!("scene-code-no-values"))];
         return;
     };
@@ -110,7 +110,7 @@ fn overdue(run: &Run<'_>, journey: &Journey, lacking: &[u32]) -> Option<Annotati
         return None;
     }
     let receiver = nodes.iter().find(|server| journey.hops.iter().any(|(_, to)| to == *server));
-    let detail = match (receiver, journey.obstacle) {
+    let detail = match (receiver, journey.obstacle(core)) {
         (Some(server), _) if spread.has_restarted_since(*server, journey.started_at, core) => {
             text!("scene-code-cause-restart", node = run.context.name(*server))
         }

@@ -63,7 +63,19 @@ pub(super) struct Journey {
     /// The first message with the value that each server received, as `(sender, server)`.
     pub hops: Vec<(u32, u32)>,
     /// A fault that was active during one of the hops.
-    pub obstacle: Option<Obstacle>,
+    obstacle: Option<Obstacle>,
+    last_hop_at: Nanos,
+}
+
+impl Journey {
+    /// Returns a fault that was active during a hop, or that began while the next hop may have been in flight.
+    pub fn obstacle(&self, core: &Core) -> Option<Obstacle> {
+        let travel_time = self.last_hop_at - self.started_at;
+        let next_hop = self.last_hop_at..=core.now.min(self.last_hop_at + travel_time);
+        let began_in_flight =
+            |entry: &&Entry| matches!(entry, Entry::Fault(fault) if next_hop.contains(&fault.at));
+        self.obstacle.or_else(|| core.entries.iter().filter(began_in_flight).find_map(link_obstacle))
+    }
 }
 
 /// The observed state of one incarnation of a server.
@@ -103,15 +115,19 @@ fn find_values(json: &Value, may_be_value: bool, found: &mut Vec<u32>) {
     }
 }
 
-fn active_obstacle(server_count: usize, core: &Core) -> Option<Obstacle> {
-    let link_fault = core.active.iter().find_map(|index| match &core.entries[*index as usize] {
+fn link_obstacle(entry: &Entry) -> Option<Obstacle> {
+    match entry {
         Entry::Fault(fault) => match fault.kind {
             FaultKind::Cut | FaultKind::OneWay | FaultKind::Flap(_) => Some(Obstacle::Partition),
             FaultKind::Loss(_) => Some(Obstacle::Loss),
             _ => None,
         },
         Entry::Action(..) => None,
-    });
+    }
+}
+
+fn active_obstacle(server_count: usize, core: &Core) -> Option<Obstacle> {
+    let link_fault = core.active.iter().find_map(|index| link_obstacle(&core.entries[*index as usize]));
     link_fault.or_else(|| {
         (0..server_count as u32).find(|server| !core.nodes[*server as usize].up).map(Obstacle::Crash)
     })
@@ -140,6 +156,7 @@ impl Spread {
                 journey.hops.retain(|(_, receiver)| *receiver != server);
                 journey.hops.push((from, server));
                 journey.obstacle = journey.obstacle.or(obstacle);
+                journey.last_hop_at = core.now;
             }
         }
     }
@@ -167,8 +184,14 @@ impl Spread {
             self.latest_sample = Some(value);
         }
         self.journeys.resize_with(self.journeys.len().max(value as usize / CHUNK_LEN + 1), Arc::default);
-        *self.journey_mut(value) =
-            Some(Journey { value, client, started_at: now, hops: Vec::new(), obstacle: None });
+        *self.journey_mut(value) = Some(Journey {
+            value,
+            client,
+            started_at: now,
+            hops: Vec::new(),
+            obstacle: None,
+            last_hop_at: now,
+        });
     }
 
     fn journey(&self, value: u32) -> Option<&Journey> {
@@ -239,13 +262,15 @@ impl Spread {
 
     /// Chooses the value to show: the oldest sample that is still spreading, or else the latest one. A value that
     /// has fallen far behind that sample takes its place. Always choosing the oldest would change it every frame.
-    pub fn followed(&self, core: &Core) -> Option<&Journey> {
+    /// From the final reads on, it is the lowest missing value, which is the one that the checker reports.
+    pub fn followed(&self, final_reads_at: Nanos, core: &Core) -> Option<&Journey> {
         let incomplete = self.incomplete(core);
         let spreading = self.samples.iter().find(|value| incomplete.contains(*value));
         let sample = self.journey(spreading.or(self.latest_sample)?)?;
         let front = if spreading.is_some() { sample.started_at } else { core.now };
         let oldest = incomplete.iter().find_map(|value| self.journey(value));
-        oldest.filter(|oldest| oldest.started_at + OVERDUE_AFTER <= front).or(Some(sample))
+        let is_final = core.now >= final_reads_at;
+        oldest.filter(|oldest| is_final || oldest.started_at + OVERDUE_AFTER <= front).or(Some(sample))
     }
 
     pub fn heap(&self) -> usize {

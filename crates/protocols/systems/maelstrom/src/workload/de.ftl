@@ -143,6 +143,7 @@ code-failure-committed-offset = Committeter Offset zu hoch
     .sentence = Bei { $time } nannte { $node } { $listed } als committeten Offset im Log "{ $key }", aber kein Client hatte Offset { $offset } oder höher committet.
     .because = Ein Consumer, der bei Offset { $listed } fortfährt, überspringt Nachricht { $msg }, die kein Client committet hat.
 code-failure-anomaly = Isolationsanomalie
+    .read = { $reason } Bei { $time } lieferte { $node } { $result }, was unter { $level } verboten ist.
     .sentence = Bei { $time } lieferte { $node } { $result }. Das ist Teil einer Anomalie ({ $name }), die unter { $level } verboten ist.
     .because = { $reason } Das Modell { $level } verbietet das.
 code-before-wr = Transaktion { $from } muss vor { $to } liegen, weil sie { $after } in Schlüssel { $key } schrieb und Transaktion { $to } diesen Wert las.

@@ -145,6 +145,7 @@ code-failure-committed-offset = Committed offset too high
     .sentence = At { $time }, { $node } listed { $listed } as the committed offset of log "{ $key }", but no client had committed offset { $offset } or higher.
     .because = A consumer that resumes at offset { $listed } skips message { $msg }, which no client has committed.
 code-failure-anomaly = Isolation anomaly
+    .read = { $reason } At { $time }, { $node } returned { $result }, which { $level } forbids.
     .sentence = At { $time }, { $node } returned { $result }, which is part of an anomaly ({ $name }) that { $level } forbids.
     .because = { $reason } The { $level } model forbids this.
 code-before-wr = Transaction { $from } must come before { $to }, because it wrote { $after } to key { $key }, and transaction { $to } read that value.

@@ -143,6 +143,7 @@ code-failure-committed-offset = Offset confirmado demasiado alto
     .sentence = A los { $time }, { $node } indicó { $listed } como offset confirmado del log "{ $key }", pero ningún cliente había confirmado el { $offset } ni uno mayor.
     .because = Un consumidor que continúe en el offset { $listed } se salta el mensaje { $msg }, que ningún cliente ha confirmado.
 code-failure-anomaly = Anomalía de aislamiento
+    .read = { $reason } A los { $time }, { $node } devolvió { $result }, algo que { $level } prohíbe.
     .sentence = A los { $time }, { $node } devolvió { $result }, que forma parte de una anomalía ({ $name }) que { $level } prohíbe.
     .because = { $reason } El modelo { $level } lo prohíbe.
 code-before-wr = La transacción { $from } debe ir antes de la { $to }, porque escribió { $after } en la clave { $key } y la transacción { $to } leyó ese valor.

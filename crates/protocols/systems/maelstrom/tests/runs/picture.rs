@@ -83,6 +83,16 @@ fn a_missing_value_is_traced_to_a_partition() {
 }
 
 #[test]
+fn the_picture_and_the_verdict_name_the_same_lost_value() {
+    let faults = json!([{"at": "600ms", "for": "2s", "kind": "partition", "groups": [["n0"], ["n1", "n2"]]}]);
+    let mut run = open("broadcast", FLOOD, faults);
+    let snapshot = snapshot_at(&mut run, END);
+    let results = run.code_results().unwrap();
+    let (value, _) = results.failures[0].sentence.split_once(" was ").unwrap();
+    assert_says(&snapshot, &[&format!("{value} is missing from the final")]);
+}
+
+#[test]
 fn a_forgotten_value_is_traced_to_a_restart() {
     let mut run = open("broadcast", FLOOD, json!([{"at": "1s", "for": "1s", "kind": "crash", "node": "n2"}]));
     assert_says(&snapshot_at(&mut run, END), &["final read of this node (n2)", "after a restart"]);
