@@ -72,6 +72,9 @@ test('a student fails the first exercise, solves it and hands it in', async () =
   await button(page, 'Go to the failure').click();
   assert.match(await page.locator('.code-status').innerText(), /shown below.*Hello!/s);
   await noViolations(page);
+  await button(page, 'Show why').click();
+  await button(page, 'Back to the run').click();
+  await page.locator('.side').waitFor({ state: 'hidden' });
 
   await write(page, SOLUTION);
   await page.keyboard.press('Control+Enter');
@@ -133,6 +136,15 @@ test('typing completes the API without triggering shortcuts or trapping the keyb
   await page.getByText('paused on an error').waitFor();
   assert.match(await page.locator('.cm-crash').innerText(), /SyntaxError/);
   assert.doesNotMatch(await page.locator('.verdict').innerText(), /[3-9] nodes down/);
+  errors.none();
+});
+
+test('a comparison at time 0 shows running nodes, and Share says that the link contains the code', async () => {
+  const { page, errors } = await site.open('?exercise=efficient-broadcast&autoplay=0');
+  await button(page, 'Compare').click();
+  await button(page, 'n26, Node, run B').waitFor();
+  await button(page, 'Share').click();
+  await page.getByText('Included, as it was last run').waitFor();
   errors.none();
 });
 

@@ -66,6 +66,7 @@ editor-goal = Ziel: { $goal }
 editor-goals-met = Erreichte Ziele: { $done } von { $of }.
 editor-passed = Erreicht
 editor-failed = Verfehlt
+editor-not-measured = Erfordert einen korrekten Lauf
 editor-unchecked = Drücke „Ausführen“, um deinen Code an den Zielen zu messen.
 editor-checking = Die Ziele werden geprüft. Beendete Läufe: { $done } von { $of }.
 editor-cancel = Abbrechen
@@ -87,7 +88,7 @@ editor-maximum = Maximale Latenz
 editor-until-visible = Bis ein Wert überall lesbar ist
 editor-until-reply = Von Anfrage bis Antwort
 editor-availability = Verfügbarkeit
-editor-availability-note = Erfolgreiche Anfragen
+editor-availability-note = Erfolge seit dem Start
 
 ## The console
 

@@ -399,6 +399,7 @@ breach-states = Zustände der Knoten
 witness-none = In diesem Lauf wurde keine Konsistenzverletzung gefunden.
 witness-draw = Operationen anzeigen
 why-title = Warum ist das eine Verletzung?
+why-requirement = Anforderung:
 console-field = Befehl für { $node }: { $usage }
 console-ask = Senden
 console-answers = Antworten, älteste zuerst

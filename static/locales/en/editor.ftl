@@ -66,6 +66,7 @@ editor-goal = Goal: { $goal }
 editor-goals-met = Goals met: { $done } of { $of }.
 editor-passed = Passed
 editor-failed = Failed
+editor-not-measured = Needs a correct run first
 editor-unchecked = Press Run to check your code against the goals.
 editor-checking = Checking the goals. Runs finished: { $done } of { $of }.
 editor-cancel = Cancel
@@ -87,7 +88,7 @@ editor-maximum = Maximum latency
 editor-until-visible = Until all reads see a value
 editor-until-reply = From request to reply
 editor-availability = Availability
-editor-availability-note = Requests that succeeded
+editor-availability-note = Successes since the start
 
 ## The console
 

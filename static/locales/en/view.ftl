@@ -402,6 +402,7 @@ breach-states = Node states
 witness-none = No consistency violations were found in this run.
 witness-draw = Show the operations
 why-title = Why is this a violation?
+why-requirement = Requirement:
 console-field = Command for { $node }: { $usage }
 console-ask = Send
 console-answers = Responses, oldest first

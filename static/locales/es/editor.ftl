@@ -66,6 +66,7 @@ editor-goal = Objetivo: { $goal }
 editor-goals-met = Objetivos cumplidos: { $done } de { $of }.
 editor-passed = Cumplido
 editor-failed = Fallido
+editor-not-measured = Requiere una ejecución correcta
 editor-unchecked = Pulsa «Ejecutar» para comprobar si tu código cumple los objetivos.
 editor-checking = Comprobando los objetivos. Ejecuciones terminadas: { $done } de { $of }.
 editor-cancel = Cancelar
@@ -87,7 +88,7 @@ editor-maximum = Latencia máxima
 editor-until-visible = Hasta que todos leen un valor
 editor-until-reply = De la petición a la respuesta
 editor-availability = Disponibilidad
-editor-availability-note = Peticiones con éxito
+editor-availability-note = Éxitos desde el inicio
 
 ## The console
 

@@ -405,6 +405,7 @@ breach-states = Estados de los nodos
 witness-none = No se encontraron violaciones de consistencia en esta ejecución.
 witness-draw = Mostrar las operaciones
 why-title = ¿Por qué es una violación?
+why-requirement = Requisito:
 console-field = Comando para { $node }: { $usage }
 console-ask = Enviar
 console-answers = Respuestas, las más antiguas primero

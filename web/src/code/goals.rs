@@ -44,6 +44,9 @@ fn goal_tile(screen: &Screen<'_>, index: usize, goal: &Goal) -> El {
         None => el("b").child(status),
     };
     let meter = goal.mark.as_ref().map(|mark| {
+        if measured.is_none() && result.is_some_and(|result| result.status == GoalStatus::Failed) {
+            return el("p").child(raw_message("editor-not-measured"));
+        }
         let fill = measured.map_or(0.0, |(_, value)| (MARK_POSITION * value / mark.limit).min(100.0));
         el("div")
             .class("code-meter")

@@ -79,12 +79,15 @@ impl App {
             [("algorithm", algorithm.unwrap_or_default()), ("seed", self.run.scenario.seed.to_string())];
         let cursor_args =
             [("time", format::time(session.now())), ("event", session.event_count().to_string())];
-        let contents = vec![
+        let mut contents = vec![
             ("holds-scenario", translate("holds-seed", &scenario_args)),
             ("label-faults", translate_count("count-faults", fault_count)),
             ("holds-moment", translate("holds-event", &cursor_args)),
             ("holds-hash", session.trace_hash()),
         ];
+        if self.run.scenario.system.runs_code() && self.run.scenario.system.code().is_some() {
+            contents.insert(1, ("holds-code", translate("holds-code-version", &[])));
+        }
         let info = ShareInfo {
             cursor_url: browser::base_url() + &cursor_link,
             start_url: browser::base_url() + &start_link,

@@ -26,6 +26,9 @@ impl App {
         }
         if let Some(Sheet::Witness(index)) = sheet {
             self.ui.selection = Selection::Violation(index);
+        } else if self.code.is_some() {
+            // A selection would keep the side panel open over the editor.
+            self.ui.selection = Selection::None;
         }
         self.sheets.witness = None;
         self.ui.drawer = Drawer::Closed;

@@ -40,7 +40,7 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
         .attr("aria-label", raw_message("label-legend"))
         .children(groups.iter().map(|group| state_group_item(group, hues_are_shards)))
         .children(symbols.iter().enumerate().map(symbol_item))
-        .children((0..kind_count).filter_map(|index| message_kind_item(&session.legend, index, stage)))
+        .children((0..kind_count).filter_map(|index| message_kind_item(&session.legend, index, run, stage)))
         .child(stage.legend_shows_lost().then(lost_item))
 }
 
@@ -48,7 +48,7 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
 ///
 /// Kinds with the same glyph share one item, which belongs to the first of them and lists them all in its
 /// tooltip. Returns `None` for the others, or if none of them is visible.
-fn message_kind_item(kinds: &[LegendEntry], index: usize, stage: &StageState) -> Option<El> {
+fn message_kind_item(kinds: &[LegendEntry], index: usize, run: &Run, stage: &StageState) -> Option<El> {
     let kind = &kinds[index];
     let same_glyph =
         || kinds.iter().enumerate().filter(|(_, other)| other.role == kind.role && other.shape == kind.shape);
@@ -57,13 +57,16 @@ fn message_kind_item(kinds: &[LegendEntry], index: usize, stage: &StageState) ->
     if !owns_visible_item {
         return None;
     }
-    let labels: Vec<&str> = same_glyph().map(|(_, other)| other.label.as_str()).collect();
+    // In the user's code, unrelated kinds share a glyph, so the item names those that are in flight.
+    let runs_code = run.scenario.system.runs_code();
+    let listed = same_glyph().filter(|(other, _)| !runs_code || stage.legend_shows_kind(*other));
+    let labels = listed.map(|(_, other)| other.label.as_str()).collect::<Vec<_>>().join(", ");
     // The key lets the item keep the focus while other items come and go.
     let item = el("li")
         .key(format!("{} {}", kind.role, kind.shape))
-        .attr("title", labels.join(", "))
+        .attr("title", &labels)
         .child(message_glyph(kind))
-        .child(link_first_term(&kind.label));
+        .child(link_first_term(if runs_code { &labels } else { &kind.label }));
     Some(item)
 }
 

@@ -22,7 +22,8 @@ impl Session {
         let (start_time, start_events) = (self.now(), self.event_count());
         let is_playing = self.playback.playing && self.seek_target.is_none();
         self.sync_breakpoints(is_playing);
-        let second_run_is_behind = self.catch_up_second_run(budget_ms * 2.0, &clock);
+        let is_starting = self.continue_starting_second_run();
+        let second_run_is_behind = is_starting || self.catch_up_second_run(budget_ms * 2.0, &clock);
         if second_run_is_behind {
             // The main run waits until the second run has caught up.
         } else if let Some(target) = self.seek_target {
@@ -36,7 +37,7 @@ impl Session {
         let has_crashed = is_playing && self.pause_at_crash(start_time, start_events);
         self.run_checker(start_time, is_playing && !has_crashed);
         self.viewed_until = self.viewed_until.max(self.now());
-        (start_time, start_events) != (self.now(), self.event_count())
+        is_starting || (start_time, start_events) != (self.now(), self.event_count())
     }
 
     /// Plays for one frame, and pauses at a breakpoint or at the end of the run.

@@ -45,6 +45,8 @@ pub struct SecondRun {
     reported_kinds: Vec<&'static str>,
     /// The time up to which violations have been considered for a pause.
     checked_until: u64,
+    /// Whether nodes with the user's code have yet to start. They are drawn as down until then.
+    is_starting: bool,
 }
 
 impl SecondRun {
@@ -125,8 +127,15 @@ impl Session {
         let (legend, lanes) = (experiment.instance().legend(), experiment.instance().lanes());
         // Violations before the current time must not pause playback.
         let checked_until = self.branches.current().now();
-        self.second_run =
-            Some(SecondRun { experiment, titles, legend, lanes, reported_kinds: Vec::new(), checked_until });
+        self.second_run = Some(SecondRun {
+            experiment,
+            titles,
+            legend,
+            lanes,
+            reported_kinds: Vec::new(),
+            checked_until,
+            is_starting: self.scenario.system.runs_code(),
+        });
         Ok(())
     }
 
@@ -158,6 +167,15 @@ impl Session {
         })
     }
 
+    /// Starts more of the second run's nodes while the cursor is at time 0. Returns whether that run may have changed.
+    pub(super) fn continue_starting_second_run(&mut self) -> bool {
+        let is_at_start = self.now() == 0;
+        let Some(run) = self.second_run.as_mut().filter(|run| run.is_starting) else { return false };
+        run.is_starting =
+            is_at_start && !run.experiment.seek_toward(SeekTarget::Time(0), 4 * EVENTS_PER_CHUNK);
+        true
+    }
+
     /// Simulates the second run toward the main run's frontier, for up to `budget_ms`. Returns whether it is
     /// still behind.
     pub(super) fn catch_up_second_run(&mut self, budget_ms: f64, clock: &impl Fn() -> f64) -> bool {
@@ -185,7 +203,8 @@ impl Session {
         let frontier = self.branches.current().frontier();
         self.second_run.as_ref().is_some_and(|second_run| {
             let experiment = &second_run.experiment;
-            (experiment.frontier() < frontier || experiment.now() < self.now()) && !experiment.finished()
+            (second_run.is_starting || experiment.frontier() < frontier || experiment.now() < self.now())
+                && !experiment.finished()
         })
     }
 

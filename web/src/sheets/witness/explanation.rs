@@ -134,7 +134,7 @@ pub fn explanation_panel(run: &Run, sheets: &SheetData, dispatch: &Callback<Msg>
                     run.panels
                         .consistency
                         .as_ref()
-                        .map(|consistency| el("p").class("muted").child(&consistency.promise)),
+                        .map(|consistency| promise_note(run, &consistency.promise)),
                 ),
         )
         .child(model_picker(run, sheets, dispatch));
@@ -151,4 +151,10 @@ pub fn explanation_panel(run: &Run, sheets: &SheetData, dispatch: &Callback<Msg>
         .child(body)
         .child(el("div").class("foot simplify").child(simplify_button(dispatch)))
         .child(footer)
+}
+
+/// Renders the system's guarantee. A workload's rule gets a label, or it would read as a claim about this run.
+fn promise_note(run: &Run, promise: &str) -> El {
+    let label = run.scenario.system.runs_code().then(|| translate("why-requirement", &[]) + " ");
+    el("p").class("muted").child(label.unwrap_or_default() + promise)
 }

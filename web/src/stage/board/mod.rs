@@ -46,7 +46,7 @@ impl BoardState {
     pub fn divider_y(&self, picture: &Picture) -> Option<f64> {
         picture
             .board_area
-            .filter(|board| self.is_adjustable && board.y > picture.map_area.y)
+            .filter(|board| self.is_adjustable && board.y >= picture.map_area.bottom())
             .map(|board| board.y - DIVIDER_OFFSET)
     }
 
