@@ -18,8 +18,8 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand};
 
 use commands::{
-    cards, check_history, compare, exercise, export, find, hash, lesson, link, maelstrom, merge, patterns, pictures, run, serve,
-    shrink, story, sweep, validate,
+    cards, check_history, compare, exercise, export, find, hash, lesson, link, maelstrom, merge, patterns,
+    pictures, run, serve, shrink, story, sweep, validate,
 };
 use failure::Failure;
 

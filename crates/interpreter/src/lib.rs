@@ -11,11 +11,11 @@ mod effect;
 mod image;
 mod limits;
 mod meter;
-mod scan;
-mod wire;
 mod program;
 mod runtime;
+mod scan;
 pub mod vm;
+mod wire;
 
 pub use effect::{Crash, CrashKind, Effect, Level, Location};
 pub use meter::work_done;

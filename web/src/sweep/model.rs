@@ -233,11 +233,13 @@ pub fn metric_label(metric: &str, system_metrics: &[(String, String)]) -> String
     }
 }
 
-/// Picks the metric to show first: one that the scenario's notes mention, or else the p99 latency.
+/// Picks the metric to show first: one that the scenario's notes mention, or else usually the p99 latency.
 pub fn default_metric(metrics: &[String], notes: &str) -> String {
     let mentioned = metrics.iter().find(|metric| notes.contains(metric.as_str()));
     let p99 = || metrics.iter().find(|metric| *metric == "latency_ms.p99");
-    mentioned.or_else(p99).or(metrics.first()).cloned().unwrap_or_default()
+    // Only user-written nodes have this metric. Many of them answer at once, so their latency is always zero.
+    let message_cost = || metrics.iter().find(|metric| metric.ends_with("messages_per_operation"));
+    mentioned.or_else(message_cost).or_else(p99).or(metrics.first()).cloned().unwrap_or_default()
 }
 
 #[cfg(test)]

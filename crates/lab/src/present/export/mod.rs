@@ -6,8 +6,8 @@
 //! - [`svg`]: the space-time diagram and the cluster as images.
 //! - [`mod@card`]: the thumbnail of a cluster for the gallery.
 
-mod code;
 pub mod card;
+mod code;
 pub mod history;
 pub mod metrics;
 pub mod poster;

@@ -117,7 +117,12 @@ pub(super) fn node_frame(
     let (meta, state) = (&core.meta[id as usize], &core.nodes[id as usize]);
     let role = experiment.instance().algorithm().roles.get(usize::from(meta.role));
     let view = experiment.simulation.observe(NodeId(id), detail);
-    let status = match (state.absent, state.up, state.paused()) {
+    // Starting a user's programs can take several frames. A node that is waiting for its turn has not crashed.
+    let awaits_start = core.now == 0
+        && state.incarnation() == 0
+        && badges.is_empty()
+        && experiment.document().system.runs_code();
+    let status = match (state.absent, state.up || awaits_start, state.paused()) {
         (true, ..) => NodeStatus::Absent,
         (_, false, _) => NodeStatus::Crashed,
         (_, _, true) => NodeStatus::Paused,
