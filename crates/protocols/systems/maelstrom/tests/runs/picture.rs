@@ -144,6 +144,6 @@ fn shown_values_set_the_mark_and_the_color_and_stay_text() {
     let servers = snapshot.actors[..3].iter().map(|actor| (actor.mark, actor.hue));
     assert_eq!(servers.collect::<Vec<_>>(), [(Mark::LeaderInDoubt, 1), (Mark::Leader, 2), (Mark::None, 3)]);
     assert_eq!(snapshot.actors[0].state.text, "leader, term 1");
-    assert!(snapshot.actors[2].state.text.ends_with("scene-cluster, term 3"));
+    assert!(snapshot.actors[2].state.text.ends_with(concat!("scene-cluster", ", term 3")));
     assert_says(&snapshot, &["answered “echo” with an error"]);
 }
