@@ -22,6 +22,7 @@ scene-code-has-value = Hat Wert { $value } (laut Nachricht oder Lesezugriff)
 scene-code-lacks-value = Nicht gesehen
 scene-code-spreading = Wert { $value } hat { $reached } von { $count } Knoten erreicht
 scene-code-arrows = Die Pfeile zeigen, woher jeder Knoten ihn zuerst bekam.
+scene-code-redundant = Pfeile zeigen die erste Zustellung. Überflüssige: { $count }.
 scene-code-behind-crash =
     { $count ->
         [one] { $node } ist abgestürzt, daher ist dieser Knoten von Wert { $value } abgeschnitten

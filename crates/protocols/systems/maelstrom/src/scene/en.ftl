@@ -30,6 +30,7 @@ scene-code-spreading =
        *[other] Value { $value } has reached { $reached } of { $count } nodes
     }
 scene-code-arrows = The arrows show where each node first got it from.
+scene-code-redundant = Arrows show first deliveries. Redundant deliveries: { $count }.
 scene-code-behind-crash =
     { $count ->
         [one] { $node } has crashed, so this node is cut off from value { $value }

@@ -30,6 +30,7 @@ scene-code-spreading =
        *[other] El valor { $value } ha llegado a { $reached } de { $count } nodos
     }
 scene-code-arrows = Las flechas muestran de dónde lo recibió primero cada nodo.
+scene-code-redundant = Flechas: primeras entregas. Entregas redundantes: { $count }.
 scene-code-behind-crash =
     { $count ->
         [one] { $node } se ha caído, así que el valor { $value } no puede llegar a este nodo

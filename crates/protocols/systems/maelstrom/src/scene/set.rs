@@ -44,7 +44,11 @@ pub(super) fn draw(run: &Run<'_>, scene: &mut Scene, topology: &mut Topology) {
             reached = holders.len(),
             count = run.servers().len()
         );
-        let detail = if journey.hops.len() > 1 { text!("scene-code-arrows") } else { String::new() };
+        let detail = match spread.redundant_deliveries(value) {
+            Some(count @ 1..) => text!("scene-code-redundant", count = count),
+            _ if journey.hops.len() > 1 => text!("scene-code-arrows"),
+            _ => String::new(),
+        };
         spread.is_acknowledged(value).then(|| Annotation::new(Vec::new(), title).detail(detail))
     });
 }

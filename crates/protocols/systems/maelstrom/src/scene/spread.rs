@@ -99,6 +99,8 @@ pub(super) struct Spread {
     /// One value per sample interval.
     samples: Bits,
     latest_sample: Option<u32>,
+    /// The number of messages that brought the latest sample to a server that already had it.
+    redundant_deliveries: u32,
 }
 
 /// Collects the numbers in a message that may be values of the set.
@@ -146,6 +148,10 @@ impl Spread {
             None if is_request => self.replica_mut(server, core).values_since_read.0.clear(),
             _ => {}
         }
+        if self.latest_sample.is_some_and(|sample| self.has(server, sample, core) && values.contains(&sample))
+        {
+            self.redundant_deliveries += 1;
+        }
         values.retain(|value| self.journey(*value).is_some() && !self.has(server, *value, core));
         for value in values {
             let replica = self.replica_mut(server, core);
@@ -182,6 +188,7 @@ impl Spread {
         if sample.is_none_or(|sample| now >= sample.started_at + SAMPLE_INTERVAL) {
             self.samples.insert(value);
             self.latest_sample = Some(value);
+            self.redundant_deliveries = 0;
         }
         self.journeys.resize_with(self.journeys.len().max(value as usize / CHUNK_LEN + 1), Arc::default);
         *self.journey_mut(value) = Some(Journey {
@@ -226,6 +233,11 @@ impl Spread {
 
     pub fn has_restarted_since(&self, server: u32, time: Nanos, core: &Core) -> bool {
         self.replica(server, core).is_some_and(|replica| replica.restarted_by > Some(time))
+    }
+
+    /// Returns how often a value reached a server that already had it. This is known only for the latest sample.
+    pub fn redundant_deliveries(&self, value: u32) -> Option<u32> {
+        (self.latest_sample == Some(value)).then_some(self.redundant_deliveries)
     }
 
     pub fn is_acknowledged(&self, value: u32) -> bool {
