@@ -8,7 +8,6 @@ use netsplit_checker::Event;
 use netsplit_protocols::systems::maelstrom::Testbed;
 use netsplit_protocols::systems::maelstrom::workload::{AVAILABLE, Config, Workload};
 use netsplit_sim::declare::{Condition, Promise};
-use netsplit_sim::time::SECOND;
 
 use super::explain::{explain, join_names, node_names, title};
 use super::{Failure, statistics};
@@ -24,7 +23,7 @@ use crate::i18n::numbers::{format_count, format_time};
 use crate::i18n::text::translate;
 use crate::run::checker::ViolationMark;
 use crate::run::checker::code::violation::Kind;
-use crate::run::checker::code::{CodeChecker, Pace, checked};
+use crate::run::checker::code::{CodeChecker, Pace, checked, unready_server};
 use crate::run::experiment::Experiment;
 
 /// The most search steps for the linearizability of all keys together.
@@ -123,19 +122,13 @@ impl Judgment {
         }
     }
 
-    /// Reports a node that is still starting when the run ends before the timeout for `init`.
+    /// Reports a node that never finished starting, if the checker has no request to it to show as a witness.
     fn add_unready_node(&mut self, experiment: &Experiment) -> Option<()> {
-        let is_reported = self.failures.iter().any(|graded| graded.kind == Kind::NoInit);
-        if is_reported || experiment.now() < experiment.duration().max(SECOND) {
+        if self.checker.found.iter().any(|found| found.first.kind == Kind::NoInit) {
             return None;
         }
-        let members = Testbed::of(experiment.simulation.as_ref())?.members();
-        let node = members.iter().zip(&experiment.simulation.core().nodes).position(|(member, node)| {
-            let has_restarted = node.life > 0;
-            node.up && !has_restarted && member.server().is_some_and(|server| !server.is_ready())
-        })?;
-        let name = experiment.node_name(node as u32);
-        let case = if self.checker.workload == Workload::Broadcast { "topology" } else { "sentence" };
+        let (node, case) = unready_server(experiment)?;
+        let name = experiment.node_name(node);
         let sentence = translate(&format!("code-failure-no-init.{case}"), &[("node", name.clone())]);
         let end = (experiment.events(), experiment.now());
         self.add(experiment, Kind::NoInit, end, sentence).failure.nodes = vec![name];

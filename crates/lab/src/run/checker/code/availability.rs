@@ -1,11 +1,13 @@
 //! Checks that enough requests succeeded. Without this, a node that does nothing would pass.
 
+use netsplit_protocols::systems::maelstrom::Testbed;
 use netsplit_protocols::systems::maelstrom::workload::Workload;
 use netsplit_sim::time::SECOND;
 
 use super::Operation;
 use super::violation::{Kind, Violation};
 use crate::i18n::numbers::{format_count, format_decimal};
+use crate::run::experiment::Experiment;
 
 /// The number of unsuccessful requests that a witness shows.
 const MAX_EXAMPLES: usize = 3;
@@ -13,6 +15,31 @@ const MAX_EXAMPLES: usize = 3;
 /// Whether a request that is still open when the run ends at `end` counts as unanswered.
 pub(crate) fn is_overdue(operation: &Operation, end: u64) -> bool {
     end.saturating_sub(operation.start.time) >= SECOND
+}
+
+/// Finds a server that is still starting when the run ends before the timeout for `init`. Returns it with the
+/// [`Violation::case`] that describes it.
+pub(crate) fn unready_server(experiment: &Experiment) -> Option<(u32, &'static str)> {
+    let invariants = &experiment.recorder.invariant_violations;
+    let is_reported = invariants.iter().any(|record| record.violation.invariant == Kind::NoInit.id());
+    if is_reported || experiment.now() < experiment.duration().max(SECOND) {
+        return None;
+    }
+    let testbed = Testbed::of(experiment.simulation.as_ref())?;
+    let server =
+        testbed.members().iter().zip(&experiment.simulation.core().nodes).position(|(member, node)| {
+            let has_restarted = node.life > 0;
+            node.up && !has_restarted && member.server().is_some_and(|server| !server.is_ready())
+        })?;
+    let case = if testbed.directory().workload == Workload::Broadcast { "topology" } else { "sentence" };
+    Some((server as u32, case))
+}
+
+/// Reports a server that never finished starting. The first request that waited for it is the witness.
+pub(super) fn check_started(experiment: &Experiment, operations: &[Operation]) -> Option<Violation> {
+    let (server, case) = unready_server(experiment)?;
+    let request = operations.iter().position(|operation| operation.server == server)?;
+    Some(Violation::new(Kind::NoInit, request, &[]).case(case))
 }
 
 /// Checks a run that ended at `end`. `required` is the share of requests that must succeed.

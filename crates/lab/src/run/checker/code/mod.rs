@@ -26,7 +26,7 @@ use netsplit_sim::history::Outcome;
 use crate::i18n::text::render_text;
 use crate::run::checker::ViolationMark;
 use crate::run::experiment::Experiment;
-pub(crate) use availability::is_overdue;
+pub(crate) use availability::{is_overdue, unready_server};
 pub(crate) use transactions::consistency_params;
 use violation::{Kind, Violation};
 
@@ -184,6 +184,7 @@ impl CodeChecker {
             let (event, time) = (experiment.events(), experiment.duration());
             let end = Moment { record: records.len().saturating_sub(1), event, time };
             let required = Config::of(experiment.instance().settings()).availability;
+            self.report(availability::check_started(experiment, &self.operations), end);
             self.report(availability::check(self.workload, &self.operations, required, time), end);
             self.check_convergence(end);
             self.finished_at = Some(time);

@@ -88,6 +88,7 @@ code-failure-malformed-output = Fehlerhafte Ausgabe
 code-failure-no-init = Knoten nicht gestartet
     .sentence = { $node } hatte "init" am Ende des Laufs noch nicht mit "init_ok" beantwortet.
     .topology = { $node } hatte am Ende des Laufs nicht sowohl "init" als auch "topology" beantwortet.
+    .because = { $node } hat den Start nie abgeschlossen und deshalb keine Anfragen von Clients erhalten. Ein Knoten muss zuerst "init" beantworten, beim Broadcast auch "topology".
 code-failure-not-linearizable = Nicht linearisierbar
 code-failure-malformed-reply = Fehlerhafte Antwort
     .sentence = { $node } sendete bei { $time } eine fehlerhafte Antwort auf "{ $type }". { $problem }

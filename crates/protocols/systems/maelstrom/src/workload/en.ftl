@@ -90,6 +90,7 @@ code-failure-malformed-output = Malformed output
 code-failure-no-init = Node did not start
     .sentence = { $node } had not answered "init" with "init_ok" when the run ended.
     .topology = { $node } had not answered both "init" and "topology" when the run ended.
+    .because = { $node } never finished starting, so it received no requests from clients. A node must first answer "init", and in the broadcast workload also "topology".
 code-failure-not-linearizable = Not linearizable
 code-failure-malformed-reply = Malformed reply
     .sentence = { $node } sent a malformed reply to "{ $type }" at { $time }. { $problem }

@@ -88,6 +88,7 @@ code-failure-malformed-output = Salida mal formada
 code-failure-no-init = El nodo no arrancó
     .sentence = { $node } no había respondido a "init" con "init_ok" cuando terminó la ejecución.
     .topology = { $node } no había respondido tanto a "init" como a "topology" cuando terminó la ejecución.
+    .because = { $node } nunca terminó de arrancar, así que no recibió peticiones de los clientes. Un nodo debe responder primero a "init" y, en broadcast, también a "topology".
 code-failure-not-linearizable = No linealizable
 code-failure-malformed-reply = Respuesta mal formada
     .sentence = { $node } envió una respuesta mal formada a "{ $type }" a los { $time }. { $problem }

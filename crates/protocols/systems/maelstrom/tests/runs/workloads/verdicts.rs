@@ -77,6 +77,13 @@ fn a_failed_node_makes_the_run_invalid() {
 }
 
 #[test]
+fn a_node_that_is_still_starting_at_the_end_has_a_witness() {
+    let experiment = run_with_bug("echo", json!({"rate": 10}), "if (peer.id == 'n1') return");
+    assert_fails(&experiment, "no_init");
+    assert_eq!(experiment.code_results().unwrap().failures.len(), 1);
+}
+
+#[test]
 fn sweeps_get_the_verdicts_and_the_metrics() {
     let result = run_seed(&lossy_broadcast(), 7).unwrap();
     assert_eq!(result.against, ["no_lost_values"]);
