@@ -10,10 +10,11 @@ use netsplit_lab::scenario::Scenario;
 pub const RUN_LIMITS: [u64; 4] = [100, 1000, DEFAULT_RUNS, 100_000];
 
 /// The kinds of fault that share a checkbox, with the message id of its label.
-const FAULT_GROUPS: [(&str, &[&str]); 9] = [
+const FAULT_GROUPS: [(&str, &[&str]); 10] = [
     ("find-crashes", &["crash", "restart", "unsynced_lost"]),
     ("find-partitions", &["partition", "one_way", "cut", "flap"]),
-    ("find-losses", &["loss", "duplicate", "drop_message", "duplicate_message"]),
+    ("find-losses", &["loss", "drop_message"]),
+    ("find-duplicates", &["duplicate", "duplicate_message"]),
     ("find-delays", &["latency", "reorder", "bandwidth", "delay_message"]),
     ("find-clocks", &["clock_offset", "clock_drift", "clock_jump"]),
     ("find-pauses", &["pause", "slow"]),

@@ -27,7 +27,13 @@ pub(super) fn expects_fault(scenario: &Scenario, kind: &str) -> bool {
     match kind {
         "partition" | "one_way" | "cut" | "flap" | "loss" | "reorder" | "latency" => true,
         "drop_message" | "delay_message" => true,
-        _ if scenario.faults.iter().any(|fault| fault.kind == kind) => true,
+        _ if scenario
+            .faults
+            .iter()
+            .any(|fault| fault.kind.trim_end_matches("_message") == kind.trim_end_matches("_message")) =>
+        {
+            true
+        }
         // No program can answer its clients while it is stopped.
         _ if requires_availability(scenario) => false,
         "pause" => true,
