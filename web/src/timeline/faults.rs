@@ -22,9 +22,14 @@ use crate::widgets::svg::{hatch, px, rect, svg_text};
 /// An arrow key moves a fault by the timeline's length divided by this, but at least by [`MIN_KEY_STEP_NS`].
 const KEY_STEPS_PER_TIMELINE: u64 = 200;
 const MIN_KEY_STEP_NS: u64 = 1_000_000;
+/// The estimated width of a character in a label, and the padding around the label (px).
+const CHAR_WIDTH: f64 = 5.9;
+const LABEL_PADDING: f64 = 12.0;
+/// A label is left out if fewer of its characters fit.
+const MIN_LABEL_CHARS: usize = 9;
 
 /// Draws the hatched block of `faults[position]`. The label goes inside the block if it fits there, or else
-/// after the block if the next fault leaves room.
+/// after the block if the next fault leaves room. If it fits in neither place, it is shortened.
 pub(super) fn fault_block(axis: &Axis, position: usize, faults: &[FaultBlock]) -> El {
     let fault = &faults[position];
     let Extent { x, width } = fault_extent(axis, fault);
@@ -37,15 +42,22 @@ pub(super) fn fault_block(axis: &Axis, position: usize, faults: &[FaultBlock]) -
         .map(|(other, _)| axis.x(other.from))
         .fold(f64::MAX, f64::min);
 
-    // The estimated width of the text, plus padding.
-    let label_width = fault.label.chars().count() as f64 * 5.9 + 12.0;
-    let label_at = |x: f64| svg_text("flab", px(x), px(y + 12.0)).child(&fault.label);
-    let label = if label_width <= width.min(next_fault_x - x) {
-        let background = rect("fback", x + 4.0, y + 2.0, label_width - 6.0, "12".to_owned()).attr("rx", "2");
-        fragment().child(background).child(label_at(x + 7.0))
+    let label_width = fault.label.chars().count() as f64 * CHAR_WIDTH + LABEL_PADDING;
+    let label_at = |x: f64, text: String| svg_text("flab", px(x), px(y + 12.0)).child(text);
+    let inner_width = width.min(next_fault_x - x);
+    let label_inside = |text: String| {
+        let background = rect("fback", x + 4.0, y + 2.0, label_width.min(inner_width) - 6.0, "12".to_owned());
+        fragment().child(background.attr("rx", "2")).child(label_at(x + 7.0, text))
+    };
+    let label = if label_width <= inner_width {
+        Some(label_inside(fault.label.clone()))
+    } else if x + width + label_width < next_fault_x.min(axis.total_width - 16.0) {
+        Some(label_at(x + width + 6.0, fault.label.clone()))
     } else {
-        let fits_after = x + width + label_width < next_fault_x.min(axis.total_width - 16.0);
-        fragment().child(fits_after.then(|| label_at(x + width + 6.0)))
+        // The ellipsis is as wide as two characters.
+        let length = ((inner_width - LABEL_PADDING) / CHAR_WIDTH - 2.0) as usize;
+        (length >= MIN_LABEL_CHARS)
+            .then(|| label_inside(fault.label.chars().take(length).collect::<String>() + "…"))
     };
     let class = if fault.no_effect { "fblock none" } else { "fblock" };
     fragment()
