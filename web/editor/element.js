@@ -11,6 +11,7 @@ import { EditorView, highlightActiveLine, highlightSpecialChars, keymap, lineNum
 import { apiCompletions } from './completion.js';
 import { crashMarks, findLine, setCrash } from './crash.js';
 import { theme } from './theme.js';
+import { wrapping } from './wrapping.js';
 
 /** The completions for the `node` API. @type {import('@codemirror/state').Extension} */
 let completions = [];
@@ -127,7 +128,7 @@ class CodeEditor extends HTMLElement {
       if (isEdit) this.dispatchEvent(new InputEvent('input', { bubbles: true }));
     });
     const extensions = [
-      lineNumbers(), highlightActiveLine(), highlightSpecialChars(), EditorView.lineWrapping, theme, crashMarks,
+      lineNumbers(), highlightActiveLine(), highlightSpecialChars(), wrapping, theme, crashMarks,
       javascript(), indentOnInput(), bracketMatching(), closeBrackets(), autocompletion({ icons: false }), completions,
       history(), keymap.of(KEYS), typeOverSelection, reportEdits,
       EditorState.readOnly.of(this.hasAttribute('readonly')),

@@ -15,7 +15,7 @@ export const theme = [
     '&.cm-focused': { outline: '1px solid var(--focus)', outlineOffset: '-1px' },
     '.cm-scroller': { font: 'inherit', overflow: 'auto', scrollbarWidth: 'thin' },
     '.cm-content': { padding: '8px 0', caretColor: 'var(--ink)' },
-    '.cm-line': { padding: '0 4px 0 1px' },
+    '.cm-line': { padding: '0 4px 0 calc(1px + var(--indent, 0px))', textIndent: 'calc(-1 * var(--indent, 0px))' },
     '.cm-activeLine': { background: 'none' },
     '&.cm-focused .cm-activeLine:not(.cm-crash-line)': { background: 'var(--surface)' },
     '.cm-gutters': { border: '0', background: 'none', color: 'var(--ink-3)', fontSize: '11px' },
