@@ -91,6 +91,48 @@ test('a student fails the first exercise, solves it and hands it in', async () =
   errors.none();
 });
 
+test('the first screen and the gallery lead to the exercises', async () => {
+  const { page, errors } = await site.open('', { first: true });
+  for (const width of [1440, 1024, 768, 390]) {
+    await page.setViewportSize({ width, height: 844 });
+    assert.equal(await page.getByRole('link', { name: 'Code', exact: true }).count(), 1, `${width} px`);
+  }
+  await page.getByRole('link', { name: 'Gallery' }).click();
+  const link = page.locator('.shelf').getByRole('link', { name: 'Write your own node' });
+  for (const query of ['raft exercise', 'Maelstrom']) {
+    await page.getByRole('searchbox').fill('split brain');
+    await link.waitFor({ state: 'detached' });
+    await page.getByRole('searchbox').fill(query);
+    await link.waitFor();
+    assert.equal(await page.locator('.shelf h2').first().innerText(), 'Programming');
+    assert.equal(await page.locator('.pagefind:focus').count(), 1);
+  }
+  await link.click();
+  await page.getByRole('tab', { name: 'echo.js' }).waitFor();
+  errors.none();
+});
+
+test('a small laptop shows the hint button, a long fault label, and each kind of fault once', async () => {
+  const { page, errors } = await site.open('?exercise=counter&autoplay=0', { viewport: { width: 1280, height: 720 } });
+  const hint = await button(page, 'Show hint 1 of 3').boundingBox();
+  assert.ok(hint.y + hint.height <= (await page.locator('.code-tabs').boundingBox()).y);
+
+  const names = Array.from({ length: 25 }, (_, index) => `n${index}`);
+  await openFile(page, 'run.json', JSON.stringify({
+    version: 1,
+    duration: '2s',
+    system: { pattern: 'code', algorithm: 'code_echo', nodes: names.length, code: SOLUTION },
+    faults: [
+      { at: '0s', for: '100ms', kind: 'duplicate', all: true, p: 0.1 },
+      { at: '1400ms', for: '400ms', kind: 'partition', groups: [names.slice(0, 12), names.slice(12)] },
+    ],
+  }));
+  await page.locator('.flab').filter({ hasText: /^Partition n0.*…$/ }).waitFor();
+  await button(page, 'Try to break it').click();
+  assert.ok(await page.getByRole('checkbox', { name: /duplicat/i }).isChecked());
+  errors.none();
+});
+
 test('an exception pauses playback at its line, and console lines lead to their moment and source', async () => {
   const { page, errors } = await site.open(linkWith(CRASHING), { colorScheme: 'dark' });
   await page.getByText('paused on an error').waitFor();

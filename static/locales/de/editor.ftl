@@ -4,6 +4,7 @@ editor-name = Code
 editor-title = Schreib deinen eigenen Knoten
 editor-course-title = Programmieren
 editor-course-about = Schreib einen Knoten in JavaScript und sieh zu, wie ein Cluster ihn ausführt. Die Aufgaben reichen vom Echo-Server bis zu Raft und testen deinen Code mit Partitionen und Abstürzen.
+editor-keywords = schreiben deinen eigenen Knoten Code Editor programmieren Programmieraufgaben Aufgaben Übungen Hausaufgaben eindeutige zuverlässiger effizienter replizierter Zähler Transaktionen Key-Value-Store JavaScript JS Maelstrom Gossip Glomers echo IDs broadcast CRDT Kafka log Raft
 
 ## Exercises
 

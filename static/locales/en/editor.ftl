@@ -4,6 +4,8 @@ editor-name = Code
 editor-title = Write your own node
 editor-course-title = Programming
 editor-course-about = Write a node in JavaScript and watch a cluster run it. The exercises go from an echo server to Raft, and test your code against partitions and crashes.
+# The words for which the gallery's search offers the exercises.
+editor-keywords = write your own node code editor programming exercises homework assignment unique reliable efficient replicated counter transactions key-value store JavaScript JS Maelstrom Gossip Glomers echo IDs broadcast CRDT Kafka log Raft
 
 ## Exercises
 

@@ -4,6 +4,7 @@ editor-name = Código
 editor-title = Escribe tu propio nodo
 editor-course-title = Programación
 editor-course-about = Escribe un nodo en JavaScript y mira cómo lo ejecuta un clúster. Los ejercicios van desde un servidor de eco hasta Raft, y prueban tu código con particiones y caídas.
+editor-keywords = escribe escribir tu propio nodo código editor programar programación ejercicios tareas prácticas eco únicos difusión fiable eficiente contador replicado transacciones almacén clave-valor JavaScript JS Maelstrom Gossip Glomers echo IDs broadcast CRDT Kafka log Raft
 
 ## Exercises
 

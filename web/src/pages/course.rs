@@ -9,10 +9,10 @@ use yew::prelude::*;
 use super::PageMsg;
 use super::assets::{Asset, use_asset};
 use super::card::open_on_click;
+use super::exercises;
 use super::gallery::parse_thumbnails;
 use super::keyboard::on_list_key;
 use crate::browser;
-use crate::code::entry::CODE_FRAGMENT;
 use crate::lesson::progress::{LessonRecord, Score};
 use crate::lesson::result::model::Suggestion;
 use crate::lesson::store;
@@ -194,13 +194,7 @@ pub fn Course(props: &Props) -> Html {
                 </div>
                 <ul class="scenes">{for challenges().map(card)}</ul>
             </section>
-            <section class="shelf">
-                <div><h2>{icon("i-code", "i22").build()}{translate("editor-course-title", &[])}</h2></div>
-                <div>
-                    <p>{translate("editor-course-about", &[])}</p>
-                    <a class="btn line" href={CODE_FRAGMENT}>{translate("editor-title", &[])}</a>
-                </div>
-            </section>
+            {exercises::shelf()}
         </main>
     }
 }

@@ -14,6 +14,7 @@ use yew::prelude::*;
 use super::PageMsg;
 use super::assets::{Asset, use_asset};
 use super::card::Card;
+use super::exercises;
 use super::gallery_index::{Category, GalleryIndex, pattern_ids, pattern_label, topic_label};
 use super::keyboard::{SEARCH_FIELD_SELECTOR, on_list_key};
 use super::query::{GalleryQuery, PLANTED_BUGS};
@@ -121,7 +122,11 @@ pub fn Gallery(props: &Props) -> Html {
             </section>
         }
     };
+    let has_exercises = exercises::matches(&query);
+    // The exercises come first if they match the query better than any scenario does.
+    let exercises_lead = has_exercises && !found.all_terms_matched;
     let note = match (found.indices.is_empty(), found.all_terms_matched) {
+        (true, _) if has_exercises => String::new(),
         (true, _) => translate("gallery-none", &[]),
         (false, false) => translate("gallery-near", &[]),
         (false, true) => String::new(),
@@ -142,9 +147,11 @@ pub fn Gallery(props: &Props) -> Html {
             if let Some(term) = terms::find_by_name(&terms, &query.text) {
                 <p class="meaning"><a href={format!("#glossary/{}", term.id)}>{&term.term}</a>{" "}{&term.text}</p>
             }
+            {if exercises_lead { exercises::shelf() } else { Html::default() }}
             if !note.is_empty() { <p class="nothing">{note}</p> }
             // The wrapper stops Yew from recreating the search field when the number of shelves changes.
             <div>{for shelves.iter().map(shelf_view)}</div>
+            {if has_exercises && !exercises_lead { exercises::shelf() } else { Html::default() }}
         </main>
     }
 }

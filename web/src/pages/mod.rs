@@ -8,6 +8,7 @@
 mod assets;
 mod card;
 pub mod course;
+mod exercises;
 mod fidelity;
 mod gallery;
 mod gallery_index;

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::action::{first_edit_time, suggested_action};
 use crate::app::msg::Msg;
+use crate::code::entry::CODE_FRAGMENT;
 use crate::run::model::Run;
 use crate::run::session::Session;
 use crate::shell::model::ShellMsg;
@@ -40,7 +41,9 @@ pub fn welcome_view(run: &Run, dispatch: &Callback<Msg>) -> El {
         .child(translate("first-about", &[]))
         .child(" ")
         .child(el("span").child(translate("first-about-more", &[])).child(" "))
-        .child(el("a").attr("href", "#course").child(translate("first-course", &[])));
+        .child(el("a").attr("href", "#course").child(translate("first-course", &[])))
+        .child(" ")
+        .child(el("a").attr("href", CODE_FRAGMENT).child(translate("editor-name", &[])));
     let intro = el("div")
         .class("hello")
         .child(about)
