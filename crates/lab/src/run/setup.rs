@@ -88,11 +88,14 @@ pub(super) fn build_from(scenario: &Scenario, algorithm: &'static Algorithm, set
         let network = build_network(scenario, &|name| node_index(simulation.as_ref(), name));
         simulation = build(&Setup { network, ..setup });
     }
+    // Any delay gives each restart its own event. Without one, a fault would start the user's program on all of
+    // its nodes in a single step, which the page cannot interrupt.
+    let min_restart_time = u64::from(scenario.system.runs_code() && scenario.system.recording().is_none());
     // The restart time applies to servers only.
     for node in (0..simulation.core().meta.len() as u32).map(NodeId) {
         let role = algorithm.roles.get(usize::from(simulation.core().meta[node.index()].role));
         if role.is_none_or(|role| !role.client) {
-            simulation.set_restart_time(node, scenario.system.restart_time.0);
+            simulation.set_restart_time(node, scenario.system.restart_time.0.max(min_restart_time));
         }
     }
     BuiltSystem { settings, simulation }

@@ -50,7 +50,7 @@ fn current_leader(simulation: &dyn Simulation, algorithm: &Algorithm) -> Option<
 
 /// The leader that a fault beginning at `time` hits.
 pub(crate) fn leader_at(time: u64, simulation: &dyn Simulation, algorithm: &Algorithm) -> Option<NodeId> {
-    if time > 0 {
+    if time > 0 || matches!(algorithm.leader, Leader::None) {
         return current_leader(simulation, algorithm);
     }
     // Faults at time 0 are scheduled before the nodes start, so start a copy to find the initial leader.

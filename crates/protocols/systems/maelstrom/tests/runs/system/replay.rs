@@ -23,7 +23,7 @@ fn assert_same(a: &Experiment, b: &Experiment) {
 /// If this fails, links with code play differently. Raise `semantics` in `src/records.rs`, then update the hash.
 #[test]
 fn a_run_matches_its_golden_hash() {
-    assert_eq!(finish(eventful_run()).trace_hash(), "2c6123794abcef233396524840cad84c");
+    assert_eq!(finish(eventful_run()).trace_hash(), "bb26a0925872a65d09d85f92641a54ae");
 }
 
 #[test]
