@@ -124,7 +124,7 @@ pub fn causal_chain(experiment: &Experiment, event: u64, max_steps: usize) -> Ve
     while current > 0 && steps.len() < max_steps {
         // An empty window starts at `u64::MAX`, so the first iteration always replays.
         if current < window.first_event() {
-            work += experiment.time_travel.work_to_replay(current);
+            work += TraceWindow::work(experiment, current);
             if work > MAX_CHAIN_WORK && !steps.is_empty() {
                 break;
             }

@@ -44,13 +44,16 @@ pub struct FieldChange {
 
 /// The number of snapshots to search backward for a node's last event.
 const MAX_LOOKBACK_SNAPSHOTS: usize = 8;
-/// The interpreter's work that this search may take (µs).
+/// The interpreter's work that this search, or a replay of the event, may take (µs).
 const MAX_LOOKBACK_WORK: u64 = 300_000;
 
 /// Returns the changes made by the last event at `node` up to the cursor, or `None` if the node has no recent
-/// event.
+/// event or if user-written code makes it too slow to replay.
 pub fn last_node_diff(experiment: &mut Experiment, node: u32) -> Option<NodeDiff> {
     let NodeDiff { event, time, sentence, .. } = last_event(experiment, node)?;
+    if experiment.time_travel.work_to_replay(event) > MAX_LOOKBACK_WORK {
+        return None;
+    }
     // A fault on several nodes produces several events in one simulation step, and a replay cannot stop inside
     // a step. So approach the event one step at a time to find where its step starts.
     let max_events_per_step = experiment.node_names.len() as u64 + 1;
@@ -86,7 +89,7 @@ fn last_event(experiment: &Experiment, node: u32) -> Option<NodeDiff> {
     let mut to = experiment.events();
     let mut work = 0;
     for _ in 0..MAX_LOOKBACK_SNAPSHOTS {
-        work += experiment.time_travel.work_to_replay(to);
+        work += TraceWindow::work(experiment, to);
         if to == 0 || work > MAX_LOOKBACK_WORK {
             return None;
         }

@@ -13,7 +13,7 @@ use crate::run::time_travel::replay::Replay;
 /// The `node` of a trace record for a fault or action, and the `peer` of a record that has no other node.
 pub(crate) const NO_NODE: u32 = u32::MAX;
 
-/// The trace records and observations of consecutive events, starting at a snapshot. An *observation* is
+/// The trace records and observations of consecutive events. An *observation* is
 /// something that was reported during an event, such as a node's note or the result of a client operation.
 #[derive(Default)]
 pub(crate) struct TraceWindow {
@@ -22,20 +22,35 @@ pub(crate) struct TraceWindow {
 }
 
 impl TraceWindow {
-    /// Replays from the last snapshot before event `from` through event `to`.
+    /// Replays from the last snapshot before event `from` through event `to`. A run of user-written code reads
+    /// its step log instead, if that reaches back to `from`.
     pub(crate) fn replay(experiment: &Experiment, from: u64, to: u64) -> Self {
         let mut window = Self::default();
-        let mut replay = Replay::before_event(experiment, from);
-        replay.run_traced(
-            experiment,
-            to,
-            experiment.frontier(),
-            &mut window.records,
-            Some(&mut window.observations),
-        );
+        let (start, _) = experiment.time_travel.starting_point(&|position| position.events < from);
+        let log = &experiment.time_travel.step_log;
+        if let Some(steps) = log.steps(start.events() + 1, to).or_else(|| log.steps(from, to)) {
+            for step in steps {
+                window.records.extend_from_slice(&step.records);
+                window.observations.extend_from_slice(&step.observations);
+            }
+        } else {
+            Replay::before_event(experiment, from).run_traced(
+                experiment,
+                to,
+                experiment.frontier(),
+                &mut window.records,
+                Some(&mut window.observations),
+            );
+        }
         // The replay can overshoot, because a fault on several nodes produces several events in one step.
         window.records.truncate(window.records.partition_point(|record| record.event <= to));
         window
+    }
+
+    /// Estimates the interpreter's work for a window that ends with `event`.
+    pub(crate) fn work(experiment: &Experiment, event: u64) -> u64 {
+        let time_travel = &experiment.time_travel;
+        if time_travel.step_log.steps(event, event).is_some() { 0 } else { time_travel.work_to_replay(event) }
     }
 
     /// Returns the number of the first event, or `u64::MAX` if the window is empty.

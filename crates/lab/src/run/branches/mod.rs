@@ -276,6 +276,20 @@ impl Branches {
         let now = self.current().now();
         let mut fork = self.current().fork();
         fork.discard_future();
+        self.add_fork(now, fork)
+    }
+
+    /// Like [`Self::fork`], but at `time` (ns). See [`Experiment::edit_without_replay`].
+    ///
+    /// # Errors
+    /// Fails if there are already [`limits::BRANCHES`] branches.
+    pub fn fork_without_replay(&mut self, time: u64) -> Result<u32, Problems> {
+        let mut fork = self.current().fork();
+        fork.edit_without_replay(time, Experiment::discard_future);
+        self.add_fork(time, fork)
+    }
+
+    fn add_fork(&mut self, now: u64, fork: Experiment) -> Result<u32, Problems> {
         // The branches share everything up to and including `now`.
         self.branch_off(&translate("branch-fork", &[("at", format_time(now))]), now + 1, fork)
     }

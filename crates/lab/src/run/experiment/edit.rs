@@ -18,6 +18,21 @@ use crate::run::kubernetes;
 use crate::run::timeline::resolve::Resolver;
 
 impl Experiment {
+    /// Applies the edits in `change` as if the cursor were at `time` (ns), but simulates nothing.
+    ///
+    /// This may leave the cursor at an earlier snapshot. The caller can then return to `time` in slices, with
+    /// [`Self::seek_toward`].
+    pub fn edit_without_replay<R>(&mut self, time: u64, change: impl FnOnce(&mut Self) -> R) -> R {
+        let outer = self.edit_time.replace(time);
+        let result = change(self);
+        self.edit_time = outer;
+        result
+    }
+
+    fn edit_time(&self) -> u64 {
+        self.edit_time.unwrap_or(self.now())
+    }
+
     /// Injects a fault 1 ns after the cursor, ignoring its `at` field, and discards the run beyond the
     /// cursor. Returns the fault's index in the scenario.
     ///
@@ -126,10 +141,10 @@ impl Experiment {
         }
         let Some(fault) = self.scenario.faults.get(index) else { return };
         let start = fault.at.0;
-        if start > self.now() {
+        if start > self.edit_time() {
             return self.remove_fault(index);
         }
-        let new_duration = self.now() + 1 - start;
+        let new_duration = self.edit_time() + 1 - start;
         let has_duration = FAULTS.iter().any(|declared| declared.id == fault.kind && declared.lasts)
             || fault.chaos().is_some();
         if has_duration && fault.lasts.is_none_or(|duration| duration.0 > new_duration) {
@@ -137,14 +152,14 @@ impl Experiment {
             changed.faults[index].lasts = Some(Duration(new_duration));
             // The fault is scheduled again from its start, but the past stays the same, and so does the
             // progress toward the goal.
-            self.stop_conditions.rewind_goal(self.now());
+            self.stop_conditions.rewind_goal(self.edit_time());
             self.replay_from(changed, start);
         }
     }
 
     /// The earliest time at which something can be injected, or an error if the run has ended.
     fn injection_time(&self) -> Result<u64, Problems> {
-        let at = self.now() + 1;
+        let at = self.edit_time() + 1;
         // `limit` is set if a resource limit ended the run early.
         if at > self.duration() || self.time_travel.limit.is_some() {
             let end = if self.time_travel.limit.is_some() { self.now() } else { self.duration() };
@@ -161,7 +176,9 @@ impl Experiment {
         self.scenario = changed;
         self.rebuild_timeline();
         // Nothing after the cursor may be scheduled yet, or the new entry could land among scheduled ones.
-        assert!(self.timeline.entries[..self.timeline.scheduled].iter().all(|entry| entry.at <= self.now()));
+        assert!(
+            self.timeline.entries[..self.timeline.scheduled].iter().all(|entry| entry.at <= self.edit_time())
+        );
         Ok(())
     }
 
@@ -175,25 +192,33 @@ impl Experiment {
     /// Like [`Self::rewrite_from`], but keeps the progress toward the goal.
     fn replay_from(&mut self, changed: Scenario, from: u64) {
         let cursor = self.cursor();
-        if from > cursor.now {
+        if from > self.edit_time() {
             self.discard_future();
         } else {
             self.truncate_before(from);
             // The snapshot may lie between two events with the same time. Run the rest of them, which the
             // edit cannot affect.
-            if self.now() < from {
+            if self.now() < from && self.edit_time.is_none() {
                 self.seek_forward(self.now());
             }
         }
         self.scenario = changed;
         self.rebuild_timeline();
-        self.seek_forward(cursor.now);
+        if self.edit_time.is_none() {
+            self.seek_forward(cursor.now);
+        }
     }
 
     /// Discards everything simulated beyond the cursor, which becomes the frontier.
     pub(crate) fn discard_future(&mut self) {
         let cursor = self.cursor();
-        self.stop_conditions.rewind_goal(cursor.now);
+        self.stop_conditions.rewind_goal(self.edit_time());
+        if let Some(time) = self.edit_time {
+            if self.frontier() > time {
+                self.truncate_before(time);
+            }
+            return;
+        }
         if cursor == self.time_travel.frontier {
             return;
         }

@@ -128,6 +128,14 @@ impl Experiment {
             self.drain_observations();
             if is_recording {
                 self.time_travel.snapshots.work += work;
+                if max_batch == 1 && self.options.take_snapshots && self.events() > before.events {
+                    self.time_travel.step_log.push(
+                        &*self.simulation,
+                        before.events,
+                        work,
+                        &self.observation_buffer,
+                    );
+                }
                 self.record_batch(stop);
             } else {
                 self.take_waypoint_if_due(work);

@@ -43,7 +43,8 @@ impl Experiment {
     /// The size of everything except the snapshots, without the parts of the event log that are shared with
     /// `others`.
     fn recording_bytes<'a>(&'a self, others: impl Iterator<Item = &'a Self> + Clone) -> usize {
-        self.recorder.bytes(others.map(|other| &other.recorder))
+        self.recorder.bytes(others.clone().map(|other| &other.recorder))
+            + self.time_travel.step_log.unshared_bytes(others.map(|other| &other.time_travel.step_log))
             + size_of_val(self.instance().history().records())
             + self.simulation.core().trace.max_bytes()
     }

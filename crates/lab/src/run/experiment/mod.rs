@@ -86,6 +86,8 @@ pub struct Experiment {
     pub(crate) time_travel: TimeTravel,
     pub(super) stop_conditions: StopConditions,
     pub(crate) caches: Caches,
+    /// The time that edits use in place of the cursor's, during [`Self::edit_without_replay`].
+    edit_time: Option<u64>,
     /// Reused for draining the simulation's observations. It is empty between calls.
     observation_buffer: Vec<Observation>,
 }
@@ -188,6 +190,7 @@ impl Experiment {
             time_travel,
             stop_conditions: StopConditions::default(),
             caches: Caches::default(),
+            edit_time: None,
             observation_buffer: Vec::new(),
         }
     }
@@ -208,6 +211,7 @@ impl Experiment {
             time_travel: self.time_travel.clone(),
             stop_conditions: self.stop_conditions.fork(),
             caches: self.caches.fork(),
+            edit_time: None,
             observation_buffer: Vec::new(),
         }
     }
@@ -276,6 +280,7 @@ impl Experiment {
     /// still works, but replays from an older snapshot.
     pub fn disable_snapshots(&mut self) {
         self.options.take_snapshots = false;
+        self.time_travel.step_log.truncate(0);
     }
 
     /// The cursor's time (ns).

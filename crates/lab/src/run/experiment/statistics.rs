@@ -20,7 +20,7 @@ impl Experiment {
 
     /// The operation metrics at the cursor, regardless of how far the run has been simulated.
     ///
-    /// Behind the frontier, they are recounted by replaying from the latest snapshot.
+    /// Behind the frontier, they are recounted from the latest snapshot.
     pub(crate) fn metrics(&self) -> Rc<OperationMetrics> {
         self.caches.metrics(self.simulation.trace_hash(), || {
             if self.is_at_frontier() {
@@ -30,8 +30,14 @@ impl Experiment {
             let event = self.events() + 1;
             let snapshot = self.time_travel.snapshots.latest(|snapshot| snapshot.events < event);
             let mut counter = OperationCounter::from_checkpoint(&snapshot.checkpoint);
-            let mut replay = Replay { simulation: snapshot.restore(), scheduled: snapshot.scheduled };
-            replay.count_operations(self, self.events(), &mut counter);
+            if let Some(steps) = self.time_travel.step_log.steps(snapshot.events + 1, self.events()) {
+                for observation in steps.flat_map(|step| &step.observations) {
+                    counter.observe(observation, &self.simulation.core().lists);
+                }
+            } else {
+                let mut replay = Replay { simulation: snapshot.restore(), scheduled: snapshot.scheduled };
+                replay.count_operations(self, self.events(), &mut counter);
+            }
             counter.into_metrics()
         })
     }

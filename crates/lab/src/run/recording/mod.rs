@@ -1,7 +1,7 @@
 //! Everything that is recorded while a run advances: the event log, periodic samples, and metrics of client
 //! operations.
 
-mod chunked_list;
+pub(super) mod chunked_list;
 pub(crate) mod metrics;
 mod processes;
 pub(crate) mod recorder;

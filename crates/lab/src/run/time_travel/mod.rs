@@ -6,12 +6,14 @@
 
 pub(crate) mod replay;
 pub(crate) mod snapshots;
+mod step_log;
 mod waypoints;
 
 use netsplit_sim::Simulation;
 
 use crate::run::recording::recorder::Checkpoint;
 use snapshots::{MEMORY_BUDGET, Snapshot, Snapshots};
+use step_log::StepLog;
 use waypoints::Waypoints;
 
 /// A position in a run. Time alone is not enough, because several events can happen at the same time.
@@ -34,6 +36,7 @@ impl Position {
 pub(crate) struct TimeTravel {
     pub snapshots: Snapshots,
     pub waypoints: Waypoints,
+    pub step_log: StepLog,
     /// A recently visited time, and the number of events before it. It saves a replay.
     pub instant_start: Option<Position>,
     /// The furthest position that has been simulated and recorded.
@@ -50,6 +53,7 @@ impl TimeTravel {
         Self {
             snapshots: Snapshots::new(simulation, checkpoint),
             waypoints: Waypoints::default(),
+            step_log: StepLog::new(),
             instant_start: None,
             frontier: Position { events: 0, now: 0 },
             limit: None,
@@ -70,13 +74,17 @@ impl TimeTravel {
     /// Estimates the interpreter's work for a replay that ends with this event.
     pub(crate) fn work_to_replay(&self, event: u64) -> u64 {
         let (start, _) = self.starting_point(&|position| position.events < event);
-        event.saturating_sub(start.events()) * self.snapshots.work_per_event_near(event)
+        match self.step_log.steps(start.events() + 1, event) {
+            Some(steps) => steps.map(|step| step.work).sum(),
+            None => event.saturating_sub(start.events()) * self.snapshots.work_per_event_near(event),
+        }
     }
 
     /// Moves the frontier back to `snapshot`, and drops all later snapshots.
     pub(super) fn truncate(&mut self, snapshot: &Snapshot) {
         self.snapshots.truncate(snapshot);
         self.frontier = Position { events: snapshot.events, now: snapshot.now };
+        self.step_log.truncate(snapshot.events);
         self.limit = None;
         self.waypoints = Waypoints::default();
         self.instant_start = None;

@@ -2,9 +2,10 @@
 
 use netsplit_interpreter::work_done;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::causality::causal_past;
 use netsplit_lab::present::spacetime::SpaceTimeBuilder;
 use netsplit_lab::{Experiment, SeekTarget};
-use serde_json::json;
+use serde_json::{Value, json};
 
 const END: u64 = 100_000_000;
 const BUDGET: u64 = 100;
@@ -20,10 +21,13 @@ fn slow_run() -> Experiment {
 }
 
 fn open(code: &str, duration: &str, latency: &str) -> Experiment {
-    let document = json!({
+    open_document(&json!({
         "version": 1, "seed": 1, "duration": duration, "network": { "latency": latency },
         "system": { "pattern": "code", "algorithm": "code_echo", "nodes": 2, "code": code },
-    });
+    }))
+}
+
+fn open_document(document: &Value) -> Experiment {
     Experiment::open(&netsplit_scenario::read(&document.to_string(), catalog()).unwrap()).unwrap()
 }
 
@@ -71,6 +75,98 @@ fn stepping_back_after_a_long_replay_starts_from_a_waypoint() {
     assert!(longest_slice(|| run.seek_toward(SeekTarget::Event(81), BUDGET)) < total / 10);
     assert!(longest_slice(|| run.step_back()) < total / 2, "{total}");
     assert_eq!(run.trace_hash(), hash);
+}
+
+/// Opens a run of eight nodes that are slow to start and to answer.
+fn run_with_fault(fault: &Value) -> Experiment {
+    let code = "const spin = () => { for (let i = 0; i < 20000; i++); };
+        spin();
+        node.on('echo', (request) => { spin(); node.reply(request, { echo: request.body.echo }); });";
+    open_document(&json!({
+        "version": 1, "seed": 1, "duration": "2s", "faults": [fault], "workload": { "clients": 8, "rate": 300 },
+        "system": { "pattern": "code", "algorithm": "code_echo", "nodes": 8, "code": code },
+    }))
+}
+
+fn fault_on_all(kind: &str, at: &str) -> Value {
+    let nodes: Vec<_> = (0..8).map(|index| format!("n{index}")).collect();
+    json!({ "at": at, "for": "30ms", "kind": kind, "nodes": nodes })
+}
+
+#[test]
+fn no_fault_runs_several_programs_in_one_slice() {
+    let longest = |fault: &Value| {
+        let mut run = run_with_fault(fault);
+        let work = longest_slice(|| run.seek_toward(SeekTarget::Time(END), 0));
+        assert!(run.tally().ok > 0, "{fault}");
+        work
+    };
+    let without_fault = longest(&fault_on_all("crash", "1s"));
+    for fault in [
+        fault_on_all("crash", "1ms"),
+        fault_on_all("crash", "0s"),
+        fault_on_all("pause", "1ms"),
+        fault_on_all("pause", "0s"),
+        json!({ "at": "0s", "kind": "restart", "nodes": ["n0", "n1", "n2", "n3"] }),
+        json!({ "at": "0s", "kind": "crash", "node": "leader" }),
+    ] {
+        assert!(longest(&fault) < 2 * without_fault, "{fault}");
+    }
+}
+
+#[test]
+fn inspecting_the_past_runs_no_code_and_agrees_with_a_replay() {
+    let mut run = run_with_fault(&fault_on_all("crash", "20ms"));
+    run.seek(END);
+    // The edit must also remove the old future from the step log.
+    run.seek(END / 4);
+    run.end_fault(0);
+    // A lightweight run has no step log.
+    let mut replayed = Experiment::open_lightweight(run.document()).unwrap();
+    let inspect = |run: &mut Experiment| {
+        run.seek(END);
+        run.seek(END * 3 / 4);
+        let before = work_done();
+        let pasts = [25, 45, run.events()].map(|event| causal_past(run, event, 1).unwrap());
+        ((pasts, run.operation_counts()), work_done() - before)
+    };
+    assert_eq!(inspect(&mut run), (inspect(&mut replayed).0, 0));
+}
+
+#[test]
+fn the_previous_position_is_known_without_a_replay() {
+    let mut run = run_with_fault(&fault_on_all("crash", "1ms"));
+    run.step();
+    while run.now() < END / 2 {
+        let previous = (run.events(), run.now());
+        if run.step() {
+            assert_eq!(run.position_before(run.events()), Some(previous));
+        }
+    }
+}
+
+#[test]
+fn an_edit_without_replay_runs_no_code_and_gives_the_same_run() {
+    let mut original = run_with_fault(&fault_on_all("pause", "40ms"));
+    original.seek(END);
+    original.seek(END / 2);
+    let edits: [fn(&mut Experiment); 3] = [
+        |run| run.end_fault(0),
+        |run| run.remove_fault(0),
+        |run| assert_eq!(run.inject(run.document().faults[0].clone()).unwrap(), 1),
+    ];
+    for edit in edits {
+        let (mut replayed, mut deferred) = (original.fork(), original.fork());
+        edit(&mut replayed);
+        let before = work_done();
+        deferred.edit_without_replay(END / 2, edit);
+        assert_eq!(work_done(), before);
+        let [replayed, deferred] = [replayed, deferred].map(|mut run| {
+            run.seek(END);
+            (run.scenario(), run.operation_counts())
+        });
+        assert_eq!(deferred, replayed);
+    }
 }
 
 #[test]
