@@ -5,7 +5,7 @@
 
 use netsplit_lab::SeekTarget;
 
-use super::{EVENTS_PER_CHUNK, EVENTS_PER_SEEK, Session};
+use super::{EVENTS_PER_CHUNK, EVENTS_PER_EDIT, EVENTS_PER_SEEK, Session};
 use crate::playback::model::Direction;
 
 /// A time budget that lets the simulation run until it reaches its target.
@@ -197,8 +197,20 @@ impl Session {
     /// Pauses and moves by one event.
     pub fn step(&mut self, direction: Direction) {
         self.playback.set_playing(false);
+        // An earlier step through user-written code may still be replaying.
+        let pending = match self.interrupted_seek {
+            Some(SeekTarget::Event(event)) => Some((event, self.edit_time())),
+            _ => None,
+        };
+        let target = if direction == Direction::Backward {
+            self.experiment().position_before(pending.map_or(self.event_count(), |(event, _)| event))
+        } else {
+            pending.map(|(event, time)| (event + 1, time))
+        };
         self.cancel_seek();
-        if direction == Direction::Backward {
+        if let Some((event, time)) = target {
+            self.seek_toward(SeekTarget::Event(event), time, EVENTS_PER_EDIT);
+        } else if direction == Direction::Backward {
             self.branches.current_mut().step_back();
         } else if !self.branches.current().stop_conditions().goal_progress().is_empty() {
             // A lesson goal is set, and a plain step would not evaluate it.

@@ -2,13 +2,16 @@
 //!
 //! An edit that changes events the user has already seen creates a new branch, and the old events stay on the
 //! previous one. Such an edit fails if the branch limit has been reached.
+//!
+//! User-written code is too slow to replay during an edit. There, an edit leaves the cursor at a snapshot, and a
+//! seek brings it back over several frames.
 
 use netsplit_lab::SeekTarget;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::{Action, Fault, Problems};
 use netsplit_lab::{BranchFrame, Experiment};
 
-use super::{EVENTS_PER_CHUNK, Session};
+use super::{EVENTS_PER_CHUNK, EVENTS_PER_EDIT, Session};
 use crate::inspector::command;
 
 impl Session {
@@ -102,7 +105,7 @@ impl Session {
     /// # Errors
     /// Fails if the new fault is invalid.
     pub fn edit_fault(&mut self, index: usize, fault: Fault) -> Result<(), Problems> {
-        self.change_fault(index, fault.at.nanos(), |experiment| experiment.edit_fault(index, fault))
+        self.amend_fault(index, |experiment| experiment.edit_fault(index, fault))
     }
 
     /// Deletes a fault.
@@ -110,34 +113,24 @@ impl Session {
     /// # Errors
     /// Fails at the branch limit.
     pub fn remove_fault(&mut self, index: usize) -> Result<(), Problems> {
-        self.change_fault(index, u64::MAX, |experiment| {
+        self.amend_fault(index, |experiment| {
             experiment.remove_fault(index);
             Ok(())
         })
     }
 
-    /// Applies a change after which the fault starts at `new_start`.
-    ///
-    /// Changing the past simulates up to the cursor again. That takes too long with user-written code, so the
-    /// cursor moves before the fault for the change, and returns over several frames.
-    fn change_fault(
-        &mut self,
-        index: usize,
-        new_start: u64,
-        change: impl FnOnce(&mut Experiment) -> Result<(), Problems>,
-    ) -> Result<(), Problems> {
-        let cursor = self.seek_target.unwrap_or(self.now());
-        let start = self.fault(index).map_or(new_start, |fault| fault.at.nanos().min(new_start));
-        let steps_aside = self.scenario.system.runs_code() && start < cursor;
-        if steps_aside {
-            self.viewed_until = self.viewed_until.max(cursor);
-            self.branches.current_mut().seek_toward(SeekTarget::Time(start), 0);
+    /// The time at which edits apply: the cursor's, or that of the position to which it is replaying.
+    pub(super) fn edit_time(&self) -> u64 {
+        self.interrupted_seek.and(self.seek_target).unwrap_or(self.now())
+    }
+
+    /// Brings the cursor back to `time` after an edit, and updates the second run.
+    fn finish_edit(&mut self, time: u64) -> Result<(), Problems> {
+        self.cancel_seek();
+        if self.scenario.system.runs_code() {
+            self.seek_toward(SeekTarget::Time(time), time, EVENTS_PER_EDIT);
         }
-        let result = self.amend_fault(index, change);
-        if steps_aside {
-            self.seek(cursor);
-        }
-        result
+        self.rebuild_second_run()
     }
 
     /// Edits a fault. Consecutive edits to the same fault share one branch.
@@ -147,9 +140,9 @@ impl Session {
         change: impl FnOnce(&mut Experiment) -> Result<(), Problems>,
     ) -> Result<(), Problems> {
         if self.fault_being_edited == Some((self.branches.current_id(), index)) {
-            self.cancel_seek();
-            self.branches.amend(change)?;
-            return self.rebuild_second_run();
+            let time = self.edit_time();
+            self.branches.amend(|experiment| edit_at(experiment, time, change))?;
+            return self.finish_edit(time);
         }
         self.apply_edit(change)?;
         // Later edits may amend the branch only if this edit created it.
@@ -162,11 +155,15 @@ impl Session {
     /// # Errors
     /// Fails at the branch limit.
     pub fn fork(&mut self) -> Result<u32, Problems> {
-        self.cancel_seek();
+        let time = self.edit_time();
         self.fault_being_edited = None;
-        let id = self.branches.fork()?;
-        self.viewed_until = self.now();
-        self.rebuild_second_run()?;
+        let id = if self.scenario.system.runs_code() {
+            self.branches.fork_without_replay(time)?
+        } else {
+            self.branches.fork()?
+        };
+        self.viewed_until = time;
+        self.finish_edit(time)?;
         Ok(id)
     }
 
@@ -221,16 +218,16 @@ impl Session {
         &mut self,
         change: impl FnOnce(&mut Experiment) -> Result<R, Problems>,
     ) -> Result<R, Problems> {
-        self.cancel_seek();
+        let time = self.edit_time();
         self.fault_being_edited = None;
         // Events that were simulated ahead but never displayed are not worth a branch.
-        if self.viewed_until <= self.now() {
+        if self.viewed_until <= time && time == self.now() {
             self.branches.discard_future();
         }
-        let (value, new_branch) = self.branches.edit(change)?;
+        let (value, new_branch) = self.branches.edit(|experiment| edit_at(experiment, time, change))?;
         self.new_branch_name = new_branch.and_then(|id| self.branch_info(id)).map(|branch| branch.name);
-        self.viewed_until = self.now();
-        self.rebuild_second_run()?;
+        self.viewed_until = time;
+        self.finish_edit(time)?;
         Ok(value)
     }
 
@@ -238,10 +235,25 @@ impl Session {
     /// far.
     fn reveal_edit(&mut self) {
         if !self.playback.playing {
-            let next = self.branches.current().now() + 1;
-            self.branches.current_mut().advance(next, EVENTS_PER_CHUNK);
+            let runs_code = self.scenario.system.runs_code();
+            // A JavaScript node takes another nanosecond to restart.
+            let next = self.edit_time() + 1 + u64::from(runs_code);
+            let has_arrived = self.seek_target.is_none()
+                && self.branches.current_mut().advance(next, EVENTS_PER_CHUNK).done;
+            if !has_arrived && runs_code {
+                self.seek_toward(SeekTarget::Time(next), next, 0);
+            }
             self.sync_second_run();
             self.viewed_until = self.viewed_until.max(next);
         }
+    }
+}
+
+/// Applies `change` at `time`. Unless the nodes run user-written code, the cursor is already there.
+fn edit_at<R>(experiment: &mut Experiment, time: u64, change: impl FnOnce(&mut Experiment) -> R) -> R {
+    if experiment.document().system.runs_code() {
+        experiment.edit_without_replay(time, change)
+    } else {
+        change(experiment)
     }
 }

@@ -15,6 +15,8 @@
 //! A *landmark* is a time worth jumping to, such as a fault or a violation. The *lookahead* is a copy of the
 //! run that simulates ahead of the cursor. Times are in nanoseconds.
 
+#[cfg(test)]
+mod code_tests;
 mod cursor;
 pub mod document;
 mod edit;
@@ -51,6 +53,8 @@ use crate::story::lookahead::{Lookahead, WaitCondition};
 const EVENTS_PER_CHUNK: u64 = 512;
 /// The budget that a seek through user-written code gets at once. Later frames do the rest.
 const EVENTS_PER_SEEK: u64 = 20_000;
+/// The same for a step or an edit. It is larger, because the picture should not jump back in between.
+const EVENTS_PER_EDIT: u64 = 50_000;
 /// The number of replies that the inspector's console shows.
 const MAX_CONSOLE_REPLIES: usize = 6;
 
@@ -237,7 +241,7 @@ impl Session {
     /// Returns the indices of the scenario's faults that are active at the cursor. Faults from chaos mode are
     /// excluded.
     pub fn active_faults(&self) -> Vec<usize> {
-        let now = self.branches.current().now();
+        let now = self.edit_time();
         let scenario_fault_count = self.branches.current().document().faults.len();
         let faults = self.branches.current().faults();
         faults

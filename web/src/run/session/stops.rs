@@ -152,12 +152,17 @@ impl Session {
         let Some(reason) = earliest else { return };
 
         self.playback.set_playing(false);
-        self.branches.current_mut().seek(reason.time);
         if second_is_earlier {
             self.stop_message = self.second_run_stop_message(&reason);
+            self.seek(reason.time);
         } else {
             self.reported_kinds.extend(reason.finding_id);
-            let description = reason.describe(self.branches.current());
+            // A seek through user-written code may stop short of the violation, where it cannot be described.
+            let fallback =
+                self.scenario.system.runs_code().then(|| reason.describe(self.experiment())).flatten();
+            self.seek(reason.time);
+            let description =
+                if self.seek_target.is_some() { fallback } else { reason.describe(self.experiment()) };
             self.stop_message =
                 description.map(|description| translate("stop-here", &[("what", description)]));
         }
