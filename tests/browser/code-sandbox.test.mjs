@@ -10,7 +10,8 @@ import { pathToFileURL } from 'node:url';
 import { linkTo } from './links.mjs';
 import { CLI, DIST, SOAK, framed, ready, suite } from './support.mjs';
 
-const site = suite();
+// One of the soak test's programs overflows QuickJS's own stack, which is an out-of-bounds access.
+const site = suite({}, { traps: Boolean(SOAK) });
 const SLOW = { timeout: 90_000 };
 const HOSTILE = JSON.parse(readFileSync(new URL('../../crates/interpreter/tests/vm/hostile.json', import.meta.url), 'utf8'));
 

@@ -6,47 +6,15 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
+import { broadcastScenario, tabUsage, usage } from './code-benchmarks.mjs';
 import { linkTo } from './links.mjs';
 import { ready, startBrowser, startServer } from './support.mjs';
 
 const CLI = process.env.NETSPLIT_CLI ?? fileURLToPath(new URL('../../target/release/netsplit', import.meta.url));
 const [topology = 'tree4', seconds = '20'] = process.argv.slice(2);
-
-/** Forwards each new value to its neighbors, and repeats that until they acknowledge it. */
-const code = `const values = new Set();
-  let neighbors = [];
-  const forward = (peer, value) => node.rpc(peer, { type: 'broadcast', message: value }).catch(() => forward(peer, value));
-  node.on('topology', (request) => { neighbors = request.body.topology[node.id]; node.reply(request); });
-  node.on('read', (request) => node.reply(request, { messages: [...values] }));
-  node.on('broadcast', (request) => {
-    node.reply(request);
-    if (values.has(request.body.message)) return;
-    values.add(request.body.message);
-    for (const peer of neighbors) if (peer !== request.src) forward(peer, request.body.message);
-  });`;
-const scenario = {
-  version: 1,
-  seed: 1,
-  // The final reads come 10 s after the last request.
-  duration: `${Number(seconds) + 11}s`,
-  system: { pattern: 'code', algorithm: 'code_broadcast', nodes: 25, params: { topology }, code },
-  network: { latency: '100ms' },
-  workload: { clients: 25, rate: 100, stop: `${seconds}s` },
-};
-
-/** Returns a process's CPU time and peak resident memory, or undefined if it has ended. */
-function usage(pid) {
-  try {
-    const [userTicks, systemTicks] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1).split(' ').slice(11).map(Number);
-    const [, kilobytes] = /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'));
-    return { cpuSeconds: (userTicks + systemTicks) / 100, megabytes: kilobytes * 1024 / 1e6 };
-  } catch {
-    return undefined;
-  }
-}
+const scenario = broadcastScenario(topology, Number(seconds));
 
 function print(name, start, { cpuSeconds, megabytes }) {
   const elapsed = (performance.now() - start) / 1000;
@@ -76,9 +44,7 @@ async function measurePage(hash) {
     await ready(page);
     await page.getByRole('slider', { name: 'Timeline' }).press('End');
     await page.waitForFunction((wanted) => document.querySelector(`[data-hash="${wanted}"]`), hash, { timeout: 600_000 });
-    const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
-    const [tab] = processInfo.filter(({ type }) => type === 'renderer').sort((a, b) => b.cpuTime - a.cpuTime);
-    print('Page', start, usage(tab.id));
+    print('Page', start, await tabUsage(browser));
   } finally {
     await browser.close();
     await server.close();
