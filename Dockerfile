@@ -11,7 +11,7 @@ RUN apt-get update \
 WORKDIR /netsplit
 COPY . .
 RUN cargo xtask build \
- && NETSPLIT_DIST=/netsplit/dist cargo build --release --locked -p netsplit-cli --features page
+ && NETSPLIT_DIST=/netsplit/dist cargo build --release --locked -p netsplit-cli --features page,jit
 
 FROM debian:trixie-slim
 COPY --from=build /netsplit/target/release/netsplit /usr/local/bin/

@@ -77,7 +77,7 @@ jobs:
           (cd crates/quickjs/npm && npm ci --ignore-scripts)
           mkdir dist
           tar -xzf "release/netsplit-$GITHUB_REF_NAME-page.tar.gz" -C dist
-          cargo build --release --locked -p netsplit-cli --features page --target "$TARGET"
+          cargo build --release --locked -p netsplit-cli --features page,jit --target "$TARGET"
       - name: Archive
         run: |
           name="netsplit-$GITHUB_REF_NAME-$TARGET"

@@ -12,7 +12,7 @@ use std::time::Instant;
 
 use crate::browser::EnvVars;
 use crate::shell::{cargo, command, log, run};
-use crate::workspace::{FULL_CHECK_PROFILE, PRODUCT_PACKAGES, root, target_dir};
+use crate::workspace::{FULL_CHECK_PROFILE, JIT_INTERPRETER, PRODUCT_PACKAGES, root, target_dir};
 use crate::{Result, browser, javascript, renew, setup, size};
 
 /// The Cargo arguments that select xtask, in the profile that it has already been compiled with.
@@ -44,6 +44,9 @@ pub fn run_full() -> Result {
     let mut steps = Steps::default();
     run_native_checks(&mut steps, FULL_CHECK_PROFILE);
     steps.run("fuzz targets", "cargo clippy, warnings are errors", || lint_fuzz_targets().map(passed));
+    steps.run("jit feature", "cargo clippy, warnings are errors", || {
+        clippy(&[&["--profile", FULL_CHECK_PROFILE], &JIT_INTERPRETER[..]].concat()).map(passed)
+    });
 
     // Finish all background work, so that it does not compete with the browser tests.
     steps.run("page", "waiting for cargo xtask build --api", || page_build.wait().map(passed));

@@ -4,7 +4,7 @@ use std::process::Command;
 
 use crate::shell::{self, cargo, log};
 use crate::wasm::BuildMode;
-use crate::workspace::PRODUCT_PACKAGES;
+use crate::workspace::{JIT_INTERPRETER, PRODUCT_PACKAGES};
 use crate::{Result, browser, page};
 
 const DEFAULT_SECONDS: &str = "60";
@@ -29,6 +29,9 @@ pub fn run(args: &[String]) -> Result {
     log("soak: running the native tests with all seeds and the full fault matrices");
     let mut native = release_tests(&["--tests"]);
     shell::run(native.args(test_args).envs([("NETSPLIT_SOAK", "1"), ("NETSPLIT_CELLS", "all")]))?;
+
+    log("soak: running the JavaScript interpreter's tests with Wasmtime");
+    shell::run(release_tests_in(&JIT_INTERPRETER, &["--tests"]).args(test_args))?;
 
     log("soak: running each planted bug's scenario on 200 seeds with the bug and 1,000 without it");
     shell::run(

@@ -12,6 +12,10 @@ pub const FULL_CHECK_PROFILE: &str = "whole";
 /// The Cargo arguments that select every package except xtask.
 pub const PRODUCT_PACKAGES: [&str; 3] = ["--workspace", "--exclude", "xtask"];
 
+/// The Cargo arguments that select the JavaScript interpreter with Wasmtime. Wasmtime takes minutes to build, so
+/// the full check only lints this configuration, and the soak tests it.
+pub const JIT_INTERPRETER: [&str; 4] = ["-p", "netsplit-interpreter", "--features", "jit"];
+
 /// Returns the repository root, two levels above this crate.
 pub fn root() -> PathBuf {
     let crate_dir = PathBuf::from(env!("CARGO_MANIFEST_DIR"));

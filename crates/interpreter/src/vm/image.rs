@@ -21,7 +21,7 @@ pub struct Image {
 
 impl Image {
     /// Copies an instance's state, and keeps the blocks that have not changed.
-    pub fn update(&mut self, instance: &Instance) {
+    pub fn update(&mut self, instance: &mut Instance) {
         let end = instance.get(Global::Pages) as usize * PAGE_BYTES;
         let mut blocks: Vec<Rc<Block>> = Vec::with_capacity(self.blocks.len());
         let mut page = vec![0; PAGE_BYTES];

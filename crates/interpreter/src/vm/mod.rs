@@ -2,7 +2,7 @@
 //!
 //! The engine is QuickJS, compiled to a WebAssembly module that has no imports. So even code that exploits a
 //! bug in QuickJS reaches only that module's memory. `netsplit-quickjs` builds the limits on computation, call
-//! depth and memory into the module, so a program stops at the same instruction under wasmi and in a browser.
+//! depth and memory into the module, so a program stops at the same instruction natively and in a browser.
 
 mod error;
 mod exports;

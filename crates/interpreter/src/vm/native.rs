@@ -1,8 +1,15 @@
-//! Runs the interpreter's module with wasmi. `browser.rs` has the same interface.
+//! Runs the interpreter's module natively. `browser.rs` has the same interface.
+//!
+//! The engine is wasmi, or Wasmtime with the `jit` feature. Their APIs match, except for the configuration.
 
 use std::sync::LazyLock;
 
-use wasmi::{CompilationMode, Config, Engine, Func, Memory, Module, Store, Val};
+use engine::{Config, Engine, Func, Memory, Module, Store, Val};
+#[cfg(not(feature = "jit"))]
+use wasmi as engine;
+use wasmparser::{Parser, Payload};
+#[cfg(feature = "jit")]
+use wasmtime as engine;
 
 use super::Unavailable;
 use super::exports::{Function, Global};
@@ -11,14 +18,28 @@ use super::exports::{Function, Global};
 static MODULE_BYTES: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/interpreter.wasm"));
 
 fn module() -> Result<&'static Module, Unavailable> {
-    static MODULE: LazyLock<Module> = LazyLock::new(|| {
-        let mut config = Config::default();
-        config.compilation_mode(CompilationMode::Lazy);
-        // The module's own depth limit must always be reached first.
-        config.set_max_recursion_depth(100_000).set_max_stack_height(64 << 20);
-        Module::new(&Engine::new(&config), MODULE_BYTES).expect("the build script writes a valid module")
-    });
+    static MODULE: LazyLock<Module> = LazyLock::new(|| compile().expect("the interpreter's module compiles"));
     ensure_available().map(|()| &*MODULE)
+}
+
+#[cfg(not(feature = "jit"))]
+fn compile() -> Result<Module, engine::Error> {
+    let mut config = Config::default();
+    config.compilation_mode(engine::CompilationMode::Lazy);
+    // The module's own depth limit must always be reached first.
+    config.set_max_recursion_depth(100_000).set_max_stack_height(64 << 20);
+    Module::new(&Engine::new(&config), MODULE_BYTES)
+}
+
+#[cfg(feature = "jit")]
+fn compile() -> Result<Module, engine::Error> {
+    // Wasmtime compiles in parallel with Rayon. The caller may be a Rayon job whose pool is busy waiting for this
+    // module, so compiling on that thread or in that pool could deadlock.
+    let pool = rayon::ThreadPoolBuilder::new().build()?;
+    let (sender, receiver) = std::sync::mpsc::channel();
+    let engine = Engine::new(&Config::new())?;
+    pool.spawn(move || _ = sender.send(Module::new(&engine, MODULE_BYTES)));
+    receiver.recv()?
 }
 
 /// Checks that there is an interpreter to run JavaScript with.
@@ -28,7 +49,11 @@ pub fn ensure_available() -> Result<(), Unavailable> {
 
 /// Returns the source of a file in the crate's `guest` folder.
 pub fn guest_script(name: &str) -> Result<&'static str, Unavailable> {
-    let section = module()?.custom_sections().find(|section| section.name() == name);
+    ensure_available()?;
+    let section = Parser::new(0).parse_all(MODULE_BYTES).find_map(|payload| match payload {
+        Ok(Payload::CustomSection(section)) if section.name() == name => Some(section),
+        _ => None,
+    });
     section.and_then(|section| str::from_utf8(section.data()).ok()).ok_or(Unavailable::WrongVersion)
 }
 
@@ -43,25 +68,27 @@ pub struct Instance {
     memory: Memory,
     /// Each function with its numbers of parameters and results.
     functions: Vec<(Func, usize, usize)>,
-    globals: Vec<wasmi::Global>,
+    globals: Vec<engine::Global>,
 }
 
 impl Instance {
     pub fn new() -> Result<Self, Unavailable> {
         let module = module()?;
         let mut store = Store::new(module.engine(), ());
-        let instance = wasmi::Instance::new(&mut store, module, &[]).map_err(|_| Unavailable::OutOfMemory)?;
+        let instance =
+            engine::Instance::new(&mut store, module, &[]).map_err(|_| Unavailable::OutOfMemory)?;
+        let memory = instance.get_memory(&mut store, "memory").expect("the module exports its memory");
         let function = |name: &&str| {
-            let function = instance.get_func(&store, name).expect(name);
+            let function = instance.get_func(&mut store, name).expect(name);
             let signature = function.ty(&store);
             (function, signature.params().len(), signature.results().len())
         };
         Ok(Self {
-            memory: instance.get_memory(&store, "memory").expect("the module exports its memory"),
+            memory,
             functions: Function::NAMES.iter().map(function).collect(),
             globals: Global::NAMES
                 .iter()
-                .map(|name| instance.get_global(&store, name).expect(name))
+                .map(|name| instance.get_global(&mut store, name).expect(name))
                 .collect(),
             store: Box::new(store),
         })
@@ -76,8 +103,8 @@ impl Instance {
         results[0].i32().map(i32::cast_unsigned)
     }
 
-    pub fn get(&self, global: Global) -> i32 {
-        self.globals[global as usize].get(&*self.store).i32().expect("all globals are integers")
+    pub fn get(&mut self, global: Global) -> i32 {
+        self.globals[global as usize].get(&mut *self.store).i32().expect("all globals are integers")
     }
 
     pub fn set(&mut self, global: Global, value: i32) {

@@ -34,7 +34,7 @@ struct State {
 
 impl State {
     fn save(&mut self) -> &Image {
-        if let Some(instance) = self.instance.as_ref().filter(|_| self.is_dirty) {
+        if let Some(instance) = self.instance.as_mut().filter(|_| self.is_dirty) {
             self.image.update(instance);
         }
         self.is_dirty = false;

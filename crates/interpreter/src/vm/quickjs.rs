@@ -145,8 +145,8 @@ impl QuickJs<'_> {
         self.0.call(function, padded).ok_or_else(|| self.trap_cause())
     }
 
-    fn trap_cause(&self) -> Trap {
-        let get = |global| self.0.get(global);
+    fn trap_cause(&mut self) -> Trap {
+        let mut get = |global| self.0.get(global);
         if get(Global::Fuel) < 0 {
             Trap::Fuel
         } else if get(Global::Depth) < 0 || get(Global::StackPointer) < 0 {

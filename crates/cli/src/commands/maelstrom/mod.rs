@@ -138,6 +138,11 @@ fn note_if_slow(real_time: Duration, simulate: impl FnOnce()) {
             output::print_error_line(
                 "This run is slower than real time. A program written for Node.js can finish sooner with --process.",
             );
+            if !cfg!(feature = "jit") {
+                output::print_error_line(
+                    "netsplit runs JavaScript much faster if you build it with --features jit.",
+                );
+            }
         }
     });
     simulate();
