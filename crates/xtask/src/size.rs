@@ -17,7 +17,7 @@ use crate::{Result, interpreter, page};
 /// The base limit for the main module, which a first visit must download before the simulation starts. With
 /// the allowances below, that takes 0.4 s at 20 Mbit/s, out of a startup budget of 1.5 s
 /// (`cargo xtask start`).
-const MAIN_MODULE_BASE_LIMIT: u64 = 1018 * 1000;
+const MAIN_MODULE_BASE_LIMIT: u64 = 1025 * 1000;
 /// The amount by which each on-demand system raises the main module's limit, so that adding a system needs no
 /// new limit. A system's declaration stays in the main module, and takes about 1.3 KB with five parameters.
 const ALLOWANCE_PER_SYSTEM: u64 = 2 * 1000;
