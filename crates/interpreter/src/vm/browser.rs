@@ -95,7 +95,8 @@ impl Instance {
         self.functions[function as usize].call(0, a, b, c, d).ok()
     }
 
-    pub fn get(&self, global: Global) -> i32 {
+    /// Takes `&mut self` to match the native implementation.
+    pub fn get(&mut self, global: Global) -> i32 {
         self.globals[global as usize].value()
     }
 
