@@ -80,6 +80,7 @@ for (const [id, change, until] of LONG) {
       WebAssembly.instantiateStreaming = async (...args) => {
         const made = await instantiate(...args);
         globalThis.wasmMemory = made.instance.exports.memory;
+        globalThis.initialBytes = globalThis.wasmMemory.buffer.byteLength;
         return made;
       };
     });
@@ -91,7 +92,8 @@ for (const [id, change, until] of LONG) {
     for (;;) {
       await session.send('HeapProfiler.collectGarbage');
       const { usedSize } = await session.send('Runtime.getHeapUsage');
-      const wasm = await page.evaluate(() => globalThis.wasmMemory.buffer.byteLength);
+      // Exclude the stack and the static data, which grows with every system that is added.
+      const wasm = await page.evaluate(() => globalThis.wasmMemory.buffer.byteLength - globalThis.initialBytes);
       const at = await time(page);
       samples.push({ at, wasm, heap: usedSize });
       if (at >= until || samples.length > 120) break;
@@ -104,7 +106,7 @@ for (const [id, change, until] of LONG) {
     const slope = (what) => (last[what] - half[what]) / minutes / 2 ** 20;
     t.diagnostic(`${(last.at / 60e9).toFixed(1)} min: WebAssembly ${(last.wasm / 2 ** 20).toFixed(1)} MiB, ${slope('wasm').toFixed(2)} MiB more a minute; `
       + `JavaScript ${(last.heap / 2 ** 20).toFixed(1)} MiB, ${slope('heap').toFixed(2)} MiB more a minute`);
-    // The budget of copies, trace and series, and the program itself.
+    // The limit is the budget for snapshots, trace and series, plus an allowance for other allocations.
     // The last sample may be a minute or more past `until`, so subtract the growth since then.
     const wasmAtLimit = last.wasm - slope('wasm') * 2 ** 20 * (last.at - until) / 60e9;
     assert.ok(wasmAtLimit < (64 + 16) * 2 ** 20, `${wasmAtLimit} bytes`);
