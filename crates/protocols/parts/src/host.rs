@@ -138,7 +138,7 @@ pub enum HostTimer<T> {
 }
 
 /// A node of a system with clients.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 #[expect(clippy::large_enum_variant, reason = "a server is usually larger than a client")]
 pub enum Hosted<S> {
     /// A server.
@@ -147,6 +147,22 @@ pub enum Hosted<S> {
     Client(Client),
     /// A client and a part of the system that runs as a library in the client's process, in that order.
     Library(Box<(Client, S)>),
+}
+
+impl<S: Clone> Clone for Hosted<S> {
+    fn clone(&self) -> Self {
+        match self {
+            Self::Server(server) => Self::Server(server.clone()),
+            Self::Client(client) => Self::Client(clone_client(client)),
+            Self::Library(pair) => Self::Library(Box::new((clone_client(&pair.0), pair.1.clone()))),
+        }
+    }
+}
+
+/// A derived `clone` is inline, so every system would compile its own copy, with those of all the fields.
+#[inline(never)]
+fn clone_client(client: &Client) -> Client {
+    client.clone()
 }
 
 /// A node that may contain a server. It lets one watch check both bare servers and [`Hosted`] ones.

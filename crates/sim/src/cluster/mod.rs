@@ -145,10 +145,21 @@ pub trait Simulation {
 pub struct CoreAccess<'a>(pub(crate) &'a mut Core);
 
 /// A simulation of nodes of type `N`. Run it through the [`Simulation`] trait; [`Node`] has an example.
-#[derive(Clone)]
 pub struct Cluster<N: Node> {
     core: Core,
     nodes: Nodes<N>,
+}
+
+impl<N: Node> Clone for Cluster<N> {
+    fn clone(&self) -> Self {
+        Self { core: clone_core(&self.core), nodes: self.nodes.clone() }
+    }
+}
+
+/// A derived `clone` is inline, so every system would compile its own copy, with those of all the fields.
+#[inline(never)]
+fn clone_core(core: &Core) -> Core {
+    core.clone()
 }
 
 impl<N: Node> Cluster<N> {
