@@ -4,19 +4,28 @@
 use std::path::PathBuf;
 use std::{env, fs};
 
-fn main() {
+use netsplit_words::{ENGLISH, exercises, literals};
+
+fn main() -> Result<(), String> {
     let root = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("set by cargo")).join("../..");
     let out_dir = PathBuf::from(env::var("OUT_DIR").expect("set by cargo"));
-    for source in
-        ["crates/protocols", "crates/lab/lessons", netsplit_words::exercises::FOLDER, "static/locales"]
-    {
-        println!("cargo:rerun-if-changed={}", root.join(source).display());
+
+    // Cargo recompiles this crate whenever the script runs, so watch only what it reads. A new system changes the
+    // manifest of `protocols`, and a new source file changes its parent module.
+    // A new `en.ftl` or `stories` folder is noticed with the next change to its system.
+    let mut sources = vec![root.join("crates/protocols/Cargo.toml"), root.join(exercises::FOLDER)];
+    sources.extend(netsplit_words::english_sources(&root)?);
+    sources.extend(literals::sources(&root)?);
+    for source in sources {
+        println!("cargo::rerun-if-changed={}", source.display());
     }
-    let english =
-        netsplit_words::load(&root, netsplit_words::ENGLISH).unwrap_or_else(|error| panic!("{error}"));
-    fs::write(out_dir.join("words.txt"), english.bundle()).expect("OUT_DIR is writable");
-    let literals = netsplit_words::literals::collect(&root).unwrap_or_else(|error| panic!("{error}"));
-    fs::write(out_dir.join("literals.txt"), literals).expect("OUT_DIR is writable");
-    let exercises = netsplit_words::exercises::bundle(&root).unwrap_or_else(|error| panic!("{error}"));
-    fs::write(out_dir.join("exercises.json"), exercises).expect("OUT_DIR is writable");
+
+    for (name, content) in [
+        ("words.txt", netsplit_words::load(&root, ENGLISH)?.bundle()),
+        ("literals.txt", literals::collect(&root)?),
+        ("exercises.json", exercises::bundle(&root)?),
+    ] {
+        fs::write(out_dir.join(name), content).map_err(|error| format!("{name}: {error}"))?;
+    }
+    Ok(())
 }

@@ -43,8 +43,7 @@ const UNTRANSLATED_FIELDS: [&str; 22] = [
 /// translations in `language`.
 pub(crate) fn load(files: &[PathBuf], code: &str, language: &mut Language) -> Result<String, String> {
     let mut documents = BTreeMap::new();
-    let in_folder = |path: &Path, name: &str| path.parent().is_some_and(|folder| folder.ends_with(name));
-    for path in files.iter().filter(|path| in_folder(path, "stories") || in_folder(path, "lessons")) {
+    for path in files.iter().filter(|path| is_document(path)) {
         let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         documents.insert(name, read_json(path)?);
     }
@@ -63,6 +62,11 @@ pub(crate) fn load(files: &[PathBuf], code: &str, language: &mut Language) -> Re
         language.wrong.extend(translations.keys().map(|name| format!("{name}: no such scenario")));
     }
     Ok(documents.iter().map(|(name, document)| format!("{name}\t{document}\n")).collect())
+}
+
+/// Returns whether a file is a scenario of the gallery or a lesson.
+pub(crate) fn is_document(path: &Path) -> bool {
+    path.parent().is_some_and(|folder| folder.ends_with("stories") || folder.ends_with("lessons"))
 }
 
 /// Translates the titles of a design's parts. A title without a translation may be the name of a product.

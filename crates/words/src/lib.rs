@@ -74,21 +74,45 @@ pub fn languages(root: &Path) -> Result<Vec<String>, String> {
 /// # Errors
 /// A file is unreadable or malformed, or two files define the same message differently.
 pub fn load(root: &Path, code: &str) -> Result<Language, String> {
-    let mut files = Vec::new();
-    for folder in ["crates/protocols", "crates/lab/lessons", "static/locales"] {
-        collect_files(&root.join(folder), &mut files)?;
-    }
-    files.sort();
+    let files = data_files(root)?;
     let mut language = Language::default();
     language.messages = messages::load(&files, code, &mut language)?;
     language.gallery = gallery::load(&files, code, &mut language)?;
     Ok(language)
 }
 
+/// Returns the files and folders that English is compiled from, for a build script to watch. Tests, their data and
+/// translations are not among them.
+///
+/// # Errors
+/// A directory cannot be read.
+pub fn english_sources(root: &Path) -> Result<Vec<PathBuf>, String> {
+    let mut sources = vec![root.join("static/locales").join(ENGLISH)];
+    for file in data_files(root)? {
+        if gallery::is_document(&file) {
+            // Watching the folder also catches a new document.
+            sources.extend(file.parent().map(Path::to_owned));
+        } else if file.ends_with("en.ftl") || file.ends_with("former.ftl") {
+            sources.push(file);
+        }
+    }
+    sources.dedup();
+    Ok(sources)
+}
+
+/// Returns the sorted paths of all files that may hold text.
+fn data_files(root: &Path) -> Result<Vec<PathBuf>, String> {
+    let mut files = Vec::new();
+    for folder in ["crates/protocols", "crates/lab/lessons", "static/locales"] {
+        collect_files(&root.join(folder), &mut files)?;
+    }
+    files.sort();
+    Ok(files)
+}
+
 /// Recursively adds the files in `folder` to `files`, except Rust sources and files without an extension.
 fn collect_files(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
-    let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-    for path in entries.filter_map(|entry| Some(entry.ok()?.path())) {
+    for path in list_dir(folder)? {
         if path.is_dir() {
             collect_files(&path, files)?;
         } else if path.extension().is_some_and(|extension| extension != "rs") {
@@ -96,6 +120,11 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> 
         }
     }
     Ok(())
+}
+
+fn list_dir(folder: &Path) -> Result<Vec<PathBuf>, String> {
+    let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+    Ok(entries.filter_map(|entry| Some(entry.ok()?.path())).collect())
 }
 
 /// Returns whether `path` is `<code>.<extension>`, or a file with that extension in `locales/<code>`.

@@ -5,10 +5,9 @@
 //! condition refers to something that a system never displays.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::read;
+use crate::{list_dir, read};
 
 pub use crate::compat::literals::*;
 
@@ -51,6 +50,16 @@ pub fn collect(root: &Path) -> Result<String, String> {
     Ok(output)
 }
 
+/// Returns the files that [`collect`] reads, for a build script to watch.
+///
+/// # Errors
+/// A directory cannot be read.
+pub fn sources(root: &Path) -> Result<Vec<PathBuf>, String> {
+    let source = root.join("crates/protocols");
+    Ok([rust_files(&source.join("parts/src"), &["tests"])?, rust_files(&source.join("systems"), &["tests"])?]
+        .concat())
+}
+
 /// Returns the source code of each module in a directory, keyed by name, without the submodules in `skipped`.
 fn read_modules(folder: &Path, skipped: &[&str]) -> Result<BTreeMap<String, String>, String> {
     let mut modules = BTreeMap::new();
@@ -66,26 +75,27 @@ fn read_modules(folder: &Path, skipped: &[&str]) -> Result<BTreeMap<String, Stri
 
 /// Concatenates the Rust code in a file or directory, without comment lines and inline test modules.
 fn read_code(path: &Path, skipped: &[&str]) -> Result<String, String> {
-    if path.file_stem().is_some_and(|name| skipped.iter().any(|skip| name == *skip)) {
-        Ok(String::new())
-    } else if path.is_dir() {
-        list_dir(path)?.iter().map(|path| read_code(path, skipped)).collect()
-    } else if path.extension().is_some_and(|extension| extension == "rs") {
-        let text = read(path)?;
-        let lines = text.lines().take_while(|line| *line != "mod tests {");
-        Ok(lines
-            .map(str::trim)
-            .filter(|line| !line.starts_with("//"))
-            .flat_map(|line| [line, "\n"])
-            .collect())
-    } else {
-        Ok(String::new())
+    let mut code = String::new();
+    for file in rust_files(path, skipped)? {
+        let text = read(&file)?;
+        let lines = text.lines().take_while(|line| *line != "mod tests {").map(str::trim);
+        code.extend(lines.filter(|line| !line.starts_with("//")).flat_map(|line| [line, "\n"]));
     }
+    Ok(code)
 }
 
-fn list_dir(folder: &Path) -> Result<Vec<PathBuf>, String> {
-    let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-    Ok(entries.filter_map(|entry| Some(entry.ok()?.path())).collect())
+/// Lists the Rust files at or below `path`, without the modules in `skipped`.
+fn rust_files(path: &Path, skipped: &[&str]) -> Result<Vec<PathBuf>, String> {
+    if path.file_stem().is_some_and(|name| skipped.iter().any(|skip| name == *skip)) {
+        Ok(Vec::new())
+    } else if path.is_dir() {
+        let files: Result<Vec<_>, _> = list_dir(path)?.iter().map(|path| rust_files(path, skipped)).collect();
+        Ok(files?.concat())
+    } else if path.extension().is_some_and(|extension| extension == "rs") {
+        Ok(vec![path.to_owned()])
+    } else {
+        Ok(Vec::new())
+    }
 }
 
 /// Adds the single-line string literals in `code` to `literals`.
