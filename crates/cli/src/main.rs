@@ -73,7 +73,7 @@ enum Command {
     CheckHistory(check_history::CheckHistoryArgs),
     /// Apply a product's hash function or a placement scheme to keys, and print one number per key.
     Hash(hash::HashArgs),
-    /// Draw the gallery's thumbnails. The web app's build uses this.
+    /// Draw the gallery's thumbnails as one SVG file.
     #[command(hide = true)]
     Cards,
     /// Convert a scenario to a link, or a link to a scenario.

@@ -19,6 +19,7 @@ mod query;
 pub mod route;
 mod search;
 pub mod terms;
+mod thumbnail;
 mod tooltip;
 
 use yew::prelude::*;

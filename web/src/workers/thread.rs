@@ -35,7 +35,8 @@ pub fn serve() {
         language::install_locale(locale);
     }
     interpreter::install_in_worker();
-    let setup = global("netsplitRunner").unwrap_or_default();
+    // The build starts the program without a runner, to draw the gallery's thumbnails.
+    let Some(setup) = global("netsplitRunner") else { return };
     systems::load_all(&required_parts(&setup.clone()), move |is_loaded| {
         let Some(mut runner) = is_loaded.then(|| new_runner(&setup)).flatten() else { return send(FAILED) };
         let on_message: Closure<dyn FnMut(MessageEvent)> = Closure::new(move |event: MessageEvent| {

@@ -1,9 +1,8 @@
-//! `netsplit cards`: draws a thumbnail of every gallery scenario and lesson. The web app's build runs this command.
+//! `netsplit cards`: draws a thumbnail of every gallery scenario and lesson.
 
 use netsplit_lab::gallery;
 use netsplit_lab::gallery::lessons;
-use netsplit_lab::present::export::card::{HEIGHT, WIDTH, thumbnail};
-use netsplit_lab::teach::story::representative_still;
+use netsplit_lab::teach::story::thumbnail_symbol;
 use rayon::prelude::*;
 
 use crate::{Failure, input, output};
@@ -17,8 +16,5 @@ pub(crate) fn run() -> Result<(), Failure> {
 
 fn draw_symbol(id: &str) -> Result<String, Failure> {
     let scenario = input::load_from_gallery(id)?;
-    let still =
-        representative_still(&scenario).map_err(|problems| Failure::invalid_scenario(id, &problems))?;
-    let thumbnail = thumbnail(&still.snapshot, &still.messages);
-    Ok(format!("<symbol id=\"{id}\" viewBox=\"0 0 {WIDTH} {HEIGHT}\">{thumbnail}</symbol>\n"))
+    thumbnail_symbol(id, &scenario).map_err(|problems| Failure::invalid_scenario(id, &problems))
 }

@@ -31,7 +31,7 @@ use planner::{FoundMoment, PlanInput};
 pub use moments::MomentTime;
 pub use planner::opening_time;
 pub use playback::{PlaybackPlan, Segment};
-pub use stills::{STAGE_SIZES, Still, representative_still, stills};
+pub use stills::{STAGE_SIZES, Still, representative_still, stills, thumbnail_symbol};
 
 /// The lower limit on [`typical_message_delay`] (ns). Playback speeds are proportional to that delay.
 const MIN_MESSAGE_DELAY: u64 = 10_000;
