@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
+import { slowTest } from './slow.mjs';
 import { clickNode, ready, skip, suite } from './support.mjs';
 
 const site = suite();
@@ -248,8 +249,9 @@ test('the nodes of both runs have buttons: one that is picked in either is picke
   assert.equal(await of(page, 0, 'n7').count(), 0);
   const names = await page.locator('.half').nth(1).locator('.nodes button').evaluateAll((all) => all.map((node) => node.ariaLabel));
   assert.ok(names.every((name) => name.endsWith(', run B')));
-  // They lie over their pictures.
-  const over = await page.locator('.half').nth(1).evaluate((half) => {
+  // They lie over their pictures, from the frame that draws the new nodes.
+  await page.waitForFunction(() => {
+    const half = document.querySelector('.half+.half');
     const stage = half.querySelector('canvas').getBoundingClientRect();
     const boxes = [...half.querySelectorAll('.nodes button')].map((node) => node.getBoundingClientRect());
     const places = new Set(boxes.map((box) => `${Math.round(box.x)} ${Math.round(box.y)}`));
@@ -257,7 +259,6 @@ test('the nodes of both runs have buttons: one that is picked in either is picke
     const inside = (box) => Math.min(box.x - stage.x, stage.right - box.right, box.y - stage.y, stage.bottom - box.bottom) > -8;
     return places.size === boxes.length && boxes.every((box) => inside(box) && box.width > 10);
   });
-  assert.ok(over);
   const picked = (name) => page.waitForFunction((name) => {
     const on = [...document.querySelectorAll('.nodes [aria-pressed=true]')].map((node) => node.dataset.name);
     return on.length === 2 && on.every((one) => one === name);
@@ -333,7 +334,7 @@ test('what the second run violates is marked on the time line, stops the playbac
   errors.none();
 });
 
-test('at the size of a tablet no tool lies over a node of two runs, and bars have room', async () => {
+slowTest('at the size of a tablet no tool lies over a node of two runs, and bars have room', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', { viewport: { width: 1024, height: 768 } });
   await page.keyboard.press('m');
   await two(page);
@@ -358,7 +359,7 @@ test('at the size of a tablet no tool lies over a node of two runs, and bars hav
   errors.none();
 });
 
-test('at the size of a phone a run is forked and compared by finger', async () => {
+slowTest('at the size of a phone a run is forked and compared by finger', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', PHONE);
   const nav = page.getByRole('navigation', { name: 'Panels' });
   await nav.getByRole('button', { name: 'Metrics' }).tap();

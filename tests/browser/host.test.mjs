@@ -26,6 +26,7 @@ const HEARS = `<script>
   });</script>`;
 
 before(async () => {
+  await site.started();
   host = await startServer();
   const { url } = site.server;
   const frame = (query, size, rest = 'sandbox="allow-scripts"') => `<iframe ${rest} src="${url}${query}" ${size}></iframe>`;

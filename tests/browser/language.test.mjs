@@ -3,11 +3,13 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { slowTest } from './slow.mjs';
 import { framed, startServer, suite } from './support.mjs';
 
 const site = suite();
 let host;
 before(async () => {
+  await site.started();
   host = await startServer();
   host.extra['/element'] = `<!doctype html><meta charset="utf-8"><title>Eine Lektion</title>
     <script type="module" src="${site.server.url}embed.js"></script>
@@ -59,8 +61,10 @@ test('by hand it changes, is kept, and the run stays where it is', async () => {
   const { page, errors } = await site.open(`?${RUN}`, { serviceWorker: true });
   const heading = page.getByRole('heading', { level: 1 }).first();
   const english = await heading.textContent();
+  const [, opening] = await stands(page);
   await page.getByRole('slider', { name: 'Timeline' }).press('ArrowRight');
-  await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) > 0);
+  // The seek happens in a later frame, and the hash changes when it is complete.
+  await page.locator(`[data-hash]:not([data-hash="${opening}"])`).waitFor();
   const before = await stands(page);
   await Promise.all([page.waitForEvent('load'), choice(page).selectOption({ label: 'Deutsch' })]);
   await page.locator('[data-hash]').waitFor();
@@ -129,7 +133,7 @@ test('an embed has the language of its element', async () => {
   errors.none();
 });
 
-test('the run is the same in every language', async () => {
+slowTest('the run is the same in every language', async () => {
   const hashes = new Set();
   for (const code of ['en', 'de', 'es']) {
     const { page } = await site.open(`?${RUN}&lang=${code}`);

@@ -4,12 +4,14 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
+import { slowTest } from './slow.mjs';
 import { BASE, gallery, ready, startServer, suite } from './support.mjs';
 
 const site = suite();
 let host;
 
 before(async () => {
+  await site.started();
   host = await startServer({ '/lesson': '' });
   host.extra['/lesson'] = `<!doctype html><title>Lesson</title>
     <iframe sandbox="allow-scripts" src="${site.server.url}?embed=1&scenario=one-more-shard" width="720" height="420"></iframe>`;
@@ -83,7 +85,7 @@ test('a board that the first system does not use is fetched with the system that
   errors.none();
 });
 
-test('no algorithm needs a part that was not brought', async (t) => {
+slowTest('no algorithm needs a part that was not brought', async (t) => {
   const { page, errors } = await site.page();
   const known = new Map(gallery().filter(({ system }) => system).map(({ id, system }) => [system.algorithm, id]));
   assert.ok(known.size >= 12, `${known.size} algorithms`);

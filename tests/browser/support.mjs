@@ -201,7 +201,7 @@ export function suite(extra = {}, { serviceWorker: offline = false, traps = fals
   const contexts = [];
   const own = traps || !shared;
   let rig;
-  before(async () => {
+  const start = async () => {
     if (!own && !shared.rig?.browser.isConnected()) {
       await shared.rig?.close();
       shared.rig = await startRig();
@@ -209,7 +209,11 @@ export function suite(extra = {}, { serviceWorker: offline = false, traps = fals
     rig = own ? await startRig({ traps }) : shared.rig;
     site.server = rig.server;
     Object.assign(site.server.extra, extra);
-  });
+  };
+  let starting;
+  /** Resolves once `site.server` is set. A file's own `before` hook must wait for it: outside a lane, hooks run concurrently. */
+  site.started = () => (starting ??= start());
+  before(site.started);
   afterEach(async () => {
     await Promise.all([rig.kept.close(), ...contexts.splice(0).map((context) => context.close())]);
   });

@@ -4,20 +4,31 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { axe } from './axe.mjs';
-import { shot, suite } from './support.mjs';
+import { drawn, shot, suite } from './support.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
-const RAFT = '?scenario=minority-leader';
+const RAFT = '?scenario=minority-leader&autoplay=0';
 const GLOSSARY = JSON.parse(readFileSync(new URL('../../static/glossary.json', import.meta.url), 'utf8'));
 
 const definition = (id) => GLOSSARY.find((term) => term.id === id).text;
 const said = (page) => page.locator('.explained');
 const gone = (page) => said(page).waitFor({ state: 'detached' });
 
+/** Opens a paused run at a moment when the legend has this term. During playback, the legend's entries come and go. */
+async function openWithTerm(term, options) {
+  const { page, errors } = await site.open(RAFT, options);
+  const word = page.locator(`.legend [data-term=${term}]`);
+  for (let steps = 0; await word.count() === 0; steps += 1) {
+    assert.ok(steps < 200, `the legend never lists ${term}`);
+    await page.keyboard.press('ArrowRight');
+    await drawn(page);
+  }
+  return { page, errors, word };
+}
+
 test('under a pointer: it stays while the pointer is on it, and Escape takes it away alone', async () => {
-  const { page, errors } = await site.open(RAFT);
-  const word = page.locator('.legend [data-term=heartbeat]');
+  const { page, errors, word } = await openWithTerm('heartbeat');
   await word.hover();
   await said(page).getByText(definition('heartbeat')).waitFor();
   await page.locator('.legend [data-term=heartbeat][aria-describedby=explained]').waitFor();
@@ -39,8 +50,7 @@ test('under a pointer: it stays while the pointer is on it, and Escape takes it 
 });
 
 test('with the focus it is said as well, and Enter leads into the glossary', async () => {
-  const { page, errors } = await site.open(RAFT);
-  const word = page.locator('.legend [data-term=append-entries]');
+  const { page, errors, word } = await openWithTerm('append-entries');
   await word.focus();
   await said(page).getByText(definition('append-entries')).waitFor();
   assert.equal(await page.locator('#explained').textContent(), definition('append-entries'));
@@ -53,8 +63,7 @@ test('with the focus it is said as well, and Enter leads into the glossary', asy
 });
 
 test('the first touch explains, the second one leads on', async () => {
-  const { page, errors } = await site.open(RAFT, PHONE);
-  const word = page.locator('.legend [data-term=heartbeat]');
+  const { page, errors, word } = await openWithTerm('heartbeat', PHONE);
   await word.tap();
   await said(page).getByText(definition('heartbeat')).waitFor();
   const box = await said(page).boundingBox();
