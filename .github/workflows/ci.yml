@@ -18,11 +18,27 @@ concurrency:
 
 jobs:
   test:
+    name: test ${{ matrix.flags }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The groups of `cargo xtask test --all`, and the browser tests on the default check's unoptimized page.
+        flags:
+          - --all --only lints
+          - --all --only native
+          - --all --only browser
+          - --all --only wasmtime
+          - --all --only extras
+          - --all --only trunk
+          - --only browser
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 60
     permissions:
       contents: read
       pages: read
+    env:
+      # The job that has tested the optimized page also prepares it for publishing.
+      PUBLISH: ${{ matrix.flags == '--all --only browser' && github.ref == 'refs/heads/main' && github.event_name == 'push' }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -34,28 +50,32 @@ jobs:
           rustup default "$RUST_VERSION"
       - uses: Swatinem/rust-cache@v2
         with:
+          key: job-${{ strategy.job-index }}
           cache-on-failure: true
-      # The test run checks the Trunk build only where Trunk is installed: here it is.
-      - uses: taiki-e/install-action@v2
+      - if: endsWith(matrix.flags, 'trunk')
+        uses: taiki-e/install-action@v2
         with:
           tool: trunk@0.21.14
-      - run: cargo xtask test
-      - name: What the browser tests saw
+      # Without root, the check cannot install WebKit itself, and would skip it.
+      - if: matrix.flags == '--all --only browser'
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb
+      - run: cargo xtask test ${{ matrix.flags }}
+      - name: Screenshots from the browser tests
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: shots
+          name: shots-${{ strategy.job-index }}
           path: tests/browser/shots
           if-no-files-found: ignore
-      - if: github.ref == 'refs/heads/main' && github.event_name == 'push'
+      - if: env.PUBLISH == 'true'
         id: pages
         uses: actions/configure-pages@v5
       # Previews of links need the address at which the page will be.
-      - if: github.ref == 'refs/heads/main' && github.event_name == 'push'
+      - if: env.PUBLISH == 'true'
         run: cargo xtask build --api --url "$ADDRESS"
         env:
           ADDRESS: ${{ steps.pages.outputs.base_url }}
-      - if: github.ref == 'refs/heads/main' && github.event_name == 'push'
+      - if: env.PUBLISH == 'true'
         uses: actions/upload-pages-artifact@v3
         with:
           path: dist

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
 import { painted } from './sparing.mjs';
+import { firstOrAll, slowTest } from './slow.mjs';
 import { ready, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -56,7 +57,7 @@ test('the audit finds words that can hardly be read', async () => {
   assert.deepEqual((await axe(page, { within: ['h1'] })).map(({ id }) => id), ['color-contrast']);
 });
 
-for (const theme of ['dark', 'light']) {
+for (const theme of firstOrAll(['dark', 'light'])) {
   test(`axe finds nothing: the whole page, ${theme}`, async () => {
     const { page, errors } = await site.open(`${RAFT}&theme=${theme}`);
     await page.waitForTimeout(500);
@@ -85,7 +86,7 @@ for (const theme of ['dark', 'light']) {
     errors.none();
   });
 
-  test(`axe finds nothing: every pattern, first visit, embed and phone, ${theme}`, async () => {
+  slowTest(`axe finds nothing: every pattern, first visit, embed and phone, ${theme}`, async () => {
     const colorScheme = theme;
     const visitor = await site.open('', { first: true, colorScheme });
     await visitor.page.getByRole('button', { name: 'Slow b4 down' }).waitFor();
@@ -129,7 +130,7 @@ test('axe finds what is wrong, also in a page that it has seen before', async ()
   assert.deepEqual((await axe(page, { within: ['.time'] })).map(({ id }) => id), ['button-name']);
 });
 
-test('nothing is cut off at 320 px, at 200 % and in an embed as small as they come', async () => {
+slowTest('nothing is cut off at 320 px, at 200 % and in an embed as small as they come', async () => {
   for (const [width, height, where] of [[320, 640, RAFT], [320, 640, ''], [720, 450, RAFT], [720, 450, ''],
     [844, 390, RAFT], [480, 320, '?embed=1&scenario=minority-leader'], [320, 240, '?embed=1&scenario=slow-backend']]) {
     const { page, errors } = await site.open(where, { viewport: { width, height }, deviceScaleFactor: 2, first: where === '' });
@@ -184,7 +185,7 @@ test('with reduced motion it goes event by event, at most four a second', async 
   errors.none();
 });
 
-test('nothing jolts while it loads, the policy holds, and then the network is left alone', async () => {
+slowTest('nothing jolts while it loads, the policy holds, and then the network is left alone', async () => {
   for (const options of [{}, { first: true }, PHONE]) {
     const { page, errors } = await site.page(options);
     await page.addInitScript(() => {

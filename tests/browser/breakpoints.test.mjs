@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { firstOrAll } from './slow.mjs';
 import { ready, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -157,7 +158,7 @@ test('with reduced motion as well, and on a phone', async () => {
   errors.none();
 });
 
-for (const by of ['pointer', 'keys']) {
+for (const by of firstOrAll(['pointer', 'keys'])) {
   test(`the inspector says what the last event changed, with the value before (${by})`, async () => {
     const { page, errors } = await site.open(RAFT);
     // n1 is cut off with n2 and its successor is elected: somebody becomes a candidate.

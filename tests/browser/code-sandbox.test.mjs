@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { CLI, DIST, SOAK, framed, ready, suite } from './support.mjs';
 
 // One of the soak test's programs overflows QuickJS's own stack, which is an out-of-bounds access.
@@ -120,7 +121,7 @@ test('the interpreter is downloaded only for code, and then works offline', asyn
   errors.none();
 });
 
-test('a run that is saved as one file includes the interpreter', async (t) => {
+slowTest('a run that is saved as one file includes the interpreter', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-code-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const { page, errors } = await open(SCENARIO);

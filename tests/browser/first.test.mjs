@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
+import { slowTest } from './slow.mjs';
 import { drawn, ready, shot, skip, suite } from './support.mjs';
 
 const site = suite();
@@ -151,7 +152,7 @@ test('by keys alone: another pattern, its button, the workbench', async () => {
   errors.none();
 });
 
-test('on a phone all of it is in sight and large enough', async () => {
+slowTest('on a phone all of it is in sight and large enough', async () => {
   const { page, errors } = await site.open('', { first: true, ...PHONE });
   for (const [tab, title, button, where] of SCREENS) {
     await page.getByRole('tab', { name: tab }).tap();
@@ -244,7 +245,7 @@ test('the stage is drawn when the first picture goes', async () => {
   errors.none(/willReadFrequently/);
 });
 
-test('who opens something else never sees the first picture', async () => {
+slowTest('who opens something else never sees the first picture', async () => {
   for (const [where, first] of [['?scenario=minority-leader', true], ['#gallery', true], ['?embed=1', true], ['', false]]) {
     const { page } = await site.page({ first });
     await page.route(/_bg\.wasm/, () => {});

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { firstOrAll } from './slow.mjs';
 import { gallery, suite } from './support.mjs';
 
 const site = suite();
@@ -34,7 +35,7 @@ const untitled = (page, titles) => page.evaluate((titles) => {
   return cut;
 }, titles);
 
-for (const lang of ['en', 'de', 'es']) {
+for (const lang of firstOrAll(['de', 'en', 'es'])) {
   test(`every title has room in ${lang}`, async () => {
     const titles = gallery(lang).map((scenario) => scenario.title);
     const { page, errors } = await site.open(`?scenario=minority-leader&autoplay=0&lang=${lang}`, { ...DESKTOP, story: true });
@@ -51,7 +52,7 @@ for (const lang of ['en', 'de', 'es']) {
 }
 
 for (const lang of ['de', 'es']) {
-  for (const [name, options] of [['desktop', DESKTOP], ['laptop', LAPTOP], ['phone', PHONE]]) {
+  for (const [name, options] of firstOrAll([['desktop', DESKTOP], ['laptop', LAPTOP], ['phone', PHONE]])) {
     test(`tools, verdict and the dialog that hands a run on have room in ${lang}: ${name}`, async () => {
       const { page, errors } = await site.open(`?scenario=minority-leader&autoplay=0&lang=${lang}`, options);
       await page.locator('.verdict b').first().waitFor();

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
+import { firstOrAll } from './slow.mjs';
 import { ready, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -114,7 +115,7 @@ test('by keys alone: find, walk, open', async () => {
   errors.none();
 });
 
-for (const [name, options] of [['dark', { colorScheme: 'dark' }], ['light', { colorScheme: 'light' }], ['phone', PHONE]]) {
+for (const [name, options] of firstOrAll([['dark', { colorScheme: 'dark' }], ['light', { colorScheme: 'light' }], ['phone', PHONE]])) {
   test(`axe finds nothing, and all of it fits: ${name}`, async () => {
     const { page, errors } = await site.open('#gallery', options);
     await page.locator('.scene .pic').first().waitFor();

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { firstOrAll, slowTest } from './slow.mjs';
 import { shot, skip, suite } from './support.mjs';
 
 const site = suite();
@@ -45,7 +46,7 @@ const playhead = (page) => page.evaluate(() => {
   return inked.length && left + (inked[0] + inked.at(-1) + 1) / 2 * width / canvas.width;
 });
 
-for (const [name, options, inside] of [['desktop', {}, '.side'], ['laptop', LAPTOP, '.side'], ['phone', PHONE, '.main']]) {
+for (const [name, options, inside] of firstOrAll([['desktop', {}, '.side'], ['laptop', LAPTOP, '.side'], ['phone', PHONE, '.main']])) {
   test(`what a scenario is about covers nothing of it: ${name}`, async () => {
     const { page, errors } = await site.open('?scenario=ring-worst-order&autoplay=0', options);
     const notes = page.getByRole('note', { name: 'Notes' });
@@ -69,7 +70,7 @@ for (const [name, options, inside] of [['desktop', {}, '.side'], ['laptop', LAPT
   });
 }
 
-test('two who believe in themselves are named, and the playhead crosses no words beside the marks', async () => {
+slowTest('two who believe in themselves are named, and the playhead crosses no words beside the marks', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   await to(page, 60);
   await page.locator('.line-area').getByText('n1, term 1 and n4, term 2', { exact: true }).waitFor();
@@ -113,7 +114,7 @@ test('of a lane with hundreds of bands none is missing, and of those together no
   errors.none();
 });
 
-for (const [name, options] of [['desktop', {}], ['laptop', LAPTOP]]) {
+for (const [name, options] of firstOrAll([['desktop', {}], ['laptop', LAPTOP]])) {
   test(`no title of the verdict is cut: ${name}`, async () => {
     for (const [id, tenths] of [['bully-partition', 70], ['late-client-none', 180], ['minority-leader', 90]]) {
       const { page, errors } = await site.open(`?scenario=${id}&autoplay=0`, options);

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
+import { slowTest } from './slow.mjs';
 import { clickNode, CLI, drawn, ready, story, suite } from './support.mjs';
 
 const site = suite({}, { serviceWorker: true });
@@ -59,7 +60,7 @@ const crash = async (page, name) => {
 };
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 
-test('a run is kept past the gallery, and from a first visit on', async () => {
+slowTest('a run is kept past the gallery, and from a first visit on', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   const before = await faults(page);
   await crash(page, 'n3');
@@ -110,7 +111,7 @@ test('Back leads to the run before, whichever way the next one was opened, and t
   visitor.errors.none();
 });
 
-test('a story stays a story after a reload, and an embed keeps its run where a word is clicked', async () => {
+slowTest('a story stays a story after a reload, and an embed keeps its run where a word is clicked', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash', { story: true });
   await page.locator('.narration').waitFor();
   await page.reload();

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { linkTo } from './links.mjs';
+import { firstOrAll } from './slow.mjs';
 import { SOAK, gallery, suite } from './support.mjs';
 
 const site = suite();
@@ -33,7 +34,7 @@ const longestSteps = (cases) => new Set([
 const hiddenHeight = (page) => page.locator('.rail > .scroll').evaluate((panel) =>
   Math.max(0, panel.scrollHeight - panel.clientHeight - Number.parseFloat(getComputedStyle(panel).paddingBottom)));
 
-for (const { name: size, query, ...options } of SIZES) {
+for (const { name: size, query, ...options } of firstOrAll(SIZES)) {
   test(`the question and the feedback fit on ${size}`, async () => {
     const problems = [];
     for (const lang of ['en', 'de', 'es']) {

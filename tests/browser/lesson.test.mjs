@@ -5,6 +5,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 import { axe } from './axe.mjs';
+import { firstOrAll, slowTest } from './slow.mjs';
 import { clickNode, drawn, SOAK, framed, ready, shot, skip, suite } from './support.mjs';
 
 const site = suite({ '/host': '' });
@@ -177,7 +178,7 @@ const play = async (lesson, keys) => {
 
 // A native test solves every lesson. These use each kind of control: questions, settings, and tools for nodes, links,
 // partitions and traffic.
-const SAMPLE = ['challenge-last-ticket', 'challenge-three-copies', 'lesson-last-writer', 'lesson-latency', 'lesson-on-call'];
+const SAMPLE = firstOrAll(['lesson-last-writer', 'challenge-last-ticket', 'challenge-three-copies', 'lesson-latency', 'lesson-on-call']);
 
 // Both hands at the same time: most of it is waiting for the page.
 for (const lesson of LESSONS.filter(({ id }) => SOAK || SAMPLE.includes(id))) {
@@ -249,7 +250,7 @@ test('a phone has the setting of a step in its card', async () => {
   errors.none();
 });
 
-test('on a phone, a lesson with panels offers its tabs, and the next step starts uncovered', async () => {
+slowTest('on a phone, a lesson with panels offers its tabs, and the next step starts uncovered', async () => {
   const { page, errors, panel, step } = await after('lesson-what-happened', 3, PHONE);
   const press = hand(page, false);
   assert.equal((await panel.boundingBox()).width, PHONE.viewport.width);
@@ -266,7 +267,7 @@ test('on a phone, a lesson with panels offers its tabs, and the next step starts
   errors.none();
 });
 
-test('on a phone, a partition is made by tapping its nodes and Apply', async () => {
+slowTest('on a phone, a partition is made by tapping its nodes and Apply', async () => {
   const { page, errors } = await site.open('?scenario=challenge-two-leaders', PHONE);
   await does(page, false, LESSONS.find(({ id }) => id === 'challenge-two-leaders').lesson.steps[0].goal.solution.faults[0]);
   await page.locator('.play').tap();

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { slowTest } from './slow.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
@@ -45,7 +46,7 @@ test('the right button offers what fits a node, and a link, and it happens', asy
   errors.none();
 });
 
-test('a message on its way is dropped by its menu', async () => {
+slowTest('a message on its way is dropped by its menu', async () => {
   const { page, errors } = await site.open(AT_REST);
   // Until an acknowledgement is on its way: by then the next messages are, too.
   const under = page.locator('.legend').getByText('Ack', { exact: true });

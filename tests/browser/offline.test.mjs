@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
+import { slowTest } from './slow.mjs';
 import { DIST, fileChooser, gallery, listen, ready, startServer, suite } from './support.mjs';
 
 const site = suite({}, { serviceWorker: true });
@@ -91,7 +92,7 @@ async function switchLanguage(page, code) {
 
 const titleIn = (lang, id) => gallery(lang).find((entry) => entry.id === id).title;
 
-test('after a first visit in English, every language works offline, with its glossary and lessons', async () => {
+slowTest('after a first visit in English, every language works offline, with its glossary and lessons', async () => {
   const { page, context, errors } = await site.page();
   await page.goto(`${host.url}?scenario=lesson-leader-crashes`);
   await ready(page);
@@ -178,7 +179,7 @@ async function saveAndOpen(query) {
   return { saved, errors, bytes: (await stat(file)).size };
 }
 
-test('a saved file has every language, but only the systems of its run', async () => {
+slowTest('a saved file has every language, but only the systems of its run', async () => {
   const id = 'kafka-three-copies';
   const { saved, errors, bytes } = await saveAndOpen(`?scenario=${id}&autoplay=0`);
   assert.equal(await saved.locator('a[href="#gallery"]:visible').count(), 0);
@@ -203,7 +204,7 @@ test('a saved file has every language, but only the systems of its run', async (
   await saved.locator('.toast', { hasText: 'gespeicherte Seite' }).waitFor();
 });
 
-test('a saved lesson opens as a lesson', async () => {
+slowTest('a saved lesson opens as a lesson', async () => {
   const { saved, errors } = await saveAndOpen('?scenario=lesson-leader-crashes');
   await saved.locator('.app.taught').waitFor();
   await switchLanguage(saved, 'es');

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { fileChooser, gallery, ready, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -49,7 +50,7 @@ test('a dropped file opens from the first screen, the workbench, the gallery and
   }
 });
 
-test('the picker opens by keyboard and on a phone, and Back returns to the previous run', async () => {
+slowTest('the picker opens by keyboard and on a phone, and Back returns to the previous run', async () => {
   const { page, errors } = await site.open(RUN);
   const previousTitle = await page.locator('.top h1').textContent();
   await pick(page, 'a.json', json('First'), () => page.keyboard.press('Control+o'));
@@ -101,7 +102,7 @@ test('a lesson file opens as a lesson', async () => {
   errors.none();
 });
 
-test('an error names the file and the cause, and keeps the open lesson', async () => {
+slowTest('an error names the file and the cause, and keeps the open lesson', async () => {
   const { page, errors } = await site.open('?scenario=lesson-leader-crashes');
   const [hash, url] = [await traceHash(page), page.url()];
   const dialog = page.getByRole('alertdialog');

@@ -7,6 +7,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { slowTest } from './slow.mjs';
 import { CLI, DIST } from './support.mjs';
 
 let folder;
@@ -111,7 +112,7 @@ test('bad options throw an Error that names the cause', () => {
   cases.forEach(([, , cause], index) => assert.match(messages[index], cause));
 });
 
-test('its declarations pass the strict type checker, without a browser\'s types and with them', () => {
+slowTest('its declarations pass the strict type checker, without a browser\'s types and with them', () => {
   const tsc = createRequire(import.meta.url).resolve('typescript/bin/tsc');
   writeFileSync(join(folder, 'lab.ts'), `import { Lab, find, shrink, type Scenario } from 'netsplit';
     const scenario: Scenario = { version: 1, system: { pattern: 'leader_election', algorithm: 'raft' } };

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { firstOrAll, slowTest } from './slow.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
@@ -22,7 +23,7 @@ const clear = async (page, what) => {
 
 const SIZES = [[1024, 576], [1280, 720], [1440, 900], [700, 600], [390, 844]];
 
-for (const [width, height] of SIZES) {
+for (const [width, height] of firstOrAll(SIZES)) {
   test(`nothing lies over a node at ${width} × ${height}`, async () => {
     const { page, errors } = await site.open('?scenario=minority-leader', { viewport: { width, height } });
     await page.waitForTimeout(800);
@@ -53,7 +54,7 @@ test('the legend has the kinds of message that are on the stage', async () => {
   errors.none();
 });
 
-test('two stages side by side have room for their names', async () => {
+slowTest('two stages side by side have room for their names', async () => {
   for (const [width, height] of SIZES.slice(0, 3)) {
     const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0', { viewport: { width, height } });
     await page.keyboard.press('m');

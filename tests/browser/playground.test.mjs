@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import test from 'node:test';
 import { promisify } from 'node:util';
+import { slowTest } from './slow.mjs';
 import { CLI, SOAK, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -337,7 +338,7 @@ test('the address follows what is shared, and Back leads back', async () => {
   errors.none();
 });
 
-test('each way in which a link can be bad is told apart', async () => {
+slowTest('each way in which a link can be bad is told apart', async () => {
   const { page } = await site.open();
   await pause(page);
   const { link } = await shared(page);
@@ -391,7 +392,7 @@ test('a scenario that cannot run names each fault with its path', async () => {
 });
 
 // How long their pictures take is for `cargo xtask frames` to say.
-test('200 nodes with 2,000 messages in flight play', async () => {
+slowTest('200 nodes with 2,000 messages in flight play', async () => {
   const { page, errors } = await site.open(await scenarioLink({
     version: 1,
     title: 'A crowd',
@@ -411,7 +412,7 @@ test('200 nodes with 2,000 messages in flight play', async () => {
   errors.none();
 });
 
-test('10,000 backends: every one is reached by the arrows, and the picture goes on', async () => {
+slowTest('10,000 backends: every one is reached by the arrows, and the picture goes on', async () => {
   const { page, errors } = await site.open(await scenarioLink({
     version: 1,
     title: 'Ten thousand',

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { firstOrAll } from './slow.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
@@ -33,7 +34,7 @@ const smallest = (page) => page.evaluate(async () => {
   return { least: all.reduce((a, b) => (b.size < a.size ? b : a)), count: all.length, scale: window.written[0]?.scale };
 });
 
-for (const theme of ['dark', 'light']) {
+for (const theme of firstOrAll(['dark', 'light'])) {
   test(`by the button: nothing below 24 px with the board folded away; Escape ends it (${theme})`, async () => {
     const { page, errors } = await site.page({ ...PROJECTOR, colorScheme: theme });
     await measure(page);

@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { QUIZ, QUIZ_FILE, answer, completeSteps, primaryButton, reachGoal, stepIsOpen, totals } from './quiz.mjs';
+import { slowTest } from './slow.mjs';
 import { CLI, ready, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -92,7 +93,7 @@ test('a solved challenge shows its faults and time, and leads to the next lesson
   errors.none();
 });
 
-test('progress that was saved under a title is kept, and lessons with the same title do not share it', async () => {
+slowTest('progress that was saved under a title is kept, and lessons with the same title do not share it', async () => {
   const { page, errors } = await site.open();
   await page.evaluate(() => localStorage.setItem('netsplit-lessons', 'einleaderstrztab 5\nfivequestions 1\n'));
   await visit(page, '#course');

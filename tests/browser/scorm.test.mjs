@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { QUIZ_FILE, answer, completeSteps, stepIsOpen, totals } from './quiz.mjs';
+import { slowTest } from './slow.mjs';
 import { CLI, framed, ready, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -99,7 +100,7 @@ test('five right answers over two sittings score 100, without browser storage', 
   assert.deepEqual(outcome(await leave()), ['completed', '100']);
 });
 
-test('two students share a browser, and a first answer survives a reload and a break', async () => {
+slowTest('two students share a browser, and a first answer survives a reload and a break', async () => {
   const { page, launch, leave } = await openBrowser();
   // The same lesson outside the LMS leaves progress in the browser.
   await page.goto(site.server.url + execFileSync(CLI, ['link', 'encode', QUIZ_FILE], { encoding: 'utf8' }).trim());
@@ -124,7 +125,7 @@ test('two students share a browser, and a first answer survives a reload and a b
   assert.deepEqual(outcome(await leave()), ['completed', '80']);
 });
 
-test('unreadable suspend_data starts the lesson over, and a worse retake keeps the recorded score', async () => {
+slowTest('unreadable suspend_data starts the lesson over, and a worse retake keeps the recorded score', async () => {
   const { launch, leave } = await openBrowser();
   let lesson;
   for (const data of ['{"page": 7}&s=1', '1.abcd.00000000']) {
@@ -140,7 +141,7 @@ test('unreadable suspend_data starts the lesson over, and a worse retake keeps t
   assert.deepEqual(outcome(await leave()), ['passed', '90']);
 });
 
-test('a package that relies on `answer` and `goal` messages, as the first ones did, still gets its score', async () => {
+slowTest('a package that relies on `answer` and `goal` messages, as the first ones did, still gets its score', async () => {
   const { launch, leave } = await openBrowser(packagePage().replace('&progress=', '&unused='));
   const lesson = await launch();
   await completeSteps(lesson, 1);

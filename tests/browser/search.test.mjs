@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { ready, shot, suite, workersEnded } from './support.mjs';
 
 const site = suite();
@@ -80,7 +81,7 @@ test('a stale read is found, shrunk, watched and shared', async () => {
   shared.errors.none();
 });
 
-test('"Find another" continues after the failing run, and a changed form marks the result as previous', async () => {
+slowTest('"Find another" continues after the failing run, and a changed form marks the result as previous', async () => {
   const { page, errors } = await open(raft('leader_local'));
   const runsTried = async () => Number(await sheet(page).getByRole('progressbar').getAttribute('aria-valuenow'));
   await page.keyboard.press('y');
@@ -104,7 +105,7 @@ test('"Find another" continues after the failing run, and a changed form marks t
   errors.none();
 });
 
-test('a search can be stopped, continued and closed, and says what it has not tested', async () => {
+slowTest('a search can be stopped, continued and closed, and says what it has not tested', async () => {
   const { page, errors } = await open(raft('read_index', { duration: '2s', workload: {} }), { colorScheme: 'light' });
   await page.keyboard.press('y');
   await sheet(page).getByRole('checkbox', { name: /Disk loss/ }).check();

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { firstOrAll, slowTest } from './slow.mjs';
 import { CLI, ready, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -41,7 +42,7 @@ const ask = async (page, by, node, line) => {
   await page.keyboard.press('Enter');
 };
 
-for (const by of ['pointer', 'keys']) {
+for (const by of firstOrAll(['pointer', 'keys'])) {
   test(`a stale read by hand in primary-backup: found, explained, shared, reopened (${by})`, async () => {
     const { page, context, errors } = await site.open('?scenario=try-a-copy&autoplay=0');
     await page.getByText('Now cut off n1 and c1').waitFor();
@@ -111,7 +112,7 @@ for (const by of ['pointer', 'keys']) {
   });
 }
 
-for (const theme of ['dark', 'light']) {
+for (const theme of firstOrAll(['dark', 'light'])) {
   test(`what a partition cost, beside other settings with the same faults, ${theme}`, async () => {
     const { page, errors } = await site.open(`?scenario=drift-apart&autoplay=0&theme=${theme}`);
     await until(page, 16);
@@ -226,7 +227,7 @@ test('transactions that contradict each other: an arrow for each reason, by its 
   errors.none();
 });
 
-test('the cursor shows the verdict as of its moment, and the run stays fluent', async () => {
+slowTest('the cursor shows the verdict as of its moment, and the run stays fluent', async () => {
   const { page, errors } = await site.open('?scenario=drift-apart&autoplay=0', { fluent: true });
   await until(page, 12);
   const count = () => verdict(page).locator('b .short').first().textContent();

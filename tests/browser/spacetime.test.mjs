@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { slowTest } from './slow.mjs';
 import { skip, suite } from './support.mjs';
 
 const site = suite();
@@ -231,7 +232,7 @@ test('it is there on a phone as well', async () => {
   errors.none();
 });
 
-test('axe finds nothing in the diagram and its causes', async () => {
+slowTest('axe finds nothing in the diagram and its causes', async () => {
   for (const colorScheme of ['dark', 'light']) {
     const { page, errors } = await open({ colorScheme });
     await page.keyboard.press('4');

@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { clickNode, gallery, listen, ready, suite } from './support.mjs';
 
 const site = suite();
@@ -28,7 +29,7 @@ async function endCardText(page) {
   return page.locator('.endcard').textContent();
 }
 
-test('a one-file page made from a story opens as that story', async (context) => {
+slowTest('a one-file page made from a story opens as that story', async (context) => {
   const { page } = await site.open(STORY_QUERY);
   const [{ text }] = galleryStory().moments;
   await page.keyboard.press('PageDown');

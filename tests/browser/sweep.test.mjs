@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { firstOrAll, slowTest } from './slow.mjs';
 import { BASE, CLI, ready, shot, story, suite, workersEnded } from './support.mjs';
 
 const HOST = `<!doctype html><meta charset="utf-8"><title>A sandbox</title>
@@ -156,7 +157,7 @@ test('in a sandboxed frame without an origin of its own', async () => {
   errors.none(/Worker/);
 });
 
-test('the paper\'s figure from the gallery: its sweep runs, with the published numbers beside it', async () => {
+slowTest('the paper\'s figure from the gallery: its sweep runs, with the published numbers beside it', async () => {
   const { page, errors } = await site.open('');
   await page.keyboard.press('/');
   await page.getByRole('searchbox').fill('figure 16');
@@ -174,7 +175,7 @@ test('the paper\'s figure from the gallery: its sweep runs, with the published n
   errors.none();
 });
 
-for (const options of [{ colorScheme: 'light' }, { colorScheme: 'dark' }, PHONE]) {
+for (const options of firstOrAll([{ colorScheme: 'light' }, { colorScheme: 'dark' }, PHONE])) {
   test(`axe finds nothing, and it fits: ${options.colorScheme ?? 'phone'}`, async () => {
     const { page, errors } = await site.open(WHERE, options);
     await open(page);

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { veil } from './sparing.mjs';
+import { slowTest } from './slow.mjs';
 import { CLI, story, suite } from './support.mjs';
 
 const site = suite();
@@ -20,7 +21,7 @@ function link(id, change) {
   return '#' + execFileSync(CLI, ['link', 'encode', file]).toString().trim().split('#')[1];
 }
 
-test('the hash is the same at every speed', async () => {
+slowTest('the hash is the same at every speed', async () => {
   const native = JSON.parse(execFileSync(CLI, ['run', 'gallery:minority-leader', '--json']).toString());
   for (const speed of [3, 20, 100]) {
     const { page, errors } = await site.open(`?scenario=minority-leader&speed=${speed}`);
@@ -71,7 +72,7 @@ const LONG = [
 ];
 
 for (const [id, change, until] of LONG) {
-  test(`memory over a long run of ${id}`, async (t) => {
+  slowTest(`memory over a long run of ${id}`, async (t) => {
     const { page, context, errors } = await site.page({ fluent: true });
     // What the browser paints takes none of the page's memory.
     await page.addInitScript(veil);

@@ -8,12 +8,13 @@
 //! - [`schedules`] injects random faults and checks invariants after every event.
 //! - [`ClientHistory`] checks that the clients' operations are linearizable.
 //!
-//! **Scenario level.** The test runs a scenario document through `netsplit-lab`, as a user would.
+//! **Scenario level.** The test runs a scenario document through `netsplit-lab`, as a user would. This needs
+//! the `scenarios` feature.
 //! - [`stories`] runs the scenarios of the gallery, and [`documents`] runs a test's own JSON.
 //! - [`results`] reads verdicts, metrics and operations from a run.
 //! - [`Figure`] compares a simulated measurement with one from the real product.
 //!
-//! Randomized tests at both levels get their seeds from [`seeds()`].
+//! Randomized tests at both levels get their seeds from [`seeds()`]. A slow test of many cases takes a [`sample`].
 //!
 //! ```
 //! use netsplit_sim::fault::FaultKind;
@@ -30,25 +31,28 @@
 //! }
 //! ```
 //!
-//! This crate is a dev-dependency of crates that it depends on, which Cargo allows. Unit tests get a second copy of
-//! their own crate that way, with incompatible types. So the unit tests of `netsplit-lab` must not use this crate,
-//! and those of a system should use only its engine level.
+//! This crate is a dev-dependency of `netsplit-lab`, which it also depends on. The lab's unit tests must not use it,
+//! because they would get a second copy of their own crate, with incompatible types. A system's unit tests use only
+//! the engine level.
 
+#[cfg(feature = "scenarios")]
 pub mod documents;
 pub mod engine;
 pub mod faults;
 mod figure;
 mod history;
 mod parallel;
+#[cfg(feature = "scenarios")]
 pub mod results;
 pub mod schedules;
 mod seeds;
 mod setup;
+#[cfg(feature = "scenarios")]
 pub mod stories;
 pub mod toy_system;
 
 pub use figure::Figure;
 pub use history::ClientHistory;
 pub use parallel::for_each_in_parallel;
-pub use seeds::{Seeds, quick_or_soak, requested_seed, seeds, soak_seeds};
+pub use seeds::{Seeds, quick_or_soak, requested_seed, sample, seeds, soak_seeds};
 pub use setup::{SetupBuilder, with_node_param, with_param};

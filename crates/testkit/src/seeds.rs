@@ -1,11 +1,12 @@
-//! Decides how many seeds a randomized test runs.
+//! Decides how many seeds or cases a large test runs.
 //!
 //! An ordinary run uses a small, fixed number, so that it is fast and does the same work on every machine. These
 //! environment variables change that:
 //!
 //! | variable | effect |
 //! | --- | --- |
-//! | `NETSPLIT_SOAK=1` | [`seeds`] and [`quick_or_soak`] return their larger amounts |
+//! | `NETSPLIT_ALL=1` | [`sample`] returns every case |
+//! | `NETSPLIT_SOAK=1` | the same, and [`seeds`] and [`quick_or_soak`] return their larger amounts |
 //! | `NETSPLIT_SOAK_SECONDS` | [`soak_seeds`] keeps producing seeds for this many seconds |
 //! | `NETSPLIT_SEED` | tests that reproduce a failure run this seed |
 
@@ -17,6 +18,12 @@ use std::time::Duration;
 pub fn quick_or_soak<T>(quick: T, soak: T) -> T {
     let is_soak = env::var("NETSPLIT_SOAK").is_ok_and(|value| value == "1");
     if is_soak { soak } else { quick }
+}
+
+/// Returns every fourth case, starting with the first. `cargo xtask test --all` and the soak get all of them.
+pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    let runs_all = env::var("NETSPLIT_ALL").is_ok_and(|value| value == "1");
+    cases.into_iter().step_by(if runs_all { 1 } else { quick_or_soak(4, 1) })
 }
 
 /// Returns the seeds `0..quick`, or `0..soak` if `NETSPLIT_SOAK=1`.

@@ -1,79 +1,92 @@
-//! Renders the thumbnails on the gallery's cards.
+//! Draws the thumbnails on the gallery's cards, by running the page's WebAssembly in Node.js (`cards.mjs`).
 //!
-//! `netsplit cards` runs every scenario and prints one SVG file with all the thumbnails. That needs a native
-//! build, so the file is cached in the target directory, next to a hash of the scenarios that it shows.
+//! Each thumbnail is cached in the target directory, under a hash of its scenario.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::Result;
 use crate::gallery::Scenario;
 use crate::page::content_hash;
-use crate::shell::{capture_output, command, log};
-use crate::workspace::{build_cli, target_dir};
+use crate::shell::{capture_output, command, core_count, in_parallel, log};
+use crate::wasm::PAGE_PACKAGE;
+use crate::workspace::target_dir;
+use crate::{Result, interpreter};
 
-/// The name of the SVG file, in the site root and in the cache.
+/// The name of the SVG file in the site.
 pub const FILE_NAME: &str = "cards.svg";
 /// The fields of a scenario document that do not affect its thumbnail.
 const IGNORED_FIELDS: [&str; 8] =
     ["title", "notes", "ending", "topics", "lesson", "expect", "compare", "view"];
 
-/// Renders the thumbnails into `out_dir`, and updates the cache.
-pub fn render(out_dir: &Path, scenarios: &[Scenario]) -> Result {
-    log("page: rendering a thumbnail for each scenario");
-    let svg = capture_output(command(&build_cli()?.to_string_lossy()).arg("cards"))?;
-    fs::create_dir_all(target_dir().join("page")).map_err(cache_error)?;
-    fs::write(cache_path(), svg).map_err(cache_error)?;
-    fs::write(stamp_path(), cache_key(scenarios)).map_err(cache_error)?;
-    fs::copy(cache_path(), out_dir.join(FILE_NAME)).map(drop).map_err(cache_error)
+/// Whether to reuse a thumbnail whose scenario is unchanged, although the code that draws it may have changed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Cache {
+    Reuse,
+    Refresh,
 }
 
-/// Like [`render`], but uses the cached thumbnails if no scenario has changed.
-pub fn render_if_stale(out_dir: &Path, scenarios: &[Scenario]) -> Result {
-    let key_matches = fs::read_to_string(stamp_path()).is_ok_and(|key| key == cache_key(scenarios));
-    if key_matches && cache_path().exists() {
-        fs::copy(cache_path(), out_dir.join(FILE_NAME)).map(drop).map_err(cache_error)
-    } else {
-        render(out_dir, scenarios)
+/// Writes the thumbnails into `site`, which must already have the English texts and the interpreter. The folder
+/// `program` has the page's unprocessed WebAssembly and its bindings.
+pub fn write(site: &Path, program: &Path, scenarios: &[Scenario], cache: Cache) -> Result {
+    fs::create_dir_all(cache_dir()).map_err(cache_error)?;
+    let is_needed = |scenario: &&Scenario| cache == Cache::Refresh || !cache_path(scenario).exists();
+    let needed: Vec<&Scenario> = scenarios.iter().filter(is_needed).collect();
+    if !needed.is_empty() {
+        log(&format!("page: drawing {} of the gallery's {} thumbnails", needed.len(), scenarios.len()));
     }
+    // A system's scenarios are mostly adjacent, so dealing them out in turn balances the work.
+    let batch_count = core_count().min(needed.len());
+    let batch = |first: usize| needed.iter().copied().skip(first).step_by(batch_count).collect::<Vec<_>>();
+    let results = in_parallel((0..batch_count).map(batch).collect(), |batch| draw(site, program, &batch));
+    results.into_iter().collect::<Result>()?;
+
+    // The thumbnails of one algorithm look alike, so the file compresses better if they are adjacent.
+    let mut scenarios: Vec<&Scenario> = scenarios.iter().collect();
+    scenarios.sort_by_cached_key(|scenario| parse(scenario)["system"]["algorithm"].to_string());
+    let symbols: Result<String, _> = scenarios.into_iter().map(cache_path).map(fs::read_to_string).collect();
+    let svg =
+        format!("<svg xmlns=\"http://www.w3.org/2000/svg\">\n{}</svg>\n", symbols.map_err(cache_error)?);
+    fs::write(site.join(FILE_NAME), svg).map_err(|error| format!("{FILE_NAME}: {error}"))
 }
 
-/// Copies the cached thumbnails into `out_dir`, even if they are stale. If there are none, writes an empty
-/// SVG, because the page expects the file to exist.
-pub fn copy_cached(out_dir: &Path) -> Result {
-    let empty_svg = b"<svg xmlns=\"http://www.w3.org/2000/svg\"/>".to_vec();
-    let svg = fs::read(cache_path()).unwrap_or(empty_svg);
-    fs::write(out_dir.join(FILE_NAME), svg).map_err(|error| format!("{FILE_NAME}: {error}"))
+/// Draws thumbnails into the cache.
+fn draw(site: &Path, program: &Path, scenarios: &[&Scenario]) -> Result {
+    let mut node = command("node");
+    node.arg("crates/xtask/src/cards.mjs");
+    node.args(
+        [format!("{PAGE_PACKAGE}.js"), format!("{PAGE_PACKAGE}_bg.wasm")].map(|file| program.join(file)),
+    );
+    node.args(["words-en.txt", interpreter::FILE_NAME].map(|file| site.join(file)));
+    let output = capture_output(node.args(scenarios.iter().map(|scenario| &scenario.id)))?;
+    let symbols: Vec<String> =
+        serde_json::from_str(&output).map_err(|error| format!("cards.mjs: {error}"))?;
+    let mut files = scenarios.iter().map(|scenario| cache_path(scenario)).zip(symbols);
+    files.try_for_each(|(path, symbol)| fs::write(path, symbol)).map_err(cache_error)
 }
 
-fn cache_path() -> PathBuf {
-    target_dir().join("page").join(FILE_NAME)
+fn parse(scenario: &Scenario) -> Value {
+    serde_json::from_str(&scenario.json).unwrap_or_default()
 }
 
-/// Returns the path of the file that stores the [`cache_key`] of the cached thumbnails.
-fn stamp_path() -> PathBuf {
-    cache_path().with_extension("stamp")
+fn cache_dir() -> PathBuf {
+    target_dir().join("page/cards")
 }
 
 fn cache_error(error: std::io::Error) -> String {
-    format!("{}: {error}", cache_path().display())
+    format!("{}: {error}", cache_dir().display())
 }
 
-/// Hashes the scenarios without their [`IGNORED_FIELDS`].
-fn cache_key(scenarios: &[Scenario]) -> String {
-    let mut relevant_content = String::new();
-    for Scenario { id, json } in scenarios {
-        let mut document: Value = serde_json::from_str(json).unwrap_or_default();
-        if let Some(fields) = document.as_object_mut() {
-            for field in IGNORED_FIELDS {
-                fields.remove(field);
-            }
+/// Returns a path that depends on the scenario without its [`IGNORED_FIELDS`].
+fn cache_path(scenario: &Scenario) -> PathBuf {
+    let mut document = parse(scenario);
+    if let Some(fields) = document.as_object_mut() {
+        for field in IGNORED_FIELDS {
+            fields.remove(field);
         }
-        relevant_content += &format!("{id} {document}\n");
     }
-    content_hash(&[relevant_content.as_bytes()])
+    cache_dir().join(format!("{}-{}.svg", scenario.id, content_hash(&[document.to_string().as_bytes()])))
 }
 
 #[cfg(test)]
@@ -81,8 +94,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cache_key_ignores_descriptive_fields() {
-        let key = |json: &str| cache_key(&[Scenario { id: "a".to_owned(), json: json.to_owned() }]);
+    fn cache_ignores_descriptive_fields() {
+        let key = |json: &str| cache_path(&Scenario { id: "a".to_owned(), json: json.to_owned() });
         assert_eq!(key(r#"{"title":"A","seed":1}"#), key(r#"{"seed":1,"notes":"B"}"#));
         assert_ne!(key(r#"{"seed":1}"#), key(r#"{"seed":2}"#));
     }

@@ -1,8 +1,7 @@
-//! Implements `cargo xtask test`. Runs the checks as a series of steps, continues after a failure, and ends
-//! with a table of results and durations.
+//! Implements `cargo xtask test`: decides which checks run, and in which order.
 //!
-//! The full check builds the page and installs browsers in the background, during the native build and tests.
-//! This saves time because the linker, wasm-opt and the package installer each use only one core.
+//! The page is built in the background, during the lints and the native tests. This saves time, because each of
+//! those has phases that use only one core.
 
 use std::fs::{self, File};
 use std::path::PathBuf;
@@ -11,51 +10,147 @@ use std::thread;
 use std::time::Instant;
 
 use crate::browser::EnvVars;
-use crate::shell::{cargo, command, log, run};
-use crate::workspace::{FULL_CHECK_PROFILE, JIT_INTERPRETER, PRODUCT_PACKAGES, root, target_dir};
-use crate::{Result, browser, javascript, renew, setup, size};
+use crate::shell::{command, run};
+use crate::steps::{Status, Steps, passed, passed_or_flaky};
+use crate::workspace::{ALL_CHECKS_VAR, FULL_CHECK_PROFILE, JIT_INTERPRETER, root, target_dir};
+use crate::{Result, browser, javascript, lints, native_tests, renew, setup, size};
 
-/// The Cargo arguments that select xtask, in the profile that it has already been compiled with.
-const XTASK_PACKAGE: [&str; 4] = ["-p", "xtask", "--profile", "xtask"];
-
-/// Runs `cargo xtask test --quick`, which needs neither the page nor a browser.
-pub fn run_quick() -> Result {
-    let start = Instant::now();
-    setup::ensure_rustfmt_and_clippy()?;
-    setup::ensure_python()?;
-    let mut steps = Steps::default();
-    run_native_checks(&mut steps, "test");
-    steps.report(start)
+/// How much `cargo xtask test` checks. Each level includes the groups of the one before.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Level {
+    /// `--quick`, which compiles incrementally and needs no browser.
+    Quick,
+    /// The default, which tests an unoptimized page and samples the largest tests.
+    Default,
+    /// `--all`, which tests the page that is released.
+    All,
 }
 
-/// Runs every check.
-pub fn run_full() -> Result {
+/// Checks that share a build, and are independent of the other groups.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Group {
+    Lints,
+    Native,
+    Browser,
+    Wasmtime,
+    Extras,
+    Trunk,
+}
+
+/// Each group with its name for `--only`, and the lowest level that runs it. `.github/workflows/ci.yml` has a job
+/// for each.
+const GROUPS: [(Group, &str, Level); 6] = [
+    (Group::Lints, "lints", Level::Quick),
+    (Group::Native, "native", Level::Quick),
+    (Group::Browser, "browser", Level::Default),
+    (Group::Wasmtime, "wasmtime", Level::All),
+    (Group::Extras, "extras", Level::All),
+    (Group::Trunk, "trunk", Level::All),
+];
+
+/// Returns the groups of a level, or the one that `--only` names.
+fn select_groups(level: Level, only: Option<&str>) -> Result<Vec<Group>> {
+    let Some(only) = only else {
+        return Ok(GROUPS.iter().filter(|(.., lowest)| *lowest <= level).map(|(group, ..)| *group).collect());
+    };
+    match GROUPS.iter().find(|(_, name, _)| *name == only) {
+        Some((group, ..)) => Ok(vec![*group]),
+        None => Err(format!(
+            "unknown group `{only}`. The groups are: {}",
+            GROUPS.map(|(_, name, _)| name).join(", ")
+        )),
+    }
+}
+
+/// Runs the checks of a level, or only one group of them.
+pub fn run_checks(level: Level, only: Option<&str>) -> Result {
     let start = Instant::now();
+    let groups = select_groups(level, only)?;
+    let profile = if level == Level::Quick { "test" } else { FULL_CHECK_PROFILE };
+    let test_env: &[_] = if level == Level::All { &[(ALL_CHECKS_VAR, "1")] } else { &[] };
+
     // Set up the required tools first, so that a missing one fails now and not after twenty minutes.
     setup::ensure_rustfmt_and_clippy()?;
     setup::ensure_python()?;
     setup::ensure_wasm_target()?;
-    setup::ensure_wasm_opt()?;
-    let page_build = BackgroundPageBuild::spawn()?;
-    setup::ensure_npm_packages(browser::TESTS_FOLDER, "the browser driver")?;
-    setup::ensure_headless_chrome()?;
-    let optional_browsers = thread::spawn(|| (setup::ensure_firefox(), setup::ensure_webkit()));
+    let browser_setup = groups.contains(&Group::Browser).then(|| BrowserSetup::start(level)).transpose()?;
 
     let mut steps = Steps::default();
-    run_native_checks(&mut steps, FULL_CHECK_PROFILE);
-    steps.run("fuzz targets", "cargo clippy, warnings are errors", || lint_fuzz_targets().map(passed));
-    steps.run("jit feature", "cargo clippy, warnings are errors", || {
-        clippy(&[&["--profile", FULL_CHECK_PROFILE], &JIT_INTERPRETER[..]].concat()).map(passed)
-    });
-
-    // Finish all background work, so that it does not compete with the browser tests.
-    steps.run("page", "waiting for cargo xtask build --api", || page_build.wait().map(passed));
-    let (firefox, webkit) = optional_browsers.join().map_err(|_| "setting up Firefox and WebKit panicked")?;
-
-    if steps.has_passed("page") {
-        steps.run("browser tests", "Chromium, driven by Node's test runner", || {
-            browser::run_chromium_tests(&[]).map(passed_or_flaky)
+    if groups.contains(&Group::Lints) {
+        steps.run("format", "rustfmt --check", || {
+            let result = renew::rustfmt(&["--check"]);
+            result
+                .map(passed)
+                .map_err(|error| format!("run `cargo xtask fmt` to fix the formatting: {error}"))
         });
+        steps.run("javascript", "ESLint and tsc --checkJs", || javascript::check(&root()).map(passed));
+        steps.run("lints", "cargo clippy, warnings are errors", || lints::workspace(profile).map(passed));
+    }
+    if groups.contains(&Group::Native) {
+        let mut programs = Vec::new();
+        steps.run("native build", "cargo test --workspace --no-run", || {
+            native_tests::build(profile).map(|built| programs = built).map(passed)
+        });
+        if steps.has_passed("native build") {
+            steps.run("native tests", "the test programs, several at a time", || {
+                native_tests::run_all(programs, profile, test_env).map(passed)
+            });
+        }
+    }
+    if groups.contains(&Group::Wasmtime) {
+        steps.run("wasmtime", "the interpreter's lints and tests with the jit feature", || {
+            let args = [&["--profile", profile], &JIT_INTERPRETER[..]].concat();
+            lints::clippy(&args).and_then(|()| native_tests::cargo_test(&args)).map(passed)
+        });
+    }
+    if groups.contains(&Group::Extras) {
+        steps.run("rustdoc", "cargo doc, warnings are errors", || lints::rustdoc(profile).map(passed));
+        steps.run("fuzz targets", "cargo clippy, warnings are errors", || lints::fuzz_targets().map(passed));
+        steps.run("benchmarks", "cargo build", || lints::benchmarks().map(passed));
+    }
+    if let Some(browser_setup) = browser_setup {
+        run_browser_checks(&mut steps, browser_setup, test_env)?;
+    }
+    if groups.contains(&Group::Trunk) {
+        steps.run("trunk", "trunk build, from the same index.html", check_trunk_build);
+    }
+    steps.report(start)
+}
+
+/// The background work that the browser tests wait for.
+struct BrowserSetup {
+    page_build: BackgroundPageBuild,
+    /// Installs Firefox and WebKit, for [`Level::All`].
+    other_browsers: Option<thread::JoinHandle<(Result<EnvVars>, Result<EnvVars>)>>,
+}
+
+impl BrowserSetup {
+    fn start(level: Level) -> Result<Self> {
+        // The lints need these packages too, and two installations at once would break each other.
+        crate::editor::ensure_packages()?;
+        let is_release = level == Level::All;
+        let page_build = BackgroundPageBuild::spawn(if is_release { &[] } else { &["--fast", "--split"] })?;
+        setup::ensure_npm_packages(browser::TESTS_FOLDER, "the browser driver")?;
+        setup::ensure_headless_chrome()?;
+        let other_browsers =
+            is_release.then(|| thread::spawn(|| (setup::ensure_firefox(), setup::ensure_webkit())));
+        Ok(Self { page_build, other_browsers })
+    }
+}
+
+fn run_browser_checks(steps: &mut Steps, setup: BrowserSetup, test_env: &[(&'static str, &str)]) -> Result {
+    // Finish all background work, so that it does not compete with the browser tests.
+    steps
+        .run("page", "waiting for the build of the page and the API", || setup.page_build.wait().map(passed));
+    let other_browsers = setup.other_browsers.map(thread::JoinHandle::join).transpose();
+    let other_browsers = other_browsers.map_err(|_| "setting up Firefox and WebKit panicked")?;
+    if !steps.has_passed("page") {
+        return Ok(());
+    }
+    steps.run("browser tests", "Chromium, driven by Node's test runner", || {
+        browser::run_chromium_tests(test_env).map(passed_or_flaky)
+    });
+    if let Some((firefox, webkit)) = other_browsers {
         // Each of these two sequences keeps only one core busy.
         steps.run_in_parallel(
             |steps| steps.run("size", "download size limits", || size::check().map(passed)),
@@ -64,45 +159,8 @@ pub fn run_full() -> Result {
                 steps.run("webkit", "smoke test in WebKit, Safari's engine", || smoke_test("webkit", webkit));
             },
         );
-        steps.run("trunk", "trunk build, from the same index.html", check_trunk_build);
     }
-    steps.report(start)
-}
-
-/// Checks formatting, lints and native tests, compiling with the given Cargo profile.
-fn run_native_checks(steps: &mut Steps, profile: &str) {
-    steps.run("format", "rustfmt --check", || {
-        let result = renew::rustfmt(&["--check"]);
-        result.map(passed).map_err(|error| format!("run `cargo xtask fmt` to fix the formatting: {error}"))
-    });
-    steps.run("javascript", "ESLint and tsc --checkJs", || javascript::check(&root()).map(passed));
-    steps.run("lints", "cargo clippy, warnings are errors", || {
-        // Using the same profiles as the tests means that macros and build scripts are compiled only once.
-        let product_result =
-            clippy(&[&["--profile", profile, "--all-targets"], &PRODUCT_PACKAGES[..]].concat());
-        let xtask_result = clippy(&[&["--all-targets"], &XTASK_PACKAGE[..]].concat());
-        product_result.and(xtask_result).map(passed)
-    });
-    steps.run("native build", "cargo test --workspace --no-run", || {
-        run(cargo().args(["test", "--profile", profile, "--no-run"]).args(PRODUCT_PACKAGES)).map(passed)
-    });
-    steps.run("native tests", "cargo test --workspace", || {
-        let product_result =
-            run(cargo().args(["test", "--profile", profile, "--no-fail-fast"]).args(PRODUCT_PACKAGES));
-        let xtask_result = run(cargo().arg("test").args(XTASK_PACKAGE));
-        product_result.and(xtask_result).map(passed)
-    });
-}
-
-fn clippy(args: &[&str]) -> Result {
-    run(cargo().args(["clippy", "--keep-going"]).args(args).args(["--", "-D", "warnings"]))
-}
-
-/// Lints the fuzz targets, which are outside the workspace.
-fn lint_fuzz_targets() -> Result {
-    let manifest = "crates/scenario/fuzz/Cargo.toml";
-    let target = target_dir().join("fuzz");
-    clippy(&["--manifest-path", manifest, "--no-default-features", "--target-dir", &target.to_string_lossy()])
+    Ok(())
 }
 
 /// Runs the smoke test in an optional browser, or skips it if `browser_setup` failed.
@@ -120,97 +178,12 @@ fn check_trunk_build() -> Result<Status> {
     }
     let out_dir = target_dir().join("trunk-dist");
     run(command("trunk").args(["build", "--dist"]).arg(&out_dir))?;
-    for file in ["index.html", "netsplit-web.js", "netsplit-web_bg.wasm", "static"] {
+    for file in ["index.html", "netsplit-web.js", "netsplit-web_bg.wasm", "cards.svg", "static"] {
         if !out_dir.join(file).exists() {
             return Err(format!("trunk build did not produce {file}"));
         }
     }
     Ok(Status::Passed)
-}
-
-/// The result of one step.
-enum Status {
-    Passed,
-    /// Passed, but the listed tests needed a retry.
-    Flaky(Vec<String>),
-    Failed(String),
-    Skipped(String),
-}
-
-fn passed((): ()) -> Status {
-    Status::Passed
-}
-
-fn passed_or_flaky(flaky_tests: Vec<String>) -> Status {
-    if flaky_tests.is_empty() { Status::Passed } else { Status::Flaky(flaky_tests) }
-}
-
-struct FinishedStep {
-    name: &'static str,
-    seconds: f64,
-    status: Status,
-}
-
-/// Runs steps and collects their results for the final table.
-#[derive(Default)]
-struct Steps {
-    finished: Vec<FinishedStep>,
-}
-
-impl Steps {
-    /// Runs one step. An error is printed and recorded as a failure.
-    fn run(&mut self, name: &'static str, description: &str, body: impl FnOnce() -> Result<Status>) {
-        log(&format!("{name}: {description}"));
-        let start = Instant::now();
-        let status = body().unwrap_or_else(|error| {
-            eprintln!("{error}");
-            Status::Failed(error)
-        });
-        self.finished.push(FinishedStep { name, seconds: start.elapsed().as_secs_f64(), status });
-    }
-
-    /// Runs two sequences of steps at the same time, and waits for both.
-    fn run_in_parallel(
-        &mut self,
-        background: impl FnOnce(&mut Self) + Send,
-        foreground: impl FnOnce(&mut Self),
-    ) {
-        let mut background_steps = Self::default();
-        thread::scope(|scope| {
-            scope.spawn(|| background(&mut background_steps));
-            foreground(self);
-        });
-        self.finished.append(&mut background_steps.finished);
-    }
-
-    fn has_passed(&self, name: &str) -> bool {
-        self.finished.iter().any(|step| step.name == name && matches!(step.status, Status::Passed))
-    }
-
-    /// Prints the table of results. Fails if any step failed.
-    fn report(&self, start: Instant) -> Result {
-        println!("\nstep             seconds  result");
-        for FinishedStep { name, seconds, status } in &self.finished {
-            let summary = match status {
-                Status::Passed => "passed".to_owned(),
-                Status::Flaky(tests) => format!("passed, but {} of the tests needed a retry", tests.len()),
-                Status::Failed(error) => format!("FAILED: {}", error.lines().next().unwrap_or_default()),
-                Status::Skipped(reason) => format!("skipped: {reason}"),
-            };
-            println!("{name:<15} {seconds:>8.1}  {summary}");
-        }
-        println!("{:<15} {:>8.1}", "total", start.elapsed().as_secs_f64());
-        for step in &self.finished {
-            if let Status::Flaky(tests) = &step.status {
-                println!("\nflaky tests to fix (failed in the full run, passed when run alone):");
-                tests.iter().for_each(|test| println!("  {test}"));
-            }
-        }
-        match self.finished.iter().filter(|step| matches!(step.status, Status::Failed(_))).count() {
-            0 => Ok(()),
-            failed => Err(format!("{failed} of {} steps failed", self.finished.len())),
-        }
-    }
 }
 
 /// A child process that runs `xtask build --api`. It writes to a log file, so that its output does not
@@ -221,13 +194,17 @@ struct BackgroundPageBuild {
 }
 
 impl BackgroundPageBuild {
-    fn spawn() -> Result<Self> {
+    fn spawn(flags: &[&str]) -> Result<Self> {
         let io_error = |error: std::io::Error| format!("`xtask build --api`: {error}");
         let log_path = target_dir().join("page.log");
         let log_file = File::create(&log_path).map_err(io_error)?;
         let xtask = std::env::current_exe().map_err(io_error)?;
         let mut build = command(&xtask.to_string_lossy());
-        build.args(["build", "--api"]).stdout(log_file.try_clone().map_err(io_error)?).stderr(log_file);
+        build
+            .args(["build", "--api"])
+            .args(flags)
+            .stdout(log_file.try_clone().map_err(io_error)?)
+            .stderr(log_file);
         Ok(Self { child: build.spawn().map_err(io_error)?, log_path })
     }
 
@@ -243,5 +220,29 @@ impl BackgroundPageBuild {
 impl Drop for BackgroundPageBuild {
     fn drop(&mut self) {
         let _ = self.child.kill();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_workflow_has_a_job_for_every_group() {
+        let workflow = fs::read_to_string(root().join(".github/workflows/ci.yml")).unwrap();
+        for (_, name, _) in GROUPS {
+            assert!(workflow.contains(&format!("--all --only {name}\n")), "{name}");
+        }
+    }
+
+    #[test]
+    fn a_level_selects_its_groups_and_only_selects_one() {
+        let count = |level, only| select_groups(level, only).map(|groups| groups.len());
+        assert_eq!(
+            [Level::Quick, Level::Default, Level::All].map(|level| count(level, None)),
+            [Ok(2), Ok(3), Ok(6)]
+        );
+        assert_eq!(count(Level::All, Some("native")), Ok(1));
+        assert!(count(Level::All, Some("lint")).unwrap_err().contains("lints, native"));
     }
 }

@@ -7,13 +7,14 @@
 //! - [`split`] splits the WebAssembly into a main module and one module per system.
 //! - [`entry_page`] generates `index.html`, using [`html`] for Trunk's tags and the content security policy.
 //! - [`languages`] writes the translations and glossaries.
-//! - [`gallery`] loads the built-in scenarios. [`cards`] renders their thumbnails, and [`scenario_pages`]
+//! - [`gallery`] loads the built-in scenarios. [`cards`] draws their thumbnails, and [`scenario_pages`]
 //!   writes a static page for each.
 //! - [`preview`] generates the metadata for link previews.
 //!
 //! Testing and maintenance:
 //!
-//! - [`checks`] implements `cargo xtask test`, using [`javascript`], [`browser`] and [`size`].
+//! - [`checks`] implements `cargo xtask test`, as [`steps`] that use [`lints`], [`javascript`],
+//!   [`native_tests`], [`browser`] and [`size`].
 //! - [`soak`] implements the long test runs.
 //! - [`renew`] formats the code and updates the generated files.
 //!
@@ -29,6 +30,8 @@ mod html;
 mod interpreter;
 mod javascript;
 mod languages;
+mod lints;
+mod native_tests;
 mod page;
 mod preview;
 mod renew;
@@ -38,6 +41,7 @@ mod shell;
 mod size;
 mod soak;
 mod split;
+mod steps;
 mod wasm;
 mod workspace;
 
@@ -45,6 +49,7 @@ use std::net::Ipv4Addr;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use crate::checks::Level;
 use crate::shell::{cargo, log, run};
 use crate::wasm::BuildMode;
 
@@ -60,14 +65,18 @@ Build:
                                 --api: also build the JavaScript API into dist/api/
                                 --url URL: the site's public URL, which enables images in link previews
                                 --fast: build incrementally, as `serve` does
+                                --fast --split: also load the systems on demand, as a release does
   bundle                        Build the page into target/bundle/, without writing to the source tree
                                 (the netsplit command's `page` feature runs this)
   gallery FOLDER                Write the translations, scenario pages and thumbnails (Trunk runs this)
   shots [NAME…]                 Take screenshots for tests/browser/shots/ and the README
 
 Test:
-  test [--quick]                Run all checks
-                                --quick: only formatting, lints and native tests
+  test [OPTIONS]                Check formatting and lints, then run the native and browser tests
+                                --quick: skip the browser, and compile incrementally
+                                --all: test the optimized page, and add the slow checks
+                                --only GROUP: run one of lints, native, browser, wasmtime, extras and trunk
+  test SYSTEM                   Run the native tests of one system, such as kafka
   soak [SECONDS] [ARGS]         Run random fault schedules for SECONDS per algorithm (default: 60). Then, unless
                                 SECONDS is 0, run the other tests with all seeds, fault matrix cells and lessons
   theory                        Compare results with queueing theory, ten million jobs each (takes minutes)
@@ -115,20 +124,20 @@ fn dispatch(command: &str, args: &[String]) -> Result {
         "build" => {
             let with_api = flags.take("--api");
             let site_url = flags.take_value("--url")?.map(|url| preview::parse_site_url(&url)).transpose()?;
-            let mode = if flags.take("--fast") { BuildMode::Fast } else { BuildMode::Release };
+            let mode = match (flags.take("--fast"), flags.take("--split")) {
+                (true, false) => BuildMode::Fast,
+                (true, true) => BuildMode::FastSplit,
+                (false, _) => BuildMode::Release,
+            };
             flags.finish()?;
             page::build(mode, site_url.as_deref())?;
-            if with_api { page::build_api() } else { Ok(()) }
+            if with_api { page::build_api(mode) } else { Ok(()) }
         }
         "bundle" => {
             flags.finish()?;
             page::build_into(&workspace::target_dir().join("bundle"), BuildMode::Release, None)
         }
-        "test" => {
-            let quick = flags.take("--quick");
-            flags.finish()?;
-            if quick { checks::run_quick() } else { checks::run_full() }
-        }
+        "test" => test(flags),
         "fmt" => {
             flags.finish()?;
             renew::rustfmt(&[])
@@ -141,6 +150,8 @@ fn dispatch(command: &str, args: &[String]) -> Result {
             let trunk_staging = std::env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
             let folder = args.first().map(PathBuf::from).or(trunk_staging);
             let folder = folder.ok_or("gallery: missing the FOLDER argument")?;
+            // Node.js runs in the workspace root, so it needs an absolute path.
+            let folder = std::path::absolute(folder).map_err(|error| error.to_string())?;
             page::write_assets_for_trunk(&folder)
         }
         "shots" => {
@@ -187,15 +198,25 @@ fn serve(mut flags: Flags) -> Result {
     let listener = netsplit_serve::listen(Ipv4Addr::LOCALHOST.into(), port)?;
     let address = listener.local_addr().map_err(|error| error.to_string())?;
     log(&format!("serve: open http://{address}/ (stop with Ctrl-C)"));
-    // Rendering thumbnails needs a native build, so it runs in the background while the page is served.
-    std::thread::spawn(|| {
-        let result = gallery::load().and_then(|scenarios| cards::render_if_stale(&page::dist(), &scenarios));
-        if let Err(error) = result {
-            log(&format!("page: could not update the gallery's thumbnails: {error}"));
-        }
-    });
     netsplit_serve::serve(&listener, netsplit_serve::Folder(page::dist()));
     Ok(())
+}
+
+fn test(mut flags: Flags) -> Result {
+    if let [system] = &flags.0[..]
+        && !system.starts_with('-')
+    {
+        return native_tests::run_system(system);
+    }
+    let level = match (flags.take("--quick"), flags.take("--all")) {
+        (true, true) => return Err("--quick and --all cannot be used together".into()),
+        (true, false) => Level::Quick,
+        (false, false) => Level::Default,
+        (false, true) => Level::All,
+    };
+    let only = flags.take_value("--only")?;
+    flags.finish()?;
+    checks::run_checks(level, only.as_deref())
 }
 
 /// Runs a folder of PromQL test files.
@@ -242,7 +263,7 @@ fn measure_seeking() -> Result {
         .args(["test", "--release", "-p", "netsplit-lab", "--test", "all", "seek::", "--"])
         .args(["--ignored", "--nocapture"]))?;
     page::build(BuildMode::Release, None)?;
-    page::build_api()?;
+    page::build_api(BuildMode::Release)?;
     browser::run_script("seek.mjs", &[])
 }
 

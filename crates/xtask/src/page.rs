@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 use std::time::Instant;
 use std::{fs, io};
 
+use crate::cards::Cache;
 use crate::languages::Languages;
 use crate::shell::log;
-use crate::wasm::{self, API_PACKAGE, BuildMode};
+use crate::wasm::{self, API_PACKAGE, BuildMode, PAGE_PACKAGE};
 use crate::workspace::{root, target_dir};
 use crate::{Result, cards, editor, entry_page, gallery, interpreter, scenario_pages};
 
@@ -27,7 +28,7 @@ pub fn build(mode: BuildMode, site_url: Option<&str>) -> Result {
 /// Like [`build`], but replaces the folder `out_dir` instead of `dist/`.
 pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Result {
     let start = Instant::now();
-    let wasm_dir = wasm::build(mode, wasm::PAGE_PACKAGE)?;
+    let program = wasm::build(mode, PAGE_PACKAGE)?;
 
     // Assemble the site in a staging folder, so that a failed build leaves the previous one intact.
     let folder_name = out_dir.file_name().unwrap_or_default().display();
@@ -37,7 +38,7 @@ pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Re
     if staging.exists() {
         fs::remove_dir_all(&staging).map_err(io_error)?;
     }
-    copy_dir(&wasm_dir, &staging).map_err(io_error)?;
+    copy_dir(&program.finished, &staging).map_err(io_error)?;
     interpreter::write(&staging)?;
 
     let languages = Languages::load()?;
@@ -46,11 +47,9 @@ pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Re
     write_exercises(&staging)?;
     let scenarios = gallery::load()?;
     scenario_pages::write(&staging, site_url, &scenarios)?;
-    match mode {
-        // `cargo xtask serve` updates the thumbnails later, in the background.
-        BuildMode::Fast => cards::copy_cached(&staging)?,
-        BuildMode::Release => cards::render(&staging, &scenarios)?,
-    }
+    // Drawing every thumbnail again would double the time from an edit to the new page.
+    let cache = if mode == BuildMode::Fast { Cache::Reuse } else { Cache::Refresh };
+    cards::write(&staging, &program.unprocessed, &scenarios, cache)?;
 
     let index_html = entry_page::build(&staging, site_url, &languages, &language_bytes)?;
     fs::write(staging.join("sw.js"), entry_page::service_worker(&index_html, &languages)?)
@@ -65,8 +64,8 @@ pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Re
 }
 
 /// Builds the JavaScript API as an npm package in `dist/api/`. `npm pack dist/api` creates its archive.
-pub fn build_api() -> Result {
-    let wasm_dir = wasm::build(BuildMode::Release, API_PACKAGE)?;
+pub fn build_api(mode: BuildMode) -> Result {
+    let wasm_dir = wasm::build(mode, API_PACKAGE)?.finished;
     let out_dir = dist().join("api");
     let io_error = |error: io::Error| format!("dist/api: {error}");
     copy_dir(&wasm_dir, &out_dir).map_err(io_error)?;
@@ -106,7 +105,14 @@ pub fn write_assets_for_trunk(out_dir: &Path) -> Result {
     write_exercises(out_dir)?;
     let scenarios = gallery::load()?;
     scenario_pages::write(out_dir, None, &scenarios)?;
-    cards::render_if_stale(out_dir, &scenarios)
+    // Trunk has already put its WebAssembly into the folder.
+    let has_program = out_dir.join(format!("{PAGE_PACKAGE}_bg.wasm")).exists();
+    let program = if has_program {
+        out_dir.to_owned()
+    } else {
+        wasm::build(BuildMode::Fast, PAGE_PACKAGE)?.unprocessed
+    };
+    cards::write(out_dir, &program, &scenarios, Cache::Reuse)
 }
 
 /// Writes the programming exercises, which the page downloads when the editor opens.
@@ -135,7 +141,8 @@ fn replace_dir(from: &Path, to: &Path) -> io::Result<()> {
     fs::rename(from, to).or_else(|_| copy_dir(from, to).and_then(|()| fs::remove_dir_all(from)))
 }
 
-fn copy_dir(from: &Path, to: &Path) -> io::Result<()> {
+/// Copies the contents of `from` into `to`, recursively.
+pub fn copy_dir(from: &Path, to: &Path) -> io::Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
         let entry = entry?;

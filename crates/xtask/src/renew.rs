@@ -33,7 +33,7 @@ pub fn update_generated_files() -> Result {
     log("renew: updating the trace hashes, the accepted names, docs/scenario.md and docs/fidelity.md");
     // The packages and the profile match `cargo xtask test --quick`, so the two commands share one build.
     run(cargo()
-        .args(["test", "--no-fail-fast", "--test", "all", "--test", "reference", "--test", "faults"])
+        .args(["test", "--no-fail-fast", "--test", "all"])
         .args(PRODUCT_PACKAGES)
         .arg("--")
         .args(GENERATING_TESTS)

@@ -7,6 +7,7 @@ use std::{env, fs};
 use crate::Result;
 use crate::browser::EnvVars;
 use crate::shell::{capture_output, cargo, command, log, run};
+use crate::wasm::TARGET;
 use crate::workspace::{root, target_dir};
 
 /// The Debian package with the fonts that the layout tests assume.
@@ -18,7 +19,6 @@ const NODE_REQUIRED: &str =
 
 /// Adds the WebAssembly target to the active Rust toolchain, if it is missing.
 pub fn ensure_wasm_target() -> Result {
-    const TARGET: &str = "wasm32-unknown-unknown";
     let rustc = env::var("RUSTC").unwrap_or_else(|_| "rustc".into());
     let lib_dir = capture_output(command(&rustc).args(["--print", "target-libdir", "--target", TARGET]))?;
     if Path::new(lib_dir.trim()).is_dir() {

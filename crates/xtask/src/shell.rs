@@ -2,6 +2,8 @@
 
 use std::path::Path;
 use std::process::Command;
+use std::sync::Mutex;
+use std::thread;
 
 use crate::Result;
 use crate::workspace::root;
@@ -43,6 +45,28 @@ pub fn capture_output(command: &mut Command) -> Result<String> {
     } else {
         Err(format!("`{command_line}` failed: {}", String::from_utf8_lossy(&output.stderr).trim()))
     }
+}
+
+/// Returns the number of programs that can run at once.
+pub fn core_count() -> usize {
+    thread::available_parallelism().map_or(1, usize::from)
+}
+
+/// Calls `work` on each item, with one thread per core. Items start in order, and the results have that order too.
+pub fn in_parallel<T: Send, R: Send>(items: Vec<T>, work: impl Fn(T) -> R + Sync) -> Vec<R> {
+    let mut results: Vec<Option<R>> = items.iter().map(|_| None).collect();
+    let queue = Mutex::new(items.into_iter().zip(&mut results));
+    let next_item = || queue.lock().expect("the lock is not held during the work").next();
+    thread::scope(|scope| {
+        for _ in 0..core_count() {
+            scope.spawn(|| {
+                while let Some((item, result)) = next_item() {
+                    *result = Some(work(item));
+                }
+            });
+        }
+    });
+    results.into_iter().flatten().collect()
 }
 
 /// Formats a command line for an error message, truncating it if it is long.

@@ -16,9 +16,14 @@ pub fn run(args: &[String]) -> Result {
         _ => (DEFAULT_SECONDS, args),
     };
     log(&format!("soak: running random fault schedules for {seconds} s per algorithm"));
-    let mut chaos = release_tests(&["--test", "soak"]);
-    shell::run(chaos.arg("--nocapture").args(test_args).env("NETSPLIT_SOAK_SECONDS", seconds))?;
-    let mut consensus = release_tests(&["--test", "raft", "--test", "etcd", "--test", "zookeeper"]);
+    let mut chaos = release_tests(&["--test", "all"]);
+    shell::run(
+        chaos
+            .args(["every_algorithm_survives_chaos", "--nocapture"])
+            .args(test_args)
+            .env("NETSPLIT_SOAK_SECONDS", seconds),
+    )?;
+    let mut consensus = release_tests(&["--test", "all"]);
     shell::run(
         consensus.args(["stays_safe_in_a_soak", "--nocapture"]).env("NETSPLIT_SOAK_SECONDS", seconds),
     )?;
@@ -35,28 +40,35 @@ pub fn run(args: &[String]) -> Result {
 
     log("soak: running each planted bug's scenario on 200 seeds with the bug and 1,000 without it");
     shell::run(
-        release_tests(&["--test", "planted_bugs"]).args(["--ignored", "--nocapture"]).args(test_args),
+        release_tests(&["--test", "all"])
+            .args(["planted_bugs::every", "--ignored", "--nocapture"])
+            .args(test_args),
     )?;
 
     log("soak: running the browser tests on every lesson and every algorithm");
     page::build(BuildMode::Release, None)?;
-    page::build_api()?;
+    page::build_api(BuildMode::Release)?;
     browser::run_chromium_tests(&[("NETSPLIT_SOAK", "1")]).map(drop)
 }
 
 /// Runs `cargo xtask theory`, which compares the load balancers with queueing theory.
 pub fn theory() -> Result {
     log("theory: simulating ten million jobs per case");
-    let mut tests = release_tests(&["--test", "load_balancing"]);
-    shell::run(tests.args(["queueing::", "--include-ignored", "--nocapture"]).env("NETSPLIT_SOAK", "1"))
+    let mut tests = release_tests(&["--test", "all"]);
+    shell::run(
+        tests
+            .args(["load_balancing::queueing::", "--include-ignored", "--nocapture"])
+            .env("NETSPLIT_SOAK", "1"),
+    )
 }
 
 /// Runs `cargo xtask search [FILTER]`, the two benchmarks of the search for failures.
 pub fn search(args: &[String]) -> Result {
     log("search: looking for the planted bugs, and for violations in the correct systems");
     // Each benchmark uses all cores and prints as it goes, so they run one after the other.
-    let mut tests = release_tests_in(&["-p", "netsplit-lab"], &["--test", "search"]);
-    shell::run(tests.args(["--ignored", "--nocapture", "--test-threads=1"]).args(args))
+    let mut tests = release_tests_in(&["-p", "netsplit-lab"], &["--test", "all"]);
+    let filter = format!("search::benchmark::{}", args.concat());
+    shell::run(tests.args([&filter, "--ignored", "--nocapture", "--test-threads=1"]))
 }
 
 /// A `cargo test --release` command for these targets. Arguments added to it go to the test programs.

@@ -3,7 +3,8 @@
 //! 1. Cargo compiles the crate.
 //! 2. wasm-bindgen, which xtask links as a library, generates the bindings.
 //! 3. In a release build, wasm-opt optimizes the module.
-//! 4. In a release build of the page, [`split`] moves the systems into separate modules, called parts.
+//! 4. Unless the build is for `cargo xtask serve`, [`split`] moves the page's systems into separate modules,
+//!    called parts.
 
 use std::path::{Path, PathBuf};
 use std::time::UNIX_EPOCH;
@@ -11,7 +12,7 @@ use std::{fs, io};
 
 use wasm_bindgen_cli_support::Bindgen;
 
-use crate::page::content_hash;
+use crate::page::{content_hash, copy_dir};
 use crate::shell::{cargo, command, log, run};
 use crate::workspace::{read_web_file, root, target_dir};
 use crate::{Result, gallery, setup, split};
@@ -21,6 +22,9 @@ use crate::{Result, gallery, setup, split};
 pub const PAGE_PACKAGE: &str = "netsplit-web";
 /// The package of the JavaScript API.
 pub const API_PACKAGE: &str = "netsplit-wasm";
+
+/// The compilation target.
+pub const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The script in `web/` that loads parts at run time.
 const PART_LOADER: &str = "parts.js";
@@ -32,6 +36,8 @@ const WASM_RUSTFLAGS_VAR: &str = "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS"
 pub enum BuildMode {
     /// An incremental build, for `cargo xtask serve`.
     Fast,
+    /// The same build, but split like a release, so that `cargo xtask test` covers loading on demand.
+    FastSplit,
     /// A build for deployment, with link-time optimization, wasm-opt and splitting.
     Release,
 }
@@ -39,56 +45,73 @@ pub enum BuildMode {
 impl BuildMode {
     fn cargo_profile(self) -> &'static str {
         match self {
-            BuildMode::Fast => "wasm-fast",
+            BuildMode::Fast | BuildMode::FastSplit => "wasm-fast",
             BuildMode::Release => "wasm",
         }
     }
 }
 
-/// Builds [`PAGE_PACKAGE`] or [`API_PACKAGE`]. Returns the folder that contains the WebAssembly and its
-/// bindings.
-pub fn build(mode: BuildMode, package: &str) -> Result<PathBuf> {
+/// The folders with a package's WebAssembly and its bindings.
+pub struct Program {
+    /// The output of wasm-bindgen, which has one module with all exports.
+    pub unprocessed: PathBuf,
+    /// The files to publish.
+    pub finished: PathBuf,
+}
+
+/// Builds [`PAGE_PACKAGE`] or [`API_PACKAGE`].
+pub fn build(mode: BuildMode, package: &str) -> Result<Program> {
     if mode == BuildMode::Release {
         // A missing tool should fail now, and not after minutes of compiling.
         setup::ensure_wasm_opt()?;
     }
     compile(mode, package)?;
     let input = cargo_output(mode, package);
-    let out_dir = target_dir().join("page").join(mode.cargo_profile()).join(package);
+    let finished = target_dir().join("page").join(mode.cargo_profile()).join(package);
+    let unprocessed = finished.with_extension("bindgen");
+    regenerate(&unprocessed, &[&input], || generate_bindings(package, &input, &unprocessed))?;
 
-    // Skip the remaining stages if nothing that affects their output has changed.
+    let is_split = mode != BuildMode::Fast && package == PAGE_PACKAGE;
+    if !is_split && mode != BuildMode::Release {
+        return Ok(Program { finished: unprocessed.clone(), unprocessed });
+    }
+    regenerate(&finished, &[&input, &root().join("web").join(PART_LOADER)], || {
+        copy_dir(&unprocessed, &finished).map_err(|error| format!("{}: {error}", finished.display()))?;
+        if mode == BuildMode::Release {
+            optimize(package, &finished)?;
+        }
+        if is_split { split_page(&finished) } else { Ok(()) }
+    })?;
+    Ok(Program { unprocessed, finished })
+}
+
+/// Empties `out_dir` and calls `generate` to fill it, unless `inputs` and xtask itself are unchanged since the last
+/// time.
+fn regenerate(out_dir: &Path, inputs: &[&Path], generate: impl FnOnce() -> Result) -> Result {
     let xtask = std::env::current_exe().map_err(|error| error.to_string())?;
-    // The stamp records the size and modification time of each input.
     let mut stamp = String::new();
-    for file in [&input, &root().join("web").join(PART_LOADER), &xtask] {
+    for file in inputs.iter().copied().chain([xtask.as_path()]) {
         stamp += &file_stamp(file).map_err(|error| format!("{}: {error}", file.display()))?;
     }
-    let stamp_path = out_dir.with_extension("stamp");
+    let stamp_path = out_dir.with_added_extension("stamp");
     if fs::read_to_string(&stamp_path).is_ok_and(|previous_stamp| previous_stamp == stamp) {
-        return Ok(out_dir);
+        return Ok(());
     }
 
     let io_error = |error: io::Error| format!("{}: {error}", out_dir.display());
     if out_dir.exists() {
-        fs::remove_dir_all(&out_dir).map_err(io_error)?;
+        fs::remove_dir_all(out_dir).map_err(io_error)?;
     }
-    fs::create_dir_all(&out_dir).map_err(io_error)?;
-    generate_bindings(package, &input, &out_dir)?;
-    if mode == BuildMode::Release {
-        optimize(package, &out_dir)?;
-        if package == PAGE_PACKAGE {
-            split_page(&out_dir)?;
-        }
-    }
-    fs::write(stamp_path, stamp).map_err(io_error)?;
-    Ok(out_dir)
+    fs::create_dir_all(out_dir).map_err(io_error)?;
+    generate()?;
+    fs::write(stamp_path, stamp).map_err(io_error)
 }
 
 /// Returns the path of the module that Cargo produces, which still has its function names.
 pub fn cargo_output(mode: BuildMode, package: &str) -> PathBuf {
     // The page is a binary, which is named after its package. A library is named after its crate.
     let file_stem = if package == PAGE_PACKAGE { package.to_owned() } else { package.replace('-', "_") };
-    target_dir().join("wasm32-unknown-unknown").join(mode.cargo_profile()).join(file_stem + ".wasm")
+    target_dir().join(TARGET).join(mode.cargo_profile()).join(file_stem + ".wasm")
 }
 
 /// Returns a line with the size and modification time of a file.
@@ -101,9 +124,14 @@ fn file_stamp(file: &Path) -> io::Result<String> {
 fn compile(mode: BuildMode, package: &str) -> Result {
     setup::ensure_wasm_target()?;
     log(&format!("{package}: compiling to WebAssembly (cargo, profile {})", mode.cargo_profile()));
+    if mode == BuildMode::Release {
+        log(&format!(
+            "{package}: the last crate takes several minutes, because it optimizes the whole program"
+        ));
+    }
     let mut cargo = cargo();
     cargo.env(WASM_RUSTFLAGS_VAR, rustflags());
-    cargo.args(["build", "--target", "wasm32-unknown-unknown", "--profile", mode.cargo_profile()]);
+    cargo.args(["build", "--target", TARGET, "--profile", mode.cargo_profile()]);
     // Always selecting the page keeps the dependencies' features the same, so the API reuses their build.
     cargo.args(["-p", PAGE_PACKAGE]);
     if package != PAGE_PACKAGE {
@@ -149,11 +177,13 @@ fn generate_bindings(package: &str, input: &Path, out_dir: &Path) -> Result {
 /// Runs wasm-opt on the module in `out_dir`, in place.
 fn optimize(package: &str, out_dir: &Path) -> Result {
     let wasm_opt = setup::ensure_wasm_opt()?;
-    log(&format!("{package}: optimizing the WebAssembly (wasm-opt)"));
+    log(&format!("{package}: optimizing the WebAssembly (wasm-opt), which takes a minute or two"));
     let module_path = out_dir.join(format!("{package}_bg.wasm"));
     // No feature flags are needed, because the module lists its features in a custom section.
     // Never add `--ignore-implicit-traps`: it moves loads ahead of the checks that guard their addresses.
     let options = [
+        // Only the build calls this function, and it uses the unprocessed module.
+        "--remove-exports=draw_thumbnail",
         // Higher levels take three times as long, and save only 1.5% of the compressed size.
         "-O1",
         // The first KiB of memory is unused. Saves 0.6%.

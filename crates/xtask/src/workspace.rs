@@ -6,14 +6,19 @@ use std::path::PathBuf;
 use crate::Result;
 use crate::shell::{cargo, run};
 
-/// The Cargo profile for native code in the full `cargo xtask test`. It is defined in the root `Cargo.toml`.
+/// The Cargo profile for native code in `cargo xtask test`, except with `--quick`. It is defined in the root `Cargo.toml`.
 pub const FULL_CHECK_PROFILE: &str = "whole";
 
 /// The Cargo arguments that select every package except xtask.
 pub const PRODUCT_PACKAGES: [&str; 3] = ["--workspace", "--exclude", "xtask"];
 
-/// The Cargo arguments that select the JavaScript interpreter with Wasmtime. Wasmtime takes minutes to build, so
-/// the full check only lints this configuration, and the soak tests it.
+/// The Cargo arguments that select xtask, in the profile that it has already been compiled with.
+pub const XTASK_PACKAGE: [&str; 4] = ["-p", "xtask", "--profile", "xtask"];
+
+/// The environment variable that tells tests to run the cases that the default check leaves out.
+pub const ALL_CHECKS_VAR: &str = "NETSPLIT_ALL";
+
+/// The Cargo arguments that select the JavaScript interpreter with Wasmtime, which takes minutes to build.
 pub const JIT_INTERPRETER: [&str; 4] = ["-p", "netsplit-interpreter", "--features", "jit"];
 
 /// Returns the repository root, two levels above this crate.
@@ -37,11 +42,11 @@ pub fn read_web_file(path: &str) -> Result<String> {
 
 /// Builds the `netsplit` executable and returns its path.
 ///
-/// The profile and the package selection match those of the full check. With any others, Cargo would
+/// The profile and the package selection match those of `cargo xtask test`. With any others, Cargo would
 /// recompile almost everything.
 pub fn build_cli() -> Result<PathBuf> {
     run(cargo()
-        .args(["build", "--quiet", "--profile", FULL_CHECK_PROFILE, "--bin", "netsplit"])
+        .args(["build", "--profile", FULL_CHECK_PROFILE, "--bin", "netsplit"])
         .args(PRODUCT_PACKAGES))?;
     Ok(target_dir().join(FULL_CHECK_PROFILE).join(format!("netsplit{}", std::env::consts::EXE_SUFFIX)))
 }

@@ -211,6 +211,21 @@ fn every_system_is_registered_and_documented() {
 }
 
 #[test]
+fn every_systems_integration_tests_are_in_the_shared_program() {
+    let program = read("crates/protocols/tests/all/main.rs");
+    for folder in file_names("crates/protocols/systems") {
+        let tests = format!("systems/{folder}/tests");
+        if root().join("crates/protocols").join(&tests).is_dir() {
+            let declaration = format!("#[path = \"../../{tests}/{folder}/mod.rs\"]\nmod {folder};");
+            assert!(
+                program.contains(&declaration),
+                "crates/protocols/tests/all/main.rs lacks\n{declaration}"
+            );
+        }
+    }
+}
+
+#[test]
 fn the_workflows_pin_the_workspace_rust_version() {
     let manifest = read("Cargo.toml");
     let version =

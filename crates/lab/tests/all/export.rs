@@ -8,8 +8,8 @@ use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::present::{causality, export, spacetime};
 use netsplit_lab::scenario::{Duration, Fault, Target};
-use netsplit_testkit::quick_or_soak;
 use netsplit_testkit::stories::busy_scenario;
+use netsplit_testkit::{quick_or_soak, sample};
 use serde_json::Value;
 
 const END: u64 = 4_000_000_000;
@@ -97,7 +97,7 @@ fn read_shiviz(log: &str) -> Vec<(String, BTreeMap<String, u64>)> {
 
 #[test]
 fn the_shiviz_log_is_valid() {
-    for experiment in run_all() {
+    for experiment in sample(run_all()) {
         for (from, to) in [(1, quick_or_soak(1_000, u64::MAX)), (100, 600)] {
             let mut log = String::new();
             export::trace::shiviz(&experiment, from, to, &mut |line| log.push_str(line));

@@ -1,10 +1,7 @@
 //! The lab's integration tests. They form one program, so that it is linked once and all files' tests run in parallel.
 //!
-//! A test of a single system belongs in that system's folder. The other programs in `tests/` are:
-//! - `faults`: the fault matrices and `docs/fidelity.md`;
-//! - `planted_bugs`: finds every planted bug, and is also run by `cargo xtask soak`;
-//! - `search`: the search for failures, the shrinker, and the benchmarks of `cargo xtask search`;
-//! - `languages` and `memory`: they change the language and the allocator of their whole process.
+//! A test of a single system belongs in that system's folder. The other programs in `tests/` change the language or
+//! the allocator of their whole process.
 
 mod branches;
 mod breakpoints;
@@ -17,6 +14,7 @@ mod design_verdicts;
 mod designs;
 mod election_stories;
 mod export;
+mod faults;
 mod frames;
 mod gallery;
 mod inspector;
@@ -28,11 +26,14 @@ mod metrics;
 mod no_op_faults;
 mod operations;
 mod outages;
+mod pictures;
+mod planted_bugs;
 mod playback;
 mod products;
 mod released;
 mod replay;
 mod scenes;
+mod search;
 mod seek;
 mod sweeps;
 mod verdict;

@@ -7,6 +7,7 @@ use netsplit_lab::scenario::catalogue::TargetKind;
 use netsplit_lab::scenario::document::Mode;
 use netsplit_lab::scenario::{Action, Duration, Fault, Scenario, Target, Transport};
 use netsplit_lab::{Experiment, default_scenario};
+use netsplit_testkit::sample;
 
 const END: u64 = 8_000_000_000;
 
@@ -63,7 +64,7 @@ fn no_op_predictions_match_the_runs() {
     let catalog = owned_catalog();
     let mut mismatches = Vec::new();
     for pattern in &catalog.patterns {
-        for algorithm in &pattern.algorithms {
+        for algorithm in sample(&pattern.algorithms) {
             let mut scenario = default_scenario(&pattern.id, &algorithm.id);
             scenario.duration = Duration(END);
             // Bitcoin reads clocks only to adjust the difficulty, and syncs only when the shop ships.

@@ -4,6 +4,7 @@
 use netsplit_lab::run::monitors::ACKED_WRITES_SURVIVE;
 use netsplit_lab::scenario::{self, Duration, Fault, Scenario, Target};
 use netsplit_lab::{Experiment, Grade};
+use netsplit_testkit::sample;
 use netsplit_testkit::stories::story;
 
 const SECOND: u64 = 1_000_000_000;
@@ -141,7 +142,7 @@ fn lost_writes_are_reported_in_a_cluster_of_three() {
 
 #[test]
 fn only_writes_that_stay_lost_are_reported() {
-    for entry in netsplit_lab::gallery() {
+    for entry in sample(netsplit_lab::gallery()) {
         let scenario = story(entry.id);
         if !matches!(scenario.system.pattern.as_str(), "leader_election" | "replication") {
             continue;

@@ -34,7 +34,8 @@
 //! 2. [`plan`] assigns each function to the main module or to a part.
 //! 3. [`mod@write`] encodes the output modules, using [`renumber`] to translate indices.
 //!
-//! Only release builds are split. Trunk and a plain `cargo xtask serve` produce a single module.
+//! Releases and the page of `cargo xtask test` are split. Trunk and a plain `cargo xtask serve` produce a single
+//! module.
 
 mod boards;
 mod features;

@@ -258,14 +258,17 @@ impl<'a> Module<'a> {
     fn resolve_function_pointers(&mut self) {
         let memory = InitialMemory::new(&self.data);
 
-        // The exported function only returns the array's address, so that is the one constant in its body.
+        // The exported function only returns the array's address, so that is one of the constants in its body.
         if let Some(export) = self.exports.iter().find(|export| export.name == PROMISE_ARRAY_EXPORT)
             && let Some(references) = self.references(export.index)
-            && let [array_address] = references.constants[..]
         {
+            let arrays = references
+                .constants
+                .iter()
+                .map(|address| memory.function_array(*address, &self.function_table));
+            let listed = arrays.max_by_key(Vec::len).unwrap_or_default();
             // The compiler may emit a closure twice, for the array and for its algorithm's record. The page calls
             // the second copy, which has the same name.
-            let listed = memory.function_array(array_address, &self.function_table);
             let name = |function: &u32| &self.names[*function as usize];
             let is_listed = |function: &u32| listed.iter().any(|other| name(other) == name(function));
             self.promise_functions =

@@ -5,6 +5,7 @@ use netsplit_lab::scenario::document::View;
 use netsplit_lab::scenario::{Scenario, from_value};
 use netsplit_lab::teach::lesson::{Solution, solve, validate_lesson};
 use netsplit_lab::teach::story::Lookahead;
+use netsplit_testkit::sample;
 use serde_json::json;
 
 use super::{cut, fault, lessons, load, open_step, partition, try_step};
@@ -82,7 +83,7 @@ fn a_time_condition_still_holds_after_a_later_heal() {
 #[test]
 fn no_step_takes_long_to_watch() {
     let mut problems = Vec::new();
-    for (id, document, lesson) in lessons() {
+    for (id, document, lesson) in sample(lessons()) {
         for (index, goal) in
             lesson.steps.iter().enumerate().filter_map(|(index, step)| Some((index, step.goal.as_ref()?)))
         {

@@ -7,7 +7,7 @@ use netsplit_sim::Bench;
 use netsplit_sim::declare::{Settings, Value};
 use netsplit_sim::history::Function;
 use netsplit_sim::node::Action;
-use netsplit_testkit::SetupBuilder;
+use netsplit_testkit::{SetupBuilder, sample};
 
 use super::message::{Heard, Rumor};
 use super::near::Near;
@@ -92,7 +92,7 @@ fn as_printed(
 fn rumors_with_feedback_and_a_counter_are_as_in_table_1() {
     let rows =
         [(0.18, 1.7, 16.8), (0.037, 3.3, 16.9), (0.011, 4.5, 17.4), (0.0036, 5.6, 17.5), (0.0012, 6.7, 17.7)];
-    for (k, row) in (1..).zip(rows) {
+    for (k, row) in sample((1..).zip(rows)) {
         as_printed(&[("k", Value::Int(k))], 300, 80, row, if k <= 3 { 0.08 } else { 0.25 });
     }
 }
@@ -102,7 +102,7 @@ fn blind_rumors_with_a_coin_are_as_in_table_2() {
     let blind = [("feedback", Value::Bool(false)), ("interest", Value::Choice("coin"))];
     let rows =
         [(0.96, 0.04, 38.0), (0.20, 1.6, 33.0), (0.060, 2.8, 32.0), (0.021, 3.9, 32.0), (0.008, 4.9, 32.0)];
-    for (k, row) in (1..).zip(rows) {
+    for (k, row) in sample((1..).zip(rows)) {
         as_printed(&[&blind[..], &[("k", Value::Int(k))]].concat(), 300, 200, row, 0.25);
     }
 }

@@ -6,7 +6,7 @@ use netsplit_testkit::results::{assert_no_broken_promise, counter};
 use netsplit_testkit::{documents, seeds};
 use serde_json::json;
 
-use crate::{HOUR, MINUTE, document};
+use crate::bitcoin::{HOUR, MINUTE, document};
 
 #[test]
 fn nodes_converge_after_hours_of_random_faults() {

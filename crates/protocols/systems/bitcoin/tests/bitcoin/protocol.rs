@@ -9,7 +9,7 @@ use netsplit_testkit::documents;
 use netsplit_testkit::results::{counter, metric, verdict};
 use serde_json::{Value, json};
 
-use crate::{HOUR, MINUTE, document, logged, run};
+use crate::bitcoin::{HOUR, MINUTE, document, logged, run};
 
 /// Returns the messages that arrived between m1 and the shop from a time on, as "receiver MESSAGE".
 fn exchange(experiment: &Experiment, from: Nanos) -> Vec<String> {

@@ -10,7 +10,7 @@ use netsplit_testkit::results::counter;
 use netsplit_testkit::stories::story;
 use serde_json::json;
 
-use crate::{HOUR, MINUTE, document, run};
+use crate::bitcoin::{HOUR, MINUTE, document, run};
 
 #[test]
 fn a_run_lasts_a_day_unless_the_document_says_otherwise() {

@@ -6,7 +6,7 @@ use netsplit_lab::{Experiment, Grade, default_scenario};
 use netsplit_testkit::results::{counter, metric};
 use netsplit_testkit::stories::{run_to_end, story};
 
-use crate::{HOUR, logged};
+use crate::bitcoin::{HOUR, logged};
 
 fn runs(id: &str) -> [Experiment; 2] {
     [story(id), story(id).with_fix().expect("it has a replay")].map(|scenario| run_to_end(&scenario))

@@ -5,7 +5,7 @@ use netsplit_sim::math::{exp, pow};
 use netsplit_testkit::{documents, quick_or_soak};
 use serde_json::{Value, json};
 
-use crate::document;
+use crate::bitcoin::document;
 
 fn sweep(document: &Value, seeds: u64) -> Vec<SeedResult> {
     let scenario = documents::validate(document);

@@ -68,7 +68,9 @@ fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
 }
 
 fn reproduce(seed: u64, why: &str) -> String {
-    format!("{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-bully one_schedule")
+    format!(
+        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols bully::protocol::one_schedule"
+    )
 }
 
 #[test]

@@ -152,7 +152,7 @@ fn many(crashes: bool, seeds: u64) {
     for seed in 0..seeds {
         let run = run_schedule(seed, crashes).unwrap_or_else(|why| {
             panic!(
-                "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-consistent-hashing one_schedule"
+                "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols consistent_hashing::random_schedules::one_schedule"
             )
         });
         left += run.left;

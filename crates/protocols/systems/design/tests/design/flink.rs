@@ -13,7 +13,7 @@ use netsplit_testkit::results::{assert_no_broken_promise, metric, verdict};
 use netsplit_testkit::seeds;
 use serde_json::{Value, json};
 
-use crate::{design, run_of};
+use crate::design::{design, run_of};
 
 const INPUT: usize = 2;
 const FLINK: usize = 3;

@@ -10,7 +10,7 @@ use netsplit_testkit::documents::{advance, open, run};
 use netsplit_testkit::results::assert_no_broken_promise;
 use serde_json::{Value, json};
 
-use crate::{design, index_of, run_of, totals};
+use crate::design::{design, index_of, run_of, totals};
 
 const SHOP: usize = 2;
 

@@ -6,7 +6,7 @@ use netsplit_system_design::{Ending, SpanKind};
 use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
 
-use crate::{design, index_of, run_of, totals};
+use crate::design::{design, index_of, run_of, totals};
 
 /// A busy shop in which requests queue, time out and are retried.
 fn shop() -> Value {

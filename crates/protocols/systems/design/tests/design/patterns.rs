@@ -6,7 +6,7 @@ use netsplit_system_design::Finding;
 use netsplit_testkit::{documents, results, seeds};
 use serde_json::{Value, json};
 
-use crate::{design, index_of, run_of, totals};
+use crate::design::{design, index_of, run_of, totals};
 
 fn found(experiment: &Experiment, finding: Finding) -> usize {
     run_of(experiment).findings(finding).count()

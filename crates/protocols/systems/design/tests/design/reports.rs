@@ -6,7 +6,7 @@ use netsplit_sim::time::MILLISECOND;
 use netsplit_testkit::documents;
 use netsplit_testkit::stories::story;
 
-use crate::{index_of, run_of};
+use crate::design::{index_of, run_of};
 
 fn run_until_ms(scenario: &Scenario, milliseconds: u64) -> Experiment {
     let mut experiment = documents::open_scenario(scenario);

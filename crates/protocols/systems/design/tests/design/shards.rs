@@ -5,7 +5,7 @@ use netsplit_system_design::Finding;
 use netsplit_testkit::documents;
 use serde_json::{Value, json};
 
-use crate::{design, run_of, totals};
+use crate::design::{design, run_of, totals};
 
 /// Runs a cold cache in front of two shards, with ten equally popular keys. Writes invalidate the cache only for
 /// the keys of the shards in `invalidated`.

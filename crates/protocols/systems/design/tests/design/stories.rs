@@ -11,7 +11,7 @@ use netsplit_system_design::{Ending, Finding, Totals};
 use netsplit_testkit::stories::{assert_story_mentions, run_to_end, run_until, story};
 use netsplit_testkit::{documents, results};
 
-use crate::{index_of, run_of, totals};
+use crate::design::{index_of, run_of, totals};
 
 /// Returns a story and the replay with its fix.
 fn story_and_fix(id: &str) -> [Scenario; 2] {

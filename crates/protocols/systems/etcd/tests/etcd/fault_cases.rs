@@ -7,7 +7,7 @@ use netsplit_testkit::results::Completed;
 use netsplit_testkit::{Figure, documents, results};
 use serde_json::json;
 
-use crate::figures::{FAULT, FIGURES, RESTART, leader, run_seed_until, seconds_to_next_write};
+use crate::etcd::figures::{FAULT, FIGURES, RESTART, leader, run_seed_until, seconds_to_next_write};
 
 fn down_nodes(x: &Experiment) -> Vec<String> {
     x.frame().nodes.into_iter().filter(|node| node.status == "crashed").map(|node| node.name).collect()

@@ -8,13 +8,15 @@ use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_etcd::{self as etcd, Member, locks};
 use netsplit_testkit::{engine, requested_seed, seeds, soak_seeds};
 
-use crate::harness::{Etcd, Stats, baseline, run_and_check_schedule, watched_violations};
+use crate::etcd::harness::{Etcd, Stats, baseline, run_and_check_schedule, watched_violations};
 
 const PLANTED_BUGS: [&str; 5] =
     ["no_read_index", "watch_forgets", "local_expiry", "cas_unchecked", "revokes_forwarded"];
 
 fn reproduce(seed: u64, why: &str) -> String {
-    format!("{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-etcd one_schedule")
+    format!(
+        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols etcd::random_schedules::one_schedule"
+    )
 }
 
 #[test]

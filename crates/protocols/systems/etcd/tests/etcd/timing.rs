@@ -13,7 +13,7 @@ use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_etcd::{self as etcd, ETCD, LOCK, Step};
 use netsplit_testkit::{engine, faults};
 
-use crate::harness::{Etcd, baseline, servers, sessions};
+use crate::etcd::harness::{Etcd, baseline, servers, sessions};
 
 /// Builds a cluster with 5 ms links, 2 ms syncs and one idle client. n1 leads from about 150 ms on.
 fn lab(nodes: u32, reads: &'static str, more: &[(&str, Value)]) -> Etcd {

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::{Run, cluster};
+use crate::kubernetes::support::{Run, cluster};
 
 fn cut_off(worker: u32) -> Value {
     json!({"at": "10s", "for": "490s", "kind": "cut", "link": format!("worker{worker}<>api1")})

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::{Run, cluster};
+use crate::kubernetes::support::{Run, cluster};
 
 fn with_slow_database(params: &Value) -> Run {
     let fault = json!([{"at": "10s", "for": "40s", "kind": "slow", "node": "db1", "factor": 200}]);

@@ -4,7 +4,7 @@ use netsplit_sim::draw;
 use netsplit_testkit::seeds;
 use serde_json::{Value, json};
 
-use crate::support::{Run, cluster};
+use crate::kubernetes::support::{Run, cluster};
 
 const FAULTS: [&str; 9] =
     ["crash", "pause", "partition", "one_way", "latency", "loss", "slow", "disk_stalled", "unsynced_lost"];

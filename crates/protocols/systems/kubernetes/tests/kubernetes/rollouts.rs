@@ -4,7 +4,7 @@ use netsplit_sim::time::MILLISECOND;
 use netsplit_testkit::documents;
 use serde_json::{Value, json};
 
-use crate::support::{Run, cluster};
+use crate::kubernetes::support::{Run, cluster};
 
 fn roll_out(document: Value, image: &str) -> Run {
     Run::new(document, json!([]), json!([{"at": "1s", "kind": "set_image", "image": image}]))

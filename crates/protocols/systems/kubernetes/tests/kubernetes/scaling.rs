@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::support::{Run, cluster};
+use crate::kubernetes::support::{Run, cluster};
 
 #[test]
 fn pods_stay_pending_when_their_requests_do_not_fit() {

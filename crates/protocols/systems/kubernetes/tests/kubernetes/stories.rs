@@ -146,8 +146,8 @@ fn the_autoscaler_scales_up_late_and_down_after_five_minutes() {
 
 #[test]
 fn a_second_workload_is_told_apart_and_not_counted_as_serving() {
-    let manifest = crate::manifests::SHOP.replace("shop", "checkout-api");
-    let mut document = crate::support::cluster(3, &json!({}));
+    let manifest = crate::kubernetes::manifests::SHOP.replace("shop", "checkout-api");
+    let mut document = crate::kubernetes::support::cluster(3, &json!({}));
     document["actions"] = json!([{"at": "1s", "kind": "apply", "manifest": manifest}]);
     let mut experiment = documents::open(&document);
     documents::advance(&mut experiment, 30 * SECOND);

@@ -88,7 +88,9 @@ fn schedule(
 }
 
 fn reproduce(seed: u64, why: &str) -> String {
-    format!("{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-leases one_schedule")
+    format!(
+        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols leases::protocol::one_schedule"
+    )
 }
 
 #[test]

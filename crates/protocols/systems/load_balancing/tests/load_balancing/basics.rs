@@ -17,7 +17,7 @@ use netsplit_system_load_balancing::rule::Make;
 use netsplit_system_load_balancing::{RECORDS, cluster, least_connections, round_robin, two_choices};
 use netsplit_testkit::{SetupBuilder, engine, faults};
 
-use crate::algorithm;
+use crate::load_balancing::algorithm;
 
 fn load(rate: f64) -> Workload {
     Workload { rate, ..Workload::default() }

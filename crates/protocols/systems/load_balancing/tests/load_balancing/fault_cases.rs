@@ -5,7 +5,7 @@ use netsplit_testkit::results::Completed;
 use netsplit_testkit::{Figure, documents, results};
 use serde_json::json;
 
-use crate::figures::{
+use crate::load_balancing::figures::{
     FIGURES, largest_burst, late_answers, operations, seconds_until_down, timeouts, with_check, with_fault,
 };
 

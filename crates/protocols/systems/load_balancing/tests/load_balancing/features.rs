@@ -17,7 +17,7 @@ use netsplit_system_load_balancing::{
 };
 use netsplit_testkit::{SetupBuilder, faults};
 
-use crate::{algorithm, balancer};
+use crate::load_balancing::{algorithm, balancer};
 
 /// A balancing algorithm on a network without latency.
 fn baseline(id: &str) -> SetupBuilder {

@@ -23,7 +23,7 @@ use netsplit_system_load_balancing::{
 };
 use netsplit_testkit::{SetupBuilder, faults, seeds};
 
-use crate::algorithm;
+use crate::load_balancing::algorithm;
 
 const RULES: [(&str, Make); 12] = [
     ("round_robin", round_robin::make),

@@ -12,7 +12,7 @@ use netsplit_system_load_balancing::rule::Make;
 use netsplit_system_load_balancing::{Tier, cluster, least_connections, round_robin, two_choices};
 use netsplit_testkit::{SetupBuilder, faults, with_node_param};
 
-use crate::{algorithm, balancer};
+use crate::load_balancing::{algorithm, balancer};
 
 type World = Cluster<Hosted<Tier>>;
 

@@ -21,7 +21,7 @@ use netsplit_system_load_balancing::{
 };
 use netsplit_testkit::{SetupBuilder, quick_or_soak};
 
-use crate::algorithm;
+use crate::load_balancing::algorithm;
 
 /// The mean service time, which is the time unit in the formulas.
 const UNIT: Nanos = 10 * MILLISECOND;

@@ -6,7 +6,7 @@ use netsplit_testkit::results::Completed;
 use netsplit_testkit::{Figure, documents, results};
 use serde_json::{Value, json};
 
-use crate::figures::FIGURES;
+use crate::mongodb::figures::FIGURES;
 
 fn replica_set(nodes: u32, params: &Value, faults: &Value) -> Value {
     let system = json!({"pattern": "replication", "algorithm": "mongodb", "nodes": nodes, "params": params});

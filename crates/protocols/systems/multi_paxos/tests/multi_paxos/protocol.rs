@@ -90,7 +90,9 @@ fn windowed(seed: u64, bug: &'static str, window: i64) -> Result<Run, String> {
 }
 
 fn reproduce(seed: u64, why: &str) -> String {
-    format!("{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-multi-paxos one_schedule")
+    format!(
+        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols multi_paxos::protocol::one_schedule"
+    )
 }
 
 #[test]

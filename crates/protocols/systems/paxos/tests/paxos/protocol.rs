@@ -62,7 +62,9 @@ fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
 }
 
 fn reproduce(seed: u64, why: &str) -> String {
-    format!("{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-paxos one_schedule")
+    format!(
+        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols paxos::protocol::one_schedule"
+    )
 }
 
 #[test]

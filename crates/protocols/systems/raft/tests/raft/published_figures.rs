@@ -13,9 +13,9 @@ use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_raft as raft;
-use netsplit_testkit::{faults, quick_or_soak, seeds};
+use netsplit_testkit::{faults, quick_or_soak, sample, seeds};
 
-use crate::harness::{Raft, Setting, baseline, replicas, set};
+use crate::raft::harness::{Raft, Setting, baseline, replicas, set};
 
 /// When the leader crashes.
 const CRASH: Nanos = 2 * SECOND;
@@ -135,7 +135,7 @@ fn figure_16() {
         sync: if min > 100 { 10_500_000 } else { 5_500_000 },
     };
     // The figure's median, mean and 90th percentile (ms), with a tolerance for each.
-    for (min, max, published) in [
+    for (min, max, published) in sample([
         (150, 151, None),
         (150, 155, Some(([287.0, 345.0, 609.0], [0.35, 1.0, 1.0]))),
         (150, 175, None),
@@ -144,7 +144,7 @@ fn figure_16() {
         (12, 15, None),
         (12, 18, None),
         (12, 24, Some(([30.1, 34.7, 53.0], [0.15, 0.15, 0.15]))),
-    ] {
+    ]) {
         // Rows without published values run only for inspection.
         let count = if published.is_some() { 1000 } else { quick_or_soak(1, 60) };
         let Trials { times, first, .. } = trials(&row(min, max), count, true);

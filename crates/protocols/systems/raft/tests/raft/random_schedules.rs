@@ -10,7 +10,7 @@ use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_raft::RAFT;
 use netsplit_testkit::{seeds, soak_seeds};
 
-use crate::harness::{
+use crate::raft::harness::{
     Observer, Raft, Rng, Stats, VARIANTS, Variant, build_cluster, inject, inject_random_fault, replicas,
     run_random_schedule, run_targeted_schedule, variant,
 };
@@ -18,7 +18,7 @@ use crate::harness::{
 fn reproduce(variant: &Variant, bug: &str, seed: u64, why: &str) -> String {
     format!(
         "{}: {why}\n  reproduce: NETSPLIT_SEED={seed} NETSPLIT_VARIANT='{}' NETSPLIT_BROKEN={bug} \
-         cargo test -p netsplit-system-raft one_schedule",
+         cargo test -p netsplit-protocols raft::random_schedules::one_schedule",
         variant.name, variant.name
     )
 }

@@ -2,7 +2,7 @@
 //! `tests/scripts/README` describes the format.
 //!
 //! To record them again, run this and review the diff:
-//! `NETSPLIT_BLESS=1 cargo test -p netsplit-system-raft scripts::`
+//! `NETSPLIT_BLESS=1 cargo test -p netsplit-protocols raft::scripts::`
 
 use std::fmt::Write as _;
 use std::path::PathBuf;
@@ -439,7 +439,7 @@ fn play(source: &str) -> String {
 
 #[test]
 fn cases_come_out_as_written() {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/scripts");
+    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("systems/raft/tests/scripts");
     let mut files: Vec<PathBuf> = std::fs::read_dir(&folder)
         .expect("the folder of cases")
         .map(|entry| entry.expect("an entry").path())

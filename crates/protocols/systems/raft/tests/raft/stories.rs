@@ -2,6 +2,7 @@
 
 use netsplit_lab::scenario::{Scenario, Seed};
 use netsplit_lab::{Report, gallery};
+use netsplit_testkit::sample;
 use netsplit_testkit::stories::{alternative, run_to_end, run_until, story};
 
 fn reads(report: &Report) -> &str {
@@ -79,11 +80,11 @@ fn whoever_hands_over_is_not_missed_and_whoever_crashes_is() {
 #[test]
 fn figure_16_can_be_swept() {
     // Bounds around the paper's median (ms), wide enough for a sixth as many trials.
-    for (id, low, high) in [
+    for (id, low, high) in sample([
         ("raft-figure-16", 150.0, 200.0),
         ("raft-figure-16-narrow", 150.0, 470.0),
         ("raft-figure-16-fast", 25.0, 37.0),
-    ] {
+    ]) {
         let scenario = story(id);
         let mut times: Vec<f64> = (0..150)
             .map(|seed| {

@@ -15,7 +15,7 @@ use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_raft as raft;
 use netsplit_testkit::{engine, faults};
 
-use crate::harness::{Raft, Setting, baseline, replicas, set};
+use crate::raft::harness::{Raft, Setting, baseline, replicas, set};
 
 /// Builds a cluster that n1 leads from about 100 ms on. Follower k syncs in `syncs[k]` ms and is `ways[k -
 /// 1]` ms from n1. The only client is 5 ms from every server.

@@ -6,7 +6,7 @@ use netsplit_sim::time::SECOND;
 use netsplit_testkit::{Figure, documents, results};
 use serde_json::{Value, json};
 
-use crate::figures::{FIGURES, add_operation, keys_of_n1, quiet_cluster, share_lost};
+use crate::redis_cluster::figures::{FIGURES, add_operation, keys_of_n1, quiet_cluster, share_lost};
 
 /// Whether nine in ten operations succeed. A client still fails once for each slot that it last saw on a dead server.
 fn is_serving_after(x: &Experiment, second: u64) -> bool {

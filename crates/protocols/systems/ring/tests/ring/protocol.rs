@@ -67,7 +67,9 @@ fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
 }
 
 fn reproduce(seed: u64, why: &str) -> String {
-    format!("{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-ring one_schedule")
+    format!(
+        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols ring::protocol::one_schedule"
+    )
 }
 
 #[test]

@@ -6,7 +6,7 @@ use netsplit_testkit::results::counter;
 use netsplit_testkit::{documents, stories};
 use serde_json::json;
 
-use crate::{cluster, output_fact, with};
+use crate::spark::{cluster, output_fact, with};
 
 /// Returns the values of the counters above the stage: the job's time, the tasks done and the tasks redone.
 fn counters(experiment: &Experiment) -> Vec<String> {

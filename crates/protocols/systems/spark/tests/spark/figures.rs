@@ -6,7 +6,7 @@ use netsplit_testkit::results::{counter, first_logged, metric};
 use netsplit_testkit::{documents, stories};
 use serde_json::{Value, json};
 
-use crate::{checksum, cluster, run, with, with_kill};
+use crate::spark::{checksum, cluster, run, with, with_kill};
 
 /// Messages, the speculation interval and the delay before a resubmission add up to less than this many seconds.
 const OVERHEAD: f64 = 0.7;

@@ -6,7 +6,7 @@ use netsplit_testkit::results::{assert_no_broken_promise, counter, verdict};
 use netsplit_testkit::{documents, quick_or_soak, stories};
 use serde_json::{Value, json};
 
-use crate::{checksum, cluster, output_fact, run, with, with_kill};
+use crate::spark::{checksum, cluster, output_fact, run, with, with_kill};
 
 #[test]
 fn the_result_depends_on_the_input_but_not_on_the_cluster() {

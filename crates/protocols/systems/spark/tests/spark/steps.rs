@@ -7,7 +7,7 @@ use netsplit_testkit::results::{counter, verdict};
 use netsplit_testkit::{documents, stories};
 use serde_json::{Value, json};
 
-use crate::{checksum, cluster, run, times, with, with_kill};
+use crate::spark::{checksum, cluster, run, times, with, with_kill};
 
 /// Three hosts with one core each. The map stage ends after 2 s, and the reduce stage after about 6 s.
 fn small_job(seconds: u64, params: Value) -> Value {

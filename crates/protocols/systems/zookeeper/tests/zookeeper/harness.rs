@@ -18,7 +18,7 @@ use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_zookeeper::{self as zookeeper, Change, Role};
 use netsplit_testkit::faults;
 
-use crate::ensemble::{Ensemble, baseline, contenders, servers};
+use crate::zookeeper::ensemble::{Ensemble, baseline, contenders, servers};
 
 /// The time after the last fault within which a quorum must serve again: 20 times the longest timeout.
 const MAX_RECOVERY: Nanos = 12 * SECOND;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use netsplit_testkit::{requested_seed, seeds, soak_seeds};
 
-use crate::harness::{Stats, run_and_check_schedule, watched_violations};
+use crate::zookeeper::harness::{Stats, run_and_check_schedule, watched_violations};
 
 /// The invariants that planted bugs violate often enough to test here. `src/watch/tests.rs` covers the
 /// others.
@@ -30,7 +30,9 @@ const PLANTED_BUGS: [&str; 6] = [
 ];
 
 fn reproduce(seed: u64, why: &str) -> String {
-    format!("{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-zookeeper one_schedule")
+    format!(
+        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols zookeeper::random_schedules::one_schedule"
+    )
 }
 
 #[test]

@@ -12,8 +12,8 @@ use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_zookeeper::{self as zookeeper, Role, Step, ZOOKEEPER};
 use netsplit_testkit::faults;
 
-use crate::ensemble;
-use crate::ensemble::{Ensemble, baseline, contenders, servers};
+use crate::zookeeper::ensemble;
+use crate::zookeeper::ensemble::{Ensemble, baseline, contenders, servers};
 
 /// Builds an ensemble with 5 ms links, 1 s ticks and no clients other than contenders. The last server leads.
 /// The first contender is connected to n2, because n1 refused it during the election.

@@ -14,7 +14,7 @@ use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_zookeeper::{self as zookeeper, Step, ZOOKEEPER, counter};
 use netsplit_testkit::{engine, faults};
 
-use crate::ensemble::{Ensemble, baseline, contenders, servers};
+use crate::zookeeper::ensemble::{Ensemble, baseline, contenders, servers};
 
 const CALM: Nanos = 5 * SECOND;
 

@@ -1,0 +1,4 @@
+//! Integration tests of the cache servers.
+
+mod fault_cases;
+mod stories;

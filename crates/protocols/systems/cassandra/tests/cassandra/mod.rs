@@ -1,0 +1,4 @@
+//! Integration tests of Cassandra.
+
+mod fault_cases;
+mod stories;

@@ -1,0 +1,4 @@
+//! Integration tests of Ceph.
+
+mod fault_cases;
+mod stories;

@@ -1,0 +1,3 @@
+//! Integration tests of chain replication.
+
+mod fault_cases;

@@ -1,0 +1,5 @@
+//! Integration tests of consistent hashing.
+
+mod fault_cases;
+mod random_schedules;
+mod rebalancing;

@@ -1,0 +1,30 @@
+//! Integration tests of designs.
+
+mod flink;
+mod kubernetes;
+mod laws;
+mod patterns;
+mod reports;
+mod shards;
+mod stories;
+
+use netsplit_lab::Experiment;
+use netsplit_system_design::{Run, Totals};
+use serde_json::{Value, json};
+
+/// Returns a document whose links all have a latency of exactly 1 ms.
+fn design(duration: &str, systems: Value, faults: Value) -> Value {
+    json!({"version": 1, "duration": duration, "network": {"latency": "1ms"}, "systems": systems, "faults": faults})
+}
+
+fn run_of(experiment: &Experiment) -> Run<'_> {
+    experiment.design().expect("the scenario is a design")
+}
+
+fn index_of(experiment: &Experiment, name: &str) -> usize {
+    run_of(experiment).design().parts.iter().position(|part| part.name == name).expect("the part exists")
+}
+
+fn totals(experiment: &Experiment, name: &str) -> Totals {
+    run_of(experiment).stats(index_of(experiment, name)).totals
+}

@@ -1,0 +1,4 @@
+//! Integration tests of Dynamo.
+
+mod fault_cases;
+mod stories;

@@ -1,0 +1,4 @@
+//! Integration tests of DynamoDB.
+
+mod fault_cases;
+mod stories;

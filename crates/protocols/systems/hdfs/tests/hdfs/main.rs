@@ -1,4 +1,0 @@
-//! Integration tests of HDFS. They form one program, so that it is linked only once.
-
-mod fault_cases;
-mod stories;

@@ -1,0 +1,4 @@
+//! Integration tests of HDFS.
+
+mod fault_cases;
+mod stories;

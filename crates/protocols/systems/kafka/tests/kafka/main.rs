@@ -1,3 +1,0 @@
-//! Integration tests of Kafka. They form one program, so that it is linked only once.
-
-mod fault_cases;

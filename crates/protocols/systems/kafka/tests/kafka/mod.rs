@@ -1,0 +1,3 @@
+//! Integration tests of Kafka.
+
+mod fault_cases;

@@ -1,0 +1,4 @@
+//! Integration tests of leases and fencing.
+
+mod protocol;
+mod stories;

@@ -1,0 +1,4 @@
+//! Integration tests of Multi-Paxos.
+
+mod protocol;
+mod stories;

@@ -1,0 +1,4 @@
+//! Integration tests of single-decree Paxos.
+
+mod protocol;
+mod stories;

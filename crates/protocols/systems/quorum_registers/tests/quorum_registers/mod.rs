@@ -1,0 +1,4 @@
+//! Integration tests of quorum registers.
+
+mod fault_cases;
+mod stories;

@@ -1,0 +1,4 @@
+//! Integration tests of RabbitMQ.
+
+mod fault_cases;
+mod stories;

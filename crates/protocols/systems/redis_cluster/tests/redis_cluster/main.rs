@@ -1,5 +1,0 @@
-//! Integration tests of Redis Cluster. They form one program, so that it is linked only once.
-
-mod fault_cases;
-mod figures;
-mod stories;

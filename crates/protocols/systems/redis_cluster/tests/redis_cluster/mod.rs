@@ -1,0 +1,5 @@
+//! Integration tests of Redis Cluster.
+
+mod fault_cases;
+mod figures;
+mod stories;

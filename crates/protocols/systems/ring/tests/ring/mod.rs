@@ -1,0 +1,5 @@
+//! Integration tests of ring election.
+
+mod fault_cases;
+mod protocol;
+mod stories;

@@ -1,0 +1,3 @@
+//! Integration tests of distributed search.
+
+mod stories;

@@ -1,0 +1,4 @@
+//! Integration tests of single-leader replication.
+
+mod fault_cases;
+mod primary_backup;

@@ -1,0 +1,4 @@
+//! Integration tests of Spanner.
+
+mod fault_cases;
+mod stories;

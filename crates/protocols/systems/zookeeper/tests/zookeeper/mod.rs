@@ -1,0 +1,9 @@
+//! Integration tests of ZooKeeper.
+
+mod ensemble;
+mod fault_cases;
+mod harness;
+mod random_schedules;
+mod sessions;
+mod stories;
+mod timing;
