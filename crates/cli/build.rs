@@ -5,9 +5,10 @@
 //! table of the files' paths and contents, which `netsplit serve` includes.
 
 use std::ffi::OsStr;
-use std::fmt::Write;
+use std::fmt::Write as _;
+use std::io::{BufRead, BufReader, Write as _};
 use std::path::{Path, PathBuf};
-use std::process::{Command, ExitCode};
+use std::process::{Command, ExitCode, ExitStatus};
 use std::{env, fs, io};
 
 /// The files and folders that the web app is built from, relative to the repository root.
@@ -31,8 +32,6 @@ const OUTER_BUILD_PREFIXES: [&str; 10] = [
 
 fn main() -> ExitCode {
     println!("cargo::rerun-if-env-changed=NETSPLIT_DIST");
-    // Building the web app also builds this package, without the feature, to render the gallery's thumbnails.
-    // Unlike `CARGO_FEATURE_PAGE`, `cfg!` cannot leak into that nested build and make it recurse.
     if cfg!(feature = "page")
         && let Err(message) = embed_web_app()
     {
@@ -84,11 +83,8 @@ fn build_site(target_dir: &Path) -> Result<PathBuf, String> {
         .current_dir(root)
         .env("CARGO_TARGET_DIR", target_dir)
         .env("CARGO_BUILD_BUILD_DIR", target_dir)
-        // Cargo shows this script's output only if it fails. Progress lines would bury the error.
-        .env("CARGO_TERM_QUIET", "true")
-        // Cargo interprets a build script's standard output as instructions.
-        .stdout(io::stderr());
-    match cargo.status() {
+        .env("CARGO_TERM_COLOR", "never");
+    match run_with_progress(cargo) {
         Ok(status) if status.success() => Ok(target_dir.join("bundle")),
         Ok(_) => {
             Err("could not build the web app, for the reason above. To install the command without the \
@@ -97,6 +93,31 @@ fn build_site(target_dir: &Path) -> Result<PathBuf, String> {
         }
         Err(error) => Err(format!("could not start Cargo to build the web app: {error}")),
     }
+}
+
+/// Runs the build of the web app, and reports its progress on the terminal, if there is one.
+///
+/// Cargo hides a build script's output unless the script fails, so this is the only way to explain a wait of
+/// several minutes. All other output goes to standard error, where it explains a failure.
+fn run_with_progress(mut build: Command) -> io::Result<ExitStatus> {
+    let (output, writer) = io::pipe()?;
+    let mut child = build.stdout(writer.try_clone()?).stderr(writer).spawn()?;
+    // The command holds the pipe open, so the loop below would never end.
+    drop(build);
+    let mut terminal =
+        fs::File::options().write(true).open(if cfg!(windows) { "CONOUT$" } else { "/dev/tty" });
+    for line in BufReader::new(output).split(b'\n') {
+        let line = String::from_utf8_lossy(&line?).into_owned();
+        let step =
+            line.strip_prefix("» ").or(Some(line.trim_start()).filter(|line| line.starts_with("Compiling ")));
+        match (step, &mut terminal) {
+            // The escape sequence erases Cargo's progress bar.
+            (Some(step), Ok(terminal)) => _ = writeln!(terminal, "\r\x1b[K{:>12} {step}", "Web app"),
+            (Some(_), Err(_)) => {}
+            (None, _) => eprintln!("{line}"),
+        }
+    }
+    child.wait()
 }
 
 fn configures_outer_build(variable: &OsStr) -> bool {

@@ -28,7 +28,7 @@ const WEB_APP_FILES: &[(&str, &[u8])] = &[];
 const NO_WEB_APP: &str = "\
 this build of netsplit does not include the web app. To get it, do one of the following:
   - Reinstall with the `page` feature, which needs Node.js. URL is the address of netsplit's Git repository:
-      cargo install --git URL netsplit-cli --features page,jit
+      cargo install --locked --git URL netsplit-cli --features page,jit
   - Download a release binary, which includes the web app.
   - In a clone of the repository, run `cargo xtask serve`.";
 
