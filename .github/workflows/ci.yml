@@ -22,7 +22,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The groups of `cargo xtask test --all`, and the browser tests on the default check's unoptimized page.
+        # The groups of `cargo xtask test --all`, and the browser tests on the default check's faster build of the page.
         flags:
           - --all --only lints
           - --all --only native

@@ -12,7 +12,7 @@ fn main() -> Result<(), String> {
 
     // Cargo recompiles this crate whenever the script runs, so watch only what it reads. A new system changes the
     // manifest of `protocols`, and a new source file changes its parent module.
-    // A new `en.ftl` or `stories` folder is noticed with the next change to its system.
+    // A new `en.ftl` file or `stories` folder is only detected when one of the system's source files next changes.
     let mut sources = vec![root.join("crates/protocols/Cargo.toml"), root.join(exercises::FOLDER)];
     sources.extend(netsplit_words::english_sources(&root)?);
     sources.extend(literals::sources(&root)?);

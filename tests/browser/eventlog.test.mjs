@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { firstOrAll, slowTest } from './slow.mjs';
+import { firstOrAll } from './slow.mjs';
 import { CLI, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -29,7 +29,7 @@ const busy = () => {
   return `#${execFileSync(CLI, ['link', 'encode', file]).toString().trim().split('#')[1]}`;
 };
 
-slowTest('tens of thousands of entries: few rows, a scroll to any of them, filters by kind, node and text', async () => {
+test('tens of thousands of entries: few rows, a scroll to any of them, filters by kind, node and text', async () => {
   const { page, errors } = await site.open(busy());
   const line = page.getByRole('slider', { name: 'Timeline' });
   await line.press('End');

@@ -6,7 +6,8 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { promisify } from 'node:util';
-import { CLI, suite } from './support.mjs';
+import { slowTest } from './slow.mjs';
+import { CLI, DIST, suite } from './support.mjs';
 
 const site = suite();
 const run = promisify(execFile);
@@ -82,4 +83,10 @@ test('the page itself reaches the hash of the command line', async () => {
     errors.none();
     await page.close();
   }
+});
+
+slowTest('the build draws the same thumbnails as the command line', async () => {
+  const lines = (svg) => svg.split('\n').sort();
+  const { stdout } = await run(CLI, ['cards'], { maxBuffer: 1 << 28 });
+  assert.deepEqual(lines(readFileSync(`${DIST}/cards.svg`, 'utf8')), lines(stdout));
 });

@@ -85,6 +85,7 @@ test('a board that the first system does not use is fetched with the system that
   errors.none();
 });
 
+// By default, systems.test.mjs checks this for one story of each system.
 slowTest('no algorithm needs a part that was not brought', async (t) => {
   const { page, errors } = await site.page();
   const known = new Map(gallery().filter(({ system }) => system).map(({ id, system }) => [system.algorithm, id]));

@@ -2,7 +2,6 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { slowTest } from './slow.mjs';
 import { framed, ready, shot, startServer, suite } from './support.mjs';
 
 const site = suite();
@@ -31,7 +30,7 @@ const MADE = {
   Canvas: kept(['src', 'width', 'height', 'title', 'sandbox', 'style', 'allowfullscreen']),
 };
 
-slowTest('every snippet shows the same run in its platform\'s page', async () => {
+test('every snippet shows the same run in its platform\'s page', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader');
   await page.getByRole('button', { name: 'Share' }).click();
   const dialog = page.getByRole('dialog');

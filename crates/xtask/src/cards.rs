@@ -36,7 +36,7 @@ pub fn write(site: &Path, program: &Path, scenarios: &[Scenario], cache: Cache) 
     if !needed.is_empty() {
         log(&format!("page: drawing {} of the gallery's {} thumbnails", needed.len(), scenarios.len()));
     }
-    // A system's scenarios are mostly adjacent, so dealing them out in turn balances the work.
+    // A system's scenarios are mostly adjacent, so assigning them round-robin balances the work.
     let batch_count = core_count().min(needed.len());
     let batch = |first: usize| needed.iter().copied().skip(first).step_by(batch_count).collect::<Vec<_>>();
     let results = in_parallel((0..batch_count).map(batch).collect(), |batch| draw(site, program, &batch));

@@ -12,7 +12,7 @@ use std::time::Instant;
 use crate::browser::EnvVars;
 use crate::shell::{command, run};
 use crate::steps::{Status, Steps, passed, passed_or_flaky};
-use crate::workspace::{ALL_CHECKS_VAR, FULL_CHECK_PROFILE, JIT_INTERPRETER, root, target_dir};
+use crate::workspace::{ALL_CHECKS_VAR, CHECK_PROFILE, JIT_INTERPRETER, root, target_dir};
 use crate::{Result, browser, javascript, lints, native_tests, renew, setup, size};
 
 /// How much `cargo xtask test` checks. Each level includes the groups of the one before.
@@ -20,7 +20,7 @@ use crate::{Result, browser, javascript, lints, native_tests, renew, setup, size
 pub enum Level {
     /// `--quick`, which compiles incrementally and needs no browser.
     Quick,
-    /// The default, which tests an unoptimized page and samples the largest tests.
+    /// The default, which tests the page that `serve` builds, and samples the largest tests.
     Default,
     /// `--all`, which tests the page that is released.
     All,
@@ -66,7 +66,7 @@ fn select_groups(level: Level, only: Option<&str>) -> Result<Vec<Group>> {
 pub fn run_checks(level: Level, only: Option<&str>) -> Result {
     let start = Instant::now();
     let groups = select_groups(level, only)?;
-    let profile = if level == Level::Quick { "test" } else { FULL_CHECK_PROFILE };
+    let profile = if level == Level::Quick { "test" } else { CHECK_PROFILE };
     let test_env: &[_] = if level == Level::All { &[(ALL_CHECKS_VAR, "1")] } else { &[] };
 
     // Set up the required tools first, so that a missing one fails now and not after twenty minutes.

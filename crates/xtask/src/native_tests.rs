@@ -83,7 +83,10 @@ pub fn run_system(system: &str) -> Result {
     // Without `--tests`, Cargo would fail for a package that has no tests of its own.
     cargo_test(&["--tests", "-p", &format!("netsplit-system-{}", folder.replace('_', "-"))])?;
     if systems_dir.join(&folder).join("tests").is_dir() {
-        cargo_test(&["-p", "netsplit-protocols", "--test", "all", &format!("{folder}::")])?;
+        let module = format!("{folder}::");
+        // A filter matches anywhere in a test's name, as `paxos::` does in `multi_paxos::`.
+        let skipped = [format!("--skip=_{module}"), format!("--skip=::{module}")];
+        cargo_test(&["-p", "netsplit-protocols", "--test", "all", "--", &module, &skipped[0], &skipped[1]])?;
     }
     Ok(())
 }

@@ -8,8 +8,10 @@ use crate::workspace::{JIT_INTERPRETER, PRODUCT_PACKAGES};
 use crate::{Result, browser, page};
 
 const DEFAULT_SECONDS: &str = "60";
+/// The beginnings of the test names in `crates/lab/tests/all/search/benchmark.rs`.
+const SEARCH_BENCHMARKS: [&str; 2] = ["planted_bugs", "correct_systems"];
 
-/// Runs `cargo xtask soak [SECONDS] [ARGS]`. `ARGS` go to the native test programs.
+/// Runs `cargo xtask soak [SECONDS] [ARGS]`. `ARGS` go to the test programs in the steps that run all native tests.
 pub fn run(args: &[String]) -> Result {
     let (seconds, test_args) = match args.split_first() {
         Some((first, rest)) if first.parse::<u64>().is_ok() => (first.as_str(), rest),
@@ -18,10 +20,7 @@ pub fn run(args: &[String]) -> Result {
     log(&format!("soak: running random fault schedules for {seconds} s per algorithm"));
     let mut chaos = release_tests(&["--test", "all"]);
     shell::run(
-        chaos
-            .args(["every_algorithm_survives_chaos", "--nocapture"])
-            .args(test_args)
-            .env("NETSPLIT_SOAK_SECONDS", seconds),
+        chaos.args(["every_algorithm_survives_chaos", "--nocapture"]).env("NETSPLIT_SOAK_SECONDS", seconds),
     )?;
     let mut consensus = release_tests(&["--test", "all"]);
     shell::run(
@@ -39,11 +38,7 @@ pub fn run(args: &[String]) -> Result {
     shell::run(release_tests_in(&JIT_INTERPRETER, &["--tests"]).args(test_args))?;
 
     log("soak: running each planted bug's scenario on 200 seeds with the bug and 1,000 without it");
-    shell::run(
-        release_tests(&["--test", "all"])
-            .args(["planted_bugs::every", "--ignored", "--nocapture"])
-            .args(test_args),
-    )?;
+    shell::run(release_tests(&["--test", "all"]).args(["planted_bugs::every", "--ignored", "--nocapture"]))?;
 
     log("soak: running the browser tests on every lesson and every algorithm");
     page::build(BuildMode::Release, None)?;
@@ -64,10 +59,15 @@ pub fn theory() -> Result {
 
 /// Runs `cargo xtask search [FILTER]`, the two benchmarks of the search for failures.
 pub fn search(args: &[String]) -> Result {
+    let name = match args {
+        [] => "",
+        [name] if SEARCH_BENCHMARKS.contains(&name.as_str()) => name,
+        _ => return Err(format!("search takes at most one argument: {}", SEARCH_BENCHMARKS.join(" or "))),
+    };
     log("search: looking for the planted bugs, and for violations in the correct systems");
     // Each benchmark uses all cores and prints as it goes, so they run one after the other.
     let mut tests = release_tests_in(&["-p", "netsplit-lab"], &["--test", "all"]);
-    let filter = format!("search::benchmark::{}", args.concat());
+    let filter = format!("search::benchmark::{name}");
     shell::run(tests.args([&filter, "--ignored", "--nocapture", "--test-threads=1"]))
 }
 

@@ -7,7 +7,7 @@ use crate::Result;
 use crate::shell::{cargo, run};
 
 /// The Cargo profile for native code in `cargo xtask test`, except with `--quick`. It is defined in the root `Cargo.toml`.
-pub const FULL_CHECK_PROFILE: &str = "whole";
+pub const CHECK_PROFILE: &str = "whole";
 
 /// The Cargo arguments that select every package except xtask.
 pub const PRODUCT_PACKAGES: [&str; 3] = ["--workspace", "--exclude", "xtask"];
@@ -45,8 +45,6 @@ pub fn read_web_file(path: &str) -> Result<String> {
 /// The profile and the package selection match those of `cargo xtask test`. With any others, Cargo would
 /// recompile almost everything.
 pub fn build_cli() -> Result<PathBuf> {
-    run(cargo()
-        .args(["build", "--profile", FULL_CHECK_PROFILE, "--bin", "netsplit"])
-        .args(PRODUCT_PACKAGES))?;
-    Ok(target_dir().join(FULL_CHECK_PROFILE).join(format!("netsplit{}", std::env::consts::EXE_SUFFIX)))
+    run(cargo().args(["build", "--profile", CHECK_PROFILE, "--bin", "netsplit"]).args(PRODUCT_PACKAGES))?;
+    Ok(target_dir().join(CHECK_PROFILE).join(format!("netsplit{}", std::env::consts::EXE_SUFFIX)))
 }

@@ -7,7 +7,7 @@ use netsplit_checker::model::Action;
 
 /// The operations that happened or may have, by key.
 pub fn operations(history: &History) -> Vec<(u64, Vec<Op>)> {
-    let counts = |op: &&Op| op.counts() && !matches!(op.end, End::Failed(_));
+    let counts = |op: &&Op| op.is_relevant() && !matches!(op.end, End::Failed(_));
     let keys = registers(history.records()).into_iter();
     keys.map(|(key, ops)| (key, ops.list().iter().filter(counts).copied().collect())).collect()
 }
@@ -30,7 +30,7 @@ fn apply((action, unknown): Done, state: u32) -> (bool, u32) {
 }
 
 fn end(op: &Op, place: usize) -> u32 {
-    op.end.at().unwrap_or(1 << 30 | place as u32)
+    op.end.position().unwrap_or(1 << 30 | place as u32)
 }
 
 /// porcupine-rs.
@@ -157,7 +157,7 @@ pub mod stateright {
             let op = ops[op];
             let told = if !ended {
                 tester.on_invoke(op.process, done(&op))
-            } else if op.end.at().is_some() {
+            } else if op.end.position().is_some() {
                 tester.on_return(op.process, true)
             } else {
                 continue;

@@ -1,7 +1,9 @@
 //! The integration tests of all systems. They form one program, so that the systems are linked only once.
 //!
-//! A system's tests are in its own folder, and are a module with its name here. `cargo xtask test kafka` runs them
-//! together with its unit tests. The first three modules cover all systems, or the parts that they share.
+//! Each system keeps its tests in its own folder, and this file includes them as a module named after the system.
+//! `cargo xtask test kafka` runs that module and the system's unit tests.
+//!
+//! The first three modules cover all systems, or the parts that they share.
 
 mod operations;
 mod raft_groups;

@@ -103,7 +103,7 @@ impl Crush {
 
     /// Chooses up to `copies` disks, each in a different failure domain at level `apart` (`chooseleaf
     /// firstn`). `taken` holds each disk's probability of being accepted: 0 if it is out, and otherwise
-    /// [`ONE`].
+    /// `ONE`.
     #[must_use]
     pub fn place(&self, x: u32, copies: u32, apart: Level, taken: &[u32]) -> Vec<u32> {
         let root = -(self.buckets.len() as i32);

@@ -41,7 +41,7 @@ impl Fullness {
 pub struct State {
     /// Whether it is marked up.
     pub up: bool,
-    /// Its reweight value: [`ONE`] if it is in, or 0 if it is out.
+    /// Its reweight value: `ONE` if it is in, or 0 if it is out.
     pub taken: u32,
     /// Whether the monitors marked it out automatically, in which case they mark it in when it boots.
     pub auto_out: bool,

@@ -35,7 +35,7 @@ pub enum Change {
     /// Sets a znode's data, creating the znode if necessary: (key, value).
     Set(u64, u64),
     /// Like `Set`, but fails with BadVersion unless the version matches. Version 0 matches an absent znode,
-    /// and [`ANY`] always matches.
+    /// and `ANY` always matches.
     SetIf(u64, u64, u32),
     /// Creates an ephemeral sequential child: (parent key, session).
     Create(u64, u64),
