@@ -66,7 +66,7 @@ Build:
                                 --url URL: the site's public URL, which enables images in link previews
                                 --fast: build incrementally, as `serve` does
                                 --fast --split: also load the systems on demand, as a release does
-  bundle                        Build the page into target/bundle/, without writing to the source tree
+  bundle                        Build the page into target/bundle/, instead of dist/
                                 (the netsplit command's `page` feature runs this)
   gallery FOLDER                Write the translations, scenario pages and thumbnails (Trunk runs this)
   shots [NAME…]                 Take screenshots for tests/browser/shots/ and the README
