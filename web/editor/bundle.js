@@ -1,12 +1,13 @@
-// Bundles the editor into one script, and prints it. crates/xtask/src/editor.rs runs this.
+// Bundles the editor into one script, and prints it. crates/xtask/src/editor.rs runs this, with the path of
+// the node API's type declarations as the argument.
 
 import { readFileSync } from 'node:fs';
-import { stdout } from 'node:process';
+import { argv, stdout } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 
 const read = (/** @type {string} */ path) => readFileSync(new URL(path, import.meta.url), 'utf8');
-const declarations = read('../../crates/interpreter/node.d.ts');
+const declarations = readFileSync(argv[2], 'utf8');
 
 const { outputFiles } = buildSync({
   stdin: {

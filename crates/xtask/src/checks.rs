@@ -126,8 +126,6 @@ struct BrowserSetup {
 
 impl BrowserSetup {
     fn start(level: Level) -> Result<Self> {
-        // The lints need these packages too, and two installations at once would break each other.
-        crate::editor::ensure_packages()?;
         let is_release = level == Level::All;
         let page_build = BackgroundPageBuild::spawn(if is_release { &[] } else { &["--fast", "--split"] })?;
         setup::ensure_npm_packages(browser::TESTS_FOLDER, "the browser driver")?;

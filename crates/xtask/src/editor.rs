@@ -3,21 +3,18 @@
 use std::fs;
 use std::path::Path;
 
+use crate::javascript::NODE_API_TYPES;
 use crate::shell::{capture_output, command};
 use crate::{Result, setup};
 
 /// The name of the bundle in the site.
 pub const FILE_NAME: &str = "code-editor.js";
-const FOLDER: &str = "web/editor";
-
-/// Installs the packages that the editor imports.
-pub fn ensure_packages() -> Result {
-    setup::ensure_npm_packages(FOLDER, "CodeMirror and esbuild")
-}
+/// The folder with the editor's source and npm lock file.
+pub const FOLDER: &str = "web/editor";
 
 /// Writes the bundle into `out_dir`.
 pub fn write(out_dir: &Path) -> Result {
-    ensure_packages()?;
-    let script = capture_output(command("node").arg(format!("{FOLDER}/bundle.js")))?;
+    let project = setup::ensure_npm_project_copy(FOLDER, "editor", "CodeMirror and esbuild")?;
+    let script = capture_output(command("node").arg(project.join("bundle.js")).arg(NODE_API_TYPES))?;
     fs::write(out_dir.join(FILE_NAME), script).map_err(|error| format!("{FILE_NAME}: {error}"))
 }

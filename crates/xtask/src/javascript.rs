@@ -22,13 +22,13 @@ const INTERPRETER_FOLDERS: [(&str, &[&str]); 2] = [
     ("crates/interpreter/guest/", &["--moduleDetection", "auto"]),
     ("crates/lab/exercises/", &["--strict", "false"]),
 ];
-const NODE_API_TYPES: &str = "crates/interpreter/node.d.ts";
+/// The type declarations of the API that JavaScript nodes use.
+pub const NODE_API_TYPES: &str = "crates/interpreter/node.d.ts";
 
 /// Checks the JavaScript files in the `project` folder. The error contains the tools' diagnostics.
 pub fn check(project: &Path) -> Result {
     setup::ensure_npm_packages(TOOLS_FOLDER, "ESLint and TypeScript")?;
-    // `tsc` needs the types of the packages that the editor imports.
-    crate::editor::ensure_packages()?;
+    setup::ensure_npm_packages(crate::editor::FOLDER, "the types that the editor imports")?;
     let mut files = Vec::new();
     find_files(project, "", &mut files).map_err(|error| format!("{}: {error}", project.display()))?;
     files.retain(|file| !is_exempt(file));

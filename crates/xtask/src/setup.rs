@@ -2,7 +2,7 @@
 //! asking. Otherwise the error says what is missing.
 
 use std::path::{Path, PathBuf};
-use std::{env, fs};
+use std::{env, fs, io};
 
 use crate::Result;
 use crate::browser::EnvVars;
@@ -49,20 +49,37 @@ pub fn ensure_python() -> Result {
     Err("the tests need `python3`, but it was not found. Install it from https://www.python.org".into())
 }
 
-/// Returns the path of the wasm-opt script, which runs in Node.js. It is installed in the target directory,
-/// because `cargo install` must not write to the source tree.
+/// Returns the path of the wasm-opt script, which runs in Node.js.
 pub fn ensure_wasm_opt() -> Result<PathBuf> {
-    capture_output(command("node").arg("--version")).map_err(|error| format!("{error}\n{NODE_REQUIRED}"))?;
-    let folder = target_dir().join("wasm-opt");
-    let io_error = |error: std::io::Error| format!("{}: {error}", folder.display());
-    fs::create_dir_all(&folder).map_err(io_error)?;
-    for file in ["package.json", "package-lock.json"] {
-        // `fs::copy` would also copy a read-only permission, and fail on the next build.
-        let content = fs::read(root().join(WASM_OPT_FOLDER).join(file)).map_err(io_error)?;
-        fs::write(folder.join(file), content).map_err(io_error)?;
-    }
-    ensure_npm_packages(&folder, "wasm-opt")?;
+    let folder = ensure_npm_project_copy(WASM_OPT_FOLDER, "wasm-opt", "wasm-opt")?;
     Ok(folder.join("node_modules/binaryen/bin/wasm-opt"))
+}
+
+/// Copies the files in `source`, without its subfolders, to the folder `name` in the target directory, and installs
+/// their npm packages there. Returns that folder.
+///
+/// The page's build uses this, because `cargo install` must not write to the source tree.
+pub fn ensure_npm_project_copy(source: &str, name: &str, description: &str) -> Result<PathBuf> {
+    capture_output(command("node").arg("--version")).map_err(|error| format!("{error}\n{NODE_REQUIRED}"))?;
+    let folder = target_dir().join(name);
+    copy_files(&root().join(source), &folder)
+        .map_err(|error| format!("could not copy {source} to {}: {error}", folder.display()))?;
+    ensure_npm_packages(&folder, description)?;
+    Ok(folder)
+}
+
+/// Replaces the files in `to` with those in `from`. Subfolders are left alone.
+fn copy_files(from: &Path, to: &Path) -> io::Result<()> {
+    let list_files = |folder: &Path| -> io::Result<Vec<PathBuf>> {
+        Ok(fs::read_dir(folder)?.flatten().map(|entry| entry.path()).filter(|path| path.is_file()).collect())
+    };
+    fs::create_dir_all(to)?;
+    list_files(to)?.iter().try_for_each(fs::remove_file)?;
+    for file in list_files(from)? {
+        // `fs::copy` would also copy a read-only permission.
+        fs::write(to.join(file.file_name().unwrap_or_default()), fs::read(&file)?)?;
+    }
+    Ok(())
 }
 
 /// Runs `npm ci` in `folder`, unless the packages of its current lock file are already installed.
