@@ -13,7 +13,7 @@ use crate::browser::EnvVars;
 use crate::shell::{command, run};
 use crate::steps::{Status, Steps, passed, passed_or_flaky};
 use crate::workspace::{ALL_CHECKS_VAR, CHECK_PROFILE, JIT_INTERPRETER, root, target_dir};
-use crate::{Result, browser, javascript, lints, native_tests, renew, setup, size};
+use crate::{Result, browser, javascript, lints, native_tests, renew, setup, size, wasm};
 
 /// How much `cargo xtask test` checks. Each level includes the groups of the one before.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -175,7 +175,7 @@ fn check_trunk_build() -> Result<Status> {
         return Ok(Status::Skipped("trunk is not installed (`cargo install trunk`)".into()));
     }
     let out_dir = target_dir().join("trunk-dist");
-    run(command("trunk").args(["build", "--dist"]).arg(&out_dir))?;
+    run(wasm::set_rustflags(&mut command("trunk")).args(["build", "--dist"]).arg(&out_dir))?;
     for file in ["index.html", "netsplit-web.js", "netsplit-web_bg.wasm", "cards.svg", "static"] {
         if !out_dir.join(file).exists() {
             return Err(format!("trunk build did not produce {file}"));

@@ -7,6 +7,7 @@
 //!    called parts.
 
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::time::UNIX_EPOCH;
 use std::{fs, io};
 
@@ -130,7 +131,7 @@ fn compile(mode: BuildMode, package: &str) -> Result {
         ));
     }
     let mut cargo = cargo();
-    cargo.env(WASM_RUSTFLAGS_VAR, rustflags());
+    set_rustflags(&mut cargo);
     cargo.args(["build", "--target", TARGET, "--profile", mode.cargo_profile()]);
     // Always selecting the page keeps the dependencies' features the same, so the API reuses their build.
     cargo.args(["-p", PAGE_PACKAGE]);
@@ -140,7 +141,8 @@ fn compile(mode: BuildMode, package: &str) -> Result {
     run(&mut cargo)
 }
 
-fn rustflags() -> String {
+/// Makes `command` compile WebAssembly with the page's flags. With any others, Cargo would recompile every crate.
+pub fn set_rustflags(command: &mut Command) -> &mut Command {
     // With v0 mangling, a symbol includes its generic arguments. That lets `split` and `size` attribute an
     // instance of a generic function to a system. The symbols are not shipped.
     let mut flags = String::from("-Csymbol-mangling-version=v0");
@@ -154,7 +156,7 @@ fn rustflags() -> String {
     {
         flags += &format!(" --remap-path-prefix={registry_path}=");
     }
-    flags
+    command.env(WASM_RUSTFLAGS_VAR, flags)
 }
 
 fn generate_bindings(package: &str, input: &Path, out_dir: &Path) -> Result {
