@@ -23,7 +23,7 @@ function systemRuns() {
   const { patterns } = JSON.parse(execFileSync(builds[0], ['patterns', '--json'], { maxBuffer: Infinity }));
   return patterns.flatMap((pattern) => pattern.algorithms.map((algorithm) => {
     const system = { pattern: pattern.id, algorithm: algorithm.id };
-    const scenario = { version: 1, seed: 1, duration: '120s', system, workload: { rate: 100 } };
+    const scenario = { version: 1, seed: 1, duration: '600s', system, workload: { rate: 100 } };
     return { args: ['run', '-', '--json'], input: JSON.stringify(scenario) };
   }));
 }
