@@ -22,7 +22,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The groups of `cargo xtask test --all`, and the browser tests on the default check's faster build of the page.
+        # The groups of `cargo xtask test --all`. Then the native tests with debug assertions, and the browser tests
+        # on the default check's faster build of the page.
         flags:
           - --all --only lints
           - --all --only native
@@ -30,6 +31,7 @@ jobs:
           - --all --only wasmtime
           - --all --only extras
           - --all --only trunk
+          - --quick --only native
           - --only browser
     runs-on: ubuntu-latest
     timeout-minutes: 60

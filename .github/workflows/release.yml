@@ -70,6 +70,8 @@ jobs:
           rustup default "$RUST_VERSION"
       - name: Build the command with the embedded web app
         env:
+          # These binaries are built once and downloaded often, so a small gain is worth a long build.
+          CARGO_PROFILE_RELEASE_LTO: fat
           NETSPLIT_DIST: ${{ github.workspace }}/dist
           # If Cargo's own download failed, it would only warn, and leave out the JavaScript interpreter.
           NETSPLIT_QUICKJS: ${{ github.workspace }}/crates/quickjs/npm/node_modules/quickjs-wasi/quickjs.wasm

@@ -6,8 +6,7 @@ use crate::wasm::{self, API_PACKAGE, PAGE_PACKAGE};
 use crate::workspace::{PRODUCT_PACKAGES, XTASK_PACKAGE, target_dir};
 
 /// Lints each package for the targets that it ships on, which leaves out the few lines that only the page's native
-/// tests use. With the tests' `profile`, macros and build scripts are
-/// compiled only once.
+/// tests use. With the tests' `profile`, macros and build scripts are compiled only once.
 pub fn workspace(profile: &str) -> Result {
     let common = ["--profile", profile, "--all-targets"];
     let native =

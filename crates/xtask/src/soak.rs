@@ -79,8 +79,6 @@ fn release_tests(targets: &[&str]) -> Command {
 /// Like [`release_tests`], but only for the packages that these Cargo arguments select.
 fn release_tests_in(packages: &[&str], targets: &[&str]) -> Command {
     let mut command = cargo();
-    // Fat LTO would optimize all systems again for each test program.
-    command.env("CARGO_PROFILE_RELEASE_LTO", "off");
     command.args(["test", "--release", "--no-fail-fast"]).args(packages).args(targets).arg("--");
     command
 }
