@@ -259,12 +259,16 @@ impl<'a> Module<'a> {
         let memory = InitialMemory::new(&self.data);
 
         // The exported function only returns the array's address, so that is one of the constants in its body.
-        if let Some(export) = self.exports.iter().find(|export| export.name == PROMISE_ARRAY_EXPORT)
-            && let Some(references) = self.references(export.index)
-        {
-            let arrays = references
-                .constants
-                .iter()
+        // Without inlining, the export is wasm-bindgen's wrapper, and the function keeps its own body.
+        if let Some(export) = self.exports.iter().find(|export| export.name == PROMISE_ARRAY_EXPORT) {
+            let path_end = format!("::{PROMISE_ARRAY_EXPORT}");
+            let arrays = self
+                .defined_functions()
+                .filter(|function| {
+                    *function == export.index || self.names[*function as usize].ends_with(&path_end)
+                })
+                .filter_map(|function| self.references(function))
+                .flat_map(|references| &references.constants)
                 .map(|address| memory.function_array(*address, &self.function_table));
             let listed = arrays.max_by_key(Vec::len).unwrap_or_default();
             // The compiler may emit a closure twice, for the array and for its algorithm's record. The page calls
