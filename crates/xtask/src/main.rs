@@ -203,10 +203,10 @@ fn serve(mut flags: Flags) -> Result {
 }
 
 fn test(mut flags: Flags) -> Result {
-    if let [system] = &flags.0[..]
-        && !system.starts_with('-')
-    {
-        return native_tests::run_system(system);
+    if flags.0.first().is_some_and(|first| !first.starts_with('-')) {
+        let system = flags.0.remove(0);
+        flags.finish()?;
+        return native_tests::run_system(&system);
     }
     let level = match (flags.take("--quick"), flags.take("--all")) {
         (true, true) => return Err("--quick and --all cannot be used together".into()),
