@@ -2,8 +2,8 @@
 // It accepts the same encodings as the command line: UTF-8 or UTF-16, with or without a BOM, optionally gzipped.
 // `cargo xtask build` prepends this script to boot.js, which saves a request.
 
-/** The size of the largest valid scenario (1 MiB in UTF-8) when it is saved as UTF-16 with a BOM. */
-const MAX_FILE_BYTES = 2 * 2 ** 20 + 2;
+/** The size of the largest valid scenario (8 MiB in UTF-8) when it is saved as UTF-16 with a BOM. */
+const MAX_FILE_BYTES = 16 * 2 ** 20 + 2;
 const MAX_RECORDING_BYTES = 256 * 2 ** 20;
 /** How the recordings of `netsplit maelstrom test` start. */
 const RECORDING_SIGNATURE = [...new TextEncoder().encode('{"netsplit_recording":')];

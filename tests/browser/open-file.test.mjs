@@ -93,6 +93,24 @@ test('files open in every form that the command line accepts', async () => {
   errors.none();
 });
 
+test('a design in YAML, a rule file and a manifest open as they are', async () => {
+  const { page, errors } = await site.open(RUN);
+  const pod = '{metadata: {labels: {app: shop}}, spec: {containers: [{name: shop, image: "shop:v1", args: [--qps=1.5]}]}}';
+  const manifest = `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop}\nspec:\n  selector: {matchLabels: {app: shop}}\n  template: ${pod}\n`;
+  await drag(page, 'drop', { 'design.yaml': 'title: My design\nsystems:\n- {name: api, system: service}\n' });
+  await heading(page, 'My design').waitFor();
+  await drag(page, 'drop', { 'app.yaml': manifest });
+  await heading(page, 'app.yaml').waitFor();
+  // With a cluster open, only a manifest goes to the sheet that applies it.
+  await drag(page, 'drop', { 'rules.yaml': 'groups:\n- name: shop\n  rules:\n  - {alert: Down, expr: up == 0}\n' });
+  await heading(page, 'rules.yaml').waitFor();
+  await page.goBack();
+  await heading(page, 'app.yaml').waitFor();
+  await drag(page, 'drop', { 'again.yaml': manifest });
+  await page.getByLabel('YAML manifest').waitFor();
+  errors.none();
+});
+
 test('a lesson file opens as a lesson', async () => {
   const { id, ...lesson } = gallery().find((entry) => entry.id === 'lesson-leader-crashes');
   const { page, errors } = await site.open('?first=1');
@@ -111,15 +129,16 @@ slowTest('an error names the file and the cause, and keeps the open lesson', asy
     ['syntax.json', '{"version": 1,\n  "title" "x"}', /line 2/i],
     ['unknown.json', json('x', { system: { pattern: 'leader_election', algorithm: 'rafft' } }), /system\.algorithm/],
     ['node.json', json('x', { faults: [{ at: '1s', kind: 'crash', node: 'n99' }] }), /n99/],
-    ['large.json', json('x') + ' '.repeat(2 ** 20), /too large/],
-    ['huge.json', Buffer.alloc(5e6, ' '), /too large/],
+    ['large.json', json('x') + ' '.repeat(8 * 2 ** 20), /too large/],
+    ['huge.json', Buffer.alloc(2e7, ' '), /too large/],
     ['expands.json.gz', gzipSync(Buffer.alloc(2e7, ' ')), /too large/],
     ['cut.json.gz', gzipSync(json('x')).subarray(0, 40), /damaged/],
     ['photo.png', Buffer.from('89504e470d0a1a0a0000000d', 'hex'), /binary/],
     ['lesson.zip', 'PK\x03\x04', /archive/],
     ['ansi.json', Buffer.from(json('Größe'), 'latin1'), /UTF-8/],
     ['link.txt', 'https://example.org/', /no scenario/],
-    ['<b>.json', 'Some notes', /not a valid scenario/],
+    ['<b>.json', 'Some notes', /not a scenario/],
+    ['compose.yaml', 'services:\n  web:\n    image: nginx\n', /Docker Compose/],
   ];
   for (const [name, content, cause] of cases) {
     await pick(page, name, content);

@@ -70,7 +70,7 @@ test('an address opens a scenario from another site, or says why not', async () 
     '/good.json': { status: 200, body: scenario, headers: { 'access-control-allow-origin': '*' } },
     '/none.json': { status: 404, body: '', headers: { 'access-control-allow-origin': '*' } },
     '/odd.json': { status: 200, body: '{"version":1}', headers: { 'access-control-allow-origin': '*' } },
-    '/huge.json': { status: 200, body: ' '.repeat(2 ** 20 + 1), headers: { 'access-control-allow-origin': '*' } },
+    '/huge.json': { status: 200, body: ' '.repeat(8 * 2 ** 20 + 1), headers: { 'access-control-allow-origin': '*' } },
   };
   const opens = async (path) => {
     const opened = await site.page();

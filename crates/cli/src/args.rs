@@ -13,7 +13,8 @@ use crate::input::{self, LoadedScenario};
 /// The positional argument that names a scenario.
 #[derive(Args)]
 pub(crate) struct ScenarioArg {
-    /// A file, a link, `gallery:ID`, or `-` for standard input.
+    /// A file, a link, `gallery:ID`, or `-` for standard input. The file can be a scenario in JSON or YAML, a
+    /// Kubernetes manifest or a Prometheus rule file.
     #[arg(value_name = "SCENARIO")]
     source: String,
 }

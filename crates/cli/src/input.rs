@@ -6,6 +6,7 @@ use std::path::Path;
 
 use netsplit_history::encoding;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::catalog::{files, import};
 use netsplit_lab::gallery;
 use netsplit_lab::run::code::recording::{self, Recording};
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
@@ -34,9 +35,10 @@ pub(crate) fn load_scenario(source: &str) -> Result<LoadedScenario, Failure> {
         let text = read_text(source)?;
         if text.starts_with(recording::SIGNATURE) {
             Recording::parse(&text).map_err(|problems| Failure::invalid_scenario(source, &problems))?.load()
-        } else if is_link_file(text.trim()) {
+        } else if files::is_link(&text) {
             decode_link(text.trim())?
         } else {
+            let text = import_text(&text, source)?;
             let scenario = parse_scenario(&text, source)?;
             warnings = duplicate_keys::warnings(&text);
             scenario
@@ -108,17 +110,17 @@ pub(crate) fn read_text(path: &str) -> Result<String, Failure> {
         .map_err(|_| Failure::with_context(path, "the file is not valid text. Save it as UTF-8."))
 }
 
+/// Converts YAML, a Kubernetes manifest or a Prometheus rule file to a JSON document.
+pub(crate) fn import_text(text: &str, path: &str) -> Result<String, Failure> {
+    let name = Path::new(path).file_name().filter(|_| path != "-").unwrap_or_default();
+    import::to_json(text, &name.to_string_lossy()).map_err(|error| Failure::with_context(path, error))
+}
+
 fn parse_scenario(json: &str, source: &str) -> Result<Scenario, Failure> {
     scenario::read(json, catalog()).map_err(|problems| Failure::invalid_scenario(source, &problems))
 }
 
-/// Whether a file's text is a link, as opposed to a document that happens to mention a URL in a comment.
-fn is_link_file(text: &str) -> bool {
-    let is_json = ["{", "//", "/*"].iter().any(|prefix| text.starts_with(prefix));
-    let is_other_document = text.contains('\n') && url_params::target(text) == UrlTarget::Nothing;
-    !is_json && !is_other_document && is_link(text)
-}
-
+/// Whether a command-line argument is a link.
 fn is_link(text: &str) -> bool {
     ["http://", "https://", "#s=", "s=1."].iter().any(|marker| text.contains(marker)) || is_bare_link(text)
 }

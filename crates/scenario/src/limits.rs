@@ -4,10 +4,10 @@ use crate::Duration;
 
 pub use crate::compat::limits::*;
 
-/// The size of a scenario's JSON, in a file or decompressed from a link: 1 MiB.
-pub const DOCUMENT_BYTES: usize = 1 << 20;
-/// The length of a link in characters.
-pub const LINK_CHARS: usize = 64 * 1024;
+/// The size of a scenario's JSON, in a file or decompressed from a link: 8 MiB, which leaves room for a manifest.
+pub const DOCUMENT_BYTES: usize = 8 << 20;
+/// The length of a link in characters. The page also saves runs as links, so a large manifest must fit.
+pub const LINK_CHARS: usize = 1 << 20;
 /// The nesting depth of a document.
 pub const DEPTH: usize = 64;
 /// The length of a string in characters, unless a more specific limit applies.

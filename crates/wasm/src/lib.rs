@@ -14,7 +14,7 @@
 mod interpreter;
 pub mod search;
 
-use netsplit_lab::catalog::declarations;
+use netsplit_lab::catalog::{declarations, import};
 use netsplit_lab::i18n::bundle;
 use netsplit_lab::present::{causality, export, node_diff, spacetime};
 use netsplit_lab::scenario::{self, Action, Decoded, Fault, Problems, Scenario};
@@ -111,11 +111,13 @@ fn to_u64(number: f64) -> u64 {
     number as u64
 }
 
-/// Validates a scenario that is given as an object or as JSON text.
+/// Validates a scenario that is given as an object, or as the text of any file that `netsplit run` accepts.
 fn read_scenario(input: &JsScenarioInput) -> Result<Scenario, JsError> {
     let document: serde_json::Value = serde_wasm_bindgen::from_value(input.into())?;
     let scenario = match document {
-        serde_json::Value::String(text) => scenario::read(&text, declarations::catalog()),
+        serde_json::Value::String(text) => {
+            scenario::read(&import::to_json(&text, "")?, declarations::catalog())
+        }
         document => scenario::validate(document, declarations::catalog()),
     };
     scenario.map_err(|problems| to_js_error(&problems))

@@ -1,15 +1,15 @@
 file-open = Datei öffnen
-file-open-tooltip = Szenario- oder Lektionsdatei öffnen (Strg+O). Du kannst die Datei auch auf diese Seite ziehen.
-file-open-help = Szenario- oder Lektionsdatei öffnen
+file-open-tooltip = Szenario, Lektion, Kubernetes-Manifest oder Prometheus-Regeldatei öffnen (Strg+O). Du kannst die Datei auch auf diese Seite ziehen.
+file-open-help = Datei öffnen
 file-open-keys = Strg+O
-file-drop-hint = Lege eine Szenario-, Lektions-, Aufgaben- oder JavaScript-Datei hier ab, um sie zu öffnen
+file-drop-hint = Lege ein Szenario, eine Lektion, eine Aufgabe, ein Kubernetes-Manifest, eine Prometheus-Regeldatei oder eine JavaScript-Datei hier ab, um sie zu öffnen
 file-error-title = Fehler beim Öffnen von { $name }
 file-run-unchanged = Dein aktueller Lauf bleibt unverändert.
 file-invalid = Die Datei ist kein gültiges Szenario und keine gültige Lektion. Korrigiere Folgendes und öffne sie erneut.
-file-too-large = Die Datei ist zu groß. Ein Szenario oder eine Lektion darf höchstens 1 MB groß sein.
+file-too-large = Die Datei ist zu groß. Die Obergrenze liegt bei 8 MB.
 file-empty = Die Datei ist leer.
-file-binary = Das ist eine Binärdatei. Szenarien und Lektionen sind Textdateien im JSON-Format.
-file-archive = Das ist ein komprimiertes Archiv. Entpacke es und öffne dann die enthaltene JSON-Datei.
+file-binary = Das ist eine Binärdatei. netsplit öffnet Textdateien im JSON- oder YAML-Format.
+file-archive = Das ist ein komprimiertes Archiv. Entpacke es und öffne dann die enthaltene JSON- oder YAML-Datei.
 file-bad-gzip = Die gzip-Datei ist beschädigt oder unvollständig.
 file-encoding = Die Zeichenkodierung der Datei wird nicht unterstützt. Speichere sie als UTF-8 und versuche es noch einmal.
 file-unreadable = Der Browser konnte die Datei nicht lesen. Prüfe, ob es sich um einen Ordner handelt oder ob sie verschoben wurde.
@@ -18,6 +18,29 @@ file-no-scenario = Die Datei enthält einen Link, aber der Link enthält kein Sz
 file-remote-link = Die Datei enthält einen Link zu einem Szenario auf einer anderen Website. Füge diesen Link stattdessen in die Adressleiste ein.
 
 file-system-not-saved = Diese gespeicherte Seite enthält nur die Systeme, die ihr Lauf verwendet. Die anderen findest du auf der netsplit-Website.
+
+# Files of other kinds.
+file-unknown-kind = Das ist weder ein Szenario noch ein Kubernetes-Manifest oder eine Prometheus-Regeldatei. netsplit liest diese als JSON oder YAML.
+file-several-documents = Ein Szenario muss das einzige Dokument in seiner Datei sein. Entferne die anderen, die vor oder nach einer Zeile mit --- stehen.
+file-is-compose = Das ist eine Docker-Compose-Datei, die netsplit nicht ausführen kann. Wandle sie mit „kompose convert --stdout“ in ein Kubernetes-Manifest um und öffne dieses.
+file-is-helm = Diese Datei gehört zu einem Helm-Chart. Rendere das Chart mit „helm template“ und öffne die Ausgabe.
+file-is-kustomization = Das ist eine Kustomize-Datei. Rendere sie mit „kubectl kustomize“ und öffne die Ausgabe.
+file-is-prometheus-config = Das ist die Konfiguration eines Prometheus-Servers. Öffne stattdessen eine der Regeldateien, die unter rule_files stehen.
+file-is-rule-test = Das ist ein Unit-Test für promtool. Öffne stattdessen eine der Regeldateien, die unter rule_files stehen.
+file-is-bare-rules = Das sind Prometheus-Regeln ohne den Rest einer Regeldatei. Eine Regeldatei beginnt mit „groups:“, und jede Gruppe hat einen Namen und eine Liste von Regeln.
+file-is-alertmanager-config = Das ist eine Alertmanager-Konfiguration, die netsplit nicht ausführen kann. Öffne stattdessen eine Prometheus-Regeldatei.
+file-is-grafana = Das ist ein Grafana-Dashboard, das netsplit nicht öffnen kann. Um eine seiner Abfragen auszuprobieren, füge sie in das Dashboard eines überwachten Laufs ein.
+file-is-history = Das ist eine Historie von Client-Operationen. Prüfe sie mit „netsplit check-history“.
+file-is-sweep-part = Das ist eine Teildatei einer Serie von Läufen. Lies sie mit „netsplit merge“.
+file-is-report = Das ist der Bericht eines Laufs. Öffne stattdessen das zugehörige Szenario.
+file-is-program = Das ist Quellcode. Um einen selbst geschriebenen Knoten zu testen, verwende „netsplit maelstrom test“ oder ziehe eine .js-Datei auf die Seite.
+file-is-dockerfile = Das ist ein Dockerfile. netsplit baut keine Images, kann aber ein Kubernetes-Manifest ausführen, das das Image verwendet.
+file-is-terraform = Das ist eine Terraform-Konfiguration, die netsplit nicht ausführen kann.
+file-is-proxy-config = Das ist die Konfiguration eines Proxys wie NGINX oder HAProxy. netsplit kann sie nicht lesen, aber seine Load Balancer haben viele dieser Einstellungen.
+file-is-openapi = Das ist eine OpenAPI-Beschreibung, die netsplit nicht ausführen kann.
+file-is-pipeline = Das ist eine CI-Pipeline, die netsplit nicht ausführen kann.
+file-is-package = Das ist eine Paketbeschreibung, die netsplit nicht ausführen kann.
+file-is-markup = Das ist eine HTML- oder XML-Datei. Falls es ein als Seite gespeicherter Lauf ist, öffne sie direkt im Browser.
 
 # Recordings of real processes.
 file-recording-invalid = Die Datei ist keine gültige Aufzeichnung.

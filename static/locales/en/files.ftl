@@ -1,17 +1,17 @@
-# Opening a scenario or lesson file from disk. web/openfile.js chooses some of the errors.
+# Opening a file from disk. web/openfile.js chooses some of the errors.
 
 file-open = Open file
-file-open-tooltip = Open a scenario or lesson file (Ctrl+O). You can also drop the file on this page.
-file-open-help = Open a scenario or lesson file
+file-open-tooltip = Open a scenario, a lesson, a Kubernetes manifest or a Prometheus rule file (Ctrl+O). You can also drop the file on this page.
+file-open-help = Open a file
 file-open-keys = Ctrl+O
-file-drop-hint = Drop a scenario, lesson, exercise or JavaScript file to open it
+file-drop-hint = Drop a scenario, lesson, exercise, Kubernetes manifest, Prometheus rule file or JavaScript file to open it
 file-error-title = Could not open { $name }
 file-run-unchanged = Your current run has not changed.
 file-invalid = The file is not a valid scenario or lesson. Fix the following and open it again.
-file-too-large = The file is too large. A scenario or lesson can be at most 1 MB.
+file-too-large = The file is too large. The limit is 8 MB.
 file-empty = The file is empty.
-file-binary = This is a binary file. Scenarios and lessons are text files in JSON format.
-file-archive = This is a compressed archive. Extract it, then open the JSON file inside.
+file-binary = This is a binary file. netsplit opens text files in JSON or YAML format.
+file-archive = This is a compressed archive. Extract it, then open the JSON or YAML file inside.
 file-bad-gzip = The gzip file is damaged or incomplete.
 file-encoding = The file's text encoding is not supported. Save it as UTF-8 and try again.
 file-unreadable = The browser could not read the file. Check that it is not a folder and that it has not been moved.
@@ -21,6 +21,29 @@ file-remote-link = The file contains a link to a scenario on another site. Paste
 
 # Shown in a run that was saved as one HTML file.
 file-system-not-saved = This saved page only includes the systems that its run uses. Open the netsplit website to use the others.
+
+# Files of other kinds. crates/lab/src/catalog/import chooses among these.
+file-unknown-kind = This is not a scenario, a Kubernetes manifest or a Prometheus rule file. netsplit reads those as JSON or YAML.
+file-several-documents = A scenario must be the only document in its file. Remove the others, which follow or precede a line with ---.
+file-is-compose = This is a Docker Compose file, which netsplit cannot run. Convert it to a Kubernetes manifest with “kompose convert --stdout”, and open that.
+file-is-helm = This file is part of a Helm chart. Render the chart with “helm template”, and open the output.
+file-is-kustomization = This is a Kustomize file. Render it with “kubectl kustomize”, and open the output.
+file-is-prometheus-config = This is the configuration of a Prometheus server. Open one of the rule files that it lists under rule_files instead.
+file-is-rule-test = This is a promtool unit test. Open one of the rule files that it lists under rule_files instead.
+file-is-bare-rules = These are Prometheus rules without the rest of a rule file. A rule file starts with “groups:”, and each group has a name and a list of rules.
+file-is-alertmanager-config = This is an Alertmanager configuration, which netsplit cannot run. Open a Prometheus rule file instead.
+file-is-grafana = This is a Grafana dashboard, which netsplit cannot open. To try one of its queries, paste it into the dashboard of a monitored run.
+file-is-history = This is a history of client operations. Check it with “netsplit check-history”.
+file-is-sweep-part = This is a part file of a sweep. Read it with “netsplit merge”.
+file-is-report = This is the report of a run. Open the scenario that it came from instead.
+file-is-program = This is source code. To test a node that you wrote, use “netsplit maelstrom test”, or drop a .js file on the page.
+file-is-dockerfile = This is a Dockerfile. netsplit does not build images, but it can run a Kubernetes manifest that uses the image.
+file-is-terraform = This is a Terraform configuration, which netsplit cannot run.
+file-is-proxy-config = This is the configuration of a proxy such as NGINX or HAProxy. netsplit cannot read it, but its load balancers have many of the same settings.
+file-is-openapi = This is an OpenAPI description, which netsplit cannot run.
+file-is-pipeline = This is a CI pipeline, which netsplit cannot run.
+file-is-package = This is a package description, which netsplit cannot run.
+file-is-markup = This is an HTML or XML file. If it is a run that was saved as a page, open it directly in a browser.
 
 # Recordings of real processes.
 file-recording-invalid = The file is not a valid recording.

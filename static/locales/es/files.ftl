@@ -1,15 +1,15 @@
 file-open = Abrir archivo
-file-open-tooltip = Abre un archivo de escenario o de lección (Ctrl+O). También puedes arrastrarlo a esta página.
-file-open-help = Abrir un archivo de escenario o de lección
+file-open-tooltip = Abre un escenario, una lección, un manifiesto de Kubernetes o un archivo de reglas de Prometheus (Ctrl+O). También puedes arrastrarlo a esta página.
+file-open-help = Abrir un archivo
 file-open-keys = Ctrl+O
-file-drop-hint = Suelta un archivo de escenario, de lección, de ejercicio o de JavaScript para abrirlo
+file-drop-hint = Suelta un escenario, una lección, un ejercicio, un manifiesto de Kubernetes, un archivo de reglas de Prometheus o un archivo de JavaScript para abrirlo
 file-error-title = No se pudo abrir { $name }
 file-run-unchanged = Tu ejecución actual no ha cambiado.
 file-invalid = El archivo no es un escenario ni una lección válidos. Corrige lo siguiente y vuelve a abrirlo.
-file-too-large = El archivo es demasiado grande. Un escenario o una lección puede ocupar como máximo 1 MB.
+file-too-large = El archivo es demasiado grande. El límite es de 8 MB.
 file-empty = El archivo está vacío.
-file-binary = Es un archivo binario. Los escenarios y las lecciones son archivos de texto en formato JSON.
-file-archive = Es un archivo comprimido. Descomprímelo y abre el archivo JSON que contiene.
+file-binary = Es un archivo binario. netsplit abre archivos de texto en formato JSON o YAML.
+file-archive = Es un archivo comprimido. Descomprímelo y abre el archivo JSON o YAML que contiene.
 file-bad-gzip = El archivo gzip está dañado o incompleto.
 file-encoding = La codificación del archivo no es compatible. Guárdalo como UTF-8 y vuelve a intentarlo.
 file-unreadable = El navegador no pudo leerlo. Comprueba que sea un archivo, no una carpeta, y que no se haya movido.
@@ -18,6 +18,29 @@ file-no-scenario = El archivo contiene un enlace, pero el enlace no incluye ning
 file-remote-link = El archivo contiene un enlace a un escenario de otro sitio. Pega ese enlace en la barra de direcciones.
 
 file-system-not-saved = Esta página guardada solo incluye los sistemas que usa su ejecución. Abre el sitio web de netsplit para usar los demás.
+
+# Files of other kinds.
+file-unknown-kind = Esto no es un escenario, un manifiesto de Kubernetes ni un archivo de reglas de Prometheus. netsplit los lee en JSON o YAML.
+file-several-documents = Un escenario debe ser el único documento de su archivo. Elimina los demás, que están antes o después de una línea con ---.
+file-is-compose = Es un archivo de Docker Compose, que netsplit no puede ejecutar. Conviértelo en un manifiesto de Kubernetes con «kompose convert --stdout» y abre el resultado.
+file-is-helm = Este archivo forma parte de un chart de Helm. Genera el chart con «helm template» y abre el resultado.
+file-is-kustomization = Es un archivo de Kustomize. Genéralo con «kubectl kustomize» y abre el resultado.
+file-is-prometheus-config = Es la configuración de un servidor Prometheus. Abre uno de los archivos de reglas que aparecen en rule_files.
+file-is-rule-test = Es una prueba unitaria de promtool. Abre uno de los archivos de reglas que aparecen en rule_files.
+file-is-bare-rules = Son reglas de Prometheus sin el resto del archivo de reglas. Un archivo de reglas empieza con «groups:», y cada grupo tiene un nombre y una lista de reglas.
+file-is-alertmanager-config = Es una configuración de Alertmanager, que netsplit no puede ejecutar. Abre un archivo de reglas de Prometheus.
+file-is-grafana = Es un panel de Grafana, que netsplit no puede abrir. Para probar una de sus consultas, pégala en el panel de una ejecución monitorizada.
+file-is-history = Es un historial de operaciones de clientes. Compruébalo con «netsplit check-history».
+file-is-sweep-part = Es un archivo parcial de una serie de ejecuciones. Léelo con «netsplit merge».
+file-is-report = Es el informe de una ejecución. Abre el escenario del que procede.
+file-is-program = Es código fuente. Para probar un nodo que hayas escrito, usa «netsplit maelstrom test» o suelta un archivo .js en la página.
+file-is-dockerfile = Es un Dockerfile. netsplit no construye imágenes, pero puede ejecutar un manifiesto de Kubernetes que use la imagen.
+file-is-terraform = Es una configuración de Terraform, que netsplit no puede ejecutar.
+file-is-proxy-config = Es la configuración de un proxy como NGINX o HAProxy. netsplit no puede leerla, pero sus balanceadores de carga tienen muchos de los mismos ajustes.
+file-is-openapi = Es una descripción de OpenAPI, que netsplit no puede ejecutar.
+file-is-pipeline = Es una canalización de CI, que netsplit no puede ejecutar.
+file-is-package = Es la descripción de un paquete, que netsplit no puede ejecutar.
+file-is-markup = Es un archivo HTML o XML. Si es una ejecución guardada como página, ábrelo directamente en un navegador.
 
 # Recordings of real processes.
 file-recording-invalid = El archivo no es una grabación válida.

@@ -104,7 +104,8 @@ fn is_exercise(text: &str) -> bool {
     text.contains("\"exercise\"") && json::parse(text).is_ok_and(|file| file.get("exercise").is_some())
 }
 
-pub(super) fn is_script(file: &ChosenFile) -> bool {
+/// Returns whether a file is JavaScript, judging by its name.
+pub fn is_script(file: &ChosenFile) -> bool {
     [".js", ".cjs", ".mjs"].iter().any(|suffix| file.name.to_ascii_lowercase().ends_with(suffix))
 }
 

@@ -78,6 +78,7 @@ impl App {
             Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_recording() => {
                 systems::for_algorithm("code", "code_echo")
             }
+            Msg::Browser(BrowserMsg::FileChosen(file)) if file.needs_import() => vec![MANIFEST_PART],
             Msg::Browser(BrowserMsg::FileChosen(file)) if file.awaits_designs() => vec![DESIGN_PART],
             Msg::Browser(BrowserMsg::FileChosen(file)) => file.scenario().map_or_else(
                 |_| Vec::new(),

@@ -2,8 +2,11 @@
 //! cookies.
 
 use std::cell::RefCell;
+use std::hint::black_box;
 
 use js_sys::JsString;
+use netsplit_lab::catalog::files;
+use netsplit_lab::catalog::import::{self, ImportError};
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::limits;
 use wasm_bindgen::JsCast;
@@ -12,6 +15,8 @@ use web_sys::{Blob, RequestCredentials, RequestInit, Response};
 use super::request::{self, BadLink, OpenRequest};
 use crate::browser;
 use crate::browser::on_settled;
+use crate::kubernetes::entry::MANIFEST_PART;
+use crate::loading::systems;
 
 /// The outcome of fetching a remote scenario.
 struct Fetched {
@@ -58,9 +63,27 @@ pub fn fetch(source: String, done: impl FnOnce() + 'static) {
             }
             on_settled(blob.text().as_ref(), move |text| {
                 let text = text.and_then(|text| text.dyn_into::<JsString>().ok());
-                finish(text.map(String::from).ok_or_else(|| error("source-no-text", 0)));
+                match text.map(String::from) {
+                    Some(text) => convert_to_json(text, url, finish),
+                    None => finish(Err(error("source-no-text", 0))),
+                }
             });
         });
+    });
+}
+
+/// Converts YAML, a manifest or a rule file. The converter is downloaded only if the text needs it.
+fn convert_to_json(text: String, url: String, done: impl FnOnce(Result<String, String>) + 'static) {
+    if !files::needs_import(&text) {
+        return done(Ok(text));
+    }
+    systems::load_all(&[MANIFEST_PART], move |is_loaded| {
+        if !is_loaded {
+            return done(Err(translate("fetch-failed", &[])));
+        }
+        let name = url.split(['?', '#']).next().and_then(|path| path.rsplit('/').next()).unwrap_or_default();
+        let to_json = black_box::<fn(&str, &str) -> Result<String, ImportError>>(import::to_json);
+        done(to_json(&text, name).map_err(|error| error.to_string()));
     });
 }
 

@@ -1,8 +1,10 @@
-//! Opens a scenario, a lesson or a recording from disk.
+//! Opens a scenario, a lesson, a recording, a Kubernetes manifest or a Prometheus rule file from disk.
 //!
 //! `web/openfile.js` handles the file picker and drag and drop, and decodes the file. `model` interprets the
-//! text that it delivers, `update` opens the run, and `view` has the button, the drop hint and the error dialog.
+//! text that it delivers, `import` converts it if it is not JSON, and `update` opens the run. `view` has the button,
+//! the drop hint and the error dialog.
 
+mod import;
 pub mod model;
 pub mod recording;
 pub mod update;

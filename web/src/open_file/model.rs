@@ -1,9 +1,11 @@
 //! Turns the text of a file into a scenario, or into an error that names the file.
 
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::catalog::files;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::{Problems, Scenario, limits, read};
 
+use crate::code::entry::is_script;
 use crate::loading::systems::awaits_designs;
 use crate::navigation::request::{self, LinkProblem, OpenRequest};
 
@@ -14,6 +16,8 @@ pub struct ChosenFile {
     pub name: String,
     /// The decoded text, or the id of the message that explains why there is none.
     pub text: Result<String, String>,
+    /// Whether `text` is the result of converting the file to JSON.
+    pub is_imported: bool,
 }
 
 /// A translated explanation of why a file cannot be opened.
@@ -63,14 +67,14 @@ impl ChosenFile {
 
     /// Returns the file's text if it is a link, as opposed to a document that mentions a URL in a comment.
     pub fn link(&self) -> Option<&str> {
-        let text = self.text.as_ref().ok().filter(|_| !self.is_recording())?.trim();
-        let is_document = text.starts_with(['{', '[', '/']);
-        let has_link = ["#s=", "s=1.", "scenario=", "src=http"].iter().any(|marker| text.contains(marker));
-        // A bare link has the form `VERSION.PAYLOAD.CHECKSUM`.
-        let starts_like_link = text.starts_with("http") || text.starts_with("1.");
-        // A Windows shortcut (`.url`) also starts with a bracket.
-        let is_shortcut = text.starts_with("[InternetShortcut]");
-        (is_shortcut || (!is_document && (has_link || starts_like_link))).then_some(text)
+        let text = self.text.as_deref().ok().filter(|_| !self.is_recording())?;
+        files::is_link(text).then(|| text.trim())
+    }
+
+    /// Returns whether the file must be converted or identified before it can be read as a scenario.
+    pub fn needs_import(&self) -> bool {
+        let is_handled = self.is_imported || self.is_recording() || is_script(self) || self.link().is_some();
+        !is_handled && self.text.as_deref().is_ok_and(files::needs_import)
     }
 
     /// Returns the error for a file whose scenario has these problems.
@@ -79,7 +83,7 @@ impl ChosenFile {
         FileError { problems: request::list_problems(problems), ..self.error(reason_id) }
     }
 
-    fn error(&self, reason_id: &str) -> FileError {
+    pub(super) fn error(&self, reason_id: &str) -> FileError {
         FileError {
             title: translate("file-error-title", &[("name", self.name.clone())]),
             reason: translate(reason_id, &[]),

@@ -1,5 +1,6 @@
 //! Receives a file from `web/openfile.js` and opens it. A file that cannot be opened leaves the run unchanged.
 
+use std::hint::black_box;
 use std::rc::Rc;
 
 use js_sys::{Array, Reflect};
@@ -8,13 +9,13 @@ use wasm_bindgen::JsCast;
 use web_sys::Event;
 use yew::Callback;
 
+use super::import;
 use super::model::{ChosenFile, FileError};
 use crate::app::App;
 use crate::app::msg::{BrowserMsg, Msg};
 use crate::browser::{self, Listener};
 use crate::code;
 use crate::code::model::CodeMsg;
-use crate::kubernetes::model::ManifestMsg;
 use crate::lesson::update::resume_lesson;
 use crate::navigation::request::OpenRequest;
 use crate::run::session::Session;
@@ -26,7 +27,7 @@ pub fn file_listener(dispatch: Callback<Msg>) -> Listener {
         let Ok(detail) = Reflect::get(&event, &"detail".into()) else { return };
         let field = |index| detail.unchecked_ref::<Array>().get(index).as_string();
         let text = field(1).ok_or_else(|| field(2).unwrap_or_default());
-        let file = ChosenFile { name: field(0).unwrap_or_default(), text };
+        let file = ChosenFile { name: field(0).unwrap_or_default(), text, is_imported: false };
         // The script repeats the event until it is canceled, because the app may still be loading.
         event.prevent_default();
         dispatch.emit(BrowserMsg::FileChosen(Rc::new(file)).into());
@@ -40,12 +41,12 @@ impl App {
         if matches!(self.ui.dialog, Some(Dialog::BadFile(_))) {
             self.set_dialog(None);
         }
+        if file.needs_import() {
+            // Calling through a pointer keeps the YAML parser out of the first download.
+            return black_box::<fn(&mut Self, &ChosenFile)>(import::open)(self, file);
+        }
         if !file.is_recording() && code::entry::opens_file(file) {
             return self.dispatch.emit(CodeMsg::OpenFile(Rc::new(file.clone())).into());
-        }
-        let is_yaml = [".yaml", ".yml"].iter().any(|suffix| file.name.to_ascii_lowercase().ends_with(suffix));
-        if let (true, Ok(text)) = (is_yaml && self.has_cluster(), &file.text) {
-            return self.dispatch.emit(ManifestMsg::OpenFile(text.clone()).into());
         }
         match runnable_scenario(file) {
             Ok(scenario) => {

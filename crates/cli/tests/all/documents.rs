@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use serde_json::{Value, json};
 
 /// Runs the command with `input` on standard input. Returns its exit code, standard output and standard error.
-fn netsplit(arguments: &[&str], input: &str) -> (i32, String, String) {
+pub(crate) fn netsplit(arguments: &[&str], input: &str) -> (i32, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
     command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().expect("the binary starts");
@@ -16,7 +16,7 @@ fn netsplit(arguments: &[&str], input: &str) -> (i32, String, String) {
     (output.status.code().expect("the process has an exit code"), text(&output.stdout), text(&output.stderr))
 }
 
-fn parse_json(text: &str) -> Value {
+pub(crate) fn parse_json(text: &str) -> Value {
     serde_json::from_str(text).unwrap_or_else(|error| panic!("{error}: {text}"))
 }
 
@@ -41,14 +41,6 @@ fn warnings_do_not_affect_the_exit_code() {
     let expected =
         json!({"valid": true, "pattern": "leader_election", "algorithm": "raft", "warnings": warnings});
     assert_eq!((status, parse_json(&out)), (0, expected));
-}
-
-#[test]
-fn yaml_is_recognized_even_if_it_contains_a_url() {
-    let (status, out, error) =
-        netsplit(&["validate", "-", "--json"], "# https://raft.github.io\nsystem: raft\n");
-    assert_eq!((status, &parse_json(&out)["valid"]), (2, &json!(false)));
-    assert!(error.contains("looks like YAML"), "{error}");
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod command;
 mod documents;
+mod files;
 mod grade;
 mod history;
 mod maelstrom;

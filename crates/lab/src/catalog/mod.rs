@@ -3,15 +3,18 @@
 //! [`declarations`] lists the systems, parameters and faults, [`params`] and [`defaults`] supply their
 //! values, and [`gallery`] holds ready-made scenarios. [`advice`] and [`no_op_faults`] point out settings and
 //! faults that are unlikely to do what the user wants. [`ids`] maps the string ids in frames and reports to
-//! enums, and [`design`] lists the parts that a design can have.
+//! enums, and [`design`] lists the parts that a design can have. [`files`] and [`import`] turn YAML, Kubernetes
+//! manifests and Prometheus rule files into scenarios.
 
 pub mod action_params;
 pub mod advice;
 pub mod declarations;
 pub mod defaults;
 pub mod design;
+pub mod files;
 pub mod gallery;
 pub mod ids;
+pub mod import;
 pub mod manifest;
 pub mod no_op_faults;
 pub mod params;

@@ -39,7 +39,7 @@ fn read_file(source: &str) -> Result<String, Failure> {
             format!("name the exercise before the code, as in `netsplit exercise check EXERCISE {source}`");
         return Err(Failure::with_context(source, advice));
     }
-    let text = input::read_text(source)?;
+    let text = input::import_text(&input::read_text(source)?, source)?;
     // `Exercise::parse` explains syntax errors.
     let Ok(mut document) = json::parse(&text) else { return Ok(text) };
     output::print_warnings(&duplicate_keys::warnings(&text));

@@ -6,7 +6,7 @@
 mod field;
 mod objects;
 mod pod;
-mod yaml;
+pub(super) mod yaml;
 
 use std::fmt;
 

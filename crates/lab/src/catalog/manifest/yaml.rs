@@ -14,7 +14,7 @@ const NODE_BYTES: usize = 64;
 const MERGE_KEY: &str = "<<";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Shape {
+pub(crate) enum Shape {
     Null,
     Scalar,
     List,
@@ -22,7 +22,7 @@ pub(super) enum Shape {
 }
 
 #[derive(Clone)]
-pub(super) struct Node {
+pub(crate) struct Node {
     /// The node's key if its parent is a map.
     pub key: String,
     /// The line of the key, or else of the value.
@@ -30,6 +30,8 @@ pub(super) struct Node {
     pub shape: Shape,
     /// The value of a scalar.
     pub text: String,
+    /// Whether a scalar has neither quotes nor a block indicator, so that it may be a number or a Boolean.
+    pub is_plain: bool,
     pub children: Vec<Node>,
     pub is_read: Cell<bool>,
     /// The absent field that this one is probably a misspelling of.
@@ -37,7 +39,7 @@ pub(super) struct Node {
 }
 
 /// Returns the documents that are not empty.
-pub(super) fn parse(text: &str) -> Result<Vec<Node>, Note> {
+pub(crate) fn parse(text: &str) -> Result<Vec<Node>, Note> {
     let text = normalize(text);
     let mut builder = Builder { parser: Parser::new_from_str(&text), anchors: Vec::new(), copied_bytes: 0 };
     builder.documents().map_err(|error| {
@@ -97,6 +99,7 @@ impl Builder<'_> {
             if depth > MAX_DEPTH {
                 return Err(Note::new(line, "manifest-too-complex", &[]));
             }
+            let is_plain = matches!(event, Event::Scalar(_, ScalarStyle::Plain, _, None));
             let (shape, text, children, anchor) = match event {
                 Event::StreamEnd | Event::SequenceEnd | Event::MappingEnd => break,
                 Event::Alias(id) => return self.expand_alias(id, line, depth).map(Some),
@@ -118,6 +121,7 @@ impl Builder<'_> {
                 line,
                 shape,
                 text,
+                is_plain,
                 children,
                 is_read: Cell::new(false),
                 intended_key: OnceCell::new(),

@@ -1,0 +1,139 @@
+//! Files that are not JSON scenarios: YAML, Kubernetes manifests, Prometheus rule files, and kinds that do not open.
+
+use serde_json::{Value, json};
+
+use crate::documents::{netsplit, parse_json};
+
+/// The flag `--qps=1.5` and the URL both resemble a part of a link.
+const DEPLOYMENT: &str = "\
+# Source: https://example.org/chart?scenario=shop
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop
+spec:
+  replicas: 2
+  selector:
+    matchLabels: {app: shop}
+  template:
+    metadata:
+      labels: {app: shop}
+    spec:
+      containers:
+      - {name: shop, image: 'shop:v1', args: [--qps=1.5]}
+";
+
+const RULES: &str = "\
+groups:
+- name: shop
+  rules:
+  - alert: Up
+    expr: up == 1
+    for: 1m
+    labels: {release: 1.10}
+";
+
+fn expanded(text: &str) -> Value {
+    let (status, out, error) = netsplit(&["run", "-", "--expand"], text);
+    assert_eq!(status, 0, "{error}");
+    parse_json(&out)
+}
+
+fn indented(text: &str) -> String {
+    text.lines().flat_map(|line| ["  ", line, "\n"]).collect()
+}
+
+#[test]
+fn a_scenario_in_yaml_equals_the_same_one_in_json() {
+    let yaml = "\
+# https://raft.github.io
+title: '2024'
+system: {algorithm: raft, nodes: 3, params: {pre_vote: true}}
+seed: 42
+network: {loss: 0.01}
+actions:
+faults:
+- &crash {at: 1s, kind: crash, node: n1, for: 500ms}
+- <<: *crash
+  at: 3s
+";
+    let crash = |at| json!({"at": at, "kind": "crash", "node": "n1", "for": "500ms"});
+    let document = json!({
+        "title": "2024",
+        "system": {"algorithm": "raft", "nodes": 3, "params": {"pre_vote": true}},
+        "seed": 42,
+        "network": {"loss": 0.01},
+        "faults": [crash("1s"), crash("3s")],
+    });
+    let expected = expanded(&document.to_string());
+    for text in [yaml.to_owned(), format!("\u{feff}---\n{}", yaml.replace('\n', "\r\n"))] {
+        assert_eq!(expanded(&text), expected);
+    }
+}
+
+#[test]
+fn a_manifest_runs_as_a_cluster() {
+    let (status, out, error) = netsplit(&["run", "-", "--json", "--until", "2s"], DEPLOYMENT);
+    assert_eq!(status, 0, "{error}");
+    let metrics = &parse_json(&out)["metrics"];
+    assert_eq!(metrics["ready_pods"].as_f64(), Some(2.0));
+    assert!(metrics["operations"]["ok"].as_u64().unwrap() > 0, "{metrics}");
+}
+
+#[test]
+fn a_chart_of_two_megabytes_opens_and_fits_in_a_link() {
+    let line = |number: u64| format!("  key{number}: value {}\n", number.wrapping_mul(0x9e37_79b9) % 9973);
+    let data: String = (0..90_000).map(line).collect();
+    let chart =
+        format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: big}}\ndata:\n{data}---\n{DEPLOYMENT}");
+    assert!(chart.len() > 2_000_000);
+    let (status, link, error) = netsplit(&["link", "encode", "-"], &chart);
+    assert_eq!(status, 0, "{error}");
+    assert_eq!(netsplit(&["validate", "-"], &link).0, 0);
+}
+
+#[test]
+fn a_rule_file_monitors_an_application_until_its_alerts_can_fire() {
+    let operator_rules =
+        format!("apiVersion: monitoring.coreos.com/v1\nkind: PrometheusRule\nspec:\n{}", indented(RULES));
+    let scenario = expanded(RULES);
+    assert_eq!(scenario["monitoring"]["groups"][0]["rules"][0]["labels"]["release"], "1.10");
+    assert_eq!(expanded(&operator_rules), scenario);
+    let report = parse_json(&netsplit(&["run", "-", "--json"], RULES).1);
+    let alerts = report["monitoring"]["alerts"].as_array().unwrap();
+    assert!(alerts.iter().any(|alert| alert["event"] == "firing"), "{alerts:?}");
+    // Beside a workload, the rules are one more object of a manifest.
+    assert_eq!(expanded(&format!("{operator_rules}---\n{DEPLOYMENT}"))["system"]["algorithm"], "kubernetes");
+}
+
+#[test]
+fn an_error_names_the_kind_of_file_or_the_mistake() {
+    for (text, cause) in [
+        ("version: '3'\nservices:\n  web:\n    image: nginx\n", "Docker Compose"),
+        ("apiVersion: v2\nname: shop\nversion: 1.0.0\n", "Helm chart"),
+        ("{{- if .Values.enabled }}\napiVersion: v1\nkind: Service\n{{- end }}\n", "Helm chart"),
+        (
+            "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nmetadata: {name: a}\n",
+            "Kustomize",
+        ),
+        ("global: {scrape_interval: 15s}\nscrape_configs: []\n", "Prometheus server"),
+        ("- alert: Down\n  expr: up == 0\n", "starts with “groups:”"),
+        ("route: {receiver: a}\nreceivers: [{name: a}]\n", "Alertmanager"),
+        (r#"{"title": "Shop", "panels": []}"#, "Grafana"),
+        ("{:type :invoke, :f :read, :process 0}\n", "check-history"),
+        ("{\"process\": 0, \"type\": \"invoke\"}\n{\"process\": 0, \"type\": \"ok\"}\n", "check-history"),
+        ("{\"netsplit_sweep\": 1, \"scenario\": {\"system\": \"raft\"}}\n{\"seed\": 0}\n", "netsplit merge"),
+        ("FROM node:20\nCOPY . .\n", "Dockerfile"),
+        ("<!doctype html>\n<a href=\"https://example.org\">", "HTML"),
+        ("#!/usr/bin/env python3\nimport sys\n", "source code"),
+        ("Some notes\n", "not a scenario"),
+        ("system: raft\n---\nsystem: kafka\n", "only document"),
+        ("system: raft\nfaults:\n\t- at: 1s\n", "Line 3"),
+        ("sytem: raft\n", "\"system\""),
+        ("{\"system\": \"raft\", seed: 2}", "line 1, column"),
+        (&DEPLOYMENT.replace("replicas: 2", "replicas: two"), "-: Line 7"),
+    ] {
+        let (status, _, error) = netsplit(&["validate", "-"], text);
+        assert!(status == 2 && error.contains(cause), "{text}\n{error}");
+    }
+}

@@ -1,0 +1,44 @@
+//! Tells what a file's text needs before it can be read as a scenario.
+//!
+//! These checks are part of the page's first download. [`import`](super::import), which does the converting, is not.
+
+use netsplit_scenario::json;
+use netsplit_scenario::url_params::{UrlTarget, target};
+
+/// The top-level fields of which every scenario, lesson or exercise has at least one.
+pub(super) const OWN_FIELDS: [&str; 4] = ["system", "systems", "preset", "exercise"];
+/// The same for the other YAML files that people are likely to open.
+const OTHER_FIELDS: [&str; 6] = ["apiVersion", "kind", "groups", "services", "scrape_configs", "version"];
+
+/// Returns whether the text is a link, a shortcut or a message with a link, and not a document that mentions a URL.
+#[must_use]
+pub fn is_link(text: &str) -> bool {
+    let text = text.trim();
+    if text.starts_with("[InternetShortcut]") {
+        return true;
+    }
+    if text.starts_with(['{', '[', '/']) || has_known_yaml_field(text) {
+        return false;
+    }
+    // A bare link has the form `VERSION.PAYLOAD.CHECKSUM`.
+    let has_version = text.split_once('.').is_some_and(|(version, payload)| {
+        version.parse::<u32>().is_ok() && payload.starts_with(|c: char| !c.is_whitespace())
+    });
+    let has_marker = ["#s=", "s=1.", "scenario=", "src=http"].iter().any(|marker| text.contains(marker));
+    has_version || text.starts_with("http:") || text.starts_with("https:") || {
+        has_marker && target(text) != UrlTarget::Nothing
+    }
+}
+
+/// Returns whether the text is anything but one of netsplit's own JSON documents.
+#[must_use]
+pub fn needs_import(text: &str) -> bool {
+    let document = json::parse(text.trim_start_matches('\u{feff}'));
+    !document.is_ok_and(|document| OWN_FIELDS.iter().any(|field| document.get(field).is_some()))
+}
+
+/// Returns whether a line starts with a field that is typical of a YAML file. The YAML need not be valid.
+pub(super) fn has_known_yaml_field(text: &str) -> bool {
+    let mut keys = text.lines().filter_map(|line| line.trim_start().split_once(':'));
+    keys.any(|(key, _)| OWN_FIELDS.contains(&key) || OTHER_FIELDS.contains(&key))
+}

@@ -1,0 +1,135 @@
+//! Converts the files that people already have into scenarios.
+//!
+//! A scenario in YAML becomes the same scenario in JSON, a Kubernetes manifest becomes a cluster, and a Prometheus rule
+//! file becomes a monitored application. `other_kinds` names the files that cannot be converted.
+
+mod other_kinds;
+mod rules;
+mod values;
+
+use std::fmt;
+
+use netsplit_scenario::{Scenario, json, limits};
+use serde_json::Value;
+
+use super::defaults::default_scenario;
+use super::files::{OWN_FIELDS, has_known_yaml_field, needs_import};
+use super::manifest::{Manifest, Note, yaml};
+use crate::i18n::text::translate;
+
+/// The reason why a file cannot be converted, in the user's language.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ImportError(String);
+
+impl ImportError {
+    fn new(message_id: &str) -> Self {
+        Self(translate(message_id, &[]))
+    }
+}
+
+impl From<Note> for ImportError {
+    fn from(note: Note) -> Self {
+        Self(note.to_string())
+    }
+}
+
+impl fmt::Display for ImportError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl std::error::Error for ImportError {}
+
+/// Returns the JSON document for a file's text, ready for [`netsplit_scenario::read`]. A scenario in JSON
+/// is returned unchanged, even if it has errors. `title` becomes the title of a manifest's or a rule file's run.
+///
+/// # Errors
+/// The file is of a kind that netsplit does not run, or its YAML or its manifest is invalid.
+pub fn to_json(text: &str, title: &str) -> Result<String, ImportError> {
+    if !needs_import(text) || text.trim().is_empty() {
+        return Ok(text.to_owned());
+    }
+    if text.len() > limits::DOCUMENT_BYTES {
+        return Err(ImportError::new("file-too-large"));
+    }
+    let documents = match parse(text) {
+        Ok(documents) => documents,
+        Err(syntax_error) => {
+            return match (other_kinds::of_text(text), syntax_error) {
+                (Some(message_id), _) => Err(ImportError::new(message_id)),
+                (None, SyntaxError::Json) => Ok(text.to_owned()),
+                (None, SyntaxError::Yaml(note)) if has_known_yaml_field(text) => Err(note.into()),
+                (None, SyntaxError::Yaml(_)) => Err(ImportError::new("file-unknown-kind")),
+            };
+        }
+    };
+    if !documents.iter().any(is_own) {
+        if let Some(groups) = rules::groups(&documents) {
+            return Ok(rules::monitored_application(groups, title));
+        }
+        if documents.iter().any(is_kubernetes_object) {
+            return Ok(cluster(text, title)?.to_json());
+        }
+        let kind = documents.first().and_then(other_kinds::of_document);
+        if let Some(message_id) = kind.or_else(|| other_kinds::of_text(text)) {
+            return Err(ImportError::new(message_id));
+        }
+    }
+    // If this is no scenario either, validation says which field is missing or misspelled.
+    match &documents[..] {
+        [] => Err(ImportError::new("file-empty")),
+        [document] => Ok(json::compact(document)),
+        _ => Err(ImportError::new("file-several-documents")),
+    }
+}
+
+/// Returns whether the text is meant to be a Kubernetes manifest, although it may have errors or no workload.
+#[must_use]
+pub fn is_manifest(text: &str) -> bool {
+    match parse(text) {
+        Ok(documents) => documents.iter().any(is_kubernetes_object) && rules::groups(&documents).is_none(),
+        Err(_) => text.lines().any(|line| line.starts_with("apiVersion:")),
+    }
+}
+
+enum SyntaxError {
+    /// The reader of scenarios explains these.
+    Json,
+    Yaml(Note),
+}
+
+/// Parses one JSON value, or any number of YAML documents.
+fn parse(text: &str) -> Result<Vec<Value>, SyntaxError> {
+    let text = text.trim_start_matches('\u{feff}');
+    // JSON is also YAML, but YAML would accept some mistakes in it, such as a missing quote, and change the meaning.
+    let is_json = text.trim_start().starts_with(['{', '[', '/']) && !text.trim_start().starts_with("{{");
+    if is_json {
+        return json::parse(text).map(|document| vec![document]).map_err(|_| SyntaxError::Json);
+    }
+    match yaml::parse(text) {
+        Ok(documents) => Ok(documents.iter().map(values::from_yaml).collect()),
+        // This is JSON with other text around it, such as an answer from a chat.
+        Err(_) if text.contains("\"system") && !has_known_yaml_field(text) => Err(SyntaxError::Json),
+        Err(note) => Err(SyntaxError::Yaml(note)),
+    }
+}
+
+fn is_own(document: &Value) -> bool {
+    !is_kubernetes_object(document) && OWN_FIELDS.iter().any(|field| document.get(field).is_some())
+}
+
+fn is_kubernetes_object(document: &Value) -> bool {
+    let has_contents = ["metadata", "spec", "items"].iter().any(|field| document.get(field).is_some());
+    let has_type = ["apiVersion", "kind"].iter().any(|field| document.get(field).is_some());
+    has_type && has_contents && document["kind"] != "Kustomization"
+}
+
+fn cluster(text: &str, title: &str) -> Result<Scenario, Note> {
+    // Opening the run would find the same errors, but report them under a field that the user did not write.
+    Manifest::parse(text)?.initial_objects()?;
+    let mut scenario = default_scenario("operations", "kubernetes");
+    scenario.title = title.to_owned();
+    scenario.system.set_manifest(Some(text.to_owned()));
+    Ok(scenario)
+}

@@ -1,0 +1,57 @@
+//! Builds a run for a Prometheus rule file.
+
+use netsplit_scenario::{Duration, json, monitoring, to_value};
+use serde_json::{Value, json};
+
+use crate::catalog::defaults::default_scenario;
+
+/// The interval of scrapes and evaluations in the `prometheus.yml` that Prometheus ships with.
+const INTERVAL: &str = "15s";
+/// The time that a run lasts beyond the longest `for`, so that an alert can fire and a range such as `[5m]` can fill.
+const MARGIN: Duration = Duration::from_secs(5 * 60);
+const MAX_DURATION: Duration = Duration::from_secs(30 * 60);
+/// Plays one scrape interval per second.
+const SPEED: f64 = 15.0;
+const REQUESTS_PER_SECOND: f64 = 10.0;
+
+/// Returns the groups of a rule file, or of the Prometheus Operator's `PrometheusRule` objects. Returns `None` if there
+/// are none, or if the file also has a workload, which makes it a manifest.
+pub(super) fn groups(documents: &[Value]) -> Option<Value> {
+    let objects: Vec<&Value> = documents
+        .iter()
+        .flat_map(|document| {
+            document["items"].as_array().map_or(std::slice::from_ref(document), Vec::as_slice)
+        })
+        .collect();
+    if objects.iter().any(|object| object["spec"]["template"].is_object()) {
+        return None;
+    }
+    let mut all_groups = None::<Vec<Value>>;
+    for object in objects {
+        let rule_file = if object["kind"] == "PrometheusRule" { &object["spec"] } else { object };
+        match rule_file.get("groups") {
+            Some(Value::Array(groups)) => all_groups.get_or_insert_default().extend_from_slice(groups),
+            // Validation reports the wrong type.
+            Some(other) => return Some(other.clone()),
+            None => {}
+        }
+    }
+    all_groups.map(Value::Array)
+}
+
+/// Returns the JSON of a healthy application that these rules monitor.
+pub(super) fn monitored_application(groups: Value, title: &str) -> String {
+    let rules =
+        groups.as_array().into_iter().flatten().filter_map(|group| group["rules"].as_array()).flatten();
+    let longest_wait = rules.filter_map(|rule| rule["for"].as_str()?.parse::<Duration>().ok()).max();
+    let mut scenario = default_scenario("operations", monitoring::SYSTEM);
+    scenario.title = title.to_owned();
+    scenario.duration =
+        Duration(longest_wait.unwrap_or_default().0.saturating_add(MARGIN.0)).min(MAX_DURATION);
+    scenario.workload.rate = REQUESTS_PER_SECOND;
+    scenario.view.speed = Some(SPEED);
+    let mut document = to_value(&scenario);
+    document["monitoring"] =
+        json!({"scrape_interval": INTERVAL, "evaluation_interval": INTERVAL, "groups": groups});
+    json::compact(&document)
+}

@@ -1,0 +1,30 @@
+//! Opens a file that is not one of netsplit's JSON documents. This module is downloaded with the YAML parser.
+
+use std::rc::Rc;
+
+use netsplit_lab::catalog::import;
+
+use super::model::{ChosenFile, FileError};
+use crate::app::App;
+use crate::app::msg::BrowserMsg;
+use crate::kubernetes::model::ManifestMsg;
+use crate::shell::model::Dialog;
+
+/// Converts the file and opens the result. If a cluster is open, a manifest goes to the sheet that can apply it.
+pub(super) fn open(app: &mut App, file: &ChosenFile) {
+    let Ok(text) = &file.text else { return };
+    if app.has_cluster() && import::is_manifest(text) {
+        return app.dispatch.emit(ManifestMsg::OpenFile(text.clone()).into());
+    }
+    match import::to_json(text, &file.name) {
+        Ok(json) => {
+            // A new message loads the systems that the converted file needs.
+            let imported = ChosenFile { name: file.name.clone(), text: Ok(json), is_imported: true };
+            app.dispatch.emit(BrowserMsg::FileChosen(Rc::new(imported)).into());
+        }
+        Err(reason) => {
+            let error = FileError { reason: reason.to_string(), ..file.error("file-invalid") };
+            app.set_dialog(Some(Dialog::BadFile(Rc::new(error))));
+        }
+    }
+}
