@@ -40,6 +40,8 @@ pub struct CallId {
 struct Object<A> {
     key: u64,
     calls: Vec<Call<A>>,
+    /// The index and the real outcome of each violating operation. `calls` has them as pending.
+    violating_ends: Vec<(usize, End)>,
     /// Whether operations have completed since the last check.
     dirty: bool,
     /// The position of the latest completion at the time the budget ran out.
@@ -76,7 +78,8 @@ impl<S: Specification> LiveChecker<S> {
     pub fn begin(&mut self, key: u64, process: u64, at: u32, action: S::Action) -> CallId {
         let object = self.object_indexes.get_or_insert(key, self.objects.len() as u32);
         if object as usize == self.objects.len() {
-            self.objects.push(Object { key, calls: Vec::new(), dirty: false, undecided: None });
+            let (calls, violating_ends) = Default::default();
+            self.objects.push(Object { key, calls, violating_ends, dirty: false, undecided: None });
         }
         let calls = &mut self.objects[object as usize].calls;
         calls.push(Call { process, begin: at, end: End::Unknown, action });
@@ -116,7 +119,8 @@ impl<S: Specification> LiveChecker<S> {
                 Verdict::Violated { op } => {
                     let at = object.calls[op].end.position().unwrap_or_default();
                     let violation = Violation { key: object.key, call: op, at };
-                    object.calls[op].end = End::Unknown;
+                    let end = core::mem::replace(&mut object.calls[op].end, End::Unknown);
+                    object.violating_ends.push((op, end));
                     self.violations.insert(self.violations.partition_point(|other| other.at < at), violation);
                     continue;
                 }
@@ -144,15 +148,16 @@ impl<S: Specification> LiveChecker<S> {
         self.objects.iter().any(|object| object.undecided.is_some_and(|since| since <= at))
     }
 
-    /// Returns the operations on the violation's object, with the violating operation completed and those of
-    /// other violations pending.
+    /// Returns the operations on the violation's object, with the real outcome of the violating operation,
+    /// and with those of other violations pending.
     #[must_use]
     pub fn calls(&self, violation: &Violation) -> Vec<Call<S::Action>> {
         let object =
             self.object_indexes.get(violation.key).and_then(|index| self.objects.get(index as usize));
-        let mut calls = object.map_or_else(Vec::new, |object| object.calls.clone());
-        if let Some(call) = calls.get_mut(violation.call) {
-            call.end = End::Done(violation.at);
+        let Some(object) = object else { return Vec::new() };
+        let mut calls = object.calls.clone();
+        if let Some((call, end)) = object.violating_ends.iter().find(|(call, _)| *call == violation.call) {
+            calls[*call].end = *end;
         }
         calls
     }

@@ -6,8 +6,9 @@ mod workloads;
 
 use crate::common::Rng;
 use generate::{Params, Workload, format_history, history};
-use netsplit_checker::linear::Verdict;
+use netsplit_checker::linear::{End, Verdict};
 use netsplit_checker::spec::live::LiveChecker;
+use netsplit_checker::spec::mutex::{Action, Mutex};
 use netsplit_checker::spec::{
     Call, Conflict, PrefixCall, RemovalGroup, Specification, brute, check, witness,
 };
@@ -182,6 +183,21 @@ fn assert_incremental_agreement<W: Workload>(workload: &W, seed: u64) {
         };
         assert_eq!(violation, expected, "{round}: {}", format_history(&calls));
     }
+}
+
+#[test]
+fn a_violation_by_a_failed_call_keeps_its_outcome() {
+    let mut live = LiveChecker::new(Mutex);
+    // The release is possible only while the acquire may still succeed.
+    let acquire = live.begin(7, 1, 1, Action::Acquire(1));
+    let release = live.begin(7, 2, 2, Action::Release(1));
+    live.end(release, End::Done(3), Action::Release(1));
+    live.end(acquire, End::Failed(4), Action::Acquire(1));
+    assert!(live.work(STEPS));
+    let [violation] = live.violations() else { panic!("{:?}", live.violations()) };
+    let calls = live.calls(violation);
+    assert_eq!(calls[violation.call].end, End::Failed(4));
+    assert_eq!(check(&Mutex, &calls, STEPS), Verdict::Violated { op: violation.call });
 }
 
 #[test]
