@@ -10,8 +10,9 @@ const NAMESPACE = 'netsplit/1';
 /** What the page understands as parameters: attributes of the same names. */
 const WISHES = ['controls', 'panels', 'editable', 'speed', 'lang'];
 
+// Without a maximum width, the aspect ratio would turn the minimum height into a minimum width. 2px is the border.
 const STYLE = `
-:host{display:block;position:relative;aspect-ratio:8/5;min-height:334px;max-height:654px;border:1px solid #8886;border-radius:8px;overflow:hidden;contain:content}
+:host{display:block;position:relative;aspect-ratio:8/5;max-width:calc(100% - 2px);min-height:334px;max-height:654px;border:1px solid #8886;border-radius:8px;overflow:hidden;contain:content}
 :host([hidden]){display:none}
 iframe{display:block;width:100%;height:100%;border:0}
 button{all:unset;box-sizing:border-box;display:grid;place-content:center;justify-items:center;gap:12px;width:100%;min-height:inherit;height:100%;

@@ -36,6 +36,8 @@ before(async () => {
   host.extra['/large'] = lesson(frame('?scenario=minority-leader', 'width="1200" height="640"'));
   host.extra['/element'] = lesson(`<script type="module" src="${url}embed.js"></script>
     <netsplit-lab scenario="minority-leader" style="width:720px">Two leaders</netsplit-lab>`);
+  host.extra['/phone'] = lesson(`<script type="module" src="${url}embed.js"></script>
+    <netsplit-lab scenario="minority-leader">Two leaders</netsplit-lab>`, '<meta name="viewport" content="width=device-width">');
   host.extra['/three'] = lesson(`<script type="module" src="${url}embed.js"></script>${
     '<netsplit-lab scenario="minority-leader" start="visible" speed="1" style="width:720px;margin-bottom:900px"></netsplit-lab>'.repeat(3)}`);
   host.extra['/dark'] = lesson(`<script type="module" src="${url}embed.js"></script>
@@ -49,6 +51,15 @@ const open = async (path, options) => {
   return opened;
 };
 const shown = (frame) => frame.evaluate(() => document.querySelector('.app').className);
+
+test('the element fits on a phone before it is clicked', async () => {
+  const { page } = await open('/phone');
+  await page.setViewportSize({ width: 390, height: 844 });
+  const poster = page.getByRole('button', { name: 'Play: Two leaders' });
+  await poster.waitFor();
+  const { x, width } = await poster.boundingBox();
+  assert.ok(width > 350 && x + width <= 390, `the poster covers ${x} to ${x + width}`);
+});
 
 test('the host plays, seeks, breaks and asks, and is told what happens', async () => {
   const { page, errors } = await open('/speaks');

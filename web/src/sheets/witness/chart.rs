@@ -299,7 +299,7 @@ fn playhead(layout: &ChartLayout, now: u64) -> El {
     let x = layout.axis.x(now);
     let label = format::time(now);
     let flag_width = label.chars().count() as f64 * CHAR_WIDTH + 12.0;
-    let flag_left = (x - flag_width / 2.0).clamp(0.0, layout.right + 28.0 - flag_width);
+    let flag_left = (x - flag_width / 2.0).min(layout.right + 28.0 - flag_width).max(0.0);
     fragment()
         .child(path("nowl", format!("M{x:.1} 48V{:.1}", layout.lanes_bottom())))
         .child(rect("nowb", flag_left, 32.0, flag_width, "17".to_owned()).attr("rx", "4"))
