@@ -23,6 +23,7 @@ const DEFAULT_TIMEOUT_MS = 1000;
 // Each incarnation numbers its RPCs from the next multiple of this. A reply to an earlier incarnation, or to a
 // message that the program numbered itself, then matches no RPC.
 const RPC_ID_BLOCK = 1_000_000;
+const MAX_EARLY_MESSAGES = 1000;
 const SERVICE_OR_CLIENT = /^(c\d+|(lin|seq|lww)-kv|lin-tso)$/;
 
 const { parse, stringify } = JSON;
@@ -99,7 +100,7 @@ const createDisk = (platform) => {
 };
 
 /**
- * Defines the globals `node` and `RpcError`. Returns the function that handles a line of input.
+ * Defines the globals `node` and `RpcError`. Returns the functions through which the program gets its messages.
  * @param {Platform} platform
  */
 exports.installApi = (platform) => {
@@ -110,6 +111,13 @@ exports.installApi = (platform) => {
   const initHandlers = [];
   /** @type {Handler | undefined} */
   let defaultHandler;
+  /** @type {Message | undefined} */
+  let initMessage;
+  /**
+   * While a top-level `await` is pending, the messages that wait for the program to add their handlers.
+   * @type {Message[] | undefined}
+   */
+  let earlyMessages;
   const unhandledTypes = new Set();
   /** @type {Map<number, (reply: MessageBody) => void>} */
   const pendingRpcs = new Map();
@@ -198,6 +206,27 @@ exports.installApi = (platform) => {
     if (isRequest(body)) throw new RpcError(NOT_SUPPORTED, `${id} has no handler for "${body.type}"`);
   };
 
+  const runInitHandlers = () => {
+    if (initMessage) for (const handler of initHandlers.splice(0)) handler(initMessage);
+  };
+
+  /** @param {Message} message */
+  const dispatch = (message) => {
+    const handler = handlers.get(message.body.type) ?? defaultHandler;
+    if (!handler && earlyMessages && earlyMessages.length < MAX_EARLY_MESSAGES) return void earlyMessages.push(message);
+    try {
+      const result = (handler ?? reportUnhandled)(message);
+      if (result !== undefined && result instanceof Promise) result.catch((error) => replyOrRethrow(message, error));
+    } catch (error) {
+      replyOrRethrow(message, error);
+    }
+  };
+
+  const dispatchEarlyMessages = () => {
+    runInitHandlers();
+    earlyMessages?.splice(0).forEach(dispatch);
+  };
+
   /** @type {NodeApi} */
   const node = {
     id,
@@ -206,6 +235,7 @@ exports.installApi = (platform) => {
     disk: createDisk(platform),
     onInit(handler) {
       initHandlers.push(checkHandler('node.onInit(handler)', handler));
+      if (earlyMessages) queueMicrotask(runInitHandlers);
     },
     on(type, handler) {
       const call = 'node.on(type, handler)';
@@ -213,10 +243,12 @@ exports.installApi = (platform) => {
       if (handlers.has(type)) throw new Error(`${call}: "${type}" already has a handler`);
       if (type === 'init') node.onInit(handler);
       else handlers.set(type, checkHandler(call, handler));
+      if (earlyMessages) queueMicrotask(dispatchEarlyMessages);
     },
     onMessage(handler) {
       if (defaultHandler) throw new Error('node.onMessage(handler) can be called only once');
       defaultHandler = checkHandler('node.onMessage(handler)', handler);
+      if (earlyMessages) queueMicrotask(dispatchEarlyMessages);
     },
     send: (dest, body) => send('node.send(dest, body)', dest, body),
     reply,
@@ -232,21 +264,27 @@ exports.installApi = (platform) => {
   };
   Object.assign(globalThis, { node, RpcError });
 
-  return function receive(/** @type {string} */ line) {
+  /** @param {string} line */
+  const receive = (line) => {
     const message = parse(line);
     const { type, in_reply_to } = message.body;
     if (in_reply_to !== undefined && in_reply_to >= RPC_ID_BLOCK && in_reply_to < nextRpcId) {
       pendingRpcs.get(in_reply_to)?.(message.body);
     } else if (type === 'init') {
       send('init', message.src, { type: 'init_ok', in_reply_to: message.body.msg_id });
-      for (const handler of initHandlers.splice(0)) handler(message);
+      initMessage = message;
+      runInitHandlers();
     } else {
-      try {
-        const result = (handlers.get(type) ?? defaultHandler ?? reportUnhandled)(message);
-        if (result !== undefined && result instanceof Promise) result.catch((error) => replyOrRethrow(message, error));
-      } catch (error) {
-        replyOrRethrow(message, error);
-      }
+      dispatch(message);
     }
   };
+
+  /** @param {Promise<void>} topLevel Settles when the program has run its last line. */
+  const awaitHandlers = async (topLevel) => {
+    const messages = (earlyMessages = /** @type {Message[]} */ ([]));
+    await topLevel;
+    earlyMessages = undefined;
+    messages.forEach(dispatch);
+  };
+  return { receive, awaitHandlers };
 };

@@ -1,4 +1,4 @@
-// The built-in modules of Node.js that a program can require.
+// The built-in modules of Node.js that a program can load.
 'use strict';
 
 const { assert, isDeepStrictEqual } = require('./assert.js');
@@ -79,6 +79,8 @@ const MODULES = {
   },
   crypto,
   events: Object.assign(EventEmitter, { on: () => terminate('needs', 'events.on') }),
+  // modules.js adds `createRequire`.
+  module: subsetOf('module', {}),
   os: subsetOf('os', { EOL: '\n' }),
   get perf_hooks() {
     return subsetOf('perf_hooks', { performance });
@@ -88,6 +90,10 @@ const MODULES = {
   'readline/promises': readline,
   timers: { ...timerGlobals, promises: timerPromises },
   'timers/promises': timerPromises,
+  url: subsetOf('url', {
+    fileURLToPath: (/** @type {unknown} */ url) => String(url).replace('file://', ''),
+    pathToFileURL: (/** @type {string} */ path) => ({ href: `file://${path}`, toString: () => `file://${path}` }),
+  }),
   util: subsetOf('util', {
     format: (/** @type {unknown[]} */ ...values) => format(values),
     inspect,

@@ -10,9 +10,11 @@ const { format, inspect } = require('./inspect.js');
 const { runMain } = require('./modules.js');
 const { cancelTimer, fireTimer, startTimer } = require('./timers.js');
 
+const ES_MODULE_HINT = '. A file that uses import, export or top-level await is an ES module, so use import and export throughout.';
+
 /**
  * The program's compiled files, which the host adds.
- * @type {Record<string, Function>}
+ * @type {Record<string, Function | import('./modules.js').EsModuleFile>}
  */
 const files = Object.create(null);
 /** @type {(() => void)[]} */
@@ -27,8 +29,9 @@ let receive;
 const reportUncaught = (kind, error) => {
   if (process.emit('uncaughtException', error)) return;
   if (!(error instanceof Error)) return emit(kind, `${inspect(error)} was thrown. Throw an Error to see its line.`);
-  const missing = /^could not load module/.test(error.message) ? 'ES modules' : missingGlobal(error);
-  emit(missing ? 'needs' : kind, missing ?? String(error), error.stack);
+  const missing = missingGlobal(error);
+  const hint = /^(require|module|exports) is not defined$/.test(error.message) ? ES_MODULE_HINT : '';
+  emit(missing ? 'needs' : kind, missing ?? String(error) + hint, error.stack);
 };
 
 const runTicks = () => {
@@ -73,7 +76,7 @@ const platform = {
 exports.files = files;
 
 /**
- * Stands in for a file that does not compile, which is an error only if the program requires it.
+ * Stands in for a file that does not compile, which is an error only if the program loads it.
  * @param {string} path
  */
 exports.addInvalidFile = (path) => {
@@ -92,8 +95,9 @@ exports.start = entryPoint((json) => {
   });
   Object.assign(globalThis, { process, crypto, console: readsStdin ? stdioConsole : apiConsole });
   if (readsStdin) trapMissingGlobals();
-  receive = readsStdin ? (line) => process.stdin.push(line + '\n') : installApi({ ...platform, ...identity });
-  runMain(files, main, requireBuiltin);
+  const api = readsStdin ? undefined : installApi({ ...platform, ...identity });
+  receive = api?.receive ?? ((line) => process.stdin.push(line + '\n'));
+  runMain(files, main, requireBuiltin, api?.awaitHandlers);
 });
 
 exports.message = entryPoint((line) => receive(line));

@@ -3,7 +3,10 @@
 
 const { installApi } = require('./api.js');
 
-/** @param {() => void} runProgram Called when `init` arrives, so that `node.id` is known from the first line. */
+/**
+ * `runProgram` is called when `init` arrives, so that `node.id` is known from the first line.
+ * @param {(onPending: (pending: Promise<void>) => void) => void} runProgram
+ */
 exports.serve = (runProgram) => {
   // Standard output is reserved for messages.
   globalThis.console = new console.Console(process.stderr);
@@ -16,7 +19,7 @@ exports.serve = (runProgram) => {
       const { body } = JSON.parse(line);
       // A faster node's message can overtake this node's init.
       if (body.type !== 'init') return void setTimeout(handleLine, 10, line);
-      receive = installApi({
+      const api = installApi({
         id: body.node_id,
         ids: body.node_ids,
         send: (message) => process.stdout.write(`${message}\n`),
@@ -29,7 +32,8 @@ exports.serve = (runProgram) => {
         async sync() {},
         show() {},
       });
-      runProgram();
+      receive = api.receive;
+      runProgram(api.awaitHandlers);
     }
     receive(line);
   };

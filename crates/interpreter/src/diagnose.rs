@@ -52,13 +52,10 @@ pub(crate) fn syntax_error(program: &Program, message: &str, stack: &str) -> Cra
     let line = locate(program, stack)
         .and_then(|location| program.files[&location.file].lines().nth(location.line as usize - 1))
         .unwrap_or_default();
-    if scan::mentions(line, "import") || scan::mentions(line, "export") {
-        return needs_node(program, "ES modules", stack);
-    }
     let message = if message.ends_with("expression: ''") {
         "SyntaxError: unexpected end of file. Is a closing bracket missing?"
     } else if scan::mentions(line, "await") {
-        &format!("{message}. Note that await works only inside an async function.")
+        &format!("{message}. Note that await works only inside an async function, or at the top level.")
     } else {
         message
     };

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use crate::program::{MODULE_HEADER, module_body, quote};
+use crate::module::{self, Format};
+use crate::program::quote;
 use crate::vm::{self, GuestFunction, Vm, VmError};
 use crate::{Crash, CrashKind, Program, diagnose};
 
@@ -27,9 +28,13 @@ const GUEST_SCRIPTS: [&str; 12] = [
 /// of `main.js` after.
 const BOOTSTRAP: &str =
     "{ const loader = {}; guest['modules.js'](loader); guest = loader.runMain(guest, 'main.js'); }";
+/// An ES module may be parsed twice as CommonJS, then checked, and then compiled.
+const MAX_PASSES: u32 = 4;
 const DEFINITION_PREFIX: &str = "guest.latest = ";
+/// The length of the longer header, to which the other is padded.
+const HEADER_WIDTH: usize = Format::EsModule.header().len();
 /// The number of characters that precede a file's first line when it is compiled.
-pub(crate) const FIRST_LINE_OFFSET: u32 = (DEFINITION_PREFIX.len() + MODULE_HEADER.len()) as u32;
+pub(crate) const FIRST_LINE_OFFSET: u32 = (DEFINITION_PREFIX.len() + HEADER_WIDTH) as u32;
 
 thread_local! {
     static GUEST: RefCell<Option<(Vm, EntryPoints)>> = const { RefCell::new(None) };
@@ -54,7 +59,8 @@ pub(crate) struct Image {
     pub entry_points: EntryPoints,
     pub program: Program,
     pub reads_stdin: bool,
-    /// The crash that requiring each invalid file causes.
+    pub formats: BTreeMap<Arc<str>, Format>,
+    /// The crash that loading each invalid file causes.
     pub syntax_errors: BTreeMap<Arc<str>, Crash>,
 }
 
@@ -78,27 +84,16 @@ impl Image {
     }
 
     fn compile(mut vm: Vm, entry_points: EntryPoints, program: &Program) -> Result<Self, VmError> {
-        let mut syntax_errors = BTreeMap::new();
-        vm.set_fuel(vm::FUEL_PER_EVENT);
+        let (mut formats, mut syntax_errors) = (BTreeMap::new(), BTreeMap::new());
+        vm.set_fuel(MAX_PASSES * vm::FUEL_PER_EVENT);
         for (path, source) in &program.files {
-            let body = module_body(path, source);
-            let registration = match define(&mut vm, path, &body) {
-                Ok(()) => format!("guest.files[{}] = guest.latest", quote(path)),
-                Err(VmError::Exception { message, stack }) => {
-                    // An unbalanced bracket pairs up with the wrapper's, so the bare file gives a better error.
-                    let bare = format!("{:1$}{body}", "throw 0;", FIRST_LINE_OFFSET as usize);
-                    let (message, stack) = match vm.eval(path, &bare) {
-                        Err(VmError::Exception { message, stack })
-                            if message.starts_with("SyntaxError") && !message.contains("return") =>
-                        {
-                            (message, stack)
-                        }
-                        _ => (message, stack),
-                    };
-                    syntax_errors.insert(path.clone(), diagnose::syntax_error(program, &message, &stack));
-                    format!("guest.addInvalidFile({})", quote(path))
-                }
-                Err(error) => return Err(error),
+            let (format, syntax_error) = compile_file(&mut vm, program, path, source)?;
+            formats.insert(path.clone(), format);
+            let registration = if let Some(crash) = syntax_error {
+                syntax_errors.insert(path.clone(), crash);
+                format!("guest.addInvalidFile({})", quote(path))
+            } else {
+                format!("guest.files[{}] = guest.latest", quote(path))
             };
             vm.eval("netsplit:", &registration)?;
         }
@@ -108,14 +103,65 @@ impl Image {
             entry_points,
             program: program.clone(),
             reads_stdin: program.reads_stdin(),
+            formats,
             syntax_errors,
         })
     }
 }
 
-/// Compiles a CommonJS file into `guest.latest`.
-fn define(vm: &mut Vm, path: &str, body: &str) -> Result<(), VmError> {
-    vm.eval(path, &format!("{DEFINITION_PREFIX}{MODULE_HEADER}{body}\n}}")).map(drop)
+/// Compiles a file into `guest.latest`, and returns its format. If it is invalid in every format, returns the one
+/// in which it gets furthest, with that error.
+fn compile_file(
+    vm: &mut Vm,
+    program: &Program,
+    path: &str,
+    source: &str,
+) -> Result<(Format, Option<Crash>), VmError> {
+    let position = |crash: &Crash| crash.location.as_ref().map(|location| (location.line, location.column));
+    let mut best: (Format, Option<Crash>) = (Format::CommonJs, None);
+    for &format in Format::candidates(path) {
+        match compile_as(vm, format, path, source) {
+            Ok(()) => return Ok((format, None)),
+            Err(VmError::Exception { message, stack }) => {
+                let crash = diagnose::syntax_error(program, &message, &stack);
+                if best.1.as_ref().is_none_or(|other| position(other) < position(&crash)) {
+                    best = (format, Some(crash));
+                }
+            }
+            Err(error) => return Err(error),
+        }
+    }
+    Ok(best)
+}
+
+fn compile_as(vm: &mut Vm, format: Format, path: &str, source: &str) -> Result<(), VmError> {
+    let bare = || format!("{:1$}{2}", "throw 0;", FIRST_LINE_OFFSET as usize, module::code(path, source));
+    if format == Format::EsModule {
+        // Any other error is about the imports, which QuickJS cannot load.
+        match vm.check_module(path, &bare()) {
+            Err(VmError::Exception { message, .. }) if !message.starts_with("SyntaxError") => {}
+            result => result?,
+        }
+    }
+    match define(vm, path, format, &format.body(path, source)) {
+        // An unbalanced bracket pairs up with the wrapper's, so the bare file gives a better error.
+        Err(error @ VmError::Exception { .. }) if format == Format::CommonJs => {
+            match vm.eval(path, &bare()) {
+                Err(VmError::Exception { message, stack })
+                    if message.starts_with("SyntaxError") && !message.contains("return") =>
+                {
+                    Err(VmError::Exception { message, stack })
+                }
+                _ => Err(error),
+            }
+        }
+        result => result,
+    }
+}
+
+/// Compiles the [body](Format::body) of a file into `guest.latest`.
+fn define(vm: &mut Vm, path: &str, format: Format, body: &str) -> Result<(), VmError> {
+    vm.eval(path, &format!("{DEFINITION_PREFIX}{:HEADER_WIDTH$}{body}", format.header())).map(drop)
 }
 
 fn cached_guest() -> Result<(Vm, EntryPoints), VmError> {
@@ -133,7 +179,7 @@ fn load_guest() -> Result<(Vm, EntryPoints), VmError> {
         // QuickJS keeps each function's source in memory, where comments would only take up space.
         let lines = vm::guest_script(name).map_err(VmError::Unavailable)?.lines().map(str::trim);
         let code: Vec<_> = lines.filter(|line| !line.starts_with(['/', '*'])).collect();
-        define(&mut vm, &format!("netsplit:{name}"), &code.join("\n"))?;
+        define(&mut vm, &format!("netsplit:{name}"), Format::CommonJs, &(code.join("\n") + "\n}"))?;
         vm.eval("netsplit:", &format!("guest['{name}'] = guest.latest"))?;
     }
     vm.eval("netsplit:", BOOTSTRAP)?;

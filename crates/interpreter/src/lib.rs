@@ -11,6 +11,7 @@ mod effect;
 mod image;
 mod limits;
 mod meter;
+mod module;
 mod program;
 mod runtime;
 mod scan;

@@ -5,10 +5,9 @@ use std::io::{self, ErrorKind};
 use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 
+use crate::image::Image;
+use crate::module::Format;
 use crate::{scan, vm};
-
-/// The start of the function that a CommonJS file becomes.
-pub(crate) const MODULE_HEADER: &str = "function (exports, require, module, __filename, __dirname) {";
 
 /// The source files of a node. Cloning shares their text.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -35,12 +34,12 @@ impl Program {
         Self::new("main.js", [("main.js", source)])
     }
 
-    /// Reads the file at the absolute path `entry`, and all files that it requires by literal relative paths.
-    /// The program's paths are relative to the innermost folder that contains them all.
+    /// Reads the file at the absolute path `entry`, and all files that it requires or imports by literal relative
+    /// paths. The program's paths are relative to the innermost folder that contains them all.
     ///
     /// # Errors
     ///
-    /// Fails if a file cannot be read. As in Node.js, a missing file fails only when `require` is called.
+    /// Fails if a file cannot be read. As in Node.js, a missing file fails only when it is loaded.
     pub fn collect(entry: &Path, mut read: impl FnMut(&Path) -> io::Result<String>) -> Result<Self, String> {
         let describe = |path: &Path, error: io::Error| format!("cannot read {}: {error}", path.display());
         let entry = normalize(entry);
@@ -48,7 +47,7 @@ impl Program {
         let mut files = BTreeMap::from([(entry.clone(), source)]);
         let mut unscanned = vec![entry.clone()];
         while let Some(file) = unscanned.pop() {
-            for name in scan::required_paths(&files[&file].clone()) {
+            for name in scan::loaded_paths(&files[&file].clone()) {
                 for path in candidates(&file, name) {
                     if files.contains_key(&path) {
                         break;
@@ -77,25 +76,32 @@ impl Program {
     ///
     /// # Errors
     ///
-    /// Fails if the interpreter, which contains the API's source, is not available.
+    /// Fails if the main file is missing, or if the interpreter, which contains the API's source, is not available.
     pub fn export_for_maelstrom(&self) -> Result<String, String> {
-        let entry = |path: &str, source: &str| {
-            format!("{}: {MODULE_HEADER}\n{}\n}},\n", quote(path), module_body(path, source))
+        let image = Image::of(self).map_err(|crash| crash.message)?;
+        let entry = |path: &str, format: Format, source: &str| {
+            format!("{}: {}\n{},\n", quote(path), format.header(), format.body(path, source))
         };
         let mut script = "#!/usr/bin/env node\n// Exported from netsplit. Make this file executable, and pass it to `maelstrom test --bin`.\n\nconst programFiles = {\n".to_owned();
-        script.extend(self.files.iter().map(|(path, source)| entry(path, source)));
+        script.extend(self.files.iter().map(|(path, source)| entry(path, image.formats[path], source)));
         script.push_str("};\n\n// The rest of this file is netsplit's library (MIT or Apache-2.0).\nconst libraryFiles = {\n");
-        let run = format!("exports.runMain(programFiles, {}, require)", quote(&self.main));
+        let run = format!("exports.runMain(programFiles, {}, require", quote(&self.main));
         let (library, start): (&[&str], _) = if self.reads_stdin() {
-            (&["modules.js"], run)
+            (&["modules.js"], format!("{run})"))
         } else {
             (
                 &["modules.js", "api.js", "standalone.js"],
-                format!("exports.runMain(libraryFiles, \"standalone.js\", require).serve(() => {run})"),
+                format!(
+                    "exports.runMain(libraryFiles, \"standalone.js\", require).serve((onPending) => {run}, onPending))"
+                ),
             )
         };
         for name in library {
-            script.push_str(&entry(name, vm::guest_script(name).map_err(|error| error.to_string())?));
+            script.push_str(&entry(
+                name,
+                Format::CommonJs,
+                vm::guest_script(name).map_err(|error| error.to_string())?,
+            ));
         }
         Ok(format!("{script}}};\n\nlibraryFiles[\"modules.js\"](exports);\n{start};\n"))
     }
@@ -106,21 +112,12 @@ impl Program {
     }
 }
 
-/// Turns a file into the body of a function, keeping its lines and columns.
-pub(crate) fn module_body(path: &str, source: &str) -> String {
-    let source = source.strip_prefix('\u{feff}').unwrap_or(source);
-    if path.ends_with(".json") {
-        return format!("module.exports = JSON.parse({});", quote(source));
-    }
-    source.strip_prefix("#!").map_or_else(|| source.to_owned(), |rest| format!("//{rest}"))
-}
-
 /// Writes `text` as a JSON or JavaScript string.
 pub(crate) fn quote(text: &str) -> String {
     serde_json::Value::from(text).to_string()
 }
 
-/// The files that `require(name)` in `file` may mean, in the order in which `guest/modules.js` tries them.
+/// The files that the specifier `name` in `file` may mean, in the order in which `guest/modules.js` tries them.
 fn candidates(file: &Path, name: &str) -> Vec<PathBuf> {
     let names_folder = matches!(name.rsplit('/').next(), Some("" | "." | ".."));
     let suffixes = ["", ".js", ".json", "/index.js", "/index.json"].into_iter();

@@ -94,6 +94,15 @@ impl Vm {
         })
     }
 
+    /// Compiles an ES module without running it, and discards the result.
+    pub(crate) fn check_module(&mut self, file_name: &str, source: &str) -> Result<(), VmError> {
+        // QuickJS keeps every module, so this happens in a copy.
+        let mut copy = self.clone();
+        let result = copy.run(|engine| engine.compile_module(file_name, source).map(drop));
+        self.fuel = copy.fuel;
+        result
+    }
+
     /// Evaluates an expression whose value is a function, and keeps that function.
     pub fn function(&mut self, expression: &str) -> Result<GuestFunction, VmError> {
         self.run(|engine| engine.eval("<host>", expression).map(GuestFunction))

@@ -10,6 +10,9 @@ use super::{Trap, VmError};
 
 /// The address of four bytes for passing an argument or a result by pointer. It is at the far end of the stack.
 const SCRATCH: u32 = 16;
+/// Flags of `JS_Eval`.
+const EVAL_TYPE_MODULE: u32 = 1;
+const EVAL_FLAG_COMPILE_ONLY: u32 = 1 << 5;
 
 /// A pointer to a JavaScript value.
 pub type Handle = u32;
@@ -28,8 +31,16 @@ impl QuickJs<'_> {
     }
 
     pub fn eval(&mut self, file_name: &str, source: &str) -> Result<Handle, VmError> {
+        self.eval_with_flags(file_name, source, 0)
+    }
+
+    pub fn compile_module(&mut self, file_name: &str, source: &str) -> Result<Handle, VmError> {
+        self.eval_with_flags(file_name, source, EVAL_TYPE_MODULE | EVAL_FLAG_COMPILE_ONLY)
+    }
+
+    fn eval_with_flags(&mut self, file_name: &str, source: &str, flags: u32) -> Result<Handle, VmError> {
         let (name, code) = (self.copy_in(file_name)?, self.copy_in(source)?);
-        let result = self.invoke(Function::Eval, &[code, source.len() as u32, name, 0])?;
+        let result = self.invoke(Function::Eval, &[code, source.len() as u32, name, flags])?;
         self.invoke(Function::Free, &[code])?;
         self.invoke(Function::Free, &[name])?;
         self.check(result)

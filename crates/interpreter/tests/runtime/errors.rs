@@ -24,7 +24,7 @@ fn mistakes_are_explained_at_their_line() {
         ("let x = ;", "SyntaxError"),
         ("if (true) {", "Is a closing bracket missing?"),
         ("});\nlet x;", "SyntaxError"),
-        ("await node.sleep(1)", "async function"),
+        ("node.onInit(() => { await node.sleep(1) })", "async function"),
         ("require('./missing')", "Cannot find module './missing'"),
         ("try { process.exit(3) } catch { console.log('survived') }", "process.exit(3)"),
     ] {

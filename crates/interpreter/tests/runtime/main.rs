@@ -3,6 +3,7 @@
 mod api;
 mod errors;
 mod limits;
+mod modules;
 mod nodejs;
 
 use std::collections::BTreeMap;

@@ -9,7 +9,7 @@ use netsplit_interpreter::CrashKind;
 use super::*;
 
 /// Runs a script in the real Node.js, and returns the lines of its standard output.
-fn run_in_nodejs(name: &str, script: &str, input: &[&str]) -> Vec<String> {
+pub(super) fn run_in_nodejs(name: &str, script: &str, input: &[&str]) -> Vec<String> {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     std::fs::write(&path, script).unwrap();
     let mut command = Command::new("node");
@@ -75,8 +75,9 @@ fn missing_parts_of_nodejs_are_named() {
         ("require('crypto').createHash('md5')", "crypto.createHash"),
         ("process.stdin; try { Buffer.from('') } catch {}", "Buffer.from"),
         ("new TextEncoder()", "TextEncoder"),
-        ("import readline from 'readline'", "ES modules"),
-        ("import('readline')", "ES modules"),
+        ("import fs from 'node:fs'", "fs"),
+        ("import('lodash').catch(() => {})", "lodash"),
+        ("import { createHash } from 'crypto'; createHash('md5')", "crypto.createHash"),
     ] {
         let crash = TestNode::new(source).crash();
         assert_eq!(crash.kind, CrashKind::NeedsNode(name.into()), "{crash:?}");
