@@ -426,6 +426,8 @@ export interface SearchSummary {
   coverage: Coverage;
   /** Results with the same id differ only in their seeds, so `netsplit merge` can combine them. */
   search_id: string;
+  /** The versions of the simulation's behavior, which must also agree. */
+  semantics?: { engine: number; algorithm: number };
 }
 
 export interface NoViolation {

@@ -3,18 +3,18 @@
 //! A *part* is a file that `netsplit sweep --out` wrote. It holds one result for each seed of a range. The parts of a
 //! search are passed on to [`find::merge`].
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
-use netsplit_lab::batch::sweep::{SeedResult, WRITE_OUTAGE, aggregate};
+use netsplit_lab::batch::sweep::{SeedResult, aggregate};
 use serde_json::Value;
 
 use super::find;
 use super::sweep::{check_expectations, part_file, print_summary};
-use crate::Failure;
 use crate::args::parse_seed_range;
+use crate::{Failure, output};
 
 #[derive(Args)]
 pub(crate) struct MergeArgs {
@@ -61,21 +61,43 @@ pub(crate) fn run(args: &MergeArgs) -> Result<(), Failure> {
 fn read_parts(paths: &[PathBuf]) -> Result<(Value, Vec<SeedResult>), Failure> {
     let mut first_scenario = None;
     let mut results = Vec::new();
+    let mut versions = BTreeSet::new();
     for path in paths {
         let (header, part_results) =
             part_file::read(path).map_err(|error| Failure::with_context(path.display(), error))?;
         let expected_scenario = first_scenario.get_or_insert_with(|| header.scenario.clone());
         if header.scenario != *expected_scenario {
             let fields = differing_fields(expected_scenario, &header.scenario).join(", ");
+            if fields == "semantics" {
+                return Err(different_releases(path, &paths[0]));
+            }
             let message = format!(
                 "its scenario does not match the one in {} (different fields: {fields}). All parts must use the same scenario.",
                 paths[0].display()
             );
             return Err(Failure::with_context(path.display(), message));
         }
+        versions.insert(header.netsplit);
         results.extend(part_results);
     }
+    if versions.len() > 1 {
+        let versions = output::printable(&Vec::from_iter(versions).join(", "));
+        eprintln!(
+            "note: the parts come from different versions of netsplit ({versions}). They simulate the same runs, \
+             but may measure them differently."
+        );
+    }
     Ok((first_scenario.unwrap_or_default(), results))
+}
+
+/// The error for two parts whose runs cannot be compared, although their scenarios are the same.
+pub(super) fn different_releases(path: &Path, other: &Path) -> Failure {
+    let message = format!(
+        "this part and {} come from releases of netsplit that run this scenario differently. Merge each \
+         release's parts separately, or run one of them again.",
+        other.display()
+    );
+    Failure::with_context(path.display(), message)
 }
 
 /// Sorts results by seed and keeps one per seed. Fails if two results for the same seed disagree.
@@ -85,7 +107,8 @@ fn sort_and_deduplicate(mut results: Vec<SeedResult>) -> Result<Vec<SeedResult>,
     for mut result in results {
         match unique.last_mut() {
             Some(previous) if previous.seed == result.seed => {
-                share_write_outage(previous, &mut result);
+                share_entries(&mut previous.values, &mut result.values);
+                share_entries(&mut previous.verdicts, &mut result.verdicts);
                 if *previous != result {
                     return Err(Failure::BadInput(format!(
                         "the parts have conflicting results for seed {}. Run the parts that contain it again.",
@@ -99,12 +122,12 @@ fn sort_and_deduplicate(mut results: Vec<SeedResult>) -> Result<Vec<SeedResult>,
     Ok(unique)
 }
 
-/// Copies the write outage metric (the longest time without a successful write) to the result that lacks it.
-/// Parts from earlier builds do not have this metric, and that should not count as a disagreement.
-fn share_write_outage(a: &mut SeedResult, b: &mut SeedResult) {
-    let Some(outage) = a.values.get(WRITE_OUTAGE).or(b.values.get(WRITE_OUTAGE)).copied() else { return };
-    for result in [a, b] {
-        result.values.entry(WRITE_OUTAGE.to_owned()).or_insert(outage);
+/// Copies each metric or verdict to the result that lacks it. A later release may report more about the same run, and
+/// that is not a disagreement.
+fn share_entries<T: Clone>(a: &mut BTreeMap<String, T>, b: &mut BTreeMap<String, T>) {
+    for (name, value) in a.clone().into_iter().chain(b.clone()) {
+        a.entry(name.clone()).or_insert_with(|| value.clone());
+        b.entry(name).or_insert(value);
     }
 }
 

@@ -198,6 +198,20 @@ fn every_built_in_lesson_passes_with_its_own_solutions() {
 }
 
 #[test]
+fn a_result_from_before_a_built_in_lesson_was_revised_passes_if_its_runs_do() {
+    let id = "challenge-two-leaders";
+    let mut document = lesson::built_in(id).expect("a built-in lesson").0;
+    document.view.story = Some(id.to_owned());
+    let earlier = |tamper: fn(usize, &mut Scenario)| {
+        let mut attempt = play(&document, tamper);
+        attempt.rules += 1;
+        link("", &document, attempt)
+    };
+    let lines = [earlier(|_, _| {}), earlier(|_, run| run.faults.clear())];
+    assert_eq!(column(&grade_list("revised", &[], &lines), "status"), ["passed", "other_lesson"]);
+}
+
+#[test]
 fn misplaced_arguments_are_errors() {
     let folder = folder("arguments", &[("in/a.txt", b"")]);
     for arguments in

@@ -1,12 +1,13 @@
 //! Finds each student's code in a folder that a learning platform has exported.
 
+use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use netsplit_lab::scenario::Code;
 
 use crate::Failure;
-use crate::commands::maelstrom::program;
+use crate::commands::maelstrom::{languages, program};
 use crate::grading::{files_in, is_hidden};
 
 /// A file or a folder that one student handed in.
@@ -52,10 +53,10 @@ fn read_submission(path: &Path, expected_name: &Path) -> Result<Code, String> {
     load_code(&main, Some(path))
 }
 
-/// Reads a program. With a `root`, it cannot require any file outside that path.
+/// Reads a program. With a `root`, it cannot load any file outside that path.
 pub(super) fn load_code(main: &Path, root: Option<&Path>) -> Result<Code, String> {
     if !program::is_script(main) {
-        return Err(format!("{}: this is not a .js file{}", main.display(), archive_advice(main)));
+        return Err(format!("{}: this is not a .js file{}", main.display(), advice(main)));
     }
     let code = program::load(main, root)?;
     if code.main_source().trim().is_empty() {
@@ -64,9 +65,15 @@ pub(super) fn load_code(main: &Path, root: Option<&Path>) -> Result<Code, String
     Ok(code)
 }
 
-fn archive_advice(path: &Path) -> &'static str {
-    let is_archive = program::has_extension(path, &["zip", "7z", "rar", "tar", "gz", "tgz"]);
-    if is_archive { "; extract the archive first" } else { "" }
+/// Says how to get JavaScript from a file, if that is possible.
+fn advice(path: &Path) -> &'static str {
+    if program::has_extension(path, &["zip", "7z", "rar", "tar", "gz", "tgz"]) {
+        "; extract the archive first"
+    } else if languages::is_typescript(path) {
+        "; TypeScript must be compiled to JavaScript first"
+    } else {
+        ""
+    }
 }
 
 /// Picks the file to run: the one with the expected name, `main.js`, or else the only script, preferring the top level.
@@ -78,12 +85,17 @@ fn find_main(folder: &Path, expected_name: &Path) -> Result<PathBuf, String> {
     };
     let scripts: Vec<&PathBuf> = files.iter().filter(is_own_script).collect();
     if scripts.is_empty() {
-        let advice = files.iter().map(|file| archive_advice(file)).max().unwrap_or_default();
+        let advice = files.iter().map(|file| advice(file)).max().unwrap_or_default();
         return Err(format!("the folder has no .js file{advice}"));
     }
 
-    let has_name =
-        |file: &Path, name: &Path| file.file_name().is_some_and(|actual| actual.eq_ignore_ascii_case(name));
+    // The extension does not matter, so that `echo.mjs` stands for `echo.js`, unless both exist.
+    let has_name = |file: &Path, name: &Path| {
+        let is_same = |part: fn(&Path) -> Option<&OsStr>| {
+            part(file).zip(part(name)).is_some_and(|(actual, expected)| actual.eq_ignore_ascii_case(expected))
+        };
+        is_same(Path::file_name) || (is_same(Path::file_stem) && !file.with_extension("js").exists())
+    };
     let with_name =
         |name: &Path| scripts.iter().copied().filter(|file| has_name(file, name)).collect::<Vec<_>>();
     let at_top_level = scripts.iter().copied().filter(|file| file.parent() == Some(folder)).collect();

@@ -8,6 +8,7 @@ use netsplit_history::encoding;
 use netsplit_lab::teach::counterexample::report::{SearchReport, Seeds};
 
 use crate::Failure;
+use crate::commands::merge::different_releases;
 
 /// Reads the result of a search. The file may be in UTF-16, which is what PowerShell's `>` writes.
 pub(crate) fn read(path: &Path) -> Result<SearchReport, Failure> {
@@ -25,13 +26,21 @@ pub(crate) fn merge(paths: &[PathBuf], required: Option<&Range<u64>>) -> Result<
         let part = read(path)?;
         if parts.first().is_some_and(|first| first.search_id != part.search_id) {
             let message = format!(
-                "this search does not match the one in {}. All parts must use the same scenario, options and \
-                 version of netsplit.",
+                "this search does not match the one in {}. All parts must use the same scenario and options.",
                 paths[0].display()
             );
             return Err(Failure::with_context(path.display(), message));
         }
+        if let Some(index) = parts.iter().position(|other| !is_same_simulation(other, &part)) {
+            return Err(different_releases(path, &paths[index]));
+        }
         parts.push(part);
+    }
+    if parts.iter().any(|part| part.semantics.is_some() != parts[0].semantics.is_some()) {
+        eprintln!(
+            "note: some parts do not record their semantics numbers, so they may come from a release that \
+             simulates this system differently"
+        );
     }
     parts.sort_by_key(|part| part.seeds.from);
     let ends = parts.iter().map(|part| part.seeds.to).chain(required.map(|required| required.end));
@@ -52,6 +61,15 @@ pub(crate) fn merge(paths: &[PathBuf], required: Option<&Range<u64>>) -> Result<
     merged.runs = needed_end - seeds.from;
     merged.seeds = seeds;
     Ok(merged)
+}
+
+/// Whether two searches with the same id also tried the same runs.
+fn is_same_simulation(a: &SearchReport, b: &SearchReport) -> bool {
+    let limits = |report: &SearchReport| {
+        let coverage = &report.coverage;
+        (coverage.promises.clone(), coverage.faults.clone(), coverage.duration, coverage.max_faults)
+    };
+    a.semantics.zip(b.semantics).is_none_or(|(a, b)| a == b) && limits(a) == limits(b)
 }
 
 /// Returns the ranges within `needed`, formatted as `A..B`, that none of the sorted `parts` has tried.

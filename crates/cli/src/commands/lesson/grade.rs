@@ -103,7 +103,11 @@ fn replay(row: Row, reference: &Reference, submission: &Submission) -> Row {
         .zip(&grades)
         .filter_map(|(number, grade)| Some(format!("step {number}: {}", problem(grade)?)))
         .collect();
-    if !reference.matches(submission) {
+    // A built-in lesson may have been revised since. A result that passes under today's rules still counts.
+    let passes_revision = submission.lesson_id.as_ref() == Some(name)
+        && attempt.steps.len() == lesson.steps.len()
+        && reasons.is_empty();
+    if !reference.matches(submission) && !passes_revision {
         let mismatch =
             format!("made with a different lesson, or a different version of it (\"{}\")", submission.title);
         reasons.insert(0, mismatch);

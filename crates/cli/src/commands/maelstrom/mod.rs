@@ -3,6 +3,7 @@
 //! Every test ends up as a scenario, which is saved and then checked. It either contains the program's JavaScript, or
 //! refers to the recording that [`live`] has made of real processes.
 
+pub(crate) mod languages;
 mod live;
 mod logs;
 mod options;
@@ -57,17 +58,7 @@ const LIMIT_WARNING: &str = "A node exceeded a limit of the embedded interpreter
 
 pub(crate) fn run(command: &MaelstromCommand) -> Result<(), Failure> {
     match command {
-        MaelstromCommand::Test(args) if args.is_embedded() => {
-            let plan = args.plan()?;
-            let code = load_script(args)?;
-            repeat(args, plan, |plan| test_script(args, plan, &code))
-        }
-        MaelstromCommand::Test(args) => {
-            let plan = args.plan()?;
-            let executable = Executable::new(&args.bin, &args.program_args)?;
-            let runner = live::Runner::new(executable, args.init_timeout, args.logs.log_stderr)?;
-            repeat(args, plan, |plan| test_processes(args, plan, &runner))
-        }
+        MaelstromCommand::Test(args) => test(args)?.print(args.json),
         MaelstromCommand::Replay(args) => {
             Report::new(&simulate(&args.scenario.load()?.scenario, args.logs)?)?.print(args.json)
         }
@@ -75,12 +66,47 @@ pub(crate) fn run(command: &MaelstromCommand) -> Result<(), Failure> {
     }
 }
 
-/// Tests consecutive seeds, and reports the first run that is not valid, or else the last run.
-fn repeat(
+/// Why a program did not run in the embedded interpreter.
+enum ScriptError {
+    /// Node.js may be able to run it.
+    NeedsProcess(String),
+    Other(Failure),
+}
+
+impl From<Failure> for ScriptError {
+    fn from(failure: Failure) -> Self {
+        Self::Other(failure)
+    }
+}
+
+fn test(args: &TestArgs) -> Result<Report, Failure> {
+    if args.is_embedded() {
+        let plan = args.plan(true)?;
+        let result =
+            load_script(args).and_then(|code| repeat(args, plan, |plan| test_script(args, plan, &code)));
+        let problem = match result {
+            Ok(report) => return Ok(report),
+            Err(ScriptError::Other(failure)) => return Err(failure),
+            Err(ScriptError::NeedsProcess(problem)) => output::printable(&problem),
+        };
+        // For compatibility, an .mjs file does not need --process.
+        if !program::has_extension(&args.bin, &["mjs"]) {
+            return Err(Failure::BadInput(format!("{problem}\n{PROCESS_OFFER}")));
+        }
+        output::print_error_line(&format!("note: {problem}\nThe program runs with Node.js instead."));
+    }
+    let plan = args.plan(false)?;
+    let executable = Executable::new(&args.bin, &args.program_args)?;
+    let runner = live::Runner::new(executable, args.init_timeout, args.logs.log_stderr)?;
+    repeat(args, plan, |plan| test_processes(args, plan, &runner))
+}
+
+/// Tests consecutive seeds, and returns the first run that is not valid, or else the last run.
+fn repeat<E>(
     args: &TestArgs,
     mut plan: TestPlan,
-    test: impl Fn(&TestPlan) -> Result<Report, Failure>,
-) -> Result<(), Failure> {
+    test: impl Fn(&TestPlan) -> Result<Report, E>,
+) -> Result<Report, E> {
     let mut report = test(&plan)?;
     for number in 1..args.test_count {
         if !report.is_valid() {
@@ -93,36 +119,31 @@ fn repeat(
         plan.seed = plan.seed.wrapping_add(1);
         report = test(&plan)?;
     }
-    report.print(args.json)
+    Ok(report)
 }
 
-fn load_script(args: &TestArgs) -> Result<Code, Failure> {
+fn load_script(args: &TestArgs) -> Result<Code, ScriptError> {
     if !args.program_args.is_empty() {
-        return Err(Failure::BadInput(format!(
-            "Only a process can take arguments after \"--\".\n{PROCESS_OFFER}"
-        )));
+        return Err(ScriptError::NeedsProcess("Only a process can take arguments after \"--\".".to_owned()));
     }
-    program::load(&args.bin, None)
-        .map_err(|error| if args.bin.is_file() { offer_process(&error) } else { Failure::BadInput(error) })
+    program::load(&args.bin, None).map_err(|error| {
+        if args.bin.is_file() { ScriptError::NeedsProcess(error) } else { Failure::BadInput(error).into() }
+    })
 }
 
-fn offer_process(problem: &str) -> Failure {
-    Failure::BadInput(format!("{}\n{PROCESS_OFFER}", output::printable(problem)))
-}
-
-fn test_script(args: &TestArgs, plan: &TestPlan, code: &Code) -> Result<Report, Failure> {
+fn test_script(args: &TestArgs, plan: &TestPlan, code: &Code) -> Result<Report, ScriptError> {
     let mut scenario = plan.scenario(code);
     scenario.title = format!("{}: {}", plan.workload.name(), code.main);
     // The plan is valid, so a problem here concerns the code or the interpreter.
     let mut experiment =
-        Experiment::open(&scenario).map_err(|problems| offer_process(&problems.to_string()))?;
+        Experiment::open(&scenario).map_err(|problems| ScriptError::NeedsProcess(problems.to_string()))?;
     let path = create_run_folder(args, plan)?.join("scenario.json");
     output::write_file(&path, scenario.to_json_pretty())?;
     note_if_slow(Duration::from_nanos(scenario.duration.0), || logs::run_to_end(&mut experiment, args.logs));
     let crashes = experiment.crashes();
     if let Some(crash) = crashes.iter().find(|crash| matches!(crash.kind, CrashKind::NeedsNode(_))) {
         let place = crash.location.as_ref().map_or_else(|| code.main.clone(), ToString::to_string);
-        return Err(offer_process(&format!("{place}: {}", crash.message)));
+        return Err(ScriptError::NeedsProcess(format!("{place}: {}", crash.message)));
     }
     let warning =
         crashes.iter().any(|crash| is_interpreter_limit(&crash.kind)).then(|| LIMIT_WARNING.to_owned());

@@ -22,10 +22,10 @@ pub(crate) struct TestArgs {
     /// lin-kv, kafka, txn-rw-register or txn-list-append.
     #[arg(short, long, value_name = "NAME", default_value = "lin-kv", value_parser = parse_workload)]
     workload: Workload,
-    /// The node's program. A .js file runs in the embedded interpreter, and any other executable runs as processes.
+    /// The node's program. JavaScript runs in the embedded interpreter, and any other executable runs as processes.
     #[arg(long, value_name = "FILE")]
     pub bin: PathBuf,
-    /// Run a .js file as Node.js processes, in real time.
+    /// Run JavaScript as Node.js processes, in real time.
     #[arg(long)]
     process: bool,
     /// The number of nodes. The default is 5.
@@ -109,8 +109,8 @@ impl TestArgs {
         program::is_script(&self.bin) && !self.process
     }
 
-    /// Returns the validated plan of the first run.
-    pub(super) fn plan(&self) -> Result<TestPlan, Failure> {
+    /// Returns the validated plan of the first run, in the embedded interpreter or with processes.
+    pub(super) fn plan(&self, is_embedded: bool) -> Result<TestPlan, Failure> {
         if let Some(word) = self.stray_words.first() {
             return Err(Failure::BadInput(explain_stray_word(word)));
         }
@@ -139,7 +139,7 @@ impl TestArgs {
             let option = error.field.replace("nemeses", "nemesis").replace('_', "-");
             Failure::with_context(format!("--{option}"), error.message)
         })?;
-        if plan.latency == 0.0 && self.is_embedded() {
+        if plan.latency == 0.0 && is_embedded {
             plan.latency = EMBEDDED_LATENCY;
         } else if plan.latency_dist == LatencyDist::Constant {
             plan.latency = TestPlan::maelstrom_delay(plan.latency);

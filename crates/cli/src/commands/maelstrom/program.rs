@@ -10,11 +10,12 @@ use netsplit_history::encoding;
 use netsplit_lab::run::code::Program;
 use netsplit_lab::scenario::{Code, limits};
 
+use super::languages;
 use crate::Failure;
 
 /// Returns whether the embedded interpreter runs this file.
 pub(crate) fn is_script(path: &Path) -> bool {
-    has_extension(path, &["js", "cjs"])
+    has_extension(path, &["js", "cjs", "mjs"])
 }
 
 pub(crate) fn has_extension(path: &Path, extensions: &[&str]) -> bool {
@@ -22,7 +23,7 @@ pub(crate) fn has_extension(path: &Path, extensions: &[&str]) -> bool {
         .is_some_and(|actual| extensions.iter().any(|extension| actual.eq_ignore_ascii_case(extension)))
 }
 
-/// Reads a JavaScript file and the files that it requires. With a `root`, files outside that folder are refused.
+/// Reads a JavaScript file and the files that it requires or imports. With a `root`, files outside that folder are refused.
 pub(crate) fn load(path: &Path, root: Option<&Path>) -> Result<Code, String> {
     let resolve =
         |path: &Path| fs::canonicalize(path).map_err(|error| format!("{}: {error}", path.display()));
@@ -62,9 +63,12 @@ impl Executable {
     /// A bare name refers to a file in the current folder, or else to a command on the `PATH`.
     pub(super) fn new(bin: &Path, args: &[OsString]) -> Result<Self, Failure> {
         let local_path = Path::new(".").join(bin);
-        if has_extension(bin, &["js", "cjs", "mjs"]) {
+        if is_script(bin) {
             fs::metadata(bin).map_err(|error| Failure::with_context(bin.display(), error))?;
             return Ok(Self { program: "node".into(), args: [&[local_path.into()], args].concat() });
+        }
+        if let Some(advice) = languages::advice(bin) {
+            return Err(Failure::with_context(bin.display(), advice));
         }
         let is_bare_file_name = bin.components().count() == 1 && bin.is_file();
         Ok(Self { program: if is_bare_file_name { local_path } else { bin.into() }, args: args.to_vec() })

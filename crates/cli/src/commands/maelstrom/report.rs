@@ -7,6 +7,7 @@ use netsplit_lab::Experiment;
 use netsplit_lab::check::code::{CodeResults, Quantiles, Validity};
 use netsplit_lab::i18n::numbers::{format_duration, format_time};
 use netsplit_lab::present::code::CodeCrash;
+use netsplit_lab::run::code::recording;
 use serde::Serialize;
 
 use crate::{Failure, output};
@@ -15,6 +16,8 @@ use crate::{Failure, output};
 const MAX_NODE_ERRORS: usize = 3;
 const MAX_WITNESS_LINES: usize = 12;
 const MAX_LINE_CHARS: usize = 600;
+const OTHER_SIMULATOR_WARNING: &str = "A release with other semantics numbers made this recording. The messages \
+    between the nodes may be delayed or lost differently in this replay.";
 
 #[derive(Serialize)]
 pub(super) struct Report {
@@ -64,6 +67,10 @@ impl Report {
         })?;
         let scenario = experiment.document();
         let node_errors: Vec<NodeError> = experiment.crashes().into_iter().map(NodeError::from).collect();
+        let warnings = [
+            experiment.limit().map(|limit| format!("The run ended early: {limit}.")),
+            recording::is_from_other_simulator(scenario).then(|| OTHER_SIMULATOR_WARNING.to_owned()),
+        ];
         Ok(Self {
             valid: results.validity == Validity::Valid,
             seed: scenario.seed.value(),
@@ -73,9 +80,7 @@ impl Report {
             witness: if node_errors.is_empty() { find_witness(experiment, &results) } else { Vec::new() },
             results,
             node_errors,
-            warnings: Vec::from_iter(
-                experiment.limit().map(|limit| format!("The run ended early: {limit}.")),
-            ),
+            warnings: warnings.into_iter().flatten().collect(),
             trace_hash: experiment.trace_hash(),
             file: None,
         })
@@ -105,12 +110,19 @@ impl Report {
     }
 
     fn write_figures(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        let CodeResults { operations, server_messages, .. } = &self.results;
+        let CodeResults { operations, server_messages, counted_operations, .. } = &self.results;
+        let open =
+            if operations.open > 0 { format!(", {} still open", operations.open) } else { String::new() };
         let counts = format!(
-            "{} ({} ok, {} failed, {} unknown)",
+            "{} ({} ok, {} failed, {} unknown{open})",
             operations.invoked, operations.ok, operations.failed, operations.unknown
         );
-        let messages = |count| format!("{count:.2} per operation ({server_messages} in total)");
+        let divisor = if *counted_operations == operations.invoked {
+            String::new()
+        } else {
+            format!(", over the {counted_operations} operations that are not commits")
+        };
+        let messages = |count| format!("{count:.2} per operation ({server_messages} in total{divisor})");
         let quantiles = |quantiles: &Quantiles| {
             let [median, p99, max] = [quantiles.median, quantiles.p99, quantiles.max].map(format_duration);
             format!("median {median}, p99 {p99}, max {max}")
@@ -166,6 +178,7 @@ impl Report {
                 if failure.count > 1 { format!(" (the first of {})", failure.count) } else { String::new() };
             writeln!(f, "\n  {}, at {}{repeats}:", failure.title, format_time(failure.time))?;
             write_indented(f, &failure.sentence)?;
+            write_indented(f, failure.maelstrom_note.as_deref().unwrap_or_default())?;
         }
         if !self.witness.is_empty() {
             writeln!(f, "\n  These operations show the violation:")?;
@@ -198,6 +211,7 @@ impl Display for Report {
                 self.results.undecided.as_deref().unwrap_or_default()
             )?;
         }
+        self.results.hints.iter().try_for_each(|hint| writeln!(f, "\n{hint}"))?;
         match &self.file {
             Some(file) => writeln!(
                 f,

@@ -27,7 +27,7 @@ pub(crate) struct Header {
     /// The format version. The field's name also identifies the file as a part file.
     netsplit_sweep: u32,
     /// The version of the program that wrote the file.
-    netsplit: String,
+    pub netsplit: String,
     /// The first seed.
     from: u64,
     /// One past the last seed.
@@ -111,7 +111,7 @@ impl Drop for PartWriter {
     }
 }
 
-/// Reads a part file, and checks that it is complete and was written by this version of netsplit.
+/// Reads a part file, and checks that it is complete. Any version of netsplit may have written it.
 pub(crate) fn read(path: &Path) -> Result<(Header, Vec<SeedResult>), String> {
     let file = File::open(path).map_err(|error| error.to_string())?;
     let mut lines = encoding::decode(file).map_err(|error| error.to_string())?.into_reader().lines();
@@ -154,12 +154,6 @@ fn parse_header(line: &str) -> Result<Header, String> {
         ));
     }
     let header: Header = serde_json::from_value(json).map_err(|error| format!("line 1: {error}"))?;
-    if header.netsplit != PROGRAM_VERSION {
-        return Err(format!(
-            "the file was written by netsplit {}, but this is {PROGRAM_VERSION}. Use the same version to sweep and to merge.",
-            header.netsplit
-        ));
-    }
     if header.from >= header.to {
         return Err(format!("line 1: the seed range {}..{} is empty", header.from, header.to));
     }

@@ -2,6 +2,7 @@
 
 mod designs;
 mod search;
+mod stored;
 
 use std::process::{Command, Output};
 
@@ -318,7 +319,6 @@ fn merge_rejects_incomplete_or_inconsistent_parts() {
         std::fs::write(part_path(name), text).expect("the file is accessible");
         part_path(name)
     };
-    let version = format!("\"netsplit\":\"{}\"", env!("CARGO_PKG_VERSION"));
     let events = text.lines().last().and_then(|line| line.split("\"events\":").nth(1)).expect("a number");
     let (a, c) = (part_path("a"), part_path("c"));
     for (parts, expected_message) in [
@@ -329,10 +329,6 @@ fn merge_rejects_incomplete_or_inconsistent_parts() {
         (
             vec![&write_part("short", text.lines().take(2).collect::<Vec<_>>().join("\n"))],
             "before seed 1 of 0..2",
-        ),
-        (
-            vec![&write_part("old", text.replace(&version, "\"netsplit\":\"0.0.9\""))],
-            "written by netsplit 0.0.9",
         ),
         (
             vec![&write_part("new", text.replace("\"netsplit_sweep\":1", "\"netsplit_sweep\":2"))],

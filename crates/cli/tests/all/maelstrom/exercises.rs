@@ -105,11 +105,14 @@ fn errors_in_an_exercise_name_their_field() {
 fn every_submission_gets_a_row() {
     let folder = &temp_dir("exercise-grade");
     let utf16: Vec<u8> = format!("\u{feff}{ECHO}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-    let cases: [(&str, &[u8], &str, &str); 14] = [
+    let cases: [(&str, &[u8], &str, &str); 17] = [
         ("ada.js", ECHO.as_bytes(), "passed", ""),
         ("=1+1.js", ECHO.as_bytes(), "passed", ""),
         ("utf16.JS", &utf16, "passed", ""),
         ("Zoë, B_17_assignsubmission_file/work/Echo.js", b"require('../lib/reply');", "passed", ""),
+        ("module.mjs", &[b"import 'node:util'; await null;", ECHO.as_bytes()].concat(), "passed", ""),
+        ("importer.js", b"import './ada.js';", "unreadable", "outside"),
+        ("typed/echo.ts", b"let line: string;", "unreadable", "must be compiled"),
         ("syntax.js", b"\nnode.on(;", "failed", "SyntaxError"),
         ("loop.js", b"for (;;) {}", "failed", "loop"),
         ("formula.js", b"throw new Error('a;=1+1\\x1b[2J');", "failed", "a;'=1+1"),
@@ -136,7 +139,7 @@ fn every_submission_gets_a_row() {
     assert_output(
         &run(folder, "exercise grade echo . --out grades.csv"),
         0,
-        &["5 passed, 3 failed, 6 unreadable"],
+        &["6 passed, 3 failed, 8 unreadable"],
     );
 
     let csv = fs::read_to_string(folder.join("grades.csv")).unwrap();

@@ -6,6 +6,7 @@ use std::ops::Range;
 use netsplit_protocols::systems::maelstrom::Testbed;
 use netsplit_protocols::systems::maelstrom::workload::{Exchange, Json, Reply, Request, Response, Workload};
 
+use super::strictness;
 use crate::check::explain::registers::register_finding;
 use crate::i18n::numbers::{format_count, format_time};
 use crate::i18n::text::translate;
@@ -172,6 +173,7 @@ pub(super) fn explain(experiment: &Experiment, checker: &CodeChecker, found: &Oc
     };
     let attribute = |name: &str| translate(&format!("{}.{name}", message_id(violation.kind)), &args);
     let sentence = attribute(violation.case);
+    let reasons = [Some(attribute("because")), strictness::of_violation(checker, violation)];
     Finding {
         event: moment.event,
         time: moment.time,
@@ -180,10 +182,25 @@ pub(super) fn explain(experiment: &Experiment, checker: &CodeChecker, found: &Oc
         sentence,
         shown: violation.witness.iter().map(show).collect(),
         links: violation.links.clone(),
-        because: attribute("because"),
+        because: reasons.into_iter().flatten().collect::<Vec<_>>().join(" "),
         proof: translate("code-operations-checked", &args),
         ..Finding::default()
     }
+}
+
+/// Describes the loop of errors up to the cursor, if there is one.
+pub(crate) fn error_loop(experiment: &Experiment) -> Option<String> {
+    let journal = experiment.testbed()?.journal();
+    let error_loop = journal.error_loop()?;
+    let args = [
+        ("errors", format_count(error_loop.count)),
+        ("messages", format_count(journal.server_messages())),
+        ("time", format_time(error_loop.time)),
+        ("node", experiment.node_name(error_loop.node.0)),
+        ("peer", experiment.node_name(error_loop.peer.0)),
+        ("body", Json::new(&error_loop.packet.body()).excerpt().to_owned()),
+    ];
+    Some(translate("code-error-loop", &args))
 }
 
 /// Explains one of the online checker's violations.

@@ -5,6 +5,7 @@
 
 pub(crate) mod explain;
 pub(crate) mod statistics;
+mod strictness;
 pub(crate) mod verdicts;
 
 use std::collections::BTreeMap;
@@ -45,6 +46,8 @@ pub struct CodeResults {
     pub undecided: Option<String>,
     /// The first failure of each kind, earliest first.
     pub failures: Vec<Failure>,
+    /// Sentences about mistakes that do not make the run invalid by themselves, such as a loop of errors.
+    pub hints: Vec<String>,
     /// The outcomes of all requests.
     pub operations: OperationCounts,
     /// The outcomes by the request's `type`.
@@ -53,7 +56,9 @@ pub struct CodeResults {
     pub availability: Option<f64>,
     /// The number of messages without a client at either end.
     pub server_messages: u64,
-    /// `server_messages` per request. As in Maelstrom, a poll and its commit count as one.
+    /// The number of requests, where a poll and its commit count as one, as in Maelstrom.
+    pub counted_operations: u64,
+    /// `server_messages` divided by `counted_operations`.
     pub messages_per_operation: Option<f64>,
     /// The number of requests that each service received.
     pub service_requests: BTreeMap<&'static str, u64>,
@@ -75,6 +80,8 @@ pub struct Failure {
     pub title: String,
     /// A description of the first occurrence.
     pub sentence: String,
+    /// If the rule is stricter than Maelstrom's, a sentence that says why Maelstrom may accept the run.
+    pub maelstrom_note: Option<String>,
     /// When the failure became certain (ns).
     pub time: u64,
     /// The number of the event at that time.
@@ -92,7 +99,7 @@ pub struct Failure {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct OperationCounts {
-    /// All requests, including open ones.
+    /// All requests, which is the sum of the other fields.
     pub invoked: u64,
     /// Those that succeeded.
     pub ok: u64,
@@ -100,6 +107,8 @@ pub struct OperationCounts {
     pub failed: u64,
     /// Those that may or may not have taken effect.
     pub unknown: u64,
+    /// Those that are still waiting for a reply.
+    pub open: u64,
 }
 
 /// A distribution of durations (ns).
@@ -140,5 +149,7 @@ fn results(experiment: &Experiment) -> Option<CodeResults> {
         Some(_) => Validity::Unknown,
         None => Validity::Valid,
     };
-    Some(CodeResults { validity, undecided, failures, ..statistics::measure(experiment, &judgment.checker)? })
+    let hints = Vec::from_iter(explain::error_loop(experiment));
+    let figures = statistics::measure(experiment, &judgment.checker)?;
+    Some(CodeResults { validity, undecided, failures, hints, ..figures })
 }

@@ -19,7 +19,11 @@ impl OperationCounts {
     fn add(&mut self, operation: &Operation, experiment: &Experiment) {
         self.invoked += 1;
         if operation.end.is_none() || !operation.last_moment().is_reached(experiment) {
-            self.unknown += u64::from(experiment.finished() && is_overdue(operation, experiment.now()));
+            if experiment.finished() && is_overdue(operation, experiment.now()) {
+                self.unknown += 1;
+            } else {
+                self.open += 1;
+            }
         } else if operation.reply().is_some() {
             self.ok += 1;
         } else if operation.has_failed() {
@@ -59,6 +63,7 @@ pub(super) fn measure(experiment: &Experiment, checker: &CodeChecker) -> Option<
     }
     let counts = count(experiment, checker);
     let commits = by_type.get("commit_offsets").map_or(0, |commits| commits.invoked);
+    let counted_operations = counts.invoked - commits;
     let ratio = |part: u64, whole: u64| (whole > 0).then(|| part as f64 / whole as f64);
     let server_messages = testbed.journal().server_messages();
     let services = testbed.members().iter().filter_map(|member| member.service());
@@ -69,7 +74,8 @@ pub(super) fn measure(experiment: &Experiment, checker: &CodeChecker) -> Option<
         operations_by_type: by_type,
         availability: ratio(counts.ok, counts.ok + counts.failed + counts.unknown),
         server_messages,
-        messages_per_operation: ratio(server_messages, counts.invoked - commits),
+        counted_operations,
+        messages_per_operation: ratio(server_messages, counted_operations),
         service_requests: Service::ALL_NAMES.into_iter().zip(services.map(Service::request_count)).collect(),
         latency: Quantiles::of(latencies),
         stable_latency: Quantiles::of(set::stable_latencies(operations, experiment.events())),

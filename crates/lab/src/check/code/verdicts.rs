@@ -10,7 +10,7 @@ use netsplit_protocols::systems::maelstrom::workload::{AVAILABLE, Config, Worklo
 use netsplit_sim::declare::{Condition, Promise};
 
 use super::explain::{explain, join_names, node_names, title};
-use super::{Failure, statistics};
+use super::{Failure, statistics, strictness};
 use crate::check::assumptions::{fault_breaks, is_broken_at};
 use crate::check::consistency::Consistency;
 use crate::check::explain::finding;
@@ -97,6 +97,7 @@ impl Judgment {
             promise,
             title,
             sentence,
+            maelstrom_note: None,
             time,
             event,
             count: 1,
@@ -146,6 +147,7 @@ impl Judgment {
                 self.add(experiment, found.first.kind, (finding.event, finding.time), finding.sentence);
             let counts = found.counts.iter().filter(|(event, _)| *event <= experiment.events());
             graded.failure.count = counts.map(|(_, count)| count).sum();
+            graded.failure.maelstrom_note = strictness::of_violation(&checker, &found.first);
             graded.failure.nodes = node_names(experiment, &checker, &found.first);
             graded.failure.violation = marks.iter().position(|mark| mark.object_index == Some(index));
             graded.invocations =
@@ -166,9 +168,11 @@ impl Judgment {
         let finding =
             experiment.caches.finding(first.record, || register_finding(experiment, &registers, &first));
         let Event::Complete { invoke, .. } = history.records()[first.record].what else { return None };
-        let server = self.checker.operations[self.checker.operation_at(invoke)?].server;
+        let operation = &self.checker.operations[self.checker.operation_at(invoke)?];
+        let (server, maelstrom_note) = (operation.server, strictness::of_register_operation(operation));
 
         let graded = self.add(experiment, Kind::NotLinearizable, (first.event, first.time), finding.sentence);
+        graded.failure.maelstrom_note = maelstrom_note;
         graded.failure.count = summary.violations as u64;
         graded.failure.nodes = vec![experiment.node_name(server)];
         graded.failure.violation = online.violations().iter().position(|mark| mark.record == first.record);

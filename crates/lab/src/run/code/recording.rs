@@ -11,6 +11,9 @@
 //! Scenarios are small and are copied freely, so a scenario only holds its recording's checksum, in
 //! `system.recording`. It opens on a thread that has [loaded](Recording::load) the recording, and only if it still
 //! describes the recorded run.
+//!
+//! A recording opens whatever its semantics numbers are. The processes' output is fixed, and nothing delays or drops
+//! a client's messages, so the history depends only on the requests that the clients generate.
 
 use std::cell::RefCell;
 use std::io::{self, Write};
@@ -71,7 +74,7 @@ impl Recording {
     /// Parses and validates the text of a file.
     ///
     /// # Errors
-    /// Fails if the file is damaged, or if this version of netsplit would replay it differently.
+    /// Fails if the file is damaged, or if it has the format of a later release.
     pub fn parse(text: &str) -> Result<Self, Problems> {
         let mut lines = text.trim_end().lines();
         let header = lines.next().filter(|line| line.len() <= limits::TEXT_CHARS);
@@ -89,7 +92,9 @@ impl Recording {
                 |output: &Output| times.contains(&output.time) && Some(output.node.0) < scenario.system.nodes;
             outputs.push(parse_output(line).filter(fits).ok_or_else(|| bad_line(number))?);
         }
-        let recording = Self::new(scenario, document.to_owned(), Rc::new(Tape::recorded(outputs)));
+        let semantics = scenario.semantics.ok_or_else(|| bad_line(2))?;
+        let tape = Tape::recorded(outputs).with_semantics(semantics.algorithm);
+        let recording = Self::new(scenario, document.to_owned(), Rc::new(tape));
         if header["checksum"].as_str() != recording.checksum() {
             return Err(problem("conflict", "problem-recording-checksum"));
         }
@@ -127,6 +132,16 @@ impl Recording {
     }
 }
 
+/// Returns whether a scenario replays a recording whose simulator this release cannot imitate: one with another
+/// engine, or with later workloads. The messages between the nodes may then differ from the real ones.
+#[must_use]
+pub fn is_from_other_simulator(scenario: &Scenario) -> bool {
+    let numbers = scenario.system.recording().and(scenario.semantics).zip(current_semantics(scenario).ok());
+    numbers.is_some_and(|(recorded, current)| {
+        recorded.engine != current.engine || recorded.algorithm > current.algorithm
+    })
+}
+
 /// Returns the output that a scenario replays, unless it is not loaded or the scenario has been changed.
 pub(crate) fn find_tape(scenario: &Scenario) -> Result<Rc<Tape>, Problems> {
     LOADED.with_borrow(|loaded| {
@@ -147,10 +162,6 @@ fn read_scenario(document: &str) -> Result<Scenario, Problems> {
     let is_one_run = scenario.branches.is_empty() && scenario.compare.is_none() && scenario.lesson.is_none();
     if !is_one_run || !scenario.system.runs_code() || scenario.system.code().is_some() {
         return Err(bad_line(2));
-    }
-    // The recorded replies would not match the requests of a simulation that behaves differently.
-    if scenario.semantics != Some(current_semantics(&scenario)?) {
-        return Err(problem("wrong_version", "problem-recording-version"));
     }
     Ok(scenario)
 }

@@ -7,13 +7,18 @@ use std::ops::Range;
 
 use netsplit_protocols::registry;
 use netsplit_scenario::seed::fnv1a;
-use netsplit_scenario::{Duration, Problems, Scenario, limits};
+use netsplit_scenario::{Duration, Problems, Scenario, Semantics, limits};
 use serde::{Deserialize, Serialize};
 
 use crate::batch::search::{Coverage, DEFAULT_RUNS, Query, Shrunk};
+use crate::catalog::declarations::ENGINE_SEMANTICS;
 use crate::check::grade::Grade;
 use crate::present::share::link;
+use crate::run::setup::find_algorithm;
 use crate::teach::counterexample::explain;
+
+/// Part of every [`SearchReport::search_id`]. Change it only if a seed comes to stand for other faults.
+const SEARCH_VERSION: &str = "0.1.0";
 
 /// The result of a search.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -32,15 +37,18 @@ pub struct SearchReport {
     pub seeds: Seeds,
     /// The limits of the search.
     pub coverage: Coverage,
-    /// A hash of the version, the scenario and the query. Reports with the same id can be merged.
+    /// A hash of the scenario and the query. Reports can be merged if they have the same id and semantics numbers.
     pub search_id: String,
+    /// The versions of the simulation's behavior. Reports from the first release lack them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub semantics: Option<Semantics>,
 }
 
 impl SearchReport {
     /// The report of a search that has not tried any seeds yet.
     #[must_use]
     pub fn new(scenario: &Scenario, query: &Query, coverage: Coverage, seeds: Seeds) -> Self {
-        let inputs = serde_json::json!([env!("CARGO_PKG_VERSION"), scenario, query]);
+        let inputs = serde_json::json!([SEARCH_VERSION, scenario, query]);
         Self {
             found: false,
             runs: 0,
@@ -49,6 +57,9 @@ impl SearchReport {
             seeds,
             coverage,
             search_id: format!("{:016x}", fnv1a(inputs.to_string().as_bytes())),
+            semantics: find_algorithm(scenario)
+                .ok()
+                .map(|algorithm| Semantics { engine: ENGINE_SEMANTICS, algorithm: algorithm.semantics }),
         }
     }
 

@@ -7,6 +7,7 @@ use netsplit_scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
 use super::Measure;
+use crate::check::code::explain::error_loop;
 use crate::check::code::{CodeResults, Validity};
 use crate::i18n::numbers::format_count;
 use crate::i18n::text::translate;
@@ -40,6 +41,14 @@ impl RunFailure {
     pub(super) fn new(id: &str, args: &[(&str, String)]) -> Self {
         Self { id: id.to_owned(), text: translate(&format!("exercise-failure-{id}"), args), time: None }
     }
+
+    /// Appends a sentence about the likely cause.
+    pub(super) fn with_hint(mut self, hint: Option<&str>) -> Self {
+        if let Some(hint) = hint {
+            self.text = format!("{} {hint}", self.text);
+        }
+        self
+    }
 }
 
 /// The outcome of one run, as input for [`Exercise::grade`](super::Exercise::grade).
@@ -51,11 +60,13 @@ pub struct RunResult {
     values: BTreeMap<String, f64>,
     /// The services that received a request.
     used_services: Vec<String>,
+    /// A mistake that may explain a poor value.
+    pub(super) hint: Option<String>,
 }
 
 impl RunResult {
     fn failed(failure: RunFailure) -> Self {
-        Self { failure: Some(failure), values: BTreeMap::new(), used_services: Vec::new() }
+        Self { failure: Some(failure), values: BTreeMap::new(), used_services: Vec::new(), hint: None }
     }
 
     fn not_started(reason: String) -> Self {
@@ -76,6 +87,7 @@ impl RunResult {
             failure: failure.or_else(|| (results.validity != Validity::Valid).then(undecided)),
             values: Measure::ALL.iter().filter_map(value).collect(),
             used_services: used_services.map(|(name, _)| (*name).to_owned()).collect(),
+            hint: results.hints.first().cloned(),
         }
     }
 
@@ -154,6 +166,7 @@ impl Evaluation {
             } else {
                 continue;
             };
+            let failure = failure.with_hint(error_loop(experiment).as_deref());
             return Some(RunResult::failed(RunFailure { time: Some(experiment.now()), ..failure }));
         }
         None

@@ -208,7 +208,8 @@ impl Goal {
         {
             let args = [("value", mark.measure.format_with_unit(value)), ("requirement", mark.requirement())];
             outcome.status = GoalStatus::Failed;
-            outcome.failure = Some(RunFailure::new("missed_mark", &args));
+            let hint = outcome.run.and_then(|run| results[run].as_ref()?.hint.as_deref());
+            outcome.failure = Some(RunFailure::new("missed_mark", &args).with_hint(hint));
         }
         outcome
     }

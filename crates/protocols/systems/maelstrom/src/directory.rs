@@ -89,6 +89,10 @@ impl Directory {
         self.kinds.index(body["type"].as_str().unwrap_or_default(), has_client)
     }
 
+    pub(crate) fn is_error(&self, packet: &Packet) -> bool {
+        self.message_kinds()[usize::from(packet.kind)].label == "error"
+    }
+
     /// Returns the run's kinds of message.
     #[must_use]
     pub fn message_kinds(&self) -> &'static [MessageKind] {

@@ -14,6 +14,7 @@ use netsplit_sim::{NodeId, Simulation};
 
 use crate::journal::FailureKind;
 use crate::member::Member;
+use crate::records::SEMANTICS;
 use crate::testbed::Testbed;
 
 const NEXT_OUTPUT_TIMER: u32 = 0;
@@ -79,6 +80,8 @@ pub struct Tape {
     outputs: RefCell<Vec<Output>>,
     /// The input that the processes have yet to get, by server index. A replay has none.
     inputs: Option<RefCell<Vec<(usize, ProcessInput)>>>,
+    /// The semantics number under which a tape from a file was recorded.
+    semantics: Option<u32>,
 }
 
 impl Tape {
@@ -91,7 +94,17 @@ impl Tape {
     /// Creates a tape to replay. The times must increase strictly.
     #[must_use]
     pub fn recorded(outputs: Vec<Output>) -> Self {
-        Self { outputs: outputs.into(), inputs: None }
+        Self { outputs: outputs.into(), ..Self::default() }
+    }
+
+    /// Makes a replay follow the rules of the release that recorded the tape, given its algorithm's semantics number.
+    #[must_use]
+    pub fn with_semantics(self, semantics: u32) -> Self {
+        Self { semantics: Some(semantics), ..self }
+    }
+
+    pub(crate) fn semantics(&self) -> u32 {
+        self.semantics.unwrap_or(SEMANTICS)
     }
 
     /// Returns the output so far, oldest first.

@@ -25,6 +25,8 @@ const MAX_CRASHES: usize = 1_000;
 /// Later crashes are kept without the message that caused them, which may be large.
 const MAX_CAUSES: usize = 100;
 const MAX_SUMMARY_CHARS: usize = 500;
+/// Fewer errors in answer to errors can be an artifact of counting, or an exchange that ends by itself.
+const MIN_LOOP_ERRORS: u64 = 50;
 
 /// The ways in which a program can fail. Each one stops its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -128,6 +130,22 @@ pub struct Transfer {
     pub packet: Packet,
 }
 
+/// Errors that programs have sent in answer to errors.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct ErrorLoop {
+    /// The true time of the first one.
+    pub time: Nanos,
+    /// The server that sent it.
+    pub node: NodeId,
+    /// The node that it went to.
+    pub peer: NodeId,
+    /// That first error.
+    pub packet: Packet,
+    /// The number of such errors from all servers.
+    pub count: u64,
+}
+
 /// A server's activity during one event.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Report {
@@ -139,6 +157,8 @@ pub(crate) struct Report {
     /// The length of the longest of them.
     pub largest_message: usize,
     pub transfers: Vec<Transfer>,
+    /// The errors that it sent in answer to errors, with their destinations.
+    pub answered_errors: Vec<(NodeId, Packet)>,
     /// The message that reached it, with its sender.
     pub received: Option<(NodeId, Packet)>,
     pub failure: Option<Failure>,
@@ -165,6 +185,7 @@ pub struct Journal {
     /// The last event in which a server did something, and the messages of that event.
     latest_transfers: (u64, Vec<Transfer>),
     server_messages: u64,
+    error_loop: Option<ErrorLoop>,
 }
 
 impl Journal {
@@ -179,7 +200,16 @@ impl Journal {
             self.sent_by_kind.resize(self.sent_by_kind.len().max(kind + 1), 0);
             self.sent_by_kind[kind] += 1;
         }
-        for (level, text, location) in report.logs {
+        let mut logs = report.logs;
+        for (peer, packet) in report.answered_errors {
+            let error_loop = self.error_loop.get_or_insert(ErrorLoop { time, node, peer, packet, count: 0 });
+            error_loop.count += 1;
+            if error_loop.count == MIN_LOOP_ERRORS {
+                let warning = "This node answers errors with errors, which can go on forever. Do not reply to an error.";
+                logs.push((Level::Warning, warning.to_owned(), None));
+            }
+        }
+        for (level, text, location) in logs {
             self.print(LogLine { time, event, node, level, text: text.into(), location, is_crash: false });
         }
         if let Some(mut failure) = report.failure {
@@ -246,6 +276,12 @@ impl Journal {
     #[must_use]
     pub fn server_messages(&self) -> u64 {
         self.server_messages
+    }
+
+    /// Returns the loop of errors, if programs keep answering errors with errors.
+    #[must_use]
+    pub fn error_loop(&self) -> Option<&ErrorLoop> {
+        self.error_loop.as_ref().filter(|error_loop| error_loop.count >= MIN_LOOP_ERRORS)
     }
 
     /// Estimates the bytes that a snapshot keeps alive. Its lines count once the console has begun to drop some.

@@ -31,7 +31,7 @@ pub mod workload;
 pub use backlog::BACKLOG_LIMIT;
 pub use client::Client;
 pub use directory::Directory;
-pub use journal::{Failure, FailureKind, Journal, LogLine, NodeCrash, Transfer};
+pub use journal::{ErrorLoop, Failure, FailureKind, Journal, LogLine, NodeCrash, Transfer};
 pub use kinds::OTHER;
 pub use member::Member;
 pub use message::Packet;

@@ -16,6 +16,10 @@ use crate::workload::{NODES_RUN, Workload};
 /// The pattern of the user's own programs. Pickers do not list it, because it needs a program.
 pub static CODE: Pattern = Pattern { id: "code" };
 
+/// The version of the workloads' behavior. A recording must replay as it ran, so any change needs a test of
+/// [`Tape::semantics`](crate::external::Tape::semantics).
+pub(crate) const SEMANTICS: u32 = 2;
+
 /// The default number of servers, as in Maelstrom.
 pub const DEFAULT_NODES: u32 = 5;
 /// The maximum number of servers.
@@ -60,7 +64,7 @@ const fn record<const INDEX: usize>() -> Algorithm {
         id: workload.algorithm_id(),
         pattern: &CODE,
         words: "code",
-        semantics: 1,
+        semantics: SEMANTICS,
         nodes: (1, MAX_NODES, DEFAULT_NODES),
         params: if matches!(workload, Workload::Broadcast) { BROADCAST_PARAMS } else { workload.params() },
         roles: ROLES,

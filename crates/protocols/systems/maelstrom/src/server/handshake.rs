@@ -1,4 +1,4 @@
-//! The requests that a program must answer before it gets any from clients: `init`, and for the broadcast
+//! The requests that a program must answer before it gets other messages: `init`, and for the broadcast
 //! workload `topology`. A restarted program gets them again.
 
 use netsplit_interpreter::{Crash, CrashKind};
@@ -93,7 +93,32 @@ impl Server {
             self.begin_handshake(Step::Topology, ctx);
         } else {
             self.handshake = None;
-            self.inbox.extend(self.held_requests.drain(..));
+            self.release_held_messages();
+        }
+    }
+
+    /// Whether a message from `sender` must wait for the end of the handshake. A program that has already written to
+    /// a server or a service may need an answer before it can finish.
+    pub(super) fn must_hold(&self, sender: NodeId) -> bool {
+        self.handshake.is_some()
+            && if self.directory.is_client(sender) {
+                true
+            } else if !self.source.holds_messages_from_nodes() {
+                false
+            } else if self.directory.is_server(sender) {
+                !self.has_addressed_server
+            } else {
+                self.messages_sent == 0
+            }
+    }
+
+    pub(super) fn release_held_messages(&mut self) {
+        for (sender, packet) in std::mem::take(&mut self.held_messages) {
+            if self.must_hold(sender) {
+                self.held_messages.push((sender, packet));
+            } else {
+                self.inbox.push_back(packet);
+            }
         }
     }
 
@@ -104,8 +129,11 @@ impl Server {
             return self.await_reply(step, ctx);
         }
         let name = step.name();
-        let message =
+        let mut message =
             format!("The program did not answer \"{name}\" with \"{name}_ok\" within {TIMEOUT_SECONDS} s.");
+        if self.held_messages.iter().any(|(sender, _)| self.directory.is_server(*sender)) {
+            message += " Messages from other nodes were waiting, and are delivered only after that answer.";
+        }
         self.fail_handshake(step, message, ctx);
     }
 

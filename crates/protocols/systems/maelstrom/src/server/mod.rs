@@ -1,6 +1,7 @@
 //! A node that runs the user's program: it passes events to the program and carries out the effects.
 
 mod disk;
+mod error_loop;
 mod handshake;
 mod process;
 mod view;
@@ -19,6 +20,7 @@ use crate::member::{Member, Timer};
 use crate::message::{Packet, parse_output};
 use crate::text::{displayable, excerpt};
 pub use disk::Disk;
+use error_loop::ErrorExchanges;
 use handshake::{Handshake, Step};
 use process::Process;
 pub use process::Source;
@@ -36,8 +38,11 @@ pub struct Server {
     /// `None` while the node is down.
     process: Option<Process>,
     handshake: Option<Handshake>,
-    /// Client requests that arrived during the handshake.
-    held_requests: Vec<Packet>,
+    /// Messages that wait for the end of the handshake, with their senders.
+    held_messages: Vec<(NodeId, Packet)>,
+    /// Whether the program has sent a message to a server.
+    has_addressed_server: bool,
+    error_exchanges: ErrorExchanges,
     /// Messages to pass to the program before the current event ends.
     inbox: VecDeque<Packet>,
     timers: BTreeMap<u32, TimerId>,
@@ -61,7 +66,9 @@ impl Server {
             source,
             process: None,
             handshake: None,
-            held_requests: Vec::new(),
+            held_messages: Vec::new(),
+            has_addressed_server: false,
+            error_exchanges: ErrorExchanges::default(),
             inbox: VecDeque::new(),
             timers: BTreeMap::new(),
             disk: Disk::default(),
@@ -103,8 +110,11 @@ impl Server {
         if !self.directory.is_server(sender) {
             self.count(&packet, ctx.me());
         }
-        if self.handshake.is_some() && self.directory.is_client(sender) {
-            self.held_requests.push(packet);
+        if !self.directory.is_client(packet.src) {
+            self.error_exchanges.receive(packet.src, self.directory.is_error(&packet));
+        }
+        if self.must_hold(sender) {
+            self.held_messages.push((sender, packet));
         } else {
             self.inbox.push_back(packet);
             self.deliver_inbox(ctx);
@@ -192,8 +202,13 @@ impl Server {
             Ok((SETUP_CLIENT, reply)) => self.handle_handshake_reply(&reply, ctx),
             Ok((dest, packet)) => {
                 self.messages_sent += 1;
+                self.has_addressed_server |= self.directory.is_server(dest);
                 self.count(&packet, dest);
+                if self.directory.is_error(&packet) && self.error_exchanges.send_error(dest) {
+                    self.report.answered_errors.push((dest, packet.clone()));
+                }
                 ctx.send(dest, packet);
+                self.release_held_messages();
             }
             Err(reason) => {
                 let line = if line.trim().is_empty() { "(an empty line)" } else { line };
@@ -242,6 +257,7 @@ impl Server {
 
     pub(crate) fn heap(&self) -> usize {
         let timers = self.timers.len() * 2 * size_of::<(u32, TimerId)>();
-        size_of::<Self>() + timers + self.disk.heap() + self.process.as_ref().map_or(0, Process::heap)
+        let buffers = self.disk.heap() + self.error_exchanges.heap() + size_of_val(&self.held_messages[..]);
+        size_of::<Self>() + timers + buffers + self.process.as_ref().map_or(0, Process::heap)
     }
 }

@@ -26,6 +26,11 @@ impl Source {
         }
     }
 
+    /// Whether messages from servers and services wait until the program has finished its handshake.
+    pub(super) fn holds_messages_from_nodes(&self) -> bool {
+        !matches!(self, Self::External(tape) if tape.semantics() == 1)
+    }
+
     pub(super) fn start(&self, start: Start) -> (Process, Vec<Effect>) {
         match self {
             Self::Script(program) => {

@@ -61,6 +61,16 @@ code-undecided = Der Lauf ist noch nicht zu Ende.
     .unread = Auf { $detail } gelang kein abschließendes Lesen, daher ist der Endzustand unbekannt.
     .disk = Eine Prüfung schlug nach dem Verlust einer Platte fehl, den auch ein korrektes Programm nicht immer übersteht.
     .fault = Die Knoten sind nicht konvergiert, aber die Störung „{ $fault }“ war während der Erholungszeit aktiv. Für ein Urteil müssen alle Störungen bis { $time } enden.
+code-error-loop = Die Knoten beantworten Fehler mit Fehlern. Auf diese Schleife entfallen { $errors } der { $messages } Nachrichten zwischen ihnen. Sie begann bei { $time }, als { $node } einen Fehler von { $peer } mit { $body } beantwortete. Ein Knoten darf weder auf einen Fehler noch auf eine andere Antwort antworten, auch wenn er dafür keinen Handler hat.
+code-stricter = Maelstrom akzeptiert das möglicherweise.
+    .committed-offset = Maelstrom akzeptiert das möglicherweise, weil es committete Offsets nicht prüft.
+    .lost-record = Maelstrom akzeptiert das möglicherweise, weil dort eine Nachricht erst als verloren gilt, wenn ein Poll eine spätere liefert.
+    .unexpected-value = Maelstrom akzeptiert das möglicherweise, weil es nicht prüft, ob jeder gelesene Wert von einem Client stammt.
+    .lost-value = Maelstrom akzeptiert das möglicherweise, weil es nur den allerletzten Lesezugriff prüft und nicht den jedes Knotens.
+    .write-cycle = Maelstrom akzeptiert das möglicherweise, weil es weniger Schreibzyklen erkennt.
+    .no-match = Maelstrom akzeptiert das möglicherweise, weil es Anfragen nicht prüft, die mit Fehler 20 oder 22 enden.
+    .any-value = Maelstrom akzeptiert das möglicherweise, weil sein Schema hier Werte jedes Typs erlaubt.
+    .malformed = Maelstrom akzeptiert das möglicherweise, weil es eine fehlerhafte Antwort als unbekannten Ausgang wertet und andere Anfragen dieses Typs erfolgreich waren.
 code-names = { $first } und { $last }
     .more = { $first } und { $count } weiteren Knoten
 

@@ -61,6 +61,16 @@ code-undecided = The run has not ended yet.
     .unread = No final read succeeded on { $detail }, so the final state is unknown.
     .disk = A check failed after a disk was lost, which even a correct program may not survive.
     .fault = The nodes did not converge, but the fault “{ $fault }” was active during the recovery time. End all faults by { $time } to get a verdict.
+code-error-loop = The nodes answer errors with errors, in a loop that accounts for { $errors } of the { $messages } messages between them. It began at { $time }, when { $node } answered an error from { $peer } with { $body }. A node must not reply to an error or to any other reply, even if it has no handler for it.
+code-stricter = Maelstrom may accept this.
+    .committed-offset = Maelstrom may accept this, because it does not check committed offsets.
+    .lost-record = Maelstrom may accept this, because it calls a message lost only if a poll returns a later one.
+    .unexpected-value = Maelstrom may accept this, because it does not check that a client wrote every value that is read.
+    .lost-value = Maelstrom may accept this, because it checks only the very last read, and not that of every node.
+    .write-cycle = Maelstrom may accept this, because it detects fewer write cycles.
+    .no-match = Maelstrom may accept this, because it does not check requests that end with error 20 or 22.
+    .any-value = Maelstrom may accept this, because its schema allows values of any type here.
+    .malformed = Maelstrom may accept this, because it treats a malformed reply as an unknown outcome, and other requests of this type succeeded.
 code-names = { $first } and { $last }
     .more = { $first } and { $count } other nodes
 

@@ -61,6 +61,16 @@ code-undecided = La ejecución aún no ha terminado.
     .unread = Ninguna lectura final tuvo éxito en { $detail }, así que se desconoce el estado final.
     .disk = Una comprobación falló tras perderse un disco, algo que ni un programa correcto supera siempre.
     .fault = Los nodos no convergieron, pero el fallo «{ $fault }» estaba activo durante el tiempo de recuperación. Para obtener un veredicto, todos los fallos deben terminar antes de los { $time }.
+code-error-loop = Los nodos responden a los errores con errores, en un bucle que supone { $errors } de los { $messages } mensajes entre ellos. Empezó en { $time }, cuando { $node } respondió a un error de { $peer } con { $body }. Un nodo no debe responder a un error ni a ninguna otra respuesta, aunque no tenga un manejador para ella.
+code-stricter = Puede que Maelstrom lo acepte.
+    .committed-offset = Puede que Maelstrom lo acepte, porque no comprueba los offsets confirmados.
+    .lost-record = Puede que Maelstrom lo acepte, porque solo da un mensaje por perdido si un poll devuelve otro posterior.
+    .unexpected-value = Puede que Maelstrom lo acepte, porque no comprueba que cada valor leído lo haya escrito un cliente.
+    .lost-value = Puede que Maelstrom lo acepte, porque solo comprueba la última lectura de todas, y no la de cada nodo.
+    .write-cycle = Puede que Maelstrom lo acepte, porque detecta menos ciclos de escritura.
+    .no-match = Puede que Maelstrom lo acepte, porque no comprueba las peticiones que terminan con el error 20 o 22.
+    .any-value = Puede que Maelstrom lo acepte, porque su esquema admite aquí valores de cualquier tipo.
+    .malformed = Puede que Maelstrom lo acepte, porque trata una respuesta mal formada como un resultado desconocido, y otras peticiones de este tipo tuvieron éxito.
 code-names = { $first } y { $last }
     .more = { $first } y otros { $count } nodos
 

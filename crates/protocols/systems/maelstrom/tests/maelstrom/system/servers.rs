@@ -64,6 +64,72 @@ fn a_program_gets_no_requests_until_it_answers_init() {
     assert_eq!(console(&run, 0), ["init", &crash.message]);
 }
 
+/// A program that logs the type of each message, and runs `script` on it.
+fn raw_program(script: &str) -> String {
+    format!(
+        "process.stdin.on('data', (line) => {{
+            const {{ src, dest: id, body }} = JSON.parse(line);
+            const send = (dest, body) => console.log(JSON.stringify({{ src: id, dest, body }}));
+            const ready = () => {{ console.error('ready'); send('c0', {{ type: 'init_ok', in_reply_to: 1 }}); }};
+            if (body.type !== 'echo') console.error(body.type);
+            {script}
+        }});"
+    )
+}
+
+#[test]
+fn messages_from_other_nodes_wait_for_the_answer_to_init_even_after_a_restart() {
+    let code = raw_program(
+        "if (body.type === 'init' && id !== 'n0') setTimeout(ready, 200);
+        else if (body.type === 'init') { ready(); for (const ms of [1, 1150]) setTimeout(send, ms, 'n1', { type: 'hello' }); }",
+    );
+    let faults = json!([{"at": "1s", "for": "100ms", "kind": "crash", "node": "n1"}]);
+    let run = finish(open(document("code_echo", &code, faults)));
+    assert_eq!(console(&run, 1), ["init", "ready", "hello", "init", "ready", "hello"]);
+}
+
+#[test]
+fn a_program_can_talk_to_services_and_other_nodes_before_it_answers_init() {
+    let code = raw_program(
+        "if (body.type === 'init') send('lin-tso', { type: 'ts', msg_id: 1 });
+        if (body.type === 'ts_ok') send(id === 'n0' ? 'n1' : 'n0', { type: 'ping' });
+        if (body.type === 'ping') send(src, { type: 'pong' });
+        if (body.type === 'pong') ready();",
+    );
+    let run = finish(open(document("code_echo", &code, json!([]))));
+    assert_eq!(console(&run, 1), ["init", "ts_ok", "ping", "pong", "ready"]);
+    assert_eq!(run.crash_count(), 0);
+}
+
+#[test]
+fn a_loop_of_errors_is_named_but_refused_requests_are_not() {
+    let with_script = |script: &str| {
+        let mut run = open(document("code_echo", &format!("{ECHO}{script}"), json!([])));
+        run.seek(2 * SECOND);
+        run
+    };
+    let run = with_script(
+        "node.onMessage((message) => node.reply(message, { type: 'error', code: 10 }));
+        if (node.id === 'n0') node.send('n2', { type: 'hello' });",
+    );
+    let [hint] = &run.code_results().unwrap().hints[..] else { panic!("expected one hint") };
+    assert!(hint.contains(r#"n0 answered an error from n2 with {"code":10,"type":"error"}"#), "{hint}");
+    assert!(run.console(None, 9).iter().any(|line| line.text.contains("errors with errors")));
+
+    let run = with_script(
+        "setInterval(() => node.peers.forEach((peer) => node.rpc(peer, { type: 'vote' }).catch(() => {})), 15);",
+    );
+    assert_eq!(run.code_results().unwrap().hints, [""; 0]);
+}
+
+#[test]
+fn open_requests_are_part_of_the_total() {
+    let mut run = open(document("code_echo", "node.on('echo', () => {});", json!([])));
+    run.seek(SECOND);
+    let counts = run.code_results().unwrap().operations;
+    assert!(counts.open > 0 && counts.invoked == counts.open + counts.ok + counts.failed + counts.unknown);
+}
+
 #[test]
 fn unsynced_writes_survive_a_killed_process_but_not_a_power_failure() {
     let code = "console.log(node.disk.keys().sort().join());

@@ -62,6 +62,42 @@ fn wrong_answers_are_caught() {
 }
 
 #[test]
+fn a_rule_that_is_stricter_than_maelstroms_says_so() {
+    for (workload, id, bug, reason) in [
+        (
+            "kafka",
+            "committed_offset",
+            "if (body.offsets) body.offsets = { 0: 99, 1: 99 }",
+            Some("committed offsets"),
+        ),
+        ("kafka", "inconsistent_offset", "if ('offset' in body) body.offset++", None),
+        (
+            "txn-rw-register",
+            "malformed_reply",
+            "body.txn?.forEach((step) => { if (step[0] == 'r') step[2] = [step[2]]; })",
+            Some("any type"),
+        ),
+        (
+            "txn-rw-register",
+            "anomaly",
+            "body.txn?.forEach((step) => { step[2] ??= 0; })",
+            Some("wrote every value"),
+        ),
+        (
+            "broadcast",
+            "lost_value",
+            "if (body.type == 'gossip' && dest == 'n0') return",
+            Some("very last read"),
+        ),
+        ("echo", "malformed_reply", "if (body.echo) body.extra = 1", None),
+    ] {
+        let note = assert_fails(&run_with_bug(workload, json!({}), bug), id).maelstrom_note;
+        assert_eq!(note.is_some(), reason.is_some(), "{bug}: {note:?}");
+        assert!(note.unwrap_or_default().contains(reason.unwrap_or_default()), "{bug}");
+    }
+}
+
+#[test]
 fn log_anomalies_are_caught() {
     for (id, bug) in [
         ("duplicate_offset", "if (dest == 'lin-kv') body.key += peer.id"),

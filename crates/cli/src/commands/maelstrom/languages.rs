@@ -1,0 +1,70 @@
+//! Advice for a source file that was given in place of a program.
+
+use std::fs::File;
+use std::io::Read as _;
+use std::path::Path;
+
+use super::program::has_extension;
+
+/// Languages that must be compiled: their extensions, their names, and a command in which `FILE` is the source.
+const COMPILED: [(&[&str], &str, &str); 13] = [
+    (TYPESCRIPT, "TypeScript", "npx esbuild FILE --bundle --platform=node --format=esm --outfile=node.mjs"),
+    (&["go"], "Go", "go build -o node FILE"),
+    (&["rs"], "Rust", "cargo build --release"),
+    (&["c"], "C", "cc FILE -o node"),
+    (&["cc", "cpp", "cxx"], "C++", "c++ FILE -o node"),
+    (&["cs"], "C#", "dotnet publish"),
+    (&["fs"], "F#", "dotnet publish"),
+    (&["hs"], "Haskell", "ghc FILE -o node"),
+    (&["kt"], "Kotlin", "kotlinc FILE -include-runtime -d node.jar"),
+    (&["ml"], "OCaml", "dune build"),
+    (&["scala"], "Scala", "sbt package"),
+    (&["swift"], "Swift", "swiftc FILE -o node"),
+    (&["zig"], "Zig", "zig build-exe FILE"),
+];
+const TYPESCRIPT: &[&str] = &["ts", "mts", "cts", "tsx"];
+
+/// The extensions of files that another program runs, and the arguments of `--bin` that precede such a file.
+const INTERPRETED: [(&str, &str); 9] = [
+    ("clj", "bb --"),
+    ("exs", "elixir --"),
+    ("jar", "java -- -jar"),
+    ("java", "java --"),
+    ("lua", "lua --"),
+    ("php", "php --"),
+    ("pl", "perl --"),
+    ("py", "python3 --"),
+    ("rb", "ruby --"),
+];
+
+pub(crate) fn is_typescript(path: &Path) -> bool {
+    has_extension(path, TYPESCRIPT)
+}
+
+/// Says what to do with a source file that the operating system cannot start. Returns `None` for any other file,
+/// including a script that names its interpreter.
+pub(super) fn advice(path: &Path) -> Option<String> {
+    let compiled = COMPILED.iter().find(|(names, ..)| has_extension(path, names));
+    let interpreted = INTERPRETED.iter().find(|(name, _)| has_extension(path, &[name]));
+    if (compiled.is_none() && interpreted.is_none()) || !path.is_file() {
+        return None;
+    }
+    let mut start = Vec::new();
+    File::open(path).ok()?.take(3).read_to_end(&mut start).ok()?;
+    // In Rust, `#![` starts an attribute.
+    if cfg!(unix) && start.starts_with(b"#!") && start != b"#![" {
+        return None;
+    }
+    let file = path.display().to_string();
+    if let Some((_, language, command)) = compiled {
+        return Some(format!(
+            "this is {language} source code, which must be compiled first, for example with `{}`. Then pass the \
+             result to --bin.",
+            command.replace("FILE", &file)
+        ));
+    }
+    let (_, runner) = interpreted?;
+    Some(format!(
+        "another program must run this file. Put `--bin {runner} {file}` at the end of the command."
+    ))
+}
