@@ -1,5 +1,6 @@
 # Warnungen zu einem gültigen Dokument.
 warning-short-run = Der Lauf endet nach { $end }, wahrscheinlich vor dem ersten Block. Setze eine längere Dauer (duration), etwa "24h".
+warning-semantics = Dieses Szenario wurde mit einer anderen Version von netsplit gespeichert. Der Lauf kann deshalb vom Original abweichen.
 warning-late = { $path } ist für { $at } geplant, aber der Lauf endet bei { $end }. Wähle einen früheren Zeitpunkt oder erhöhe "duration".
 warning-no-leader = { $path } zielt auf den Leader, aber { $system } hat nie einen. Die Störung bleibt daher ohne Wirkung. Nenne stattdessen einen Knoten.
 warning-action-node = { $path } bleibt ohne Wirkung, weil { $kind } nicht für { $node } gilt.

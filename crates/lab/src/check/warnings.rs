@@ -5,6 +5,7 @@ use netsplit_protocols::systems::bitcoin;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Scenario};
 
 use crate::catalog::action_params::accepts_node;
+use crate::catalog::declarations::ENGINE_SEMANTICS;
 use crate::catalog::defaults::step_interval;
 use crate::check::design::part_warnings;
 use crate::i18n::text;
@@ -33,6 +34,7 @@ impl Diagnostics<'_> {
     #[must_use]
     pub fn document_warnings(&self) -> Vec<String> {
         let mut warnings = self.setting_warnings();
+        warnings.extend(semantics_warning(self.experiment));
         warnings.extend(late_entry_warnings(&self.experiment.scenario));
         if self.experiment.design.is_none() {
             warnings.extend(action_warnings(self.experiment));
@@ -63,6 +65,14 @@ impl Diagnostics<'_> {
             .chain(short_run)
             .collect()
     }
+}
+
+/// Warns if the document was saved with another version of the models. A recording replays as it was made.
+fn semantics_warning(experiment: &Experiment) -> Option<String> {
+    let saved = experiment.scenario.semantics.filter(|_| experiment.scenario.system.recording().is_none())?;
+    let is_current =
+        saved.engine == ENGINE_SEMANTICS && saved.algorithm == experiment.instance().algorithm().semantics;
+    (!is_current).then(|| text::translate("warning-semantics", &[]))
 }
 
 /// The faults, actions and operations of the main timeline or of a branch.

@@ -24,6 +24,15 @@ fn entries_after_the_end_of_the_run_get_a_warning() {
 }
 
 #[test]
+fn a_scenario_that_was_saved_with_other_semantics_gets_a_warning() {
+    let mut saved = stories::open(&documents::validate(&json!({"system": "raft"}))).scenario();
+    assert!(stories::open(&saved).diagnostics().document_warnings().is_empty());
+    saved.semantics.as_mut().unwrap().algorithm -= 1;
+    let warnings = stories::open(&saved).diagnostics().document_warnings();
+    assert!(matches!(&warnings[..], [only] if only.contains("a different version")), "{warnings:?}");
+}
+
+#[test]
 fn a_fault_on_the_leader_of_a_leaderless_system_gets_a_warning() {
     let faults = json!([{"at": "1s", "kind": "crash", "node": "leader"}]);
     let warnings = stories::open(&documents::validate(&json!({"system": "cassandra", "faults": faults})))
