@@ -71,6 +71,23 @@ impl Expr {
         self.value_type == ValueType::Scalar
     }
 
+    /// Returns whether the result is certain to be empty at times before the first stored sample.
+    pub(crate) fn needs_samples(&self) -> bool {
+        match &self.node {
+            Node::Number(_) | Node::String(_) | Node::Regex(_) => false,
+            Node::Selector { shift, .. } => shift.looks_back(),
+            Node::Subquery { inner, shift, .. } => shift.looks_back() && inner.needs_samples(),
+            Node::Negate(inner) => inner.needs_samples(),
+            Node::Binary(binary) => match binary.operator {
+                Operator::Set(SetOperator::Or) => binary.left.needs_samples() && binary.right.needs_samples(),
+                Operator::Set(SetOperator::Unless) => binary.left.needs_samples(),
+                _ => binary.left.needs_samples() || binary.right.needs_samples(),
+            },
+            Node::Call(Function::Absent | Function::AbsentOverTime | Function::ToScalar, _) => false,
+            Node::Call(_, args) | Node::Aggregate(.., args) => args.iter().any(Self::needs_samples),
+        }
+    }
+
     pub(crate) fn require(&self, value_type: ValueType) -> Result<()> {
         let kind = match value_type {
             _ if value_type == self.value_type => return Ok(()),
@@ -107,6 +124,13 @@ impl Matcher {
         Self { name: METRIC_NAME.to_owned(), value: name, regex: None, is_negated: false }
     }
 
+    /// Returns the only metric name that a selector accepts, if there is one.
+    pub(crate) fn exact_metric(matchers: &[Self]) -> Option<&str> {
+        let is_exact =
+            |matcher: &&Self| matcher.name == METRIC_NAME && matcher.regex.is_none() && !matcher.is_negated;
+        matchers.iter().find(is_exact).map(|matcher| matcher.value.as_str())
+    }
+
     pub(crate) fn matches(&self, value: &str) -> bool {
         self.regex.as_ref().map_or(self.value == value, |regex| regex.is_match(value)) != self.is_negated
     }
@@ -117,6 +141,12 @@ impl Matcher {
 pub(crate) struct TimeShift {
     pub offset: Option<i64>,
     pub anchor: Option<Anchor>,
+}
+
+impl TimeShift {
+    fn looks_back(self) -> bool {
+        self.anchor.is_none() && self.offset.unwrap_or(0) >= 0
+    }
 }
 
 #[derive(Clone, Copy, Debug)]

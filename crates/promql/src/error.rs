@@ -53,6 +53,11 @@ error_kinds! {
     Unsupported => "promql-unsupported",
     UnsupportedDuration => "promql-unsupported-duration",
     UnsupportedSample => "promql-unsupported-sample",
+    UndefinedVariable => "promql-undefined-variable",
+    OverLimit => "promql-over-limit",
+    TemplateUnknown => "promql-template-unknown",
+    TemplateArguments => "promql-template-arguments",
+    TemplateTooLarge => "promql-template-too-large",
 }
 
 /// A failure to parse or evaluate a query.
@@ -70,7 +75,9 @@ pub struct Error {
 }
 
 impl Error {
-    pub(crate) fn new(kind: ErrorKind) -> Self {
+    /// Creates an error without a position.
+    #[must_use]
+    pub fn new(kind: ErrorKind) -> Self {
         Self { kind, position: None, subject: String::new(), expected: String::new() }
     }
 
@@ -79,11 +86,15 @@ impl Error {
         Self { position: self.position.or(Some(position)), ..self }
     }
 
-    pub(crate) fn about(self, subject: impl ToString) -> Self {
+    /// Sets the subject.
+    #[must_use]
+    pub fn about(self, subject: impl ToString) -> Self {
         Self { subject: subject.to_string(), ..self }
     }
 
-    pub(crate) fn expecting(self, expected: impl ToString) -> Self {
+    /// Sets the missing token or the limit.
+    #[must_use]
+    pub fn expecting(self, expected: impl ToString) -> Self {
         Self { expected: expected.to_string(), ..self }
     }
 
@@ -94,6 +105,12 @@ impl Error {
             self.kind,
             ErrorKind::Unsupported | ErrorKind::UnsupportedDuration | ErrorKind::UnsupportedSample
         )
+    }
+
+    /// Returns whether Prometheus may accept the query, because it exceeds only this crate's features or limits.
+    #[must_use]
+    pub fn is_limitation(&self) -> bool {
+        self.is_unsupported() || matches!(self.kind, ErrorKind::TooLong | ErrorKind::TooDeep)
     }
 
     /// Returns the id of the error's Fluent message, whose arguments are `subject` and `expected`.

@@ -6,10 +6,9 @@ use crate::ValueType::{self, Matrix, Scalar, String, Vector};
 use crate::math::{self, Date};
 use crate::window::Window;
 
-/// Functions of Prometheus that are experimental or meant for native histograms.
-pub(crate) const UNSUPPORTED: &str = "double_exponential_smoothing end histogram_avg histogram_count \
-    histogram_fraction histogram_quantiles histogram_stddev histogram_stdvar histogram_sum info max_of min_of \
-    range sort_by_label sort_by_label_desc start step";
+/// Functions of Prometheus that are experimental, meant for native histograms, or only in version 2.
+pub(crate) const UNSUPPORTED: &str = "double_exponential_smoothing end histogram_fraction histogram_quantiles \
+    holt_winters info max_of min_of range sort_by_label sort_by_label_desc start step";
 
 /// The types of a function's parameters.
 pub(crate) struct Signature {
@@ -35,7 +34,9 @@ pub(crate) enum Function {
     OverTime(fn(&[f64]) -> f64),
     /// Like `OverTime`, but also uses the timestamps.
     OverWindow(fn(&Window<'_>) -> Option<f64>),
-    /// Like `OverWindow`, for the functions that detect counter resets.
+    /// Like `OverWindow`, for the functions that compare two or more samples.
+    OverChange(fn(&Window<'_>) -> Option<f64>),
+    /// Like `OverChange`, for the functions that detect counter resets.
     OverCounter(fn(&Window<'_>) -> Option<f64>),
     FirstOverTime,
     LastOverTime,
@@ -48,6 +49,8 @@ pub(crate) enum Function {
     Bound(fn(f64, f64) -> f64),
     Round,
     HistogramQuantile,
+    /// Reads a statistic of native histograms, and ignores float samples.
+    NativeHistogram,
     LabelJoin,
     LabelReplace,
     Sort {
@@ -68,10 +71,10 @@ impl Function {
         Some(match name {
             "rate" => Self::OverCounter(|window| window.rate()),
             "increase" => Self::OverCounter(|window| window.increase()),
-            "delta" => Self::OverWindow(|window| window.delta()),
+            "delta" => Self::OverChange(|window| window.delta()),
             "irate" => Self::OverCounter(|window| window.instant_rate()),
-            "idelta" => Self::OverWindow(|window| window.values.last_chunk().map(|[old, new]| new - old)),
-            "deriv" => Self::OverWindow(|window| Some(window.regression(window.times[0])?.0)),
+            "idelta" => Self::OverChange(|window| window.values.last_chunk().map(|[old, new]| new - old)),
+            "deriv" => Self::OverChange(|window| Some(window.regression(window.times[0])?.0)),
             "predict_linear" => Self::PredictLinear,
             "resets" => Self::OverCounter(|window| Some(math::resets(window.values))),
             "changes" => Self::OverTime(math::changes),
@@ -81,6 +84,8 @@ impl Function {
             "clamp_max" => Self::Bound(math::at_most),
             "round" => Self::Round,
             "histogram_quantile" => Self::HistogramQuantile,
+            "histogram_avg" | "histogram_count" | "histogram_stddev" | "histogram_stdvar"
+            | "histogram_sum" => Self::NativeHistogram,
             "label_join" => Self::LabelJoin,
             "label_replace" => Self::LabelReplace,
             "sort" => Self::Sort { descending: false },
@@ -120,9 +125,15 @@ impl Function {
 
     pub(crate) fn signature(self) -> Signature {
         Signature::exactly(match self {
-            Self::Map(_) | Self::Absent | Self::Sort { .. } | Self::Timestamp | Self::ToScalar => &[Vector],
+            Self::Map(_)
+            | Self::Absent
+            | Self::NativeHistogram
+            | Self::Sort { .. }
+            | Self::Timestamp
+            | Self::ToScalar => &[Vector],
             Self::OverTime(_)
             | Self::OverWindow(_)
+            | Self::OverChange(_)
             | Self::OverCounter(_)
             | Self::FirstOverTime
             | Self::LastOverTime

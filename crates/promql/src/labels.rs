@@ -56,7 +56,7 @@ fn needs_quotes(name: &str) -> bool {
     name.starts_with(|c: char| c.is_ascii_digit()) || !name.chars().all(is_name_char)
 }
 
-fn quote(text: &str) -> String {
+pub(crate) fn quote(text: &str) -> String {
     format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n"))
 }
 

@@ -16,7 +16,7 @@
 //!
 //! The semantics are those of Prometheus 3. Rates follow its `promql/functions.go`, and bucket quantiles its
 //! `promql/quantile.go`. [`conformance`] runs its test files. Transcendental functions come from `libm`, so
-//! results are the same natively and in WebAssembly.
+//! results are the same natively and in WebAssembly. [`Template`] expands the labels and annotations of alerts.
 //!
 //! # Why this crate has its own parser
 //!
@@ -29,16 +29,21 @@ pub mod conformance;
 mod error;
 mod eval;
 mod functions;
+mod inspect;
 mod labels;
 mod math;
 mod parse;
 mod query;
 mod store;
+mod template;
 mod value;
+mod variables;
 mod window;
 
 pub use error::{Error, ErrorKind};
+pub use inspect::{Mismatch, Selector};
 pub use labels::{Labels, METRIC_NAME};
 pub use query::{MAX_STEPS, Options, PlantedBug, Query};
 pub use store::{SeriesId, Store};
-pub use value::{Sample, Series, Value, ValueType, format_value};
+pub use template::Template;
+pub use value::{Sample, Series, Value, ValueType, format_bound, format_value};

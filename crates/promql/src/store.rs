@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::Labels;
+use crate::{Labels, METRIC_NAME};
 
 const CHUNK_LEN: usize = 32;
 
@@ -52,7 +52,10 @@ type Chunk = Arc<Vec<(i64, u64)>>;
 #[derive(Clone, Debug, Default)]
 pub struct Store {
     ids: Arc<BTreeMap<Labels, SeriesId>>,
+    /// The same series, by their metric names.
+    metrics: Arc<BTreeMap<String, Arc<BTreeMap<Labels, SeriesId>>>>,
     series: Vec<Arc<Vec<Chunk>>>,
+    first_time: Option<i64>,
     sample_count: usize,
 }
 
@@ -64,6 +67,8 @@ impl Store {
         }
         let id = SeriesId(self.series.len() as u32);
         Arc::make_mut(&mut self.ids).insert(labels.clone(), id);
+        let metric = Arc::make_mut(&mut self.metrics).entry(labels.get(METRIC_NAME).to_owned()).or_default();
+        Arc::make_mut(metric).insert(labels.clone(), id);
         self.series.push(Arc::default());
         id
     }
@@ -87,12 +92,32 @@ impl Store {
             _ => chunks.push(Arc::new(vec![sample])),
         }
         self.sample_count += 1;
+        self.first_time = Some(self.first_time.map_or(time, |first| first.min(time)));
         true
     }
 
     /// Iterates over all series, ordered by their labels.
     pub fn series(&self) -> impl Iterator<Item = (SeriesId, &Labels)> {
         self.ids.iter().map(|(labels, id)| (*id, labels))
+    }
+
+    /// Iterates over the series of one metric, ordered by their labels.
+    pub fn series_of<'a>(&'a self, metric: &str) -> impl Iterator<Item = (SeriesId, &'a Labels)> + use<'a> {
+        self.metrics
+            .get(metric)
+            .into_iter()
+            .flat_map(|series| series.iter())
+            .map(|(labels, id)| (*id, labels))
+    }
+
+    /// Iterates over the metric names in alphabetical order.
+    pub fn metric_names(&self) -> impl Iterator<Item = &str> {
+        self.metrics.keys().map(String::as_str)
+    }
+
+    /// Returns the time of the oldest sample.
+    pub(crate) fn first_time(&self) -> Option<i64> {
+        self.first_time
     }
 
     /// Iterates over the samples from `from` to `to`, both inclusive. `None` is a staleness marker.

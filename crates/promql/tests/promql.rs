@@ -1,7 +1,9 @@
 //! Tests of queries, their errors and limits, the store and the test file runner.
 
 use netsplit_promql::conformance::{self, Outcome};
-use netsplit_promql::{Error, ErrorKind, Labels, METRIC_NAME, Options, PlantedBug, Query, Store};
+use netsplit_promql::{
+    Error, ErrorKind, Labels, METRIC_NAME, Options, PlantedBug, Query, Sample, Store, Template,
+};
 
 /// Two counters, `a` and `b`, that reset at 2 s and go stale at 3 s.
 fn store() -> Store {
@@ -92,8 +94,7 @@ fn errors_have_a_cause_and_a_position() {
         );
     }
     assert_eq!(error("topk(a)").to_string(), "Character 1: Wrong number of arguments: topk takes 2.");
-    for query in ["histogram_sum(a)", "a[1m*2]", "a offset -step()", "a[1m] anchored", "a + on (x) fill(0) b"]
-    {
+    for query in ["info(a)", "a[1m*2]", "a offset -step()", "a[1m] anchored", "a + on (x) fill(0) b"] {
         assert!(error(query).is_unsupported(), "{query}");
     }
 }
@@ -102,10 +103,10 @@ fn errors_have_a_cause_and_a_position() {
 fn cost_is_bounded() {
     let doubling = "label_join(".repeat(40) + "a" + &",'job','','job','job')".repeat(40);
     for (query, kind) in [
-        ("a".repeat(5000), ErrorKind::TooLong),
+        ("a".repeat(20_000), ErrorKind::TooLong),
         ("abs(".repeat(1000), ErrorKind::TooDeep),
         ("1+".repeat(1000) + "1", ErrorKind::TooDeep),
-        ("sum_over_time(nothing[200y:1ms])".to_owned(), ErrorKind::TooExpensive),
+        ("sum_over_time(vector(1)[200y:1ms])".to_owned(), ErrorKind::TooExpensive),
         ("a{x=~'(x{999}){999}'}".to_owned(), ErrorKind::InvalidRegex),
         ("a @ 1e300".to_owned(), ErrorKind::InvalidParameter),
         (doubling, ErrorKind::LabelTooLong),
@@ -158,4 +159,112 @@ fn a_clone_of_the_store_does_not_see_later_samples() {
     assert!(!store.append(id, 69, 2.0) && store.mark_stale(id, 70));
     assert!(snapshot.samples(id, 31, 100).map(|(time, _)| time).eq(31..70));
     assert_eq!(store.samples(id, 69, 70).collect::<Vec<_>>(), [(69, Some(1.0)), (70, None)]);
+}
+
+fn expand(template: &str) -> Result<String, Error> {
+    let sample = Sample { labels: Labels::new([(METRIC_NAME, "a"), ("job", "web")]), value: 1234.5678 };
+    Template::parse(template)?.expand(&sample, &store(), 2000, &Options::default())
+}
+
+#[test]
+fn templates_expand_as_in_prometheus() {
+    for (template, expected) in [
+        ("{{ $labels.job }}/{{ .Labels.pod }}: {{ $value }}", "web/: 1234.5678"),
+        ("{{ $labels }}", "map[__name__:a job:web]"),
+        ("{{ $value | humanize }} {{ humanize 0.00123 }} {{ humanize1024 1048576.0 }}", "1.235k 1.23m 1Mi"),
+        (
+            r#"{{ humanizeDuration $value }} {{ humanizeDuration 0.25 }} {{ humanizeDuration "90061" }}"#,
+            "20m 34s 250ms 1d 1h 1m 1s",
+        ),
+        (
+            "{{ humanizePercentage 0.123456 }} {{ humanizeTimestamp 1435065584.5 }}",
+            "12.35% 2015-06-23 13:19:44.5 +0000 UTC",
+        ),
+        (
+            r#"{{ printf "%.2f %.4g %8.1f|%-4s|%03d%%" $value $value $value "a" 7 }}"#,
+            "1234.57 1235   1234.6|a   |007%",
+        ),
+        (
+            r#"{{ 1234567.0 }} {{ 0.00001 }} {{ printf "%.3g %e %d" 99999.0 1.5 1.5 }}"#,
+            "1.234567e+06 1e-05 1e+05 1.500000e+00 %!d(float64=1.5)",
+        ),
+        (r#"a {{- /* note */ -}} b {{ print 1 2 "c" }}"#, "ab 1 2c"),
+        (r#"{{ if gt $value 2000.0 }}x{{ else if eq $labels.job "db" "web" }}y{{ else }}z{{ end }}"#, "y"),
+        (r#"{{ with $labels.pod }}{{ . }}{{ else }}{{ or $labels.pod "none" | title }}{{ end }}"#, "None"),
+        ("{{ range $name, $text := $labels }}{{ $name }}={{ $text }};{{ end }}", "__name__=a;job=web;"),
+        (r#"{{ printf `b{job="%s"}` $labels.job | query | first | value }}"#, "10"),
+        (
+            r#"{{ $n := 0 }}{{ range query "{job=`web`}" | sortByLabel "__name__" }}{{ $n = .Labels.__name__ }}{{ end }}{{ $n }}"#,
+            "b",
+        ),
+        (r#"{{ (index (query "a") 0).Value }} {{ len (query "c") }} {{ $externalLabels.cluster }}"#, "10 0 "),
+        (
+            r#"{{ reReplaceAll "(.*):.*" "$1" "host:80" | toUpper }} {{ match "^w" $labels.job }}"#,
+            "HOST true",
+        ),
+        (
+            r#"{{ stripPort "[::1]:80" }} {{ stripDomain "a.b.c:80" }} {{ graphLink "a > 1" }}"#,
+            "::1 a:80 /graph?g0.expr=a+%3E+1&g0.tab=0",
+        ),
+    ] {
+        assert_eq!(expand(template).as_deref(), Ok(expected), "{template}");
+    }
+}
+
+#[test]
+fn a_template_that_cannot_be_expanded_has_a_cause() {
+    let doubling = format!("{{{{ $x := `x` }}}}{}", "{{ $x = print $x $x }}".repeat(40));
+    for (template, kind) in [
+        ("{{ $label.job }}", ErrorKind::TemplateUnknown),
+        ("{{ if true }}{{ $x := 1 }}{{ end }}{{ $x }}", ErrorKind::TemplateUnknown),
+        ("{{ $value | round }}", ErrorKind::TemplateUnknown),
+        ("{{ gt $value 1 }}", ErrorKind::TemplateArguments),
+        ("{{ query `c` | first }}", ErrorKind::TemplateArguments),
+        ("{{ if $value }}", ErrorKind::MissingToken),
+        ("{{ end }}", ErrorKind::Unexpected),
+        (&"{{ if 1 }}".repeat(1000), ErrorKind::TemplateTooLarge),
+        (&("{{ range $labels }}".repeat(30) + &"{{ end }}".repeat(30)), ErrorKind::TemplateTooLarge),
+        (&doubling, ErrorKind::TemplateTooLarge),
+    ] {
+        assert_eq!(expand(template).map_err(|error| error.kind), Err(kind), "{template}");
+    }
+}
+
+#[test]
+fn deleting_any_part_of_a_template_or_a_panel_query_gives_a_result_or_an_error() {
+    let template =
+        r#"é{{- range $i, $s := query "a" }}{{ printf "%5.1fü" (.Value) -}}{{ else }}{{ $.Value }}{{ end }}"#;
+    let query = r#"rate(a{x=~"${é:regex}[\\w-ü]{$job"}[$__interval]) * [[n]] # $c"#;
+    let lookup = |name: &str| (name != "job").then(|| "5".to_owned());
+    for text in [template, query] {
+        let chars: Vec<char> = text.chars().collect();
+        for (from, to) in (0..chars.len()).flat_map(|from| (from..=chars.len()).map(move |to| (from, to))) {
+            let edited: String = chars[..from].iter().chain(&chars[to..]).collect();
+            let error = if text == template {
+                expand(&edited).err()
+            } else {
+                Query::parse_with_variables(&edited, &lookup).err()
+            };
+            assert!(
+                error.is_none_or(|error| from < to && error.position <= Some(edited.chars().count())),
+                "{edited}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_queries_of_rule_files_have_results() {
+    for (query, expected) in [
+        (r"a{job=~'/users/{id}|[\\w-.]+'}", 10.0),
+        ("a{job=~'[]w[]e{1,2}[[:alpha:]]'}", 10.0),
+        ("histogram_count(rate(a[2s])) or b", 10.0),
+        // Subqueries skip the time before the first sample, but only if they have no result there.
+        ("count_over_time((a > 0)[30d:1s])", 2.0),
+        ("count_over_time((a or on () vector(0))[10s:1s]) > 2", 8.0),
+        ("count_over_time(absent(a)[10s:1s])", 8.0),
+        ("count_over_time((a offset -2s)[10s:1s])", 2.0),
+    ] {
+        assert_eq!(values(query, 2000, Options::default()), Ok(vec![expected]), "{query}");
+    }
 }

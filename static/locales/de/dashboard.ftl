@@ -13,6 +13,7 @@ dashboard-applied = Der Lauf verwendet jetzt die neuen Monitoring-Einstellungen.
 dashboard-query = PromQL-Abfrage
 dashboard-run = Ausführen
 dashboard-error-at = Bei Zeichen { $position }: { $reason }
+dashboard-error-after = Bei Zeichen { $position }, nach „{ $before }“: { $reason }
 dashboard-too-long = Eine Abfrage darf höchstens { $limit } Zeichen haben.
 dashboard-examples = Beispiele
 dashboard-example-current = Eigene Abfrage
@@ -41,8 +42,27 @@ dashboard-really-whole = Tatsächlich, gesamtes System
 dashboard-blind-spot = Diese Abfrage zählt nur gemeldete Fehler.
 dashboard-blind-spot-cause = Unbeantwortete Anfragen fehlen.
 dashboard-no-data = Keine Daten
-dashboard-unknown-metric = Prometheus hat keine Metrik namens „{ $name }“. Das Menü „Beispiele“ listet alle Metriken auf.
-dashboard-short-range = Diese Funktion braucht zwei Messwerte, aber ein Bereich von { $range } ist für ein Scrape-Intervall von { $interval } zu kurz. Versuche es mit $__rate_interval.
+dashboard-unknown-metric = Prometheus hat in dieser Simulation keine Metrik namens „{ $name }“.
+dashboard-unknown-label = Die Metrik { $metric } hat kein Label „{ $name }“. Ihre Labels sind: { $known }.
+dashboard-no-labels = Die Metrik { $metric } hat keine Labels und lässt sich daher nicht nach „{ $name }“ filtern.
+dashboard-unknown-value = Keine Zeitreihe von { $metric } passt zu { $name }. Die Werte dieses Labels sind: { $known }.
+dashboard-short-range = Eine Rate oder Änderung braucht zwei Messwerte, aber ein Bereich von { $range } ist für ein Scrape-Intervall von { $interval } zu kurz. Nimm mindestens { $minimum }.
+dashboard-doubtful-source = Die Abfrage liest { $name }, und zu dieser Recording Rule gibt es eine eigene Warnung.
+dashboard-never-evaluated = Der Lauf endet bei { $end }, vor der ersten Auswertung. Das Auswertungsintervall beträgt { $time }.
+dashboard-never-fires = Der Lauf endet bei { $end }, bevor ein Alert mit einer Wartezeit von { $time } auslösen kann.
+dashboard-rule-failed = Die Abfrage ließ sich nicht auswerten. { $reason }
+dashboard-template-failed = Das Template in „{ $name }“ ließ sich nicht auswerten und wird unverändert angezeigt. { $reason }
+dashboard-known-metrics = Die simulierten Targets liefern diese Metriken: { $names }.
+dashboard-and-more = { $names } und { $more } weitere
+dashboard-more-unknown-metrics = { $count ->
+    [one] Eine weitere Regel liest eine Metrik, die es in dieser Simulation nicht gibt: { $names }.
+   *[other] { $count } weitere Regeln lesen Metriken, die es in dieser Simulation nicht gibt: { $names }.
+}
+dashboard-more-warnings = { $count ->
+    [one] Eine weitere Regel hat ein Problem derselben Art: { $names }.
+   *[other] { $count } weitere Regeln haben ein Problem derselben Art: { $names }.
+}
+dashboard-warnings = Warnungen zu den Regeln
 dashboard-nan = Das Ergebnis ist NaN (keine Zahl), wie bei 0 / 0.
 dashboard-now = jetzt
 dashboard-percent = { $value } %
@@ -55,6 +75,7 @@ dashboard-time = Zeit
 dashboard-alerts = Alerts
 dashboard-board = Scrapes und Alerts
 dashboard-history = Alert-Verlauf
+dashboard-details = Labels und Annotationen
 dashboard-state = Zustand
 dashboard-pending = wartet
 dashboard-undelivered = ausgelöst, nicht beim Alertmanager
@@ -80,6 +101,10 @@ dashboard-rule-name = Alert-Name
 dashboard-rule-expression = Ausdruck
 dashboard-rule-for = Wartezeit
 dashboard-rule-variable = Grafana-Variablen wie $__rate_interval funktionieren in Regeln nicht. Gib eine Dauer an, zum Beispiel 1m.
+dashboard-rule-group = { $count ->
+    [one] Gruppe { $name }: 1 Regel
+   *[other] Gruppe { $name }: { $count } Regeln
+}
 dashboard-rule-add = Regel hinzufügen
 dashboard-rule-remove = Diese Regel entfernen
 dashboard-apply = Übernehmen

@@ -13,6 +13,7 @@ dashboard-applied = The run now uses the new monitoring settings.
 dashboard-query = PromQL query
 dashboard-run = Run query
 dashboard-error-at = At character { $position }: { $reason }
+dashboard-error-after = At character { $position }, after “{ $before }”: { $reason }
 dashboard-too-long = A query can have at most { $limit } characters.
 dashboard-examples = Examples
 dashboard-example-current = Your query
@@ -41,8 +42,27 @@ dashboard-really-whole = Actual, whole system
 dashboard-blind-spot = This query counts the errors that servers report.
 dashboard-blind-spot-cause = It misses requests that get no response.
 dashboard-no-data = No data
-dashboard-unknown-metric = Prometheus has no metric named “{ $name }”. The Examples menu lists its metrics.
-dashboard-short-range = This function needs two samples, but a range of { $range } is too short for a scrape interval of { $interval }. Try $__rate_interval.
+dashboard-unknown-metric = Prometheus has no metric named “{ $name }” in this simulation.
+dashboard-unknown-label = The metric { $metric } has no label “{ $name }”. Its labels are: { $known }.
+dashboard-no-labels = The metric { $metric } has no labels, so it cannot be filtered by “{ $name }”.
+dashboard-unknown-value = No series of { $metric } matches { $name }. The values of that label are: { $known }.
+dashboard-short-range = A rate or change needs two samples, but a range of { $range } is too short for a scrape interval of { $interval }. Use at least { $minimum }.
+dashboard-doubtful-source = The query reads { $name }, whose recording rule has a warning of its own.
+dashboard-never-evaluated = The run ends at { $end }, before the first evaluation. The evaluation interval is { $time }.
+dashboard-never-fires = The run ends at { $end }, before an alert with a pending period of { $time } can fire.
+dashboard-rule-failed = The query could not be evaluated. { $reason }
+dashboard-template-failed = The template in “{ $name }” could not be expanded, so it is shown as written. { $reason }
+dashboard-known-metrics = The simulated targets expose these metrics: { $names }.
+dashboard-and-more = { $names } and { $more } more
+dashboard-more-unknown-metrics = { $count ->
+    [one] One more rule reads a metric that this simulation does not have: { $names }.
+   *[other] { $count } more rules read metrics that this simulation does not have: { $names }.
+}
+dashboard-more-warnings = { $count ->
+    [one] One more rule has the same kind of problem: { $names }.
+   *[other] { $count } more rules have the same kind of problem: { $names }.
+}
+dashboard-warnings = Warnings about the rules
 dashboard-nan = The result is NaN (not a number), as in 0 / 0.
 dashboard-now = now
 dashboard-percent = { $value }%
@@ -55,6 +75,7 @@ dashboard-time = Time
 dashboard-alerts = Alerts
 dashboard-board = Scrapes and alerts
 dashboard-history = Alert history
+dashboard-details = Labels and annotations
 dashboard-state = State
 dashboard-pending = pending
 dashboard-undelivered = firing, not delivered to Alertmanager
@@ -80,6 +101,10 @@ dashboard-rule-name = Alert name
 dashboard-rule-expression = Expression
 dashboard-rule-for = Pending period
 dashboard-rule-variable = Grafana variables such as $__rate_interval do not work in rules. Write a duration, such as 1m.
+dashboard-rule-group = { $count ->
+    [one] Group { $name }: 1 rule
+   *[other] Group { $name }: { $count } rules
+}
 dashboard-rule-add = Add a rule
 dashboard-rule-remove = Remove this rule
 dashboard-apply = Apply settings

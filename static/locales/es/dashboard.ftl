@@ -13,6 +13,7 @@ dashboard-applied = La ejecución usa ahora los nuevos ajustes de monitorizació
 dashboard-query = Consulta PromQL
 dashboard-run = Ejecutar
 dashboard-error-at = En el carácter { $position }: { $reason }
+dashboard-error-after = En el carácter { $position }, después de «{ $before }»: { $reason }
 dashboard-too-long = Una consulta puede tener como máximo { $limit } caracteres.
 dashboard-examples = Ejemplos
 dashboard-example-current = Consulta propia
@@ -41,8 +42,27 @@ dashboard-really-whole = Real, todo el sistema
 dashboard-blind-spot = Esta consulta solo cuenta errores notificados.
 dashboard-blind-spot-cause = No ve las peticiones sin respuesta.
 dashboard-no-data = Sin datos
-dashboard-unknown-metric = Prometheus no tiene ninguna métrica llamada «{ $name }». El menú «Ejemplos» enumera sus métricas.
-dashboard-short-range = Esta función necesita dos muestras, pero un rango de { $range } es demasiado corto para un intervalo de scrape de { $interval }. Prueba con $__rate_interval.
+dashboard-unknown-metric = En esta simulación, Prometheus no tiene ninguna métrica llamada «{ $name }».
+dashboard-unknown-label = La métrica { $metric } no tiene la etiqueta «{ $name }». Sus etiquetas son: { $known }.
+dashboard-no-labels = La métrica { $metric } no tiene etiquetas, así que no se puede filtrar por «{ $name }».
+dashboard-unknown-value = Ninguna serie de { $metric } cumple { $name }. Los valores de esa etiqueta son: { $known }.
+dashboard-short-range = Una tasa o una variación necesita dos muestras, pero un rango de { $range } es demasiado corto para un intervalo de scrape de { $interval }. Usa al menos { $minimum }.
+dashboard-doubtful-source = La consulta lee { $name }, cuya recording rule tiene su propia advertencia.
+dashboard-never-evaluated = La ejecución termina en { $end }, antes de la primera evaluación. El intervalo de evaluación es { $time }.
+dashboard-never-fires = La ejecución termina en { $end }, antes de que pueda dispararse una alerta con un periodo de espera de { $time }.
+dashboard-rule-failed = No se pudo evaluar la consulta. { $reason }
+dashboard-template-failed = No se pudo expandir la plantilla de «{ $name }», así que se muestra tal como está escrita. { $reason }
+dashboard-known-metrics = Los targets simulados exponen estas métricas: { $names }.
+dashboard-and-more = { $names } y { $more } más
+dashboard-more-unknown-metrics = { $count ->
+    [one] Otra regla lee una métrica que no existe en esta simulación: { $names }.
+   *[other] Otras { $count } reglas leen métricas que no existen en esta simulación: { $names }.
+}
+dashboard-more-warnings = { $count ->
+    [one] Otra regla tiene el mismo tipo de problema: { $names }.
+   *[other] Otras { $count } reglas tienen el mismo tipo de problema: { $names }.
+}
+dashboard-warnings = Advertencias sobre las reglas
 dashboard-nan = El resultado es NaN (no es un número), como en 0 / 0.
 dashboard-now = ahora
 dashboard-percent = { $value } %
@@ -55,6 +75,7 @@ dashboard-time = Tiempo
 dashboard-alerts = Alertas
 dashboard-board = Scrapes y alertas
 dashboard-history = Historial de alertas
+dashboard-details = Etiquetas y anotaciones
 dashboard-state = Estado
 dashboard-pending = pendiente
 dashboard-undelivered = disparada, sin llegar a Alertmanager
@@ -80,6 +101,10 @@ dashboard-rule-name = Nombre
 dashboard-rule-expression = Expresión
 dashboard-rule-for = Periodo de espera
 dashboard-rule-variable = Las variables de Grafana, como $__rate_interval, no funcionan en las reglas. Escribe una duración, por ejemplo 1m.
+dashboard-rule-group = { $count ->
+    [one] Grupo { $name }: 1 regla
+   *[other] Grupo { $name }: { $count } reglas
+}
 dashboard-rule-add = Añadir una regla
 dashboard-rule-remove = Quitar esta regla
 dashboard-apply = Aplicar ajustes

@@ -1,8 +1,10 @@
-//! Summarizes all alerts of a rule as one sequence of phases.
+//! Summarizes all alerts with one name as one sequence of phases.
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::present::monitoring::{AlertPeriod, Dashboard};
-use netsplit_lab::scenario::monitoring::AlertRule;
+use netsplit_lab::scenario::monitoring::Monitoring;
 
 /// An alert that reaches Alertmanager within this time is shown as delivered at once (ns).
 const PROMPT_DELIVERY: u64 = 100_000_000;
@@ -53,6 +55,8 @@ pub struct AlertHistory {
     pub has_failed: bool,
     /// The times at which a crash of Prometheus ended its alerts.
     pub lost_at: Vec<u64>,
+    /// The single alerts, oldest first.
+    pub periods: Vec<AlertPeriod>,
 }
 
 impl AlertHistory {
@@ -72,6 +76,14 @@ impl AlertHistory {
         (class, raw_message(id))
     }
 
+    /// Returns the labels and annotations of the latest alert at a time, one per line.
+    pub fn details_at(&self, time: u64) -> String {
+        let is_active = |period: &&AlertPeriod| {
+            period.pending_at <= time && period.ended_at.is_none_or(|end| time <= end)
+        };
+        self.periods.iter().rfind(is_active).map(details).unwrap_or_default()
+    }
+
     /// Returns every change with its time and description, oldest first.
     pub fn events(&self) -> Vec<(u64, &'static str)> {
         let mut events: Vec<_> = self.spans.iter().map(|span| (span.from, span.phase.label())).collect();
@@ -81,20 +93,37 @@ impl AlertHistory {
     }
 }
 
-pub fn histories(source: &Dashboard<'_>, rules: &[AlertRule], now: u64) -> Vec<AlertHistory> {
-    let (periods, notifications) = (source.alerts(), source.notifications());
-    let history = |rule: &AlertRule| {
-        let sent = notifications.iter().filter(|notification| notification.name == rule.alert);
+/// Returns an alert's labels, and then its annotations, one per line.
+pub fn details(alert: &AlertPeriod) -> String {
+    let annotations = alert.annotations.iter().map(|(name, text)| format!("\n{name}: {}", text.trim_end()));
+    annotations.fold(alert.labels.clone(), |all, line| all + &line).trim_start().to_owned()
+}
+
+/// Returns the distinct names of the alerting rules, in the order of the document.
+pub fn names(config: &Monitoring) -> Vec<&str> {
+    let mut seen = BTreeSet::new();
+    let names = config.all_rules().filter(|rule| rule.record.is_empty()).map(|rule| rule.alert.as_str());
+    names.filter(|name| seen.insert(*name)).collect()
+}
+
+pub fn histories(source: &Dashboard<'_>, config: &Monitoring, now: u64) -> Vec<AlertHistory> {
+    let mut periods: BTreeMap<String, Vec<AlertPeriod>> = BTreeMap::new();
+    for period in source.alerts() {
+        periods.entry(period.name.clone()).or_default().push(period);
+    }
+    let notifications = source.notifications();
+    let history = |name: &str| {
+        let sent = notifications.iter().filter(|notification| notification.name == name);
         let notifications: Vec<_> = sent.map(|sent| (sent.at, sent.firing > 0)).collect();
-        let periods = periods.iter().filter(|period| period.name == rule.alert);
+        let periods = periods.remove(name).unwrap_or_default();
         let lost_at =
-            periods.clone().filter(|period| period.was_lost).filter_map(|period| period.ended_at).collect();
-        let spans = flatten(&periods.flat_map(|period| phases(period, now)).collect::<Vec<_>>());
+            periods.iter().filter(|period| period.was_lost).filter_map(|period| period.ended_at).collect();
+        let spans = flatten(&periods.iter().flat_map(|period| phases(period, now)).collect::<Vec<_>>());
         let current = spans.last().filter(|span| span.to > now).map(|span| span.phase);
-        let has_failed = source.rule_errors().any(|(name, _)| name == rule.alert);
-        AlertHistory { name: rule.alert.clone(), spans, notifications, current, has_failed, lost_at }
+        let has_failed = source.rule_errors().any(|(other, _)| other == name);
+        AlertHistory { name: name.to_owned(), spans, notifications, current, has_failed, lost_at, periods }
     };
-    rules.iter().filter(|rule| rule.record.is_empty()).map(history).collect()
+    names(config).into_iter().map(history).collect()
 }
 
 /// Returns the phases of one alert, which overlap.

@@ -1,10 +1,11 @@
 //! The dashboard's dialog: a larger panel, its data as tables, and Prometheus's settings.
 
-use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::scenario::monitoring;
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::present::monitoring::RuleWarning;
+use netsplit_lab::scenario::monitoring::{self, RuleGroup};
 use yew::prelude::*;
 
-use super::alerts::AlertHistory;
+use super::alerts::{AlertHistory, details};
 use super::chart::chart;
 use super::editor::{code_field, error_line, query_editor, query_options};
 use super::legend::MAX_SERIES;
@@ -32,6 +33,7 @@ pub fn body(page: &Page<'_>) -> Option<El> {
         .child(el("p").class("hint").child(raw_message("dashboard-rate-interval")))
         .child(value_table(&page.state.plot))
         .child(alert_table(&page.state.alerts))
+        .child(details_table(&page.state.alerts))
         .child(settings(page, can_edit));
     Some(fragment().child(body).child(can_edit.then(|| footer(page))))
 }
@@ -82,6 +84,37 @@ fn alert_table(alerts: &[AlertHistory]) -> Option<El> {
     rows.sort_by_key(|(time, _)| *time);
     let columns = ["dashboard-rule-name", "dashboard-state"].map(|id| raw_message(id).to_owned());
     (!rows.is_empty()).then(|| table("dashboard-history", columns.to_vec(), rows.into_iter().rev()))
+}
+
+/// Renders each alert with its labels and annotations, latest first.
+fn details_table(alerts: &[AlertHistory]) -> Option<El> {
+    let mut periods: Vec<_> = alerts.iter().flat_map(|history| &history.periods).collect();
+    periods.sort_by_key(|period| period.pending_at);
+    let rows =
+        periods.iter().rev().map(|period| (period.pending_at, vec![period.name.clone(), details(period)]));
+    let columns = ["dashboard-rule-name", "dashboard-details"].map(|id| raw_message(id).to_owned());
+    (!periods.is_empty())
+        .then(|| table("dashboard-alerts", columns.to_vec(), rows).class("alert-details").attr("open", ""))
+}
+
+/// Renders a group from a rule file, collapsed. Its rules cannot be edited.
+fn rule_group(group: &RuleGroup, warnings: &[RuleWarning]) -> El {
+    let rules = group.rules.iter().map(|rule| {
+        let warnings = warnings.iter().filter(|warning| warning.rule == rule.name());
+        fragment()
+            .child(
+                el("p")
+                    .child(el("b").child(rule.name().to_owned()))
+                    .child(" ")
+                    .child(el("code").child(&rule.expr)),
+            )
+            .children(warnings.map(|warning| el("p").class("dashboard-error").child(&warning.reason)))
+    });
+    let title = translate(
+        "dashboard-rule-group",
+        &[("name", group.name.clone()), ("count", group.rules.len().to_string())],
+    );
+    el("details").class("rule-group").child(el("summary").child(title)).children(rules)
 }
 
 fn settings(page: &Page<'_>, can_edit: bool) -> El {
@@ -135,6 +168,7 @@ fn settings(page: &Page<'_>, can_edit: bool) -> El {
         .children(recording_rules)
         .children(rules)
         .child(can_edit.then(|| page.button("btn sm line", "dashboard-rule-add", DashboardMsg::AddRule)))
+        .children(page.state.config.groups.iter().map(|group| rule_group(group, &page.state.rule_warnings)))
 }
 
 fn footer(page: &Page<'_>) -> El {

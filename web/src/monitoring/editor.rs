@@ -50,7 +50,19 @@ pub fn query_editor(page: &Page<'_>) -> El {
     fragment()
         .child(editor)
         .child(error.map(|error| error_line("query-error", error)))
-        .children(state.warnings.iter().map(|text| el("p").class("dashboard-error").child(text)))
+        .child(warnings(&state.warnings))
+}
+
+/// Renders a single warning directly, and several in a collapsed list that leaves room for the chart.
+fn warnings(texts: &[String]) -> El {
+    let lines = texts.iter().map(|text| el("p").class("dashboard-error").child(text));
+    if texts.len() < 2 {
+        return fragment().children(lines);
+    }
+    let title = raw_message("dashboard-warnings");
+    let list =
+        el("div").attr("tabindex", "0").attr("role", "group").attr("aria-label", title).children(lines);
+    el("details").class("dashboard-warnings").child(el("summary").child(title)).child(list)
 }
 
 /// Turns off the typing aids that would corrupt code.

@@ -3,7 +3,7 @@
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::monitoring::Monitoring;
 
-use super::syntax::Selection;
+use super::syntax::filtered_labels;
 
 const TARGETS_UP: &str = "sum(up)";
 
@@ -56,7 +56,7 @@ pub fn adapt_to_tiers(query: &str, scenario: &Scenario) -> String {
 /// Guesses from a query's text which true series it tries to measure. The user can choose another one.
 pub fn matching_truth(query: &str) -> &'static str {
     // The true series cover the whole system.
-    if Selection::of(query).labels.contains(&"instance") {
+    if filtered_labels(query).contains(&"instance") {
         return "none";
     }
     let query: String = query.split_whitespace().collect();
@@ -78,7 +78,7 @@ pub fn matching_truth(query: &str) -> &'static str {
 /// Returns whether a query selects only some of the servers that handle the users' requests. Outside of a design,
 /// every request passes through each job that counts any.
 pub fn selects_subset(query: &str, scenario: &Scenario) -> bool {
-    let labels = Selection::of(query).labels;
+    let labels = filtered_labels(query);
     labels.contains(&"instance") || (labels.contains(&"job") && scenario.is_design())
 }
 

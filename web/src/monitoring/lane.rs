@@ -32,11 +32,8 @@ fn row(history: &AlertHistory, &AlertArea { x, top, height }: &AlertArea<'_>) ->
         fits.then(|| svg_text("", px(left + LABEL_PADDING), px(middle + 3.5)).child(text.to_owned()))
     };
     let group = |class: &'static str, text: &str, time: u64| {
-        el("g").class(class).child(el("title").child(format!(
-            "{}: {text}, {}",
-            history.name,
-            format::time(time)
-        )))
+        let title = format!("{}: {text}, {}\n{}", history.name, format::time(time), history.details_at(time));
+        el("g").class(class).child(el("title").child(title.trim_end().to_owned()))
     };
     // The rule's name goes before its first bar, or else into every bar that has room for it.
     let Some(start) = history.spans.first().map(|span| x(span.from)) else {

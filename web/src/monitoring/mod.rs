@@ -11,7 +11,6 @@ mod chart;
 pub mod dialog;
 mod editor;
 mod examples;
-mod hint;
 pub mod lane;
 mod legend;
 pub mod model;

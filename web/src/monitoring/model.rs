@@ -1,6 +1,6 @@
 //! The state of the dashboard.
 
-use netsplit_lab::present::monitoring::Dashboard;
+use netsplit_lab::present::monitoring::{Dashboard, RuleWarning};
 use netsplit_lab::scenario::monitoring::{Monitoring, Panel};
 
 use super::alerts::{self, AlertHistory};
@@ -26,8 +26,9 @@ pub struct DashboardState {
     pub alert_rows: usize,
     pub(super) metric_names: Vec<String>,
     pub(super) is_server_up: bool,
-    /// Rules that failed to evaluate, and limits that were reached.
+    /// A summary of `rule_warnings`, and the limits that were reached.
     pub(super) warnings: Vec<String>,
+    pub(super) rule_warnings: Vec<RuleWarning>,
     pub(super) form: SettingsForm,
     pub placement: Placement,
     /// Whether the user has folded or unfolded the panel.
@@ -50,8 +51,7 @@ impl DashboardState {
         }
         self.panel = config.panel.clone();
         self.form = SettingsForm::new(&config);
-        self.alert_rows =
-            config.rules.iter().filter(|rule| rule.record.is_empty()).count().min(MAX_ALERT_ROWS);
+        self.alert_rows = alerts::names(&config).len().min(MAX_ALERT_ROWS);
         self.config = config;
         (self.is_new_run, self.is_stale) = (false, true);
     }
@@ -87,9 +87,9 @@ impl DashboardState {
         let truth_sampling = Sampling { from: sampling.from, ..Sampling::new(source.truth_step(), now) };
         self.plot.measure_truth(source, &self.panel.truth, truth_sampling);
         self.metric_names = source.metric_names();
-        self.alerts = alerts::histories(source, &self.config.rules, now);
+        self.alerts = alerts::histories(source, &self.config, now);
         self.is_server_up = source.is_server_up();
-        self.warnings = source.warnings();
+        (self.warnings, self.rule_warnings) = (source.warnings(), source.rule_warnings());
         self.is_stale = false;
     }
 }
@@ -108,10 +108,14 @@ mod tests {
     }
 
     fn after_faults(faults: Vec<Fault>, query: &str, second: u64) -> DashboardState {
+        monitored(&Monitoring::for_run(Duration::from_secs(20)), faults, query, second)
+    }
+
+    fn monitored(config: &Monitoring, faults: Vec<Fault>, query: &str, second: u64) -> DashboardState {
         let mut scenario = Scenario::new("leader_election", "raft");
         scenario.duration = Duration::from_secs(20);
         scenario.faults = faults;
-        scenario.set_monitoring(Some(&Monitoring::for_run(scenario.duration)));
+        scenario.set_monitoring(Some(config));
         let mut experiment = Experiment::open(&scenario).expect("a valid scenario");
         let now = Duration::from_secs(second).nanos();
         while !experiment.advance(now, u64::MAX).done {}
@@ -137,6 +141,32 @@ mod tests {
         state.is_server_up = true;
         state.plot.lines[0].points[0].1 = 1.0;
         assert!(!state.misses_errors(), "the query has found errors");
+    }
+
+    #[test]
+    fn an_empty_result_is_explained() {
+        let hint = |query| after_faults(Vec::new(), query, 3).plot.hint;
+        for (query, cause) in [("sum(upp)", "upp"), ("rate(up[500ms])", "500ms"), ("up{job='api'}", "server")]
+        {
+            assert!(hint(query).is_some_and(|hint| hint.contains(cause)), "{query}");
+        }
+        for query in ["up == 0", "ALERTS", "max_over_time(up{job='$job'}[1s]) > 1"] {
+            assert_eq!(hint(query), None, "{query}");
+        }
+    }
+
+    #[test]
+    fn rules_with_one_name_share_a_history_that_has_their_labels_and_annotations() {
+        let mut config = Monitoring::for_run(Duration::from_secs(20));
+        config.rules[1] = config.rules[0].clone();
+        config.rules[1].labels.insert("severity".to_owned(), "page".to_owned());
+        config.rules[1].annotations.insert("summary".to_owned(), "{{ $labels.instance }} is down".to_owned());
+        let crash =
+            Fault { target: Target::Node("n1".to_owned()), ..Fault::new(Duration::from_secs(5), "crash") };
+        let state = monitored(&config, vec![crash], "up", 15);
+        assert_eq!((state.alerts.len(), state.alert_rows), (1, 1));
+        let details = state.alerts[0].details_at(state.plot.query_sampling.to);
+        assert!(details.ends_with("severity=\"page\"}\nsummary: n1 is down"), "{details}");
     }
 
     #[test]

@@ -1,9 +1,8 @@
 //! The data in the chart: the query's result and the true series.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::present::monitoring::{Dashboard, Line, QueryError};
+use netsplit_lab::present::monitoring::{Dashboard, Line, explain_query_error};
 
-use super::hint::no_data_hint;
 use crate::util::format;
 
 /// The most points per series. With a small step, the chart shows only the end of a long run.
@@ -90,7 +89,7 @@ impl Plot {
         (self.lines, self.error) = match source.query_range(query, sampling.from, sampling.to, sampling.step)
         {
             Ok(lines) => (lines, None),
-            Err(error) => (Vec::new(), Some(explain(&error))),
+            Err(error) => (Vec::new(), Some(explain_query_error(query, &error))),
         };
         // NaN leaves a gap.
         let has_result = !self.lines.is_empty();
@@ -102,7 +101,7 @@ impl Plot {
             (false, _) => None,
             // A ratio or a quantile is NaN until the first requests have been scraped, which is no mistake.
             (true, true) => (sampling.to >= self.rate_interval).then(|| translate("dashboard-nan", &[])),
-            (true, false) => no_data_hint(query, &source.metric_names(), source.config().scrape_interval),
+            (true, false) => source.query_warning(query, sampling.step, sampling.to - sampling.from),
         };
     }
 
@@ -146,17 +145,6 @@ impl Plot {
             [] => line.name.clone(),
             _ => distinct.join(" ").replace('"', ""),
         }
-    }
-}
-
-fn explain(error: &QueryError) -> String {
-    let args = [("subject", error.subject.clone()), ("expected", error.expected.clone())];
-    let reason = translate(error.message_id(), &args);
-    match error.position {
-        Some(index) => {
-            translate("dashboard-error-at", &[("position", (index + 1).to_string()), ("reason", reason)])
-        }
-        None => reason,
     }
 }
 

@@ -29,6 +29,8 @@ pub struct SettingsForm {
     pub intervals: [String; INTERVALS.len()],
     pub buckets: String,
     pub rules: Vec<[String; RULE_COLUMNS.len()]>,
+    /// The rule that each row started as. It keeps the fields that have no column, such as labels.
+    originals: Vec<AlertRule>,
     /// These cannot be edited. They come first, so that alerts can use their results.
     pub recording_rules: Vec<AlertRule>,
     pub error: Option<FormError>,
@@ -47,11 +49,14 @@ impl SettingsForm {
     pub fn new(config: &Monitoring) -> Self {
         let columns =
             |rule: &AlertRule| [rule.alert.clone(), rule.expr.clone(), rule.pending_for.to_string()];
+        let (originals, recording_rules): (Vec<_>, _) =
+            config.rules.iter().cloned().partition(|rule| rule.record.is_empty());
         Self {
             intervals: intervals(&mut config.clone()).map(|interval| interval.to_string()),
             buckets: config.buckets.iter().map(Duration::to_string).collect::<Vec<_>>().join(", "),
-            rules: config.rules.iter().filter(|rule| rule.record.is_empty()).map(columns).collect(),
-            recording_rules: config.rules.iter().filter(|rule| !rule.record.is_empty()).cloned().collect(),
+            rules: originals.iter().map(columns).collect(),
+            originals,
+            recording_rules,
             error: None,
         }
     }
@@ -69,11 +74,13 @@ impl SettingsForm {
         let mut names = (1..).map(|number| format!("Alert{number}"));
         let name = names.find(|name| self.rules.iter().all(|[other, ..]| other != name)).unwrap_or_default();
         self.rules.push([name, "up == 0".to_owned(), Duration::ZERO.to_string()]);
+        self.originals.push(AlertRule::default());
     }
 
     pub fn remove_rule(&mut self, row: usize) {
         if row < self.rules.len() {
             self.rules.remove(row);
+            self.originals.remove(row);
             self.error = None;
         }
     }
@@ -94,7 +101,10 @@ impl SettingsForm {
                 "" => Duration::ZERO,
                 text => parse_duration(text, Setting::Rule { row, column: 2 })?,
             };
-            config.rules.push(AlertRule::new(name.trim(), expression, pending_for));
+            let mut rule = self.originals[row].clone();
+            (rule.alert, rule.expr, rule.pending_for) =
+                (name.trim().to_owned(), expression.clone(), pending_for);
+            config.rules.push(rule);
         }
         Ok(config)
     }
@@ -145,7 +155,8 @@ mod tests {
 
     #[test]
     fn the_form_reads_back_its_settings_and_names_an_invalid_field() {
-        let config = Monitoring::for_run(Duration::from_secs(30));
+        let mut config = Monitoring::for_run(Duration::from_secs(30));
+        config.rules[1].labels.insert("severity".to_owned(), "page".to_owned());
         let mut form = SettingsForm::new(&config);
         assert_eq!(form.parse(config.clone()).expect("valid settings"), config);
         let field = Setting::Rule { row: 0, column: 2 };

@@ -1,11 +1,5 @@
 //! Scans the text of a query. Unlike the parser, this accepts unfinished text.
 
-use netsplit_lab::scenario::Duration;
-
-/// The words that are followed by a list of labels.
-const LABEL_LISTS: [&str; 6] = ["by", "without", "on", "ignoring", "group_left", "group_right"];
-const KEYWORDS: [&str; 8] = ["and", "or", "unless", "atan2", "bool", "offset", "inf", "nan"];
-
 /// Splits a query into pieces with their CSS classes.
 pub fn tokens(query: &str) -> Vec<(&'static str, &str)> {
     let is_word = |c: char| c.is_alphanumeric() || matches!(c, '_' | '$' | ':');
@@ -31,39 +25,20 @@ pub fn tokens(query: &str) -> Vec<(&'static str, &str)> {
     tokens
 }
 
-/// The metrics, labels and ranges that a query selects.
-#[derive(Debug, Default, PartialEq)]
-pub struct Selection<'a> {
-    pub metrics: Vec<&'a str>,
-    /// The labels that it filters by.
-    pub labels: Vec<&'a str>,
-    /// The lengths of its ranges, except for those that are variables.
-    pub ranges: Vec<Duration>,
-}
-
-impl<'a> Selection<'a> {
-    pub fn of(query: &'a str) -> Self {
-        let mut selection = Self::default();
-        // The bracket that ends the current list of matchers, labels or durations.
-        let (mut closer, mut previous) = ("", "");
-        for (class, token) in tokens(query).into_iter().filter(|(_, token)| !token.trim().is_empty()) {
-            let is_keyword = LABEL_LISTS.iter().chain(&KEYWORDS).any(|word| word.eq_ignore_ascii_case(token));
-            let is_name = token.starts_with(|c: char| c.is_alphabetic() || c == '_');
-            match (closer, token) {
-                _ if token == closer => closer = "",
-                ("", "#") => break,
-                ("", "{") => closer = "}",
-                ("", "[") => closer = "]",
-                ("", "(") if LABEL_LISTS.contains(&previous) => closer = ")",
-                ("", _) if is_name && !is_keyword && class.is_empty() => selection.metrics.push(token),
-                ("}", _) if is_name => selection.labels.push(token),
-                ("]", _) => selection.ranges.extend(token.parse::<Duration>().ok()),
-                _ => {}
+/// Returns the labels that a query filters by.
+pub fn filtered_labels(query: &str) -> Vec<&str> {
+    let (mut labels, mut is_in_braces) = (Vec::new(), false);
+    for (_, token) in tokens(query) {
+        match token {
+            "#" if !is_in_braces => break,
+            "{" | "}" => is_in_braces = token == "{",
+            _ if is_in_braces && token.starts_with(|c: char| c.is_alphabetic() || c == '_') => {
+                labels.push(token)
             }
-            previous = token;
+            _ => {}
         }
-        selection
     }
+    labels
 }
 
 #[cfg(test)]
@@ -77,13 +52,8 @@ mod tests {
     }
 
     #[test]
-    fn labels_functions_and_keywords_are_not_metrics() {
-        let query =
-            "sum by (le) (rate(a:b{job=\"x\"}[5s] offset 1m)) / on (job) group_left c[$__range] or up # note";
-        let ranges = vec![Duration::from_secs(5)];
-        assert_eq!(
-            Selection::of(query),
-            Selection { metrics: vec!["a:b", "c", "up"], labels: vec!["job"], ranges }
-        );
+    fn only_the_labels_in_a_selector_filter() {
+        let query = "sum by (le) (rate(a:b{job=\"x\"}[5s])) / on (code) c[$__range] # up{instance=\"n1\"}";
+        assert_eq!(filtered_labels(query), ["job"]);
     }
 }

@@ -113,8 +113,9 @@ fn current_values(state: &DashboardState) -> El {
 }
 
 fn most_urgent_alert(alerts: &[AlertHistory]) -> Option<El> {
-    let active = alerts.iter().filter_map(|history| Some((history.current?, &history.name)));
-    let (phase, name) = active.max_by_key(|(phase, _)| *phase as u8)?;
-    let text = format!("{name}: {}", phase.label());
-    Some(el("span").class(format!("alert-badge {}", phase.class())).attr("title", &text).child(text))
+    let active = alerts.iter().filter_map(|history| Some((history.current?, history)));
+    let (phase, history) = active.max_by_key(|(phase, _)| *phase as u8)?;
+    let text = format!("{}: {}", history.name, phase.label());
+    let title = format!("{text}\n{}", history.details_at(u64::MAX)).trim_end().to_owned();
+    Some(el("span").class(format!("alert-badge {}", phase.class())).attr("title", title).child(text))
 }

@@ -10,8 +10,8 @@ use crate::check::design::part_warnings;
 use crate::i18n::text;
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
-use crate::run::kubernetes;
 use crate::run::setup::system_setup;
+use crate::run::{kubernetes, monitoring};
 
 /// Warnings about an experiment's scenario. Returned by [`Experiment::diagnostics`].
 #[derive(Clone, Copy)]
@@ -29,7 +29,7 @@ impl Experiment {
 
 impl Diagnostics<'_> {
     /// The warnings that need no simulation: conflicting settings, entries scheduled after the end of the
-    /// run, actions without effect, and faults on the leader of a system that has none.
+    /// run, actions without effect, queries that cannot work, and faults on the leader of a system that has none.
     #[must_use]
     pub fn document_warnings(&self) -> Vec<String> {
         let mut warnings = self.setting_warnings();
@@ -39,6 +39,9 @@ impl Diagnostics<'_> {
         }
         if self.experiment.scenario.has_manifest() {
             warnings.extend(on_demand!(kubernetes::manifest_warnings(&self.experiment.scenario)));
+        }
+        if self.experiment.scenario.has_monitoring() {
+            warnings.extend(on_demand!(monitoring::query_warnings(self.experiment)));
         }
         if self.experiment.instance().algorithm().leader == Leader::None && self.experiment.design.is_none() {
             warnings.extend(leader_fault_warnings(&self.experiment.scenario));

@@ -34,9 +34,9 @@ impl Evaluator<'_> {
             Function::OverTime(statistic) => {
                 self.summarize(&args[0], time, &mut |window| Some(statistic(window.values)))
             }
-            Function::OverWindow(mut function) | Function::OverCounter(mut function) => {
-                self.summarize(&args[0], time, &mut function)
-            }
+            Function::OverWindow(mut function)
+            | Function::OverChange(mut function)
+            | Function::OverCounter(mut function) => self.summarize(&args[0], time, &mut function),
             Function::QuantileOverTime => {
                 self.summarize(&args[1], time, &mut |window| Some(math::quantile(scalars[0], window.values)))
             }
@@ -58,6 +58,7 @@ impl Evaluator<'_> {
                 self.absent(&args[0], &found)
             }
             Function::HistogramQuantile => Ok(histogram_quantile(scalars[0], self.vector(&args[1], time)?)),
+            Function::NativeHistogram => self.vector(&args[0], time).map(|_| Vec::new()),
             Function::LabelJoin | Function::LabelReplace => self.relabel(args, time),
             Function::Sort { descending } => {
                 let mut vector = self.vector(&args[0], time)?;

@@ -43,7 +43,10 @@ impl<'a> Evaluator<'a> {
         if let Some(series) = self.selections.get(&position) {
             return Ok(Rc::clone(series));
         }
-        let mut series: Vec<_> = self.store.series().collect();
+        let mut series: Vec<_> = match Matcher::exact_metric(matchers) {
+            Some(metric) => self.store.series_of(metric).collect(),
+            None => self.store.series().collect(),
+        };
         for matcher in matchers {
             self.charge(series.len())?;
             if matcher.regex.is_none() {
@@ -151,6 +154,12 @@ impl<'a> Evaluator<'a> {
         step: i64,
     ) -> Result<BTreeMap<Labels, Points>> {
         let mut series: BTreeMap<Labels, Points> = BTreeMap::new();
+        // Rules often look back for weeks, and a run lasts for minutes.
+        let start = match self.store.first_time() {
+            _ if !inner.needs_samples() => start,
+            Some(first) => start.max(first.saturating_sub(1)),
+            None => end,
+        };
         for time in (start.div_euclid(step) + 1..=end.div_euclid(step)).map(|index| index * step) {
             let vector = match self.subquery_steps.get(&(inner.position, time)) {
                 Some(vector) => Rc::clone(vector),

@@ -1,6 +1,7 @@
 //! A recursive-descent parser that also checks types.
 
 mod binary;
+mod regex;
 mod selector;
 mod tokens;
 
@@ -8,12 +9,20 @@ use crate::ast::{Expr, Grouping, MAX_DEPTH, Node};
 use crate::error::{Error, ErrorKind, Result};
 use crate::functions::{self, Aggregator, Function, Signature};
 
-const MAX_QUERY_CHARS: usize = 4096;
+pub(crate) use regex::unanchored_regex;
+pub(crate) use tokens::parse_duration;
 
-pub(crate) fn query(text: &str) -> Result<Expr> {
+const MAX_QUERY_CHARS: usize = 16 * 1024;
+
+pub(crate) fn check_length(text: &str) -> Result<()> {
     if text.chars().nth(MAX_QUERY_CHARS).is_some() {
         return Err(Error::new(ErrorKind::TooLong).expecting(MAX_QUERY_CHARS));
     }
+    Ok(())
+}
+
+pub(crate) fn query(text: &str) -> Result<Expr> {
+    check_length(text)?;
     let mut parser = Parser::new(text);
     let expr = parser.expression(0)?;
     if parser.rest.is_empty() { Ok(expr) } else { Err(parser.unexpected()) }
@@ -118,7 +127,7 @@ impl<'a> Parser<'a> {
             (Function::LabelReplace, [_, target, _, _, pattern]) => {
                 require_label_name(target)?;
                 pattern.node =
-                    Node::Regex(Box::new(selector::compile_regex(pattern.text(), pattern.position)?));
+                    Node::Regex(Box::new(regex::anchored_regex(pattern.text(), pattern.position)?));
             }
             (Function::LabelJoin, [_, target, _, sources @ ..]) => {
                 require_label_name(target)?;

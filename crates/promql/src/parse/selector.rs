@@ -1,29 +1,14 @@
 //! Parses selectors, ranges, subqueries, `offset` and `@`.
 
-use regex_lite::{Regex, RegexBuilder};
-
 use super::Parser;
+use super::regex::anchored_regex;
 use crate::ast::{Anchor, Expr, Matcher, Node, TimeShift};
 use crate::error::{Error, ErrorKind, Result};
 use crate::query::MAX_TIME;
 use crate::{Labels, METRIC_NAME, ValueType};
 
-/// The limit on the size of a compiled regular expression.
-const MAX_REGEX_BYTES: usize = 32 * 1024;
 /// The longest duration that Prometheus accepts, which counts nanoseconds in 64 bits.
 const MAX_DURATION: i64 = i64::MAX / 1_000_000;
-
-/// Compiles a pattern that has to match a whole value.
-pub(super) fn compile_regex(pattern: &str, position: usize) -> Result<Regex> {
-    let compile = |pattern: &str| RegexBuilder::new(pattern).size_limit(MAX_REGEX_BYTES).build();
-    // The anchors' parentheses would balance an invalid pattern such as `a)(b`.
-    compile(pattern).and_then(|_| compile(&format!("^(?s:{pattern})$"))).map_err(|_| {
-        match ["\\p", "\\P", "\\Q"].into_iter().find(|escape| pattern.contains(escape)) {
-            Some(escape) => Error::new(ErrorKind::Unsupported).about(escape).at(position),
-            None => Error::new(ErrorKind::InvalidRegex).about(pattern).at(position),
-        }
-    })
-}
 
 impl Parser<'_> {
     /// Parses the rest of a selector after its metric name, which may be empty.
@@ -64,7 +49,7 @@ impl Parser<'_> {
         };
         let position = self.position;
         let value = self.string()?;
-        let regex = operator.ends_with('~').then(|| compile_regex(&value, position)).transpose()?;
+        let regex = operator.ends_with('~').then(|| anchored_regex(&value, position)).transpose()?;
         Ok(Matcher { name, value, regex, is_negated: operator.starts_with('!') })
     }
 

@@ -154,7 +154,7 @@ fn parse_number(token: &str) -> Option<f64> {
         .filter(|value| value.is_finite())
 }
 
-fn parse_duration(mut token: &str) -> Option<i64> {
+pub(crate) fn parse_duration(mut token: &str) -> Option<i64> {
     let (mut total, mut units) = (0_i64, UNITS.iter());
     while !token.is_empty() {
         let digits = prefix(token, |c| c.is_ascii_digit());

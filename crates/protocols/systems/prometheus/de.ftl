@@ -52,7 +52,6 @@ prometheus-alert-firing = löst { $alert } aus und meldet das dem Alertmanager
 prometheus-alert-resolved = hebt { $alert } auf, weil die Abfrage die Zeitreihe nicht mehr liefert
 prometheus-paged = alarmiert die Rufbereitschaft wegen { $alert }
 prometheus-all-clear = gibt Entwarnung für { $alert }
-prometheus-rule-failed = Die Regel { $rule } ließ sich nicht auswerten: { $reason }
 prometheus-limit = Es fehlen Daten, weil der simulierte Prometheus höchstens { $targets } Targets und { $samples } Samples fasst.
 invariant-prometheus-resets = Behandlung von Zähler-Resets
 invariant-prometheus-staleness = Behandlung veralteter Zeitreihen

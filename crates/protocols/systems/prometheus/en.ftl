@@ -49,7 +49,6 @@ prometheus-alert-firing = fires { $alert } and sends it to Alertmanager
 prometheus-alert-resolved = resolves { $alert }, because its query no longer returns the series
 prometheus-paged = pages the on-call engineer about { $alert }
 prometheus-all-clear = reports that { $alert } is resolved
-prometheus-rule-failed = The rule { $rule } could not be evaluated: { $reason }
 prometheus-limit = Some data is missing, because the simulated Prometheus holds at most { $targets } targets and { $samples } samples.
 invariant-prometheus-resets = counter reset handling
 invariant-prometheus-staleness = staleness handling

@@ -52,7 +52,6 @@ prometheus-alert-firing = dispara { $alert } y la envía a Alertmanager
 prometheus-alert-resolved = resuelve { $alert }, porque su consulta ya no devuelve la serie
 prometheus-paged = avisa de { $alert } a la persona de guardia
 prometheus-all-clear = comunica que { $alert } está resuelta
-prometheus-rule-failed = No se pudo evaluar la regla { $rule }: { $reason }
 prometheus-limit = Faltan datos, porque el Prometheus simulado admite como máximo { $targets } targets y { $samples } muestras.
 invariant-prometheus-resets = gestión de reinicios de contador
 invariant-prometheus-staleness = gestión de series obsoletas

@@ -418,13 +418,29 @@ fn moment() -> Value {
 
 fn monitoring() -> Value {
     let text = |max: usize| json!({"type": "string", "maxLength": max});
-    let (name, query) = (text(limits::NAME_CHARS), text(limits::TEXT_CHARS));
     let duration = json!({"$ref": "#/$defs/duration"});
-    let rule = object(json!({"alert": name, "record": name, "expr": query, "for": duration}), &["expr"]);
-    let panel = json!({"query": query, "step": duration, "truth": {"enum": crate::monitoring::TRUTHS}});
+    // Rules come from YAML files, and have Prometheus's durations.
+    let scalar = json!({"type": ["string", "number", "boolean", "null"], "maxLength": limits::RULE_CHARS});
+    let scalars = json!({"type": ["object", "null"], "additionalProperties": scalar});
+    let period = json!({"type": ["string", "integer", "null"]});
+    let rule = json!({
+        "alert": scalar, "record": scalar, "expr": scalar, "for": period, "keep_firing_for": period,
+        "labels": scalars, "annotations": scalars,
+    });
+    let rules = list(object(rule, &["expr"]), limits::RULES);
+    let group = json!({
+        "name": scalar, "interval": period, "limit": {"type": ["integer", "null"], "minimum": 0},
+        "query_offset": period, "labels": scalars, "rules": {"anyOf": [rules, {"type": "null"}]},
+        "partial_response_strategy": scalar,
+    });
+    let panel = json!({
+        "query": text(limits::TEXT_CHARS), "step": duration, "truth": {"enum": crate::monitoring::TRUTHS},
+        "variables": scalars,
+    });
     let fields = json!({
         "scrape_interval": duration, "scrape_timeout": duration, "evaluation_interval": duration,
-        "buckets": list(duration.clone(), limits::BUCKETS), "rules": list(rule, limits::RULES),
+        "buckets": list(duration.clone(), limits::BUCKETS), "rules": rules,
+        "groups": list(object(group, &["name"]), limits::RULES),
         "group_wait": duration, "group_interval": duration, "panel": object(panel, &[]),
     });
     object(fields, &[])

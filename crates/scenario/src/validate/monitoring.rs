@@ -1,10 +1,11 @@
 //! Validates the `monitoring` field. The PromQL in its rules is parsed only when a run opens.
 
+use super::ProblemMessage;
 use super::format::field_path;
 use super::validator::Validator;
-use crate::monitoring::{AlertRule, FIELD, Monitoring, Panel, TRUTHS};
+use crate::monitoring::{AlertRule, FIELD, Monitoring, Panel, RuleGroup, TRUTHS, rule_duration, scalar_text};
 use crate::record::field_names;
-use crate::{Duration, limits};
+use crate::{Duration, duration, limits};
 use serde_json::Value;
 
 /// Prometheus's timestamps are in milliseconds.
@@ -42,9 +43,14 @@ impl Validator<'_> {
                 previous = bound;
             }
         }
-        if let Some((rules, path)) = lookup("rules") {
-            for (index, rule) in self.check_list(&path, rules, 0, limits::RULES).iter().enumerate() {
-                self.check_rule(&format!("{path}[{index}]"), rule);
+        let mut rule_count = lookup("rules").map_or(0, |(rules, path)| self.check_rules(&path, rules));
+        if let Some((groups, path)) = lookup("groups").filter(|(groups, _)| !groups.is_null()) {
+            for (index, group) in self.check_list(&path, groups, 0, limits::RULES).iter().enumerate() {
+                rule_count += self.check_rule_group(&format!("{path}[{index}]"), group, min_interval);
+            }
+            if rule_count > limits::RULES {
+                let message = ProblemMessage::new("problem-rule-count", &[("size", &rule_count.to_string())]);
+                self.report("out_of_range", &path, message, &format!("at most {} rules", limits::RULES));
             }
         }
         if let Some((panel, path)) = lookup("panel") {
@@ -52,26 +58,84 @@ impl Validator<'_> {
         }
     }
 
-    fn check_rule(&mut self, path: &str, value: &Value) {
-        let Some(map) = self.check_object(path, value, &field_names::<AlertRule>()) else { return };
-        let records = map.contains_key("record");
-        if records == map.contains_key("alert") || (records && map.contains_key("for")) {
-            self.report(
-                "conflict",
-                path,
-                "problem-rule-kind",
-                "\"alert\" with an optional \"for\", or \"record\"",
-            );
-        }
-        self.require(path, map, "expr", "a PromQL expression");
-        for (name, value) in map {
+    /// Returns the number of the group's rules.
+    fn check_rule_group(&mut self, path: &str, value: &Value, min_interval: Duration) -> usize {
+        let Some(map) = self.check_object(path, value, &field_names::<RuleGroup>()) else { return 0 };
+        self.require(path, map, "name", "a name");
+        let mut rule_count = 0;
+        for (name, value) in map.iter().filter(|(_, value)| !value.is_null()) {
             let path = field_path(path, name);
             match name.as_str() {
-                "alert" | "record" => drop(self.check_name(&path, value)),
-                "expr" => drop(self.check_string(&path, value, limits::TEXT_CHARS)),
-                "for" => drop(self.check_time(&path, value)),
+                "name" => self.check_rule_text(&path, value),
+                "interval" => self.check_rule_duration(&path, value, min_interval),
+                "query_offset" => self.check_rule_duration(&path, value, Duration::ZERO),
+                "limit" => drop(self.check_integer(&path, value, 0, i64::MAX)),
+                "labels" => self.check_rule_texts(&path, value),
+                "rules" => rule_count = self.check_rules(&path, value),
                 _ => {}
             }
+        }
+        rule_count
+    }
+
+    /// Returns the number of rules.
+    fn check_rules(&mut self, path: &str, value: &Value) -> usize {
+        let rules = self.check_list(path, value, 0, limits::RULES);
+        for (index, rule) in rules.iter().enumerate() {
+            self.check_rule(&format!("{path}[{index}]"), rule);
+        }
+        rules.len()
+    }
+
+    fn check_rule(&mut self, path: &str, value: &Value) {
+        let Some(map) = self.check_object(path, value, &field_names::<AlertRule>()) else { return };
+        let is_named = |name: &str| map.get(name).is_some_and(|value| !value.is_null() && value != "");
+        let records = is_named("record");
+        if records == is_named("alert") {
+            self.report("conflict", path, "problem-rule-kind", "a name in either \"alert\" or \"record\"");
+        }
+        self.require(path, map, "expr", "a PromQL expression");
+        for (name, value) in map.iter().filter(|(_, value)| !value.is_null()) {
+            let path = field_path(path, name);
+            let is_empty = rule_duration(value) == Some(Duration::ZERO)
+                || value.as_object().is_some_and(|map| map.is_empty());
+            match name.as_str() {
+                "for" | "keep_firing_for" | "annotations" if records && !is_empty => {
+                    self.report("conflict", &path, "problem-alert-field", "");
+                }
+                "alert" | "record" | "expr" => self.check_rule_text(&path, value),
+                "for" | "keep_firing_for" => self.check_rule_duration(&path, value, Duration::ZERO),
+                "labels" | "annotations" => self.check_rule_texts(&path, value),
+                _ => {}
+            }
+        }
+    }
+
+    /// Checks a duration of a rule file, where zero stands for the default.
+    fn check_rule_duration(&mut self, path: &str, value: &Value, min: Duration) {
+        match rule_duration(value) {
+            None => self.report_wrong_type(path, value, duration::ACCEPTED),
+            Some(parsed) if Duration::ZERO < parsed && parsed < min => {
+                self.report_out_of_range(path, &parsed.to_string(), &format!("at least {min}"));
+            }
+            Some(_) => {}
+        }
+    }
+
+    /// Checks that the value is text, or a number or Boolean that stands for it.
+    fn check_rule_text(&mut self, path: &str, value: &Value) {
+        if value.is_string() || scalar_text(value).is_none() {
+            self.check_string(path, value, limits::RULE_CHARS);
+        }
+    }
+
+    fn check_rule_texts(&mut self, path: &str, value: &Value) {
+        for (name, value) in self.check_map(path, value).into_iter().flatten() {
+            let path = field_path(path, name);
+            if ["", "__name__"].contains(&name.as_str()) {
+                self.report("conflict", &path, "problem-label-name", "");
+            }
+            self.check_rule_text(&path, value);
         }
     }
 
@@ -82,6 +146,7 @@ impl Validator<'_> {
                 "query" => drop(self.check_string(&path, value, limits::TEXT_CHARS)),
                 "step" => drop(self.check_duration(&path, value, RESOLUTION, limits::DURATION)),
                 "truth" => drop(self.check_one_of(&path, value, "problem-a-true-series", &TRUTHS)),
+                "variables" => self.check_rule_texts(&path, value),
                 _ => {}
             }
         }

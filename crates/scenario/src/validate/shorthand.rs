@@ -19,8 +19,21 @@ use serde_json::{Map, Value};
 pub(super) const PRESET: &str = "preset";
 
 /// Fields that hold names or user data. Their values are left alone even if they look like durations.
-const VERBATIM_FIELDS: [&str; 11] =
-    ["code", "recording", "title", "seed", "key", "value", "becomes", "name", "zone", "from", "to"];
+const VERBATIM_FIELDS: [&str; 13] = [
+    "code",
+    "recording",
+    "title",
+    "seed",
+    "key",
+    "value",
+    "becomes",
+    "name",
+    "zone",
+    "from",
+    "to",
+    "labels",
+    "annotations",
+];
 
 /// The parameter that may be a list with one value per node.
 const PER_NODE_PARAM: &str = "hash_rate";

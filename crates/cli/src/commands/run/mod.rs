@@ -61,6 +61,11 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
     }
     let mut experiment = Experiment::open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
     warnings.extend(experiment.diagnostics().all_warnings());
+    if !args.json && !args.expand && args.trace.is_none() {
+        // The report has these warnings below the alerts that they explain.
+        let monitoring = experiment.monitoring().map(|dashboard| dashboard.report());
+        warnings.retain(|warning| monitoring.iter().all(|report| !report.warnings.contains(warning)));
+    }
     output::print_warnings(&warnings);
     if args.expand {
         return output::print_line(&experiment.expanded_scenario().to_json_pretty());
@@ -214,13 +219,22 @@ fn write_alerts(report: &MonitoringReport, out: &mut String) {
             out,
             "    {} {}: {}",
             format_time(event.at_ns),
-            event.alert,
+            one_line(&event.alert),
             event.event.replace('_', " ")
         );
+        for (name, text) in &event.annotations {
+            let _ = writeln!(out, "      {}", one_line(&format!("{name}: {text}")));
+        }
     }
     for warning in &report.warnings {
-        let _ = writeln!(out, "    warning: {warning}");
+        let _ = writeln!(out, "    warning: {}", one_line(warning));
     }
+}
+
+/// Replaces the line breaks and other control characters in a user's text with spaces.
+fn one_line(text: &str) -> String {
+    let words = text.split(|c: char| c.is_whitespace() || c.is_control()).filter(|word| !word.is_empty());
+    words.collect::<Vec<_>>().join(" ")
 }
 
 /// Says why a run stopped. `ended` is the report's field of that name.

@@ -16,6 +16,7 @@ pub(crate) use report::report;
 pub use report::{AlertEvent, MonitoringReport};
 
 use crate::run::experiment::Experiment;
+pub use crate::run::monitoring::{RuleWarning, explain_query_error};
 
 /// The state of Prometheus at the cursor, and the true series to compare it with. [`Monitor`] has the queries.
 pub struct Dashboard<'a> {

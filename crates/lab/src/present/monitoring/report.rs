@@ -1,12 +1,14 @@
 //! The part of a run's report that covers monitoring.
 
+use std::collections::BTreeMap;
+
 use netsplit_sim::small;
 use serde::Serialize;
 
 use super::Dashboard;
-use crate::i18n::text::{problem_sentence, translate};
+use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
-use crate::run::monitoring::error_message;
+use crate::run::monitoring::{Inspector, RuleWarning};
 
 /// A summary of Prometheus and Alertmanager activity up to the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -18,8 +20,10 @@ pub struct MonitoringReport {
     pub failed_scrapes: usize,
     /// The changes of alerts and the notifications, oldest first.
     pub alerts: Vec<AlertEvent>,
-    /// See [`Dashboard::warnings`].
+    /// [`Dashboard::warnings`], and any warning about the panel's query.
     pub warnings: Vec<String>,
+    /// See [`Dashboard::rule_warnings`].
+    pub rule_warnings: Vec<RuleWarning>,
 }
 
 /// A change in the state of an alert, or a notification.
@@ -32,47 +36,95 @@ pub struct AlertEvent {
     pub alert: String,
     /// `pending`, `firing`, `inactive`, `page_sent` or `resolution_sent`.
     pub event: &'static str,
+    /// The alert's name alone.
+    pub name: String,
+    /// The alert's labels. Empty for a notification.
+    pub labels: BTreeMap<String, String>,
+    /// The alert's annotations, if this is the event at which it fired, or became pending and never fired.
+    pub annotations: BTreeMap<String, String>,
 }
 
 impl Dashboard<'_> {
-    /// Returns a sentence for each rule that has failed to evaluate, and one if a limit has caused data to be dropped.
+    /// Summarizes the run up to the cursor.
+    #[must_use]
+    pub fn report(&self) -> MonitoringReport {
+        summarize(self)
+    }
+
+    /// Returns every reason why a rule may not work as intended, such as a failure or a metric that does not exist.
+    #[must_use]
+    pub fn rule_warnings(&self) -> Vec<RuleWarning> {
+        Inspector::new(self, true).rule_warnings(self.experiment.scenario.duration.0)
+    }
+
+    /// Returns the likely mistake in a panel's query, such as a label that its metric does not have.
+    #[must_use]
+    pub fn query_warning(&self, query: &str, step: u64, range: u64) -> Option<String> {
+        Inspector::new(self, true).check_panel_query(query, step, range)
+    }
+
+    /// Returns a short summary of [`Self::rule_warnings`], and a sentence if a limit has caused data to be dropped.
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
-        let failed = self.rule_errors().map(|(rule, error)| {
-            let args = [("rule", rule.to_owned()), ("reason", problem_sentence(&error_message(error)))];
-            translate("prometheus-rule-failed", &args)
-        });
+        let mut warnings = Inspector::new(self, true).summarize(&self.rule_warnings());
         let limit = self.reached_limits().map(|(targets, samples)| {
             translate(
                 "prometheus-limit",
                 &[("targets", targets.to_string()), ("samples", samples.to_string())],
             )
         });
-        failed.chain(limit).collect()
+        warnings.extend(limit);
+        warnings
     }
 }
 
 pub(crate) fn report(experiment: &Experiment) -> Option<MonitoringReport> {
-    let dashboard = experiment.monitoring()?;
+    experiment.monitoring().map(|dashboard| dashboard.report())
+}
+
+fn summarize(dashboard: &Dashboard<'_>) -> MonitoringReport {
     let mut alerts = Vec::new();
     for period in dashboard.alerts() {
         let pending_at = Some(period.pending_at).filter(|at| Some(*at) != period.firing_at);
+        let annotated_event = if period.firing_at.is_some() { "firing" } else { "pending" };
         for (at, event) in
             [(pending_at, "pending"), (period.firing_at, "firing"), (period.ended_at, "inactive")]
         {
-            alerts.extend(at.map(|at_ns| AlertEvent {
-                at_ns,
-                alert: format!("{}{}", period.name, period.labels),
-                event,
-            }));
+            alerts.extend(
+                at.map(|at_ns| AlertEvent {
+                    at_ns,
+                    alert: format!("{}{}", period.name, period.labels),
+                    event,
+                    name: period.name.clone(),
+                    labels: period
+                        .label_set
+                        .iter()
+                        .map(|(name, value)| (name.to_owned(), value.to_owned()))
+                        .collect(),
+                    annotations: if event == annotated_event {
+                        (*period.annotations).clone()
+                    } else {
+                        BTreeMap::new()
+                    },
+                }),
+            );
         }
     }
     for notification in dashboard.notifications() {
         let event = if notification.firing > 0 { "page_sent" } else { "resolution_sent" };
-        alerts.push(AlertEvent { at_ns: notification.at, alert: notification.name, event });
+        alerts.push(AlertEvent {
+            at_ns: notification.at,
+            alert: notification.name.clone(),
+            event,
+            name: notification.name,
+            labels: BTreeMap::new(),
+            annotations: BTreeMap::new(),
+        });
     }
     small::sort_by_key(&mut alerts, |event| event.at_ns);
     let scrapes = dashboard.scrapes(0, u64::MAX);
     let failed_scrapes = scrapes.iter().filter(|scrape| !scrape.up).count();
-    Some(MonitoringReport { scrapes: scrapes.len(), failed_scrapes, alerts, warnings: dashboard.warnings() })
+    let (mut warnings, rule_warnings) = (dashboard.warnings(), dashboard.rule_warnings());
+    warnings.extend(Inspector::new(dashboard, true).panel_warning(dashboard.experiment.scenario.duration.0));
+    MonitoringReport { scrapes: scrapes.len(), failed_scrapes, alerts, warnings, rule_warnings }
 }

@@ -15,6 +15,16 @@ const SHUTDOWN_TIME: Nanos = 200 * MILLISECOND;
 /// Identifies the metrics of `web` for monitoring.
 const METRICS_ENDPOINT: u64 = 0;
 
+fn expose_metrics(ctx: &mut Context<'_>) {
+    ctx.expose(METRICS_ENDPOINT, || (Service::Web.name().to_owned(), Service::Web.name().to_owned()));
+}
+
+/// Makes `web` a scrape target, which is down until it listens.
+pub(crate) fn announce_target(ctx: &mut Context<'_>) {
+    expose_metrics(ctx);
+    ctx.unexpose(METRICS_ENDPOINT, false);
+}
+
 impl Host {
     pub fn spawn(&mut self, service: Service, ctx: &mut Context<'_>) {
         let startup = match service {
@@ -47,7 +57,7 @@ impl Host {
         self.containers[service].process = Some(Process::Serving);
         ctx.note(|| service.text("docker-listening"));
         if service == Service::Web {
-            ctx.expose(METRICS_ENDPOINT, || (service.name().to_owned(), service.name().to_owned()));
+            expose_metrics(ctx);
         }
     }
 

@@ -10,6 +10,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
 use netsplit_sim::{Ctx, Node, NodeId, digest};
 
+use crate::app::announce_target;
 use crate::container::{Container, Health, PerService, Record, Service, State, Status};
 use crate::daemon::{Daemon, StartCause, Task};
 use crate::invariants::Invariants;
@@ -171,6 +172,7 @@ impl Node for Host {
     fn start(&mut self, disk: &Checkpoint, ctx: &mut Context<'_>) {
         self.recall(disk);
         self.incarnation = ctx.incarnation();
+        announce_target(ctx);
         self.booted_at = ctx.clock().max(self.journal.back().map_or(0, |(at, _)| *at));
         if self.incarnation > 0 {
             self.launch_daemon(ctx);

@@ -29,6 +29,7 @@ pub static RECORDS: &[&Algorithm] = &[&PROMETHEUS];
 pub static PROMETHEUS: Algorithm = Algorithm {
     id: "prometheus",
     pattern: OPERATIONS,
+    semantics: 2,
     nodes: (1, 20, 3),
     params: Params::TABLE,
     roles: &[

@@ -155,7 +155,14 @@ impl Container {
         }
     }
 
+    fn expose_metrics(&self, ctx: &mut Context<'_>) {
+        ctx.expose(self.run.pod, || (self.pod.workload_name().to_owned(), self.pod.meta.name.to_string()));
+    }
+
     fn start(&mut self, ctx: &mut Context<'_>) {
+        // The pod has an address, so it is a scrape target, although nothing listens there yet.
+        self.expose_metrics(ctx);
+        ctx.unexpose(self.run.pod, false);
         let image = self.pod.template.image.as_str();
         if ImageBehavior::of(image) == ImageBehavior::Missing {
             // The image never appears, so further attempts would change nothing.
@@ -174,7 +181,7 @@ impl Container {
     fn listen(&mut self, ctx: &mut Context<'_>) {
         self.is_listening = true;
         self.requests = Requests::starting_at(ctx.elapsed());
-        ctx.expose(self.run.pod, || (self.pod.workload_name().to_owned(), self.pod.meta.name.to_string()));
+        self.expose_metrics(ctx);
         ctx.report_container(self.run.pod, true);
         if self.config.database_writes != DatabaseWrites::Off {
             self.run_job(ctx);

@@ -1,4 +1,4 @@
-//! Alertmanager's grouping, after its `dispatch/dispatch.go`. The alerts of one rule form a group.
+//! Alertmanager's grouping, after its `dispatch/dispatch.go`. Alerts with the same name form a group.
 //!
 //! A new group is flushed after `group_wait`, and then every `group_interval`. A flush sends a notification only if
 //! the set of firing alerts has changed, or if the last notification is due to be repeated.
@@ -37,6 +37,7 @@ struct Group {
 #[derive(Clone)]
 pub(crate) struct Alertmanager {
     config: Rc<Config>,
+    /// The groups, by the first rule that has their name.
     groups: BTreeMap<u32, Group>,
     pub(super) reports: Vec<Report>,
 }
@@ -52,12 +53,13 @@ impl Alertmanager {
 
     pub(super) fn receive(&mut self, alerts: &[Alert], ctx: &mut Ctx<'_, Process>) {
         for alert in alerts {
-            if alert.ends_at <= ctx.clock() && !self.groups.contains_key(&alert.rule) {
+            let name = self.config.alert_name(alert.rule);
+            if alert.ends_at <= ctx.clock() && !self.groups.contains_key(&name) {
                 continue;
             }
-            let group = self.groups.entry(alert.rule).or_insert_with(|| {
+            let group = self.groups.entry(name).or_insert_with(|| {
                 let is_overdue = alert.starts_at + self.config.group_wait < ctx.clock();
-                ctx.set_timer(if is_overdue { 0 } else { self.config.group_wait }, Timer::Flush(alert.rule));
+                ctx.set_timer(if is_overdue { 0 } else { self.config.group_wait }, Timer::Flush(name));
                 Group::default()
             });
             group.end_times.insert(alert.labels.clone(), alert.ends_at);

@@ -1,10 +1,12 @@
 //! The settings of Prometheus, Alertmanager and the dashboard. They mirror a document's `monitoring` field.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use netsplit_promql::{self as promql, Options, Query};
+use netsplit_promql::{self as promql, Error, Options, Query};
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
+use super::groups::{Group, RuleFailure};
 use super::timestamp;
 use crate::PlantedBug;
 
@@ -21,14 +23,19 @@ pub struct Config {
     pub evaluation_interval: Nanos,
     /// The ascending upper bounds of the latency histogram's buckets.
     pub buckets: Rc<[Nanos]>,
-    /// The rules, in the order of their evaluation.
+    /// All rules. Those that [`Self::add_group`] has not added form one group, and are evaluated in this order.
     pub rules: Vec<Rule>,
+    /// The rules and templates that are left out because they could not be compiled.
+    pub failures: Vec<RuleFailure>,
     /// The delay before a group's first notification.
     pub group_wait: Nanos,
     /// The delay between its later notifications.
     pub group_interval: Nanos,
     /// The panel on the board.
     pub panel: Panel,
+    /// The values of the dashboard variables in the panel's query.
+    pub variables: BTreeMap<String, String>,
+    pub(crate) groups: Vec<Group>,
     pub(crate) bug: PlantedBug,
 }
 
@@ -74,9 +81,12 @@ impl Config {
             evaluation_interval: interval,
             buckets: Rc::default(),
             rules: Vec::new(),
+            failures: Vec::new(),
             group_wait: interval,
             group_interval: interval,
             panel: Panel::default(),
+            variables: BTreeMap::new(),
+            groups: Vec::new(),
             bug: PlantedBug::None,
         }
     }
@@ -92,6 +102,25 @@ impl Config {
     pub fn auto_step(&self, from: Nanos, to: Nanos) -> Nanos {
         let step = (to.saturating_sub(from) / MAX_POINTS).max(1).next_multiple_of(self.scrape_interval);
         step.next_multiple_of(MILLISECOND)
+    }
+
+    /// Parses a query with Grafana's variables, for a panel with this step and this length of time range.
+    ///
+    /// # Errors
+    /// Fails if the query is invalid or unsupported.
+    pub fn parse_panel_query(&self, query: &str, step: Nanos, range: Nanos) -> Result<Query, Error> {
+        let built_in =
+            [("__rate_interval", self.rate_interval(step)), ("__interval", step), ("__range", range)];
+        let lookup = |name: &str| {
+            let time = built_in.iter().find_map(|(prefix, time)| Some((name.strip_prefix(prefix)?, *time)));
+            match time.map(|(suffix, time)| (suffix, timestamp(time).max(1))) {
+                Some(("", millis)) => Some(format!("{millis}ms")),
+                Some(("_ms", millis)) => Some(millis.to_string()),
+                Some(("_s", millis)) => Some(((millis + 500) / 1000).max(1).to_string()),
+                _ => self.variables.get(name).cloned(),
+            }
+        };
+        Query::parse_with_variables(query, &lookup)
     }
 
     pub(crate) fn query_options(&self) -> Options {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use netsplit_promql::{Error, Labels};
 use netsplit_sim::NodeId;
@@ -15,7 +16,7 @@ use netsplit_sim::watch::Violation;
 
 use super::process::Process;
 use super::server::{Target, Targets};
-use super::{Config, RuleKind};
+use super::{Config, RuleFailure, RuleKind};
 use crate::invariants::{COUNTER_RESETS, PENDING_PERIOD, STALENESS, check_rates, check_staleness};
 use crate::reality::Reality;
 
@@ -30,13 +31,14 @@ pub(super) enum Report {
     Started,
     ScrapesFinished(i64),
     TargetLost(Labels, i64),
-    /// An alerting rule returned the series in `is_firing`.
+    /// An alerting rule has these pending and firing alerts.
     Evaluated {
         rule: u32,
         clock: Nanos,
-        is_firing: BTreeMap<Labels, bool>,
+        active: BTreeMap<Labels, AlertStatus>,
     },
-    RuleFailed(u32, Error),
+    /// A rule failed, or only the template of the label or annotation with this name.
+    RuleFailed(u32, Option<String>, Error),
     AlertmanagerStarted,
     /// Alertmanager received a firing alert, which an earlier notification may already cover.
     Received {
@@ -51,6 +53,14 @@ pub(super) enum Report {
     },
 }
 
+/// An alert after an evaluation of its rule.
+#[derive(Clone)]
+pub(super) struct AlertStatus {
+    pub is_firing: bool,
+    /// Empty unless the alert has just become pending or firing.
+    pub annotations: BTreeMap<String, String>,
+}
+
 /// A period in which an alert's condition held, in true time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -59,8 +69,14 @@ pub struct AlertPeriod {
     pub name: String,
     /// The labels, such as `{instance="n1"}`. Empty if there are none.
     pub labels: String,
+    /// The same labels, for reading one at a time.
+    pub label_set: Labels,
+    /// The annotations at the time when the alert fired, or else when it became pending.
+    pub annotations: Arc<BTreeMap<String, String>>,
     /// The first evaluation at which the condition held.
     pub pending_at: Nanos,
+    /// How long the condition has to hold before the alert fires.
+    pub pending_for: Nanos,
     /// When the alert started firing.
     pub firing_at: Option<Nanos>,
     /// The periods in which Alertmanager had the alert. One that no crash has ended lasts until `Nanos::MAX`.
@@ -104,8 +120,8 @@ pub(crate) struct Journal {
     pub(super) targets: Targets,
     /// The number of targets that were really running, at each time when it changed.
     pub(super) running: Chunked<(Nanos, u32)>,
-    /// The latest error of each rule that has failed.
-    pub(super) rule_errors: BTreeMap<u32, Error>,
+    /// The latest failure of each rule and of each of its templates.
+    pub(super) failures: BTreeMap<(u32, Option<String>), RuleFailure>,
     /// For each open period, its index in `alerts` and its start on the server's clock.
     open: BTreeMap<(u32, Labels), (usize, Nanos)>,
 }
@@ -120,7 +136,7 @@ impl Journal {
             reality: None,
             targets: Targets::default(),
             running: Chunked::default(),
-            rule_errors: BTreeMap::new(),
+            failures: BTreeMap::new(),
             open: BTreeMap::new(),
         }
     }
@@ -183,18 +199,19 @@ impl Journal {
                 Report::TargetLost(target, time) => {
                     report(STALENESS, check_staleness(server, target.get("instance"), time))
                 }
-                Report::Evaluated { rule, clock, is_firing } => {
+                Report::Evaluated { rule, clock, active } => {
                     self.close_periods(core.now, &|other, labels| {
-                        other == rule && !is_firing.contains_key(labels)
+                        other == rule && !active.contains_key(labels)
                     });
-                    for (labels, is_firing) in is_firing {
-                        report(
-                            PENDING_PERIOD,
-                            self.extend_period((rule, labels), is_firing, core.now, clock),
-                        );
+                    for (labels, status) in active {
+                        report(PENDING_PERIOD, self.extend_period((rule, labels), status, core.now, clock));
                     }
                 }
-                Report::RuleFailed(rule, error) => drop(self.rule_errors.insert(rule, error)),
+                Report::RuleFailed(rule, template, error) => {
+                    let name = &self.config.rules[rule as usize].name;
+                    let failure = RuleFailure::new(name, template.as_deref(), error);
+                    self.failures.insert((rule, template), failure);
+                }
                 Report::AlertmanagerStarted => self.end_deliveries(core.now),
                 Report::Received { rule, labels, is_notified } => {
                     self.record_delivery(&(rule, labels), is_notified, core.now)
@@ -226,8 +243,9 @@ impl Journal {
     }
 
     fn record_notified(&mut self, rule: u32, now: Nanos) {
-        for (_, (index, _)) in self.open.iter().filter(|((other, _), _)| *other == rule) {
-            if self.alerts[*index].is_at_alertmanager() {
+        let name = &self.config.rules[rule as usize].name;
+        for (index, _) in self.open.values() {
+            if self.alerts[*index].name == *name && self.alerts[*index].is_at_alertmanager() {
                 Rc::make_mut(&mut self.alerts)[*index].notified_at.get_or_insert(now);
             }
         }
@@ -266,18 +284,22 @@ impl Journal {
     fn extend_period(
         &mut self,
         key: (u32, Labels),
-        is_firing: bool,
+        AlertStatus { is_firing, annotations }: AlertStatus,
         now: Nanos,
         clock: Nanos,
     ) -> Option<Text> {
         let rule = &self.config.rules[key.0 as usize];
+        let RuleKind::Alerting(required) = rule.kind else { return None };
         if !self.open.contains_key(&key) && self.alerts.len() < MAX_HISTORY {
             self.open.insert(key.clone(), (self.alerts.len(), clock));
             let labels = if key.1.iter().next().is_some() { key.1.to_string() } else { String::new() };
             let period = AlertPeriod {
                 name: rule.name.clone(),
                 labels,
+                label_set: key.1.clone(),
+                annotations: Arc::new(annotations.clone()),
                 pending_at: now,
+                pending_for: required,
                 firing_at: None,
                 delivered: Vec::new(),
                 notified_at: None,
@@ -290,8 +312,8 @@ impl Journal {
         if !is_firing || self.alerts[index].firing_at.is_some() {
             return None;
         }
-        Rc::make_mut(&mut self.alerts)[index].firing_at = Some(now);
-        let RuleKind::Alerting(required) = rule.kind else { return None };
+        let period = &mut Rc::make_mut(&mut self.alerts)[index];
+        (period.firing_at, period.annotations) = (Some(now), Arc::new(annotations));
         let held = clock.saturating_sub(since);
         let text = Text::new("breach-prometheus-pending").with("alert", rule.name.clone());
         (held < required).then(|| text.with("held", Arg::Time(held)).with("required", Arg::Time(required)))

@@ -2,12 +2,17 @@
 
 use std::rc::Rc;
 
-use netsplit_promql::{Labels, METRIC_NAME, format_value};
+use netsplit_promql::{Labels, METRIC_NAME, format_bound};
 use netsplit_sim::time::Nanos;
 
 use super::seconds;
 
 pub(crate) const REQUESTS: &str = "http_requests_total";
+/// The metric in which Prometheus records its pending and firing alerts.
+pub const ALERTS: &str = "ALERTS";
+
+/// The HTTP statuses with which simulated servers respond.
+const STATUSES: [u16; 6] = [200, 307, 500, 502, 503, 504];
 
 /// Exposing these statuses before they occur makes an error ratio 0 instead of absent.
 const INITIAL_RESPONSES: [(u16, u64); 2] = [(200, 0), (500, 0)];
@@ -43,6 +48,15 @@ impl Metrics {
         Self { responses: Vec::new(), ..Self::new(bounds) }
     }
 
+    /// Returns a page with every series that a target can expose.
+    pub(super) fn complete(bounds: &Rc<[Nanos]>, has_p99: bool) -> Self {
+        Self {
+            responses: STATUSES.map(|status| (status, 0)).into(),
+            p99: has_p99.then_some(0),
+            ..Self::new(bounds)
+        }
+    }
+
     pub(crate) fn count(&mut self, status: u16, latency: Option<Nanos>) {
         if self.responses.is_empty() {
             self.responses.extend(INITIAL_RESPONSES);
@@ -62,7 +76,7 @@ impl Metrics {
     }
 
     /// Returns each series on the page with its value. `target` has the labels that Prometheus adds.
-    pub(super) fn samples(&self, target: &Labels) -> Vec<(Labels, f64)> {
+    fn samples(&self, target: &Labels) -> Vec<(Labels, f64)> {
         let metric = |name: &str| target.with(METRIC_NAME, name);
         let mut samples = vec![(metric("process_start_time_seconds"), seconds(self.started_at))];
         if self.responses.is_empty() {
@@ -76,7 +90,7 @@ impl Metrics {
         let mut total = 0.0;
         for (bound, count) in bounds.zip(&self.buckets) {
             total += *count as f64;
-            samples.push((bucket.with("le", &format_value(bound)), total));
+            samples.push((bucket.with("le", &format_bound(bound)), total));
         }
         samples.push((metric("http_request_duration_seconds_count"), total));
         samples.push((metric("http_request_duration_seconds_sum"), seconds(self.total_latency)));
@@ -85,4 +99,12 @@ impl Metrics {
         }
         samples
     }
+}
+
+/// Returns the samples of one scrape, including those that Prometheus adds. `page` is `None` if the scrape failed.
+pub(super) fn scrape_samples(target: &Labels, page: Option<&Metrics>, duration: Nanos) -> Vec<(Labels, f64)> {
+    let mut samples = page.map(|page| page.samples(target)).unwrap_or_default();
+    samples.push((target.with(METRIC_NAME, "up"), f64::from(page.is_some())));
+    samples.push((target.with(METRIC_NAME, "scrape_duration_seconds"), seconds(duration)));
+    samples
 }

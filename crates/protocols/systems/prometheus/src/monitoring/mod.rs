@@ -6,6 +6,7 @@
 mod alertmanager;
 mod config;
 mod exporter;
+mod groups;
 pub(crate) mod journal;
 pub(crate) mod metrics;
 mod monitor;
@@ -27,7 +28,9 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, NodeId, Simulation};
 
 pub use config::{Config, Panel, Rule, RuleKind};
+pub use groups::{GroupOptions, RuleFailure, RuleOptions, Schedule};
 pub use journal::{AlertPeriod, Notification};
+pub use metrics::ALERTS;
 pub use monitor::{Line, Monitor, Scrape};
 pub use netsplit_promql as promql;
 pub use overlay::attach;
@@ -62,9 +65,10 @@ pub(crate) fn seconds(time: Nanos) -> f64 {
 fn add_servers(
     nodes: &mut Vec<(NodeMeta, Process)>,
     setup: &Setup,
-    config: Config,
+    mut config: Config,
     first_role: u8,
 ) -> Journal {
+    config.group_remaining_rules();
     let journal = Journal::new(Rc::new(config), NodeId(nodes.len() as u32));
     let server = Server::new(Rc::clone(&journal.config), journal.alertmanager());
     let alertmanager = Alertmanager::new(Rc::clone(&journal.config));

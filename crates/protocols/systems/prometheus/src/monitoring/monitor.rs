@@ -1,17 +1,17 @@
 //! [`Monitor`]: queries on the state of Prometheus and Alertmanager, as Grafana makes them.
 
 use std::cell::OnceCell;
-use std::collections::BTreeSet;
 
-use netsplit_promql::{Error, METRIC_NAME, Query, Store};
+use netsplit_promql::{Error, Labels, METRIC_NAME, Store};
 use netsplit_sim::composite::Composite;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::{Simulation, small};
 
 use super::journal::MAX_TARGETS;
+use super::metrics::{ALERTS, Metrics, scrape_samples};
 use super::process::Process;
 use super::server::MAX_SAMPLES;
-use super::{AlertPeriod, Config, Notification, nanos, timestamp};
+use super::{AlertPeriod, Config, Notification, RuleFailure, RuleKind, nanos, timestamp};
 
 /// One series in the result of a range query.
 #[derive(Clone, Debug, PartialEq)]
@@ -80,18 +80,7 @@ impl<'a> Monitor<'a> {
     pub fn query_range(&self, query: &str, from: Nanos, to: Nanos, step: Nanos) -> Result<Vec<Line>, Error> {
         let config = self.settings();
         let step = nanos(timestamp(step).max(1));
-        let mut query = query.to_owned();
-        let variables = [
-            ("$__rate_interval", config.rate_interval(step)),
-            ("$__interval", step),
-            ("$__range", to.saturating_sub(from)),
-        ];
-        for (variable, value) in variables {
-            // The padding keeps the positions in error messages valid.
-            let duration = format!("{}ms", timestamp(value).max(1));
-            query = query.replace(variable, &format!("{duration:width$}", width = variable.len()));
-        }
-        let query = Query::parse(&query)?;
+        let query = config.parse_panel_query(query, step, to.saturating_sub(from))?;
         let (start, end) = (timestamp(from.next_multiple_of(step)), timestamp(to.min(self.run.now())));
         if start > end {
             return Ok(Vec::new());
@@ -108,7 +97,7 @@ impl<'a> Monitor<'a> {
     #[must_use]
     pub fn scrapes(&self, from: Nanos, to: Nanos) -> Vec<Scrape> {
         let (store, mut scrapes) = (self.store(), Vec::new());
-        for (series, labels) in store.series().filter(|(_, labels)| labels.get(METRIC_NAME) == "up") {
+        for (series, labels) in store.series_of("up") {
             scrapes.extend(store.samples(series, timestamp(from), timestamp(to)).filter_map(
                 |(time, value)| {
                     Some(Scrape {
@@ -132,9 +121,28 @@ impl<'a> Monitor<'a> {
     /// Returns the names of the stored metrics, in alphabetical order.
     #[must_use]
     pub fn metric_names(&self) -> Vec<String> {
-        let names: BTreeSet<&str> =
-            self.store().series().map(|(_, labels)| labels.get(METRIC_NAME)).collect();
-        names.into_iter().map(str::to_owned).collect()
+        self.store().metric_names().map(str::to_owned).collect()
+    }
+
+    /// Returns the stored series, once the first scrape of every target has had time to finish.
+    #[must_use]
+    pub fn scraped_series(&self) -> Option<&Store> {
+        (self.run.now() >= self.settings().scrape_timeout).then(|| self.store())
+    }
+
+    /// Returns a store without samples that has every series of one imaginary target, and the metrics of rules.
+    #[must_use]
+    pub fn possible_series(&self) -> Store {
+        let (config, mut store) = (self.settings(), Store::default());
+        let page = Metrics::complete(&config.buckets, self.run.journal().reality.is_some());
+        for (labels, _) in scrape_samples(&Labels::new([("job", "*"), ("instance", "*")]), Some(&page), 0) {
+            store.series_id(&labels);
+        }
+        let recorded = config.rules.iter().filter(|rule| rule.kind == RuleKind::Recording);
+        for name in recorded.map(|rule| rule.name.as_str()).chain([ALERTS]) {
+            store.series_id(&Labels::new([(METRIC_NAME, name)]));
+        }
+        store
     }
 
     /// Returns the alerts so far, oldest first.
@@ -151,8 +159,15 @@ impl<'a> Monitor<'a> {
 
     /// Iterates over the names of the rules that have failed to evaluate, each with its latest error.
     pub fn rule_errors(&self) -> impl Iterator<Item = (&str, &Error)> {
-        let errors = self.run.journal().rule_errors.iter();
-        errors.map(|(rule, error)| (self.settings().rules[*rule as usize].name.as_str(), error))
+        let failures = self.settings().failures.iter().chain(self.rule_failures());
+        failures
+            .filter(|failure| failure.template.is_none())
+            .map(|failure| (failure.rule.as_str(), &failure.error))
+    }
+
+    /// Iterates over the latest failure of each rule and each template during the run.
+    pub fn rule_failures(&self) -> impl Iterator<Item = &RuleFailure> {
+        self.run.journal().failures.values()
     }
 
     /// Returns the maximum numbers of targets and of samples if one of them has been reached, so that data is missing.

@@ -45,8 +45,9 @@ pub(crate) enum Timer {
     Scrape,
     /// The scrapes up to this number time out.
     ScrapeTimeout(u64),
-    Evaluate,
-    /// The group of the rule with this index is due for a notification.
+    /// The rule group with this index is due for an evaluation.
+    Evaluate(u32),
+    /// The alerts that have the name of the rule with this index are due for a notification.
     Flush(u32),
 }
 
@@ -130,7 +131,7 @@ impl Node for Process {
             (Self::Server(server), Timer::ScrapeTimeout(last)) => {
                 server.fail_scrapes(&|number, _| number <= last, ctx)
             }
-            (Self::Server(server), Timer::Evaluate) => server.evaluate_rules(ctx),
+            (Self::Server(server), Timer::Evaluate(group)) => server.evaluate_group(group, ctx),
             (Self::Alertmanager(manager), Timer::Flush(rule)) => manager.flush(rule, ctx),
             _ => {}
         }

@@ -7,17 +7,17 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use netsplit_parts::host::Envelope;
-use netsplit_promql::{Labels, METRIC_NAME, Store};
+use netsplit_promql::{Labels, Store};
 use netsplit_sim::node::Storage;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 use netsplit_sim::{Ctx, NodeId};
 
 use super::journal::Report;
-use super::metrics::Metrics;
+use super::metrics::{Metrics, scrape_samples};
 use super::process::{Process, Timer, Wire};
 use super::rules::ActiveAlert;
-use super::{Config, seconds, timestamp};
+use super::{Config, timestamp};
 
 /// With this many samples, the storage counts as full. This bounds the memory of a run.
 pub(super) const MAX_SAMPLES: usize = 3_000_000;
@@ -85,11 +85,11 @@ pub(crate) struct Server {
     pub(super) alertmanager: NodeId,
     pub(super) targets: Targets,
     /// The alerts, by the index of their rule and their labels.
-    pub(super) alerts: BTreeMap<(u32, Labels), ActiveAlert>,
+    pub(super) alerts: BTreeMap<u32, BTreeMap<Labels, ActiveAlert>>,
     pub(super) reports: Vec<Report>,
-    /// The next scrape and the next evaluation, on the monotonic clock.
+    /// The next scrape and the next evaluation of each group, on the monotonic clock.
     pub(super) scrape_due: Nanos,
-    pub(super) evaluation_due: Nanos,
+    pub(super) evaluations_due: Vec<Nanos>,
     latest_batches: BTreeMap<Source, Rc<Batch>>,
     in_flight: BTreeMap<u64, Target>,
     last_number: u64,
@@ -116,7 +116,7 @@ impl Server {
             alerts: BTreeMap::new(),
             reports: Vec::new(),
             scrape_due: 0,
-            evaluation_due: 0,
+            evaluations_due: Vec::new(),
             latest_batches: BTreeMap::new(),
             in_flight: BTreeMap::new(),
             last_number: 0,
@@ -128,9 +128,12 @@ impl Server {
     pub(super) fn start(&mut self, ctx: &mut Ctx<'_, Process>) {
         let clock = ctx.clock();
         self.scrape_due = clock.next_multiple_of(self.config.scrape_interval) - clock;
-        self.evaluation_due = clock.next_multiple_of(self.config.evaluation_interval) - clock;
         ctx.set_timer(self.scrape_due, Timer::Scrape);
-        ctx.set_timer(self.evaluation_due, Timer::Evaluate);
+        for group in 0..self.config.groups.len() {
+            let due = self.config.schedule(group).next(clock) - clock;
+            self.evaluations_due.push(due);
+            ctx.set_timer(due, Timer::Evaluate(group as u32));
+        }
         // A late response to an earlier incarnation must not match a new scrape.
         self.last_number = u64::from(ctx.incarnation()) << 32;
         self.reports.push(Report::Started);
@@ -175,9 +178,7 @@ impl Server {
     pub(super) fn finish_scrape(&mut self, number: u64, page: Option<&Metrics>, ctx: &mut Ctx<'_, Process>) {
         let Some(Target { node, labels, .. }) = self.in_flight.remove(&number) else { return };
         let ((time, started), is_up) = (self.scrape_start, page.is_some());
-        let mut samples = page.map(|page| page.samples(&labels)).unwrap_or_default();
-        samples.push((labels.with(METRIC_NAME, "up"), f64::from(is_up)));
-        samples.push((labels.with(METRIC_NAME, "scrape_duration_seconds"), seconds(ctx.elapsed() - started)));
+        let samples = scrape_samples(&labels, page, ctx.elapsed() - started);
         let is_stored = self.commit(Source::Target(labels.clone()), time, samples, ctx);
         // Prometheus also reports a target as down if it cannot store the samples.
         let was_up = self.health.insert(labels.clone(), is_up && is_stored) == Some(true);
@@ -207,17 +208,21 @@ impl Server {
         mut samples: Vec<(Labels, f64)>,
         ctx: &mut Ctx<'_, Process>,
     ) -> bool {
+        if samples.is_empty() && !self.latest_batches.contains_key(&source) {
+            return true;
+        }
         samples.sort_unstable_by(|a, b| a.0.cmp(&b.0));
         let previous = self.latest_batches.get(&source).into_iter().flat_map(|batch| &batch.samples);
         let vanished = previous.filter(|old| samples.binary_search_by(|new| new.0.cmp(&old.0)).is_err());
         let batch =
             Rc::new(Batch { time, stale: vanished.map(|(labels, _)| labels.clone()).collect(), samples });
-        let is_stored = self.store.sample_count() < MAX_SAMPLES
-            && ctx.write(Rc::clone(&batch)).is_ok()
-            && batch.append_to(&mut self.store);
-        if is_stored && batch.samples.is_empty() {
+        let is_written = self.store.sample_count() < MAX_SAMPLES && ctx.write(Rc::clone(&batch)).is_ok();
+        let is_stored = is_written && batch.append_to(&mut self.store);
+        // Two rules may write the same series. The second sample is dropped, but the rest of its batch is stored.
+        let is_current = is_stored || (is_written && matches!(source, Source::Rule(_)));
+        if is_current && batch.samples.is_empty() {
             self.latest_batches.remove(&source);
-        } else if is_stored {
+        } else if is_current {
             self.latest_batches.insert(source, batch);
         }
         is_stored
@@ -226,6 +231,6 @@ impl Server {
     /// The store counts twice, because the disk has a copy.
     pub(super) fn heap(&self) -> usize {
         let samples: usize = self.latest_batches.values().map(|batch| batch.samples.len()).sum();
-        2 * self.store.heap() + 256 * (samples + self.alerts.len())
+        2 * self.store.heap() + 256 * (samples + self.alerts.values().map(BTreeMap::len).sum::<usize>())
     }
 }

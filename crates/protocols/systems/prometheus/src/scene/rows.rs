@@ -10,10 +10,11 @@ use netsplit_sim::time::Nanos;
 
 use super::{MINUTE, SAMPLE_HUE};
 use crate::monitoring::metrics::REQUESTS;
-use crate::monitoring::{Monitor, RuleKind, nanos, timestamp};
+use crate::monitoring::{Monitor, Rule, RuleKind, nanos, timestamp};
 use crate::reality::{Outage, Reality};
 
 const MAX_INSTANCES: usize = 3;
+const MAX_RULES: usize = 6;
 /// Only this many of a row's latest samples show their values.
 const LABELED_SAMPLES: usize = 4;
 
@@ -29,17 +30,17 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, 
     for node in instances {
         add_instance(board, monitor, reality, context, node);
     }
-    for rule in &journal.config.rules {
+    for rule in rules_with_rows(monitor) {
         let mut row = Track::new(Header::new(rule.name.clone()).id(rule.name.clone()));
         if rule.kind == RuleKind::Recording {
             row.spans = samples(board, monitor, true, &|labels| labels.get(METRIC_NAME) == rule.name);
         }
         let periods = || journal.alerts.iter().filter(|period| period.name == rule.name);
         for period in periods() {
-            let RuleKind::Alerting(pending_for) = rule.kind else { break };
             let until = period.firing_at.or(period.ended_at).unwrap_or(context.now());
             let was_reset = period.firing_at.is_none() && period.ended_at.is_some();
-            let (held, required) = (length(until.saturating_sub(period.pending_at)), length(pending_for));
+            let (held, required) =
+                (length(until.saturating_sub(period.pending_at)), length(period.pending_for));
             let label = if was_reset {
                 text!("scene-prometheus-timer-reset", held = held, required = required)
             } else {
@@ -62,6 +63,19 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, 
     if journal.config.rules.iter().any(|rule| rule.kind != RuleKind::Recording) {
         add_pager(board, monitor, reality, context.now());
     }
+}
+
+/// Returns one rule for each name. If there are too many, those whose alerts were active most recently come first.
+fn rules_with_rows<'a>(monitor: &Monitor<'a>) -> Vec<&'a Rule> {
+    let all = &monitor.settings().rules;
+    let periods = monitor.run.journal().alerts.iter().rev().filter(|_| all.len() > MAX_RULES);
+    let mut rules: Vec<&Rule> = Vec::new();
+    for name in periods.map(|period| &period.name).chain(all.iter().map(|rule| &rule.name)) {
+        if rules.len() < MAX_RULES && rules.iter().all(|rule| rule.name != *name) {
+            rules.extend(all.iter().find(|rule| rule.name == *name));
+        }
+    }
+    rules
 }
 
 /// Returns a dot for each sample of the sum of the matching series. A drop, which looks like a counter reset, is orange.

@@ -67,7 +67,7 @@ fn an_unreachable_target_is_down_and_only_a_crash_resets_its_counters() {
             [3, 8].map(|second| of_n1("process_start_time_seconds", second)),
             [None, Some(started_at)]
         );
-        assert_eq!(notifications(&run), [(7_001, 1)], "{kind}");
+        assert_eq!(notifications(&run), [(if kind == "crash" { 6_501 } else { 7_501 }, 1)], "{kind}");
         assert_eq!(run.monitoring().unwrap().running_targets(4 * SECOND), 2 + u32::from(kind == "partition"));
     }
 }

@@ -2,7 +2,9 @@
 
 mod attached;
 mod pictures;
+mod rule_files;
 mod stories;
+mod warnings;
 
 use netsplit_lab::Experiment;
 use netsplit_sim::time::{MILLISECOND, SECOND};

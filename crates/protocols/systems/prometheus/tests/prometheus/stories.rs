@@ -18,7 +18,7 @@ fn panel(run: &Experiment, second: u64) -> Option<f64> {
 
 #[test]
 fn a_crash_is_paged_and_resolved() {
-    assert_eq!(notifications(&run_to_end(&story("prometheus-introduction"))), [(120_001, 1), (180_001, 0)]);
+    assert_eq!(notifications(&run_to_end(&story("prometheus-introduction"))), [(112_501, 1), (172_501, 0)]);
 }
 
 #[test]
@@ -54,14 +54,14 @@ fn a_quantile_is_interpolated_within_its_bucket() {
 fn an_alert_resolves_when_its_data_vanishes() {
     let (run, fixed) = runs("no-data");
     assert_eq!((panel(&run, 180), value(&run, "absent(http_requests_total)", 105)), (None, Some(1.0)));
-    assert_eq!(notifications(&run), [(60_001, 1), (180_001, 0)]);
+    assert_eq!(notifications(&run), [(52_501, 1), (172_501, 0)]);
     assert_eq!(value(&fixed, r#"ALERTS{alertname="TargetDown",alertstate="firing"}"#, 200), Some(1.0));
 }
 
 #[test]
-fn the_default_delays_add_up_to_seven_and_a_half_minutes() {
+fn the_default_delays_add_up_to_seven_minutes() {
     let (run, fixed) = runs("late-page");
-    assert_eq!((notifications(&run), notifications(&fixed)), (vec![(510_001, 1)], vec![(180_001, 1)]));
+    assert_eq!((notifications(&run), notifications(&fixed)), (vec![(480_001, 1)], vec![(172_501, 1)]));
 }
 
 #[test]
@@ -69,8 +69,8 @@ fn one_good_evaluation_restarts_the_pending_period() {
     let (run, fixed) = runs("for-restarts");
     let alerts = run.monitoring().unwrap().alerts();
     let periods: Vec<_> = alerts.iter().map(|alert| (alert.pending_at / SECOND, alert.firing_at)).collect();
-    assert_eq!(periods, [(120, None), (420, None), (720, None)]);
-    assert_eq!(notifications(&fixed), [(510_001, 1)]);
+    assert_eq!(periods, [(90, None), (390, None), (690, None)]);
+    assert_eq!(notifications(&fixed), [(480_001, 1)]);
 }
 
 #[test]

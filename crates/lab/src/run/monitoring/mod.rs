@@ -1,53 +1,34 @@
 //! Adds Prometheus and Alertmanager to the simulation of a scenario that has `monitoring`.
 
+mod rules;
+mod warnings;
+
 use netsplit_protocols::registry::Algorithm;
-use netsplit_protocols::systems::prometheus::monitoring::promql::{Error, Query, Store};
-use netsplit_protocols::systems::prometheus::monitoring::{self, Config, Panel, Rule, RuleKind};
-use netsplit_scenario::monitoring::{AlertRule, NODES, SYSTEM};
-use netsplit_scenario::{Problem, ProblemMessage, Problems, Scenario};
+use netsplit_protocols::systems::prometheus::monitoring::{self, Config, Panel};
+use netsplit_scenario::Scenario;
+use netsplit_scenario::monitoring::{Monitoring, NODES, SYSTEM};
 use netsplit_sim::{NodeId, Simulation};
+pub(crate) use rules::check_rules;
+pub use rules::explain_query_error;
+pub use warnings::RuleWarning;
+pub(crate) use warnings::{Inspector, query_warnings};
 
 use crate::run::setup::{build_network, node_index, system_setup};
 
-pub(crate) fn error_message(error: &Error) -> ProblemMessage {
-    ProblemMessage::new(error.message_id(), &[("subject", &error.subject), ("expected", &error.expected)])
-}
-
-fn compile(rule: &AlertRule) -> Result<Rule, Error> {
-    let query = Query::parse(&rule.expr)?;
-    // A trial evaluation rejects an expression of the wrong type, such as a range vector.
-    query.instant_vector(&Store::default(), 0, &monitoring::promql::Options::default())?;
-    Ok(if rule.record.is_empty() {
-        Rule { name: rule.alert.clone(), query, kind: RuleKind::Alerting(rule.pending_for.0) }
-    } else {
-        Rule { name: rule.record.clone(), query, kind: RuleKind::Recording }
-    })
-}
-
-/// Checks the PromQL in the rules of an otherwise valid scenario.
-pub(super) fn check_rules(scenario: &Scenario) -> Result<(), Problems> {
-    let mut problems = Problems::default();
-    for (index, rule) in scenario.monitoring().unwrap_or_default().rules.iter().enumerate() {
-        if let Err(error) = compile(rule) {
-            let path = format!("monitoring.rules[{index}].expr");
-            let message = if rule.expr.contains("$__") {
-                "dashboard-rule-variable".into()
-            } else {
-                error_message(&error)
-            };
-            problems.list.push(Problem::new("syntax", &path, message, ""));
-        }
-    }
-    if problems.is_empty() { Ok(()) } else { Err(problems) }
+/// Returns the settings that the panel's query depends on.
+fn panel_config(document: &Monitoring) -> Config {
+    let mut config = Config::every(document.scrape_interval.0);
+    config.variables.clone_from(&document.panel.variables);
+    config
 }
 
 fn config(scenario: &Scenario) -> Config {
     let document = scenario.monitoring().unwrap_or_default();
-    let mut config = Config::every(document.scrape_interval.0);
+    let mut config = panel_config(&document);
     config.scrape_timeout = document.timeout().0;
     config.evaluation_interval = document.evaluation_interval.0;
     config.buckets = document.buckets.iter().map(|bound| bound.0).collect();
-    config.rules = document.rules.iter().filter_map(|rule| compile(rule).ok()).collect();
+    rules::add_rules(&mut config, &document);
     config.group_wait = document.group_wait.0;
     config.group_interval = document.group_interval.0;
     config.panel = Panel {

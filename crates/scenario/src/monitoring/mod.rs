@@ -3,9 +3,16 @@
 //! [`Scenario`] was released with only public fields, so it cannot gain one. The settings are held in
 //! [`System::overrides`] under a reserved key, which never appears in JSON.
 
+mod rules;
+
+use std::collections::BTreeMap;
+
 use crate::Duration;
 use crate::document::{Params, Scenario, System};
 use crate::record::{FieldVisitor, Record, from_value, to_value};
+use rules::Yaml;
+pub use rules::{AlertRule, RuleGroup};
+pub(crate) use rules::{rule_duration, scalar_text};
 
 /// The id of the system that is always monitored.
 pub const SYSTEM: &str = "prometheus";
@@ -43,8 +50,10 @@ pub struct Monitoring {
     pub evaluation_interval: Duration,
     /// The upper bounds of the latency histogram's buckets, in ascending order.
     pub buckets: Vec<Duration>,
-    /// The rules, which are evaluated in this order.
+    /// The rules outside of `groups`, which are evaluated in this order.
     pub rules: Vec<AlertRule>,
+    /// The contents of a Prometheus rule file.
+    pub groups: Vec<RuleGroup>,
     /// How long Alertmanager waits before the first notification of a group.
     pub group_wait: Duration,
     /// How long it waits before it notifies about changes to that group.
@@ -61,6 +70,7 @@ impl Default for Monitoring {
             evaluation_interval: DEFAULT_INTERVAL,
             buckets: DEFAULT_BUCKETS.map(Duration::from_millis).into(),
             rules: Vec::new(),
+            groups: Vec::new(),
             group_wait: Duration::from_secs(30),
             group_interval: Duration::from_secs(300),
             panel: Panel::default(),
@@ -92,6 +102,11 @@ impl Monitoring {
         }
     }
 
+    /// Iterates over `rules`, and then over the rules of each group.
+    pub fn all_rules(&self) -> impl Iterator<Item = &AlertRule> {
+        self.rules.iter().chain(self.groups.iter().flat_map(|group| &group.rules))
+    }
+
     /// Returns the scrape timeout, which defaults to 10 s and is never longer than the scrape interval.
     pub fn timeout(&self) -> Duration {
         self.scrape_timeout.unwrap_or(DEFAULT_TIMEOUT).min(self.scrape_interval)
@@ -110,39 +125,10 @@ impl Record for Monitoring {
         );
         visitor.with_default("buckets", &mut self.buckets, &mut default.buckets);
         visitor.optional("rules", &mut self.rules);
+        visitor.optional("groups", &mut Yaml::Other(&mut self.groups));
         visitor.with_default("group_wait", &mut self.group_wait, &mut default.group_wait);
         visitor.with_default("group_interval", &mut self.group_interval, &mut default.group_interval);
         visitor.optional("panel", &mut self.panel);
-    }
-}
-
-/// An alerting rule, or a recording rule if it has `record` instead of `alert`.
-#[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
-pub struct AlertRule {
-    /// The name of the alert.
-    pub alert: String,
-    /// The name of the metric under which the result is stored.
-    pub record: String,
-    /// The PromQL expression.
-    pub expr: String,
-    /// How long the expression must keep returning a series before its alert fires. In JSON, this is `for`.
-    pub pending_for: Duration,
-}
-
-impl AlertRule {
-    /// Creates an alerting rule.
-    pub fn new(alert: &str, expr: &str, pending_for: Duration) -> Self {
-        Self { alert: alert.to_owned(), record: String::new(), expr: expr.to_owned(), pending_for }
-    }
-}
-
-impl Record for AlertRule {
-    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
-        visitor.optional("alert", &mut self.alert);
-        visitor.optional("record", &mut self.record);
-        visitor.required("expr", &mut self.expr);
-        visitor.with_default("for", &mut self.pending_for, &mut { Duration::ZERO });
     }
 }
 
@@ -150,18 +136,20 @@ impl Record for AlertRule {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Panel {
-    /// The PromQL query, which may use Grafana's `$__rate_interval`.
+    /// The PromQL query, which may use Grafana's variables, such as `$__rate_interval`.
     pub query: String,
     /// The time between two points, or `None` to choose it automatically.
     pub step: Option<Duration>,
     /// One of [`TRUTHS`].
     pub truth: String,
+    /// The values of the dashboard variables in the query, by their names without `$`.
+    pub variables: BTreeMap<String, String>,
 }
 
 impl Default for Panel {
     fn default() -> Self {
         let query = "sum(rate(http_requests_total[$__rate_interval]))".to_owned();
-        Self { query, step: None, truth: TRUTHS[0].to_owned() }
+        Self { query, step: None, truth: TRUTHS[0].to_owned(), variables: BTreeMap::new() }
     }
 }
 
@@ -171,6 +159,7 @@ impl Record for Panel {
         visitor.with_default("query", &mut self.query, &mut default.query);
         visitor.optional("step", &mut self.step);
         visitor.with_default("truth", &mut self.truth, &mut default.truth);
+        visitor.optional("variables", &mut Yaml::Texts(&mut self.variables));
     }
 }
 
