@@ -75,7 +75,7 @@ fn variable(text: &str) -> Option<(&str, usize)> {
 /// Returns the length of the string, comment or single character at the start of a text.
 fn token_length(text: &str, first: char) -> usize {
     let mut is_escaped = false;
-    let mut is_end = |c: char| match first {
+    let is_end = |c: char| match first {
         '#' => c == '\n',
         _ if std::mem::take(&mut is_escaped) => false,
         _ => {
@@ -84,7 +84,7 @@ fn token_length(text: &str, first: char) -> usize {
         }
     };
     match first {
-        '#' | '"' | '\'' | '`' => text[1..].find(&mut is_end).map_or(text.len(), |end| end + 2),
+        '#' | '"' | '\'' | '`' => text[1..].find(is_end).map_or(text.len(), |end| end + 2),
         _ => first.len_utf8(),
     }
 }

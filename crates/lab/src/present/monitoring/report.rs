@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use netsplit_sim::small;
 use serde::Serialize;
 
-use super::Dashboard;
+use super::{AlertPeriod, Dashboard};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::run::monitoring::{Inspector, RuleWarning};
@@ -48,7 +48,21 @@ impl Dashboard<'_> {
     /// Summarizes the run up to the cursor.
     #[must_use]
     pub fn report(&self) -> MonitoringReport {
-        summarize(self)
+        let mut alerts: Vec<_> = self.alerts().iter().flat_map(events).collect();
+        alerts.extend(self.notifications().into_iter().map(|notification| AlertEvent {
+            at_ns: notification.at,
+            alert: notification.name.clone(),
+            event: if notification.firing > 0 { "page_sent" } else { "resolution_sent" },
+            name: notification.name,
+            labels: BTreeMap::new(),
+            annotations: BTreeMap::new(),
+        }));
+        small::sort_by_key(&mut alerts, |event| event.at_ns);
+        let scrapes = self.scrapes(0, u64::MAX);
+        let failed_scrapes = scrapes.iter().filter(|scrape| !scrape.up).count();
+        let (mut warnings, rule_warnings) = (self.warnings(), self.rule_warnings());
+        warnings.extend(Inspector::new(self, true).panel_warning(self.experiment.scenario.duration.0));
+        MonitoringReport { scrapes: scrapes.len(), failed_scrapes, alerts, warnings, rule_warnings }
     }
 
     /// Returns every reason why a rule may not work as intended, such as a failure or a metric that does not exist.
@@ -82,49 +96,22 @@ pub(crate) fn report(experiment: &Experiment) -> Option<MonitoringReport> {
     experiment.monitoring().map(|dashboard| dashboard.report())
 }
 
-fn summarize(dashboard: &Dashboard<'_>) -> MonitoringReport {
-    let mut alerts = Vec::new();
-    for period in dashboard.alerts() {
-        let pending_at = Some(period.pending_at).filter(|at| Some(*at) != period.firing_at);
-        let annotated_event = if period.firing_at.is_some() { "firing" } else { "pending" };
-        for (at, event) in
-            [(pending_at, "pending"), (period.firing_at, "firing"), (period.ended_at, "inactive")]
-        {
-            alerts.extend(
-                at.map(|at_ns| AlertEvent {
-                    at_ns,
-                    alert: format!("{}{}", period.name, period.labels),
-                    event,
-                    name: period.name.clone(),
-                    labels: period
-                        .label_set
-                        .iter()
-                        .map(|(name, value)| (name.to_owned(), value.to_owned()))
-                        .collect(),
-                    annotations: if event == annotated_event {
-                        (*period.annotations).clone()
-                    } else {
-                        BTreeMap::new()
-                    },
-                }),
-            );
-        }
-    }
-    for notification in dashboard.notifications() {
-        let event = if notification.firing > 0 { "page_sent" } else { "resolution_sent" };
-        alerts.push(AlertEvent {
-            at_ns: notification.at,
-            alert: notification.name.clone(),
+/// Returns the times at which an alert became pending, fired and ended.
+fn events(period: &AlertPeriod) -> Vec<AlertEvent> {
+    let pending_at = Some(period.pending_at).filter(|at| Some(*at) != period.firing_at);
+    let annotated = if period.firing_at.is_some() { "firing" } else { "pending" };
+    let labels = period.label_set.iter().map(|(name, value)| (name.to_owned(), value.to_owned()));
+    let labels: BTreeMap<_, _> = labels.collect();
+    let to_event = |(at, event): (Option<u64>, &'static str)| {
+        Some(AlertEvent {
+            at_ns: at?,
+            alert: format!("{}{}", period.name, period.labels),
             event,
-            name: notification.name,
-            labels: BTreeMap::new(),
-            annotations: BTreeMap::new(),
-        });
-    }
-    small::sort_by_key(&mut alerts, |event| event.at_ns);
-    let scrapes = dashboard.scrapes(0, u64::MAX);
-    let failed_scrapes = scrapes.iter().filter(|scrape| !scrape.up).count();
-    let (mut warnings, rule_warnings) = (dashboard.warnings(), dashboard.rule_warnings());
-    warnings.extend(Inspector::new(dashboard, true).panel_warning(dashboard.experiment.scenario.duration.0));
-    MonitoringReport { scrapes: scrapes.len(), failed_scrapes, alerts, warnings, rule_warnings }
+            name: period.name.clone(),
+            labels: labels.clone(),
+            annotations: if event == annotated { (*period.annotations).clone() } else { BTreeMap::new() },
+        })
+    };
+    let times = [(pending_at, "pending"), (period.firing_at, "firing"), (period.ended_at, "inactive")];
+    times.into_iter().filter_map(to_event).collect()
 }

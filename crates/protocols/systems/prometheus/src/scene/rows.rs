@@ -167,11 +167,12 @@ fn add_pager(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, now: 
     let notifications = &monitor.run.journal().notifications;
     let mut row = Track::new(Header::new(text!("scene-prometheus-pager")).id("pager"));
     if let Some(since) = reality.first_error_at {
-        let until = notifications.first().map_or(now, |first| first.at);
+        // An alert that always fires, such as a watchdog, pages before anything has failed.
+        let page =
+            notifications.iter().find(|notification| notification.at >= since && notification.firing > 0);
+        let until = page.map_or(now, |page| page.at);
         // The delay matters only if a page has followed, or if an alert is on its way.
-        if !notifications.is_empty()
-            || monitor.run.journal().alerts.iter().any(|period| period.ended_at.is_none())
-        {
+        if page.is_some() || monitor.run.journal().alerts.iter().any(|period| period.ended_at.is_none()) {
             let label = text!("scene-prometheus-delay", time = length(until.saturating_sub(since)));
             row.push(Span::bar(since, until).fill(Fill::Pending).label(label));
         }

@@ -1,7 +1,11 @@
 //! The stories' pictures show what their captions say.
 
 use netsplit_sim::scene::{Board, Scene, Tone, Tracks};
+use netsplit_testkit::documents;
 use netsplit_testkit::stories::{run_until, story};
+use serde_json::json;
+
+use crate::prometheus::rule_files::outage;
 
 fn scene(name: &str, second: u64) -> Scene {
     let run = run_until(&story(&format!("prometheus-{name}")), second);
@@ -33,4 +37,20 @@ fn each_discarded_alert_is_marked() {
 fn missing_data_warns_only_after_the_line_has_ended() {
     assert_eq!(scene("no-data", 181).counters[0].tone, Tone::Warning);
     assert_eq!(scene("restart", 31).counters[0].tone, Tone::Normal);
+}
+
+#[test]
+fn a_board_with_many_rules_shows_the_active_alerts_and_the_delay_of_their_page() {
+    let mut rules: Vec<_> =
+        (0..40).map(|index| json!({"alert": format!("Quiet{index}"), "expr": "up > 1"})).collect();
+    rules.extend([
+        json!({"alert": "Watchdog", "expr": "vector(1)"}),
+        json!({"alert": "Down", "expr": "up == 0"}),
+    ]);
+    let run = documents::run(&outage(&json!({"rules": rules})));
+    let Some(Board::Clocks(board)) = run.stage_snapshot(&run.frame(), None, &[]).scene.board else {
+        panic!("no board")
+    };
+    let [_, _, _, down, _, _, _, _, _, pager] = &board.rows[..] else { panic!("{} rows", board.rows.len()) };
+    assert_eq!((down.spans.last().unwrap().to, pager.spans[0].to), (15_000_000_000, 8_001_000_000));
 }
