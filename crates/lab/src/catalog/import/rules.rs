@@ -1,6 +1,7 @@
 //! Builds a run for a Prometheus rule file.
 
-use netsplit_scenario::{Duration, json, monitoring, to_value};
+use netsplit_scenario::monitoring::{self, Monitoring};
+use netsplit_scenario::{Duration, from_value, json, to_value};
 use serde_json::{Value, json};
 
 use crate::catalog::defaults::default_scenario;
@@ -9,7 +10,8 @@ use crate::catalog::defaults::default_scenario;
 const INTERVAL: &str = "15s";
 /// The time that a run lasts beyond the longest `for`, so that an alert can fire and a range such as `[5m]` can fill.
 const MARGIN: Duration = Duration::from_secs(5 * 60);
-const MAX_DURATION: Duration = Duration::from_secs(30 * 60);
+/// Enough for `for: 1h`.
+const MAX_DURATION: Duration = Duration::from_secs(65 * 60);
 /// Plays one scrape interval per second.
 const SPEED: f64 = 15.0;
 const REQUESTS_PER_SECOND: f64 = 10.0;
@@ -41,9 +43,10 @@ pub(super) fn groups(documents: &[Value]) -> Option<Value> {
 
 /// Returns the JSON of a healthy application that these rules monitor.
 pub(super) fn monitored_application(groups: Value, title: &str) -> String {
-    let rules =
-        groups.as_array().into_iter().flatten().filter_map(|group| group["rules"].as_array()).flatten();
-    let longest_wait = rules.filter_map(|rule| rule["for"].as_str()?.parse::<Duration>().ok()).max();
+    let settings = json!({"scrape_interval": INTERVAL, "evaluation_interval": INTERVAL, "groups": groups});
+    // If the rules are invalid, validation reports why.
+    let monitoring: Monitoring = from_value(&settings).unwrap_or_default();
+    let longest_wait = monitoring.all_rules().map(|rule| rule.pending_for).max();
     let mut scenario = default_scenario("operations", monitoring::SYSTEM);
     scenario.title = title.to_owned();
     scenario.duration =
@@ -51,7 +54,6 @@ pub(super) fn monitored_application(groups: Value, title: &str) -> String {
     scenario.workload.rate = REQUESTS_PER_SECOND;
     scenario.view.speed = Some(SPEED);
     let mut document = to_value(&scenario);
-    document["monitoring"] =
-        json!({"scrape_interval": INTERVAL, "evaluation_interval": INTERVAL, "groups": groups});
+    document["monitoring"] = settings;
     json::compact(&document)
 }
