@@ -142,11 +142,35 @@ fn parse_config_value(decl: &ParamDecl, text: &str, unit: &str) -> Option<Value>
         ParamKind::Real { .. } => json::parse_number(text).map(Value::from),
         ParamKind::Duration { .. } => {
             let unit = if json::parse_number(text).is_some() { unit } else { "" };
-            format!("{text}{unit}").parse::<Duration>().ok().map(|duration| duration.to_string().into())
+            parse_config_duration(&format!("{text}{unit}")).map(|duration| duration.to_string().into())
         }
         ParamKind::Choice { options } => {
             Some(options.iter().find(|(id, _)| matches_any(&[id])).map_or(text, |(id, _)| id).into())
         }
         _ => None,
     }
+}
+
+/// The long names of units that Flink accepts, in the singular. A name comes before any name that it ends with.
+const UNIT_NAMES: [(&str, &str); 11] = [
+    ("nanosecond", "ns"),
+    ("microsecond", "us"),
+    ("millisecond", "ms"),
+    ("nano", "ns"),
+    ("micro", "us"),
+    ("milli", "ms"),
+    ("second", "s"),
+    ("sec", "s"),
+    ("minute", "m"),
+    ("hour", "h"),
+    ("day", "d"),
+];
+
+/// Parses a duration whose unit may be in capitals or spelled out (`30 seconds`), or in ISO 8601 (`PT1M30S`).
+fn parse_config_duration(text: &str) -> Option<Duration> {
+    let text = text.to_ascii_lowercase();
+    let singular = text.strip_suffix('s').unwrap_or(&text);
+    let abbreviated =
+        UNIT_NAMES.iter().find_map(|(name, unit)| Some(format!("{}{unit}", singular.strip_suffix(name)?)));
+    abbreviated.as_deref().or(text.strip_prefix("pt")).unwrap_or(&text).parse().ok()
 }
