@@ -25,7 +25,7 @@ const WATERMARK_ORDER: &str = "watermark_order";
 const COUNTS_LATE_RECORDS: &str = "counts_late_records";
 const TIMELY_WINDOWS: &str = "timely_windows";
 
-/// A silent partition counts as holding up the windows after one window's length, but no sooner than this.
+/// A stuck watermark counts as holding up the windows after one window's length, but no sooner than this.
 const MIN_STALL: Nanos = 10 * SECOND;
 
 const fn invariant(id: &'static str) -> Invariant {
@@ -93,9 +93,19 @@ fn check_task(config: &Config, checkpoint: &Checkpoint, task: TaskId) -> Option<
     })
 }
 
-/// Looks for a partition whose silence keeps the watermark from advancing.
-fn check_silence(config: &Config, source: &Source) -> Option<Text> {
-    let split = source.quietest_split().filter(|split| split.silence >= config.window.max(MIN_STALL))?;
+/// Looks for a reason why a source's watermark does not advance.
+fn check_stall(config: &Config, source: &Source) -> Option<Text> {
+    let limit = config.window.max(MIN_STALL);
+    if !config.has_windows() || source.is_idle || source.age < limit {
+        return None;
+    }
+    if config.watermark_interval == 0 {
+        return Some(Text::new("breach-flink-no-watermarks"));
+    }
+    if source.splits.is_empty() {
+        return Some(Text::new("breach-flink-no-partition"));
+    }
+    let split = source.quietest_split().filter(|split| split.silence >= limit)?;
     let text = Text::new("breach-flink-silent").with("partition", split.state.partition + 1);
     Some(text.with("time", Arg::Time(split.silence)))
 }
@@ -178,7 +188,7 @@ impl Watch<Process> for Invariants {
             }
             Process::TaskManager(manager) => match &manager.task.as_ref()?.operator {
                 Operator::Source(source) if manager.topics.is_none() => {
-                    self.report(node, [(TIMELY_WINDOWS, check_silence(&manager.config, source))])
+                    self.report(node, [(TIMELY_WINDOWS, check_stall(&manager.config, source))])
                 }
                 Operator::Counter(counter) => {
                     let watermark = self.check_watermark(node, manager.attempt, counter);

@@ -9,8 +9,8 @@
 //!
 //! | Module | Contents | Follows, in apache/flink |
 //! | --- | --- | --- |
-//! | `job_manager` | Heartbeats, checkpoints, restarts | `CheckpointCoordinator`, `CheckpointFailureManager`, the `RestartBackoffTimeStrategy` classes |
-//! | `task` | Channels, credits, barriers | `SingleCheckpointBarrierHandler`, `SubtaskCheckpointCoordinatorImpl` |
+//! | `job_manager` | Heartbeats, checkpoints, restarts | `HeartbeatManagerOptions`, `Execution`, `CheckpointCoordinator`, `CheckpointFailureManager`, the `RestartBackoffTimeStrategy` classes |
+//! | `task` | Channels, credits, barriers | `PartitionRequestQueue`, `SingleCheckpointBarrierHandler`, `SubtaskCheckpointCoordinatorImpl` |
 //! | `operators` | Watermarks, windows, two-phase commit | `StatusWatermarkValve`, `WindowOperator`, the Kafka connector's `KafkaCommitter` |
 //! | `log`, `store` | The external systems | |
 //!
@@ -54,6 +54,7 @@ pub static RECORDS: &[&Algorithm] = &[&FLINK];
 /// A Flink job between a replayable log and an output store.
 pub static FLINK: Algorithm = Algorithm {
     id: "flink",
+    semantics: 2,
     pattern: DATA_PROCESSING,
     // The parameters `sources`, `counters` and `sinks` set the numbers of tasks.
     nodes: (1, 1, 1),

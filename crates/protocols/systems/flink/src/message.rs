@@ -35,7 +35,7 @@ pub(crate) enum TaskState {
 /// Why a task has failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Failure {
-    /// A channel to or from this task is broken.
+    /// The channel from this task is broken.
     Channel(NodeId),
     /// The JobManager's heartbeats have stopped.
     JobManagerLost,

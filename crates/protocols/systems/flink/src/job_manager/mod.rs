@@ -35,13 +35,14 @@ pub(crate) enum Timer {
     /// The TaskManager of this slot has not answered.
     HeartbeatTimeout(usize),
     RestartDelay(Attempt),
+    SlotTimeout,
     CheckpointInterval(Attempt),
     CheckpointTimeout(u64),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum JobState {
-    /// The job starts as soon as every TaskManager is reachable and free.
+    /// The job starts as soon as every TaskManager is registered and free.
     WaitingForSlots,
     Deploying,
     Running,
@@ -52,7 +53,7 @@ pub(crate) enum JobState {
 }
 
 /// Why the job has failed over.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Cause {
     /// The task on this node has failed, or cannot be reached.
     Task(NodeId),
@@ -68,8 +69,10 @@ pub(crate) struct JobManager {
     pub slots: Vec<Slot>,
     pub checkpoints: Checkpoints,
     failures: Failures,
+    /// Runs while the job waits for slots.
+    slot_timeout: Option<TimerId>,
     pub restarts: u32,
-    /// The cause of the latest failover, and its time on the monotonic clock.
+    /// The cause of the latest outage, and when it began, on the monotonic clock.
     pub last_failure: DisplayOnly<Option<(Cause, Nanos)>>,
 }
 
@@ -82,6 +85,7 @@ impl JobManager {
             slots: config.tasks().map(|_| Slot::default()).collect(),
             checkpoints: Checkpoints::default(),
             failures: Failures::default(),
+            slot_timeout: None,
             restarts: 0,
             last_failure: DisplayOnly(None),
         }
@@ -96,6 +100,9 @@ impl JobManager {
 
     pub fn start(&mut self, ctx: &mut Context<'_>) {
         self.attempt = u64::from(ctx.incarnation()) << 32;
+        if self.state != JobState::Failed {
+            self.request_slots(ctx);
+        }
         self.send_heartbeats(ctx);
     }
 
@@ -117,8 +124,9 @@ impl JobManager {
             Timer::Heartbeat => self.send_heartbeats(ctx),
             Timer::HeartbeatTimeout(slot) => self.lose_slot(slot, "flink-heartbeat-timeout", ctx),
             Timer::RestartDelay(attempt) if attempt == self.attempt && self.state == JobState::Restarting => {
-                self.state = JobState::WaitingForSlots;
+                self.request_slots(ctx);
             }
+            Timer::SlotTimeout => self.expire_slot_request(ctx),
             Timer::CheckpointInterval(attempt)
                 if attempt == self.attempt && self.state == JobState::Running =>
             {
@@ -129,6 +137,11 @@ impl JobManager {
             Timer::RestartDelay(_) | Timer::CheckpointInterval(_) => {}
         }
         self.schedule(ctx);
+    }
+
+    fn request_slots(&mut self, ctx: &mut Context<'_>) {
+        self.state = JobState::WaitingForSlots;
+        self.slot_timeout = Some(set_timer(self.config.slot_timeout, Timer::SlotTimeout, ctx));
     }
 
     /// Deploys the job, or declares it running, if its slots are ready for that.
@@ -151,6 +164,14 @@ impl JobManager {
     }
 
     fn deploy(&mut self, ctx: &mut Context<'_>) {
+        if let Some(timer) = self.slot_timeout.take() {
+            ctx.cancel(timer);
+        }
+        // This call fails at once, so the other tasks are canceled before they have processed anything.
+        if let Some(dead) = (0..self.slots.len()).map(node_of_slot).find(|node| ctx.is_refused_by(*node)) {
+            ctx.notable(|| Text::new("flink-deploy-fails").with("task", dead));
+            return self.fail_over(Cause::Task(dead), ctx);
+        }
         self.attempt += 1;
         self.state = JobState::Deploying;
         match &self.checkpoints.last_completed {
@@ -173,7 +194,11 @@ impl JobManager {
 
     /// Cancels all tasks, and asks the restart strategy what comes next.
     fn fail_over(&mut self, cause: Cause, ctx: &mut Context<'_>) {
-        self.last_failure.0 = Some((cause, ctx.elapsed()));
+        let is_same_outage = self.state == JobState::WaitingForSlots
+            && self.last_failure.0.is_some_and(|(previous, _)| previous == cause);
+        if !is_same_outage {
+            self.last_failure.0 = Some((cause, ctx.elapsed()));
+        }
         self.checkpoints.abort();
         for (index, slot) in
             self.slots.iter_mut().enumerate().filter(|(_, slot)| slot.state != SlotState::Free)
@@ -181,7 +206,8 @@ impl JobManager {
             slot.state = SlotState::Canceling;
             ctx.send(node_of_slot(index), Message::CancelTask(self.attempt));
         }
-        match self.failures.restart_delay(&self.config, ctx.elapsed(), ctx.draw(JITTER, self.attempt)) {
+        let jitter = ctx.draw(JITTER, self.restarts.into());
+        match self.failures.restart_delay(&self.config, ctx.elapsed(), jitter) {
             Some(delay) => {
                 self.state = JobState::Restarting;
                 self.restarts += 1;
@@ -201,7 +227,7 @@ impl JobManager {
         if self.state != JobState::Failed {
             return false;
         }
-        self.state = JobState::WaitingForSlots;
+        self.request_slots(ctx);
         self.failures = Failures::default();
         persist(Write::HasJobFailed(false), NO_TICKET, ctx);
         self.schedule(ctx);

@@ -1,16 +1,16 @@
 //! The JobManager's view of the TaskManagers: heartbeats, and the state of the task in each one's slot.
+//!
+//! Only heartbeats decide that a TaskManager is gone. Any other call that fails ends its task, but leaves the slot in
+//! the pool. So a restart can deploy to a dead TaskManager, which counts as another failure (FLINK-9120).
 
 use netsplit_sim::NodeId;
 use netsplit_sim::node::TimerId;
-use netsplit_sim::view::Text;
+use netsplit_sim::view::{Arg, Text};
 
 use super::{Cause, JobManager, Timer, set_timer};
 use crate::message::{Failure, Message, Report, TaskState};
 use crate::process::Context;
 use crate::topology::{node_of_slot, slot_of};
-
-/// The number of failed calls in a row after which a TaskManager is unreachable (`heartbeat.rpc-failure-threshold`).
-const MAX_FAILED_CALLS: u32 = 2;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) enum SlotState {
@@ -26,22 +26,36 @@ pub(crate) struct Slot {
     pub state: SlotState,
     pub is_alive: bool,
     pub incarnation: u32,
-    failed_calls: u32,
+    /// The number of heartbeats in a row that its machine has refused.
+    failed_heartbeats: u32,
     timeout: Option<TimerId>,
 }
 
 impl JobManager {
     /// Also repeats the commands that are unconfirmed, in case a broken connection has lost them.
-    pub(super) fn send_heartbeats(&self, ctx: &mut Context<'_>) {
-        for (index, slot) in self.slots.iter().enumerate() {
-            match slot.state {
+    pub(super) fn send_heartbeats(&mut self, ctx: &mut Context<'_>) {
+        for index in 0..self.slots.len() {
+            let node = node_of_slot(index);
+            match self.slots[index].state {
                 SlotState::Deploying => self.submit_task(index, ctx),
-                SlotState::Canceling => ctx.send(node_of_slot(index), Message::CancelTask(self.attempt)),
+                SlotState::Canceling => ctx.send(node, Message::CancelTask(self.attempt)),
                 SlotState::Free | SlotState::Running => {}
             }
-            ctx.send(node_of_slot(index), Message::Heartbeat);
+            ctx.send(node, Message::Heartbeat);
+            if self.slots[index].is_alive && ctx.is_refused_by(node) {
+                self.count_failed_heartbeat(index, ctx);
+            }
         }
         set_timer(self.config.heartbeat_interval, Timer::Heartbeat, ctx);
+    }
+
+    fn count_failed_heartbeat(&mut self, index: usize, ctx: &mut Context<'_>) {
+        self.slots[index].failed_heartbeats += 1;
+        if self.slots[index].failed_heartbeats == self.config.heartbeat_failures {
+            self.lose_slot(index, "flink-unreachable", ctx);
+        } else {
+            ctx.note(|| Text::new("flink-heartbeat-fails").with("task", node_of_slot(index)));
+        }
     }
 
     pub(super) fn handle_report(&mut self, index: usize, report: Report, ctx: &mut Context<'_>) {
@@ -52,7 +66,7 @@ impl JobManager {
             self.lose_slot(index, "flink-task-manager-restarted", ctx);
         }
         let slot = &mut self.slots[index];
-        (slot.is_alive, slot.incarnation, slot.failed_calls) = (true, report.incarnation, 0);
+        (slot.is_alive, slot.incarnation, slot.failed_heartbeats) = (true, report.incarnation, 0);
         let timeout = set_timer(self.config.heartbeat_timeout, Timer::HeartbeatTimeout(index), ctx);
         if let Some(previous) = slot.timeout.replace(timeout) {
             ctx.cancel(previous);
@@ -85,17 +99,29 @@ impl JobManager {
     }
 
     pub(super) fn lose_slot(&mut self, index: usize, reason: &'static str, ctx: &mut Context<'_>) {
-        self.slots[index].is_alive = false;
+        let slot = &mut self.slots[index];
+        if std::mem::take(&mut slot.is_alive) && matches!(slot.state, SlotState::Free | SlotState::Canceling)
+        {
+            ctx.note(|| Text::new(reason).with("task", node_of_slot(index)));
+        }
         self.free_slot(index, reason, node_of_slot(index), ctx);
     }
 
+    /// Ends a task whose deployment or cancellation has failed. A running task has no call that could fail.
     pub fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
-        let slot = &mut self.slots[slot_of(peer)];
-        slot.failed_calls += 1;
-        if slot.is_alive && (slot.state != SlotState::Running || slot.failed_calls >= MAX_FAILED_CALLS) {
-            self.lose_slot(slot_of(peer), "flink-unreachable", ctx);
-            // The broken connection may belong to a process that has already been replaced.
-            ctx.send(peer, Message::Heartbeat);
+        if self.slots[slot_of(peer)].state != SlotState::Running {
+            self.free_slot(slot_of(peer), "flink-deploy-fails", peer, ctx);
+            self.schedule(ctx);
         }
+    }
+
+    /// Fails the attempt if a TaskManager is still missing (`NoResourceAvailableException`).
+    pub(super) fn expire_slot_request(&mut self, ctx: &mut Context<'_>) {
+        let Some(missing) = self.slots.iter().position(|slot| !slot.is_alive).map(node_of_slot) else {
+            return self.request_slots(ctx);
+        };
+        let timeout = Arg::Time(self.config.slot_timeout);
+        ctx.notable(|| Text::new("flink-no-slot").with("task", missing).with("timeout", timeout));
+        self.fail_over(Cause::Task(missing), ctx);
     }
 }

@@ -119,7 +119,7 @@ impl Operator {
 
     pub fn retry(&mut self, ctx: &mut Context<'_>) {
         match self {
-            Self::Source(source) => source.reader.retry(ctx),
+            Self::Source(source) => source.retry(ctx),
             Self::Sink(sink) => sink.writer.retry(ctx),
             Self::Counter(_) => {}
         }

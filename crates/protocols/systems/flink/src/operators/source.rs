@@ -57,11 +57,15 @@ impl Split {
 #[derive(Clone, Debug)]
 pub(crate) struct Source {
     config: Arc<Config>,
-    pub(super) reader: Input,
+    reader: Input,
     pub splits: Vec<Split>,
     /// Has one input for each split.
     pub valve: Valve,
     pub is_idle: bool,
+    /// When it started, on the monotonic clock.
+    opened_at: Nanos,
+    /// How long it has run, as of its latest periodic retry.
+    pub age: Nanos,
 }
 
 impl Source {
@@ -90,13 +94,15 @@ impl Source {
             valve: Valve::new(states.len()),
             splits: states.into_iter().map(split).collect(),
             is_idle: false,
+            opened_at: ctx.elapsed(),
+            age: 0,
         };
         for index in 0..source.splits.len() {
             let SplitState { partition, offset, .. } = source.splits[index].state;
             ctx.note(|| Text::new("flink-reads").with("partition", partition + 1).with("offset", offset));
             source.fetch_if_empty(index, ctx);
         }
-        if config.has_windows() {
+        if config.has_windows() && config.watermark_interval > 0 {
             set_task_timer(attempt, config.watermark_interval, TaskTimer::Watermark, ctx);
         }
         source
@@ -106,6 +112,11 @@ impl Source {
     pub fn quietest_split(&self) -> Option<&Split> {
         let active = self.splits.iter().zip(&self.valve.inputs).filter(|(_, input)| !input.is_idle);
         active.map(|(split, _)| split).max_by_key(|split| split.silence)
+    }
+
+    pub(super) fn retry(&mut self, ctx: &mut Context<'_>) {
+        self.age = ctx.elapsed() - self.opened_at;
+        self.reader.retry(ctx);
     }
 
     fn fetch_if_empty(&mut self, index: usize, ctx: &mut Context<'_>) {

@@ -40,7 +40,7 @@ impl Store {
     }
 
     pub fn call(&mut self, from: NodeId, id: CallId, call: StoreCall, ctx: &mut Context<'_>) {
-        let deadline = ctx.clock() + self.config.transaction_timeout;
+        let deadline = ctx.clock() + self.config.store_timeout();
         self.write(Change::Call { id, call, deadline }, Some(from), ctx);
     }
 

@@ -139,11 +139,11 @@ impl TaskManager {
         }
     }
 
-    /// A broken channel fails the task. Calls to the log and the store are retried instead.
+    /// A broken input fails the task. A broken output only stops getting credits, as in
+    /// `PartitionRequestQueue.channelInactive`. Calls to the log and the store are retried.
     pub fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
         self.with_task(ctx, |task, _| {
-            let has_channel = task.input_from(peer).is_some() || task.outputs.to(peer).is_some();
-            if has_channel { Err(Failure::Channel(peer)) } else { Ok(()) }
+            if task.input_from(peer).is_some() { Err(Failure::Channel(peer)) } else { Ok(()) }
         });
     }
 

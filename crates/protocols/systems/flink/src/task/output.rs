@@ -176,7 +176,7 @@ impl Outputs {
             channel.recent.0.drain(..channel.recent.0.len().saturating_sub(unconfirmed as usize));
         }
         let needs_flush = |channel: &OutputChannel| !channel.is_flushed && !channel.open.elements.is_empty();
-        if !self.is_flush_scheduled && self.channels.iter().any(needs_flush) {
+        if self.config.flush_on_timeout && !self.is_flush_scheduled && self.channels.iter().any(needs_flush) {
             self.is_flush_scheduled = true;
             set_task_timer(self.attempt, self.config.buffer_timeout, TaskTimer::Flush, ctx);
         }

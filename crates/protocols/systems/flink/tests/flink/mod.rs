@@ -1,5 +1,8 @@
 //! Checkpoints, recovery, event time and restart strategies, as a user observes them.
 
+mod failures;
+mod settings;
+
 use netsplit_lab::Experiment;
 use netsplit_lab::stage::{Options, Picture, describe_board};
 use netsplit_lab::teach::story::STAGE_SIZES;
@@ -87,10 +90,10 @@ fn a_checkpoint_follows_flinks_steps() {
 fn a_recovery_follows_flinks_steps() {
     let params = json!({"aggregation": "running", "sink": "transactional", "checkpoint_interval": "2s"});
     assert_order(
-        &run(&params, 8, &json!([fault("crash", "sink2", 3000, 100)])),
+        &run(&params, 8, &json!([fault("crash", "counter2", 3000, 100)])),
         &[
-            ("counter2", "its channel with sink2 is broken"),
-            ("jobmanager1", "counter2 has failed"),
+            ("sink2", "its channel with counter2 is broken"),
+            ("jobmanager1", "sink2 has failed"),
             ("jobmanager1", "cancels all tasks"),
             ("source1", "cancels its task"),
             ("jobmanager1", "from checkpoint 1"),
@@ -142,7 +145,7 @@ fn transactional_output_under_random_faults_equals_that_without_faults() {
 #[test]
 fn a_plain_sink_repeats_exactly_what_followed_the_last_checkpoint() {
     for (rate, interval, crash_at, node) in
-        [(200, 5, 8, "source2"), (1000, 3, 7, "sink1"), (40, 10, 6, "counter2")]
+        [(200, 5, 8, "source2"), (1000, 3, 7, "counter1"), (40, 10, 6, "counter2")]
     {
         let params = json!({
             "aggregation": "running", "rate": rate, "checkpoint_interval": format!("{interval}s"), "buffer_timeout": "10ms",
@@ -377,6 +380,19 @@ fn a_silent_partition_is_named_on_the_map_and_in_the_verdict() {
     assert!(found(&stuck).contains("partition 4 has delivered no record"), "{}", found(&stuck));
     assert_eq!(results::verdict(&idle, "timely_windows").number, 0);
     assert_eq!(stuck.report().metrics.operations.ok, 0, "the job has no clients");
+}
+
+#[test]
+fn a_source_without_a_watermark_is_reported_until_it_is_idle() {
+    let found = |params: Value| {
+        let document = documents::with_params(document(&json!({"rate": 20}), 12, &json!([])), &params);
+        let verdict = results::verdict(&documents::run(&document), "timely_windows");
+        verdict.found.filter(|_| verdict.number > 0).unwrap_or_default()
+    };
+    let unused = found(json!({"partitions": 1}));
+    assert!(unused.contains("source2") && unused.contains("has no partition"), "{unused}");
+    assert_eq!(found(json!({"partitions": 1, "idle_timeout": "2s"})), "");
+    assert!(found(json!({"pipeline.auto-watermark-interval": 0})).contains("emits no watermark"));
 }
 
 #[test]
