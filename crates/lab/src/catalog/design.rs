@@ -49,7 +49,6 @@ const TOPIC_PARAMS: &[&str] = &[
     "straggler_delay",
     "silent_partitions",
     "silent_from",
-    "transaction_timeout",
 ];
 /// The roles of that input and output.
 const TOPIC_ROLES: [&str; 2] = ["log", "store"];

@@ -118,7 +118,10 @@ impl Advisor<'_> {
         let is_transactional = self.param(job, "sink")?.default == "transactional";
         match self.case.subject {
             Subject::Missing if is_transactional => {
-                self.scale_timeout(&topic, "transaction", |_| MAX_TRANSACTION_TIMEOUT, "transaction-timeout");
+                let has_own_timeout = self.param(job, "transaction_timeout")?.default != "0s";
+                let (place, id) =
+                    if has_own_timeout { (job, "transaction_timeout") } else { (&topic, "transaction") };
+                self.scale_timeout(place, id, |_| MAX_TRANSACTION_TIMEOUT, "transaction-timeout");
             }
             Subject::Missing => {}
             _ if is_transactional => self.add(&topic, "isolation", "read_committed".into(), "read-committed"),

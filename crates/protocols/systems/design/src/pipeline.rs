@@ -2,10 +2,13 @@
 
 use netsplit_parts::connector::{Connectors, Topics};
 use netsplit_sim::declare::Value;
-use netsplit_sim::time::Nanos;
+use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Arg, Text};
 
 use crate::spec::{Category, Design, MemberNeeds, Part};
+
+/// The shortest transaction timeout that a topic supports.
+const MIN_TRANSACTION_TIMEOUT: Nanos = 100 * MILLISECOND;
 
 /// The way from a topic, through one or more jobs, to a consuming service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,6 +52,12 @@ impl Part {
             .then(|| self.settings.duration("checkpoint_interval"))
     }
 
+    /// Returns the transaction timeout that a job's sink asks for, unless it leaves that to its topic.
+    fn own_transaction_timeout(&self) -> Option<Nanos> {
+        self.transaction_length()?;
+        Some(self.settings.duration("transaction_timeout")).filter(|timeout| *timeout > 0)
+    }
+
     /// Returns how long after its end a job's window still accepts records.
     pub(crate) fn allowed_lateness(&self) -> Nanos {
         self.settings.duration("allowed_lateness")
@@ -88,7 +97,10 @@ impl Design {
             }
             let Some(topic) = job.writes_to.map(|topic| &self.parts[topic]) else { continue };
             let timeout = topic.settings.duration("transaction");
-            if job.transaction_length().is_some_and(|length| length >= timeout) {
+            // A job warns about its own timeout.
+            if job.own_transaction_timeout().is_none()
+                && job.transaction_length().is_some_and(|length| length >= timeout)
+            {
                 let warning = warning("design-job-transaction-timeout").with("topic", topic.title.clone());
                 warnings.push(warning.with("timeout", Arg::Time(timeout)));
             }
@@ -115,7 +127,8 @@ impl Design {
         needs.attachment = Topics { partitions, job: job as u8 }.attachment();
     }
 
-    /// Gives a topic one connector for each source that reads it, and for each sink that writes to it.
+    /// Gives a topic one connector for each source that reads it, and for each sink that writes to it. The
+    /// sinks share one transaction timeout.
     pub(crate) fn add_connector_needs(&self, topic: usize, needs: &mut MemberNeeds) {
         let mut attach = |prefix: &str, end: End| {
             let jobs = (0..self.parts.len()).filter(|job| end.topic(&self.parts[*job]) == Some(topic));
@@ -127,5 +140,9 @@ impl Design {
         let sources = attach(Connectors::SOURCE_PREFIX, End::Source);
         let sinks = attach(Connectors::SINK_PREFIX, End::Sink);
         needs.attachment = Connectors { sources, sinks }.attachment();
+        let writers = self.parts.iter().filter(|job| job.writes_to == Some(topic));
+        let timeout = writers.filter_map(Part::own_transaction_timeout).max();
+        let timeout = timeout.map(|timeout| Value::Duration(timeout.max(MIN_TRANSACTION_TIMEOUT)));
+        needs.params.extend(timeout.map(|timeout| ("transaction", timeout)));
     }
 }

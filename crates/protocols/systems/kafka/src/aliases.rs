@@ -19,6 +19,7 @@ pub(super) const ALIASES: &[Alias] = &[
     alias("session.timeout.ms", "member_session").unit("ms"),
     alias("isolation.level", "isolation"),
     alias("transaction.timeout.ms", "transaction").unit("ms"),
+    alias("transaction.max.timeout.ms", "transaction_max").unit("ms"),
     alias("transaction.state.log.min.isr", "transaction_min_insync"),
     alias("broker.session.timeout.ms", "session").unit("ms"),
     alias("replica.lag.time.max.ms", "lag").unit("ms"),

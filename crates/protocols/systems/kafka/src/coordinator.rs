@@ -258,6 +258,11 @@ impl Broker {
         if !self.leads(self.plan.transactions()) {
             return ctx.send(from, say(Kafka::Transacted(number, Code::NotLeader, 0)));
         }
+        if let Some(refusal) = self.plan.limits.refusal("kafka-refuses-timeout", &self.plan.config) {
+            ctx.note(|| refusal);
+            // Like INVALID_TRANSACTION_TIMEOUT, this code is fatal for a producer.
+            return ctx.send(from, say(Kafka::Transacted(number, Code::Fenced, 0)));
+        }
         let known = self.transactions.get_or_insert_with(producer, Transaction::default);
         let (stands, epoch, changes) = (known.stands, known.epoch, known.changes);
         if stands == Stands::Idle && !changes {

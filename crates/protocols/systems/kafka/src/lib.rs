@@ -106,7 +106,7 @@ pub static KAFKA: Algorithm = Algorithm {
     semantics: 5,
     also: &[SHARDING, LEADER_ELECTION],
     nodes: (1, 30, 3),
-    params: Config::TABLE,
+    params: params::PARAMS,
     aliases: aliases::ALIASES,
     leader: Leader::OfKey,
     roles: &[
@@ -158,6 +158,7 @@ pub struct Plan {
     partitions: Vec<u32>,
     keys: Vec<u64>,
     connectors: Connectors,
+    limits: params::Limits,
 }
 
 impl Plan {
@@ -357,7 +358,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let mut keys = vec![0; config.partitions as usize];
     partitions.iter().for_each(|partition| keys[*partition as usize] += 1);
     let controllers = (brokers..first).map(NodeId).collect();
-    let plan = Arc::new(Plan { config, brokers, controllers, image, partitions, keys, connectors });
+    let limits = params::Limits::of(&setup.settings);
+    let plan = Arc::new(Plan { config, brokers, controllers, image, partitions, keys, connectors, limits });
     let meta = |prefix: &str, index: u32, role: u8, sync: &Distribution| {
         let meta = setup.meta(format!("{prefix}{}", index + 1), role);
         let patience = (0..=3).map(|other| (other, REQUEST)).collect();

@@ -1,12 +1,12 @@
 //! Kafka's settings, and the promises that depend on them.
 
-use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
+use netsplit_sim::declare::{Aspect, Condition, Param, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
-use netsplit_sim::view::Text;
+use netsplit_sim::view::{Arg, Text};
 
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
-use netsplit_parts::declare::{count, duration, switch};
+use netsplit_parts::declare::{concat, count, duration, switch};
 use netsplit_parts::record::Setup;
 use netsplit_parts::{choices, parameters};
 
@@ -102,7 +102,7 @@ parameters! {
         member_session: Nanos = duration(45 * SECOND, 100 * MILLISECOND, 3_600 * SECOND).in_group("consumers"),
         readers: u32 = count(0, 0, 9).in_group("results"),
         isolation: Isolation = Isolation::OPTION.in_group("results"),
-        transaction: Nanos = duration(60 * SECOND, 100 * MILLISECOND, 900 * SECOND).in_group("results"),
+        transaction: Nanos = duration(60 * SECOND, 100 * MILLISECOND, DAY).in_group("results"),
         transaction_min_insync: u32 = count(2, 1, 3).in_group("results"),
         controllers: u32 = count(3, 1, 5).in_group("cluster"),
         session: Nanos = duration(9 * SECOND, 100 * MILLISECOND, 600 * SECOND).in_group("cluster"),
@@ -113,6 +113,19 @@ parameters! {
         broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
+
+const DAY: Nanos = 24 * 3_600 * SECOND;
+
+parameters! {
+    /// The limits that brokers put on their clients' settings.
+    pub(crate) struct Limits {
+        transaction_max: Nanos = duration(900 * SECOND, 100 * MILLISECOND, DAY).in_group("results"),
+    }
+}
+
+/// All parameters.
+pub(crate) const PARAMS: &[Param] =
+    &concat::<Param, { Config::TABLE.len() + Limits::TABLE.len() }>(&[Config::TABLE, Limits::TABLE]);
 
 impl Config {
     /// broker.heartbeat.interval.ms. It is 2 s for the default session of 9 s, and scales with the session
@@ -148,7 +161,18 @@ pub fn warnings(setup: &Setup) -> Vec<Text> {
     let too_few = || {
         Text::new("kafka-warning-min-insync").with("minimum", config.min_insync).with("replicas", replicas)
     };
-    (config.min_insync > replicas).then(too_few).into_iter().collect()
+    let refused = Limits::of(&setup.settings).refusal("kafka-warning-transaction-max", &config);
+    (config.min_insync > replicas).then(too_few).into_iter().chain(refused).collect()
+}
+
+impl Limits {
+    /// Returns the message `id` if brokers refuse the producers' transaction timeout.
+    pub(crate) fn refusal(&self, id: &'static str, config: &Config) -> Option<Text> {
+        (config.transaction > self.transaction_max).then(|| {
+            let text = Text::new(id).with("timeout", Arg::Time(config.transaction));
+            text.with("limit", Arg::Time(self.transaction_max))
+        })
+    }
 }
 
 /// The guarantees that these settings give to producers and consumers.

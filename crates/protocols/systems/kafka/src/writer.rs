@@ -265,7 +265,7 @@ impl Consumer {
                 self.ask(ctx);
                 self.expelled(ctx);
             }
-            (Code::Fenced | Code::OutOfOrder, _) => {
+            (Code::Fenced | Code::OutOfOrder, step) if step != Step::Begins => {
                 // The transaction was aborted or the producer was fenced, so initialize it again.
                 ctx.notable(|| Text::new("kafka-fenced"));
                 writer.step = Step::Begins;

@@ -182,7 +182,7 @@ fn a_transaction_is_committed_after_a_restart_unless_it_has_timed_out() {
                 {"at": "11s", "for": outage, "kind": "crash", "node": "flink.sink1"},
             ]),
         );
-        document["systems"][OUTPUT]["params"]["transaction"] = "15s".into();
+        document["systems"][FLINK]["params"]["transaction.timeout.ms"] = 15_000.into();
         run(&document)
     };
     assert_each_consumed_once(&with_outage("2s"), 40 * SECOND, "a short outage");
@@ -196,6 +196,24 @@ fn a_transaction_is_committed_after_a_restart_unless_it_has_timed_out() {
     assert!(lost.len() > 20 && run.findings(Finding::CountedTwice).count() == 0, "{lost:?}");
     assert_eq!(found(&experiment, Finding::Missing), lost);
     assert_eq!(verdict(&experiment, EXACTLY_ONCE).number, lost.len() as u64);
+}
+
+#[test]
+fn kafka_refuses_a_transaction_timeout_above_its_maximum() {
+    let mut document = exactly_once("8s", json!([]));
+    document["systems"][FLINK]["params"]["transaction.timeout.ms"] = 3_600_000.into();
+    let received =
+        |experiment: &Experiment| run_of(experiment).pipeline_records(CONSUMER).expect("the consumer");
+    let refused = run(&document);
+    let warnings = refused.diagnostics().setting_warnings();
+    assert!(matches!(&warnings[..], [only] if only.contains("transaction.max.timeout.ms")), "{warnings:?}");
+    refused.advance_part("flink", u64::MAX);
+    assert!(metric(&refused.part("flink").expect("a member"), "job_restarts") > 2.0);
+    assert_eq!(received(&refused), 0);
+
+    document["systems"][OUTPUT]["params"]["transaction.max.timeout.ms"] = 3_600_000.into();
+    let accepted = run(&document);
+    assert!(received(&accepted) > 50 && accepted.diagnostics().setting_warnings().is_empty());
 }
 
 #[test]

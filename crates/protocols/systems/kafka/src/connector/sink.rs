@@ -141,6 +141,7 @@ impl Sink {
             }
             Kafka::Transacted(number, code, epoch) if self.init_call.take_response(number) => match code {
                 Code::Done => self.initialized(epoch),
+                Code::Fenced => self.fail(ctx),
                 _ => network.retry(&mut self.init_call, code, ctx),
             },
             Kafka::Transacted(number, code, _) if self.commit_call.take_response(number) => {
