@@ -160,6 +160,7 @@ spark-launches-copy = startet eine spekulative Kopie von { $task } auf { $host }
 spark-speculates = beschließt, { $task } zu kopieren, weil der Task auf { $host } seit mehr als { $threshold } läuft
 spark-task-succeeded = erfährt, dass { $task } auf { $host } fertig ist
 spark-task-failed = markiert { $task } auf { $host } als fehlgeschlagen
+spark-task-never-started = nimmt { $task } zurück; der Task ist auf { $host } nie gestartet und zählt nicht als fehlgeschlagen
 spark-task-fetch-failed = erhält FetchFailed von { $task } auf { $host }
 spark-task-canceled = erfährt, dass { $task } auf { $host } zugunsten eines anderen Versuchs aufgehört hat
 spark-ignores-late-result = ignoriert das Ergebnis von { $task }, weil er den Executor auf { $host } aufgegeben hat

@@ -160,6 +160,7 @@ spark-launches-copy = launches a speculative copy of { $task } on { $host }
 spark-speculates = decides to copy { $task }, because it has run on { $host } for more than { $threshold }
 spark-task-succeeded = learns that { $task } has finished on { $host }
 spark-task-failed = marks { $task } on { $host } as failed
+spark-task-never-started = takes back { $task }, which never started on { $host } and does not count as failed
 spark-task-fetch-failed = receives FetchFailed from { $task } on { $host }
 spark-task-canceled = learns that { $task } on { $host } has stopped in favor of another attempt
 spark-ignores-late-result = ignores the result of { $task }, because it has given up on the executor on { $host }

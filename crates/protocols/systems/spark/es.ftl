@@ -160,6 +160,7 @@ spark-launches-copy = lanza una copia especulativa de { $task } en { $host }
 spark-speculates = decide copiar { $task }, porque lleva más de { $threshold } en { $host }
 spark-task-succeeded = se entera de que { $task } ha terminado en { $host }
 spark-task-failed = marca { $task } en { $host } como fallida
+spark-task-never-started = retira { $task }, que nunca empezó en { $host } y no cuenta como fallida
 spark-task-fetch-failed = recibe FetchFailed de { $task } en { $host }
 spark-task-canceled = se entera de que { $task } en { $host } se ha detenido en favor de otro intento
 spark-ignores-late-result = ignora el resultado de { $task }, porque ya dio por perdido el ejecutor de { $host }

@@ -28,7 +28,7 @@ pub(crate) enum AttemptState {
     OutputLost,
     FetchFailed,
     Failed,
-    /// It was killed or denied its commit, or its job ended first.
+    /// It never started, was killed or denied its commit, or its job ended first.
     Canceled,
 }
 

@@ -29,6 +29,18 @@ pub(crate) struct Environment {
 }
 
 impl Environment {
+    /// Sends a request or a reply. Its connection closes after the network timeout, so that it cannot fail later and
+    /// end another request. Only an executor's connection to the driver stays open.
+    pub fn send(&self, peer: NodeId, message: Message, ctx: &mut Context<'_>) {
+        let is_executor_link =
+            [peer, ctx.me()].contains(&self.driver()) && ![peer, ctx.me()].contains(&self.store());
+        if is_executor_link {
+            ctx.send(peer, message);
+        } else {
+            ctx.send_within(peer, message, self.config.network_timeout);
+        }
+    }
+
     pub fn store(&self) -> NodeId {
         NodeId(self.hosts)
     }

@@ -78,6 +78,9 @@ pub(crate) enum TaskEnd {
     /// A write failed, or a request timed out.
     Exception,
     ExecutorLost,
+    /// The executor was lost before it had reported the attempt as running, so the task is not to blame
+    /// (`TaskSetManager.executorLost`).
+    NeverStarted,
     CommitDenied,
     Killed,
 }
@@ -113,6 +116,8 @@ messages! {
         CommitJob(JobId): Append Square,
         /// Whether the store carried out the request of the task or job with this number.
         StoreReply(u64, bool): Append TickSquare,
+        /// A `StatusUpdate` with the state `RUNNING`.
+        TaskRunning(TaskId): Gossip Circle "StatusUpdate (running)",
     } by hand
 }
 

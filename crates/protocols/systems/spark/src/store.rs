@@ -128,7 +128,7 @@ impl Role<Member> for Store {
             _ => return,
         };
         if !is_valid || ctx.write(Write::Output(change.clone())).is_err() {
-            return ctx.send(from, Message::StoreReply(request, false));
+            return self.env.send(from, Message::StoreReply(request, false), ctx);
         }
         match change {
             Change::Write(..) => {}
@@ -148,7 +148,7 @@ impl Role<Member> for Store {
 
     fn synced(&mut self, _: u64, ctx: &mut Context<'_>) {
         if let Some((sender, request)) = self.unsynced.pop_front() {
-            ctx.send(sender, Message::StoreReply(request, true));
+            self.env.send(sender, Message::StoreReply(request, true), ctx);
         }
     }
 

@@ -33,7 +33,7 @@ impl Driver {
     pub(super) fn commit_job(&mut self, ctx: &mut Context<'_>) {
         self.job.state = JobState::Committing;
         self.kill_tasks(|_| true, ctx);
-        ctx.send(self.env.store(), Message::CommitJob(self.job.id));
+        self.env.send(self.env.store(), Message::CommitJob(self.job.id), ctx);
         ctx.set_timer(self.env.config.network_timeout, Timer::JobCommitTimeout(self.job.id));
     }
 

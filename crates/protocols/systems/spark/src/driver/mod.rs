@@ -162,6 +162,11 @@ impl Role<Member> for Driver {
             Message::Disconnected(executor) if self.is_registered(executor) => {
                 self.connection_lost(from, ctx)
             }
+            Message::TaskRunning(id) => {
+                if let Some(task) = self.running.get_mut(&id) {
+                    task.has_started = true;
+                }
+            }
             Message::StatusUpdate(executor, task, end) => self.update_status(executor, task, end, ctx),
             Message::GetMapOutputStatuses(task) if self.job.is_running(task.job) => {
                 ctx.send(from, Message::MapOutputStatuses(task.id, self.locate_input(task.stage)));

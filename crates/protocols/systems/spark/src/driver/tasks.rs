@@ -17,6 +17,8 @@ pub(crate) struct RunningTask {
     executor: ExecutorId,
     core: u32,
     launched_at: Nanos,
+    /// Whether the executor has reported it as running.
+    pub has_started: bool,
     /// The processing rate in the latest heartbeat, or 0 before the first.
     pub rows_per_nano: f64,
 }
@@ -66,9 +68,10 @@ impl Driver {
         let id = self.next_id();
         let description =
             TaskDescription { id, job: self.job.id, stage: stage_id, stage_attempt, partition, epoch };
+        let launched_at = ctx.elapsed();
         self.running.insert(
             id,
-            RunningTask { description, executor, core, launched_at: ctx.elapsed(), rows_per_nano: 0.0 },
+            RunningTask { description, executor, core, launched_at, has_started: false, rows_per_nano: 0.0 },
         );
         self.log(
             Event::TaskStarted(id, Attempt { stage: stage_id, partition, host: executor.host, core, kind }),
@@ -121,6 +124,7 @@ impl Driver {
             }
             TaskEnd::FetchFailed { .. } => (AttemptState::FetchFailed, "spark-task-fetch-failed"),
             TaskEnd::Exception | TaskEnd::ExecutorLost => (AttemptState::Failed, "spark-task-failed"),
+            TaskEnd::NeverStarted => (AttemptState::Canceled, "spark-task-never-started"),
             TaskEnd::CommitDenied | TaskEnd::Killed => (AttemptState::Canceled, "spark-task-canceled"),
         };
         self.log(Event::TaskEnded(task.id, state), ctx);
@@ -150,7 +154,10 @@ impl Driver {
         let lost: Vec<RunningTask> =
             self.running.values().filter(|task| task.executor == executor).copied().collect();
         self.running.retain(|_, task| task.executor != executor);
-        lost.into_iter().for_each(|task| self.end_task(task, TaskEnd::ExecutorLost, ctx));
+        for task in lost {
+            let end = if task.has_started { TaskEnd::ExecutorLost } else { TaskEnd::NeverStarted };
+            self.end_task(task, end, ctx);
+        }
     }
 
     /// Makes the map stages that are still running repeat the tasks whose output was on a lost executor.

@@ -96,6 +96,7 @@ impl Host {
         let is_cache_usable = self.locations.version.0 == description.job;
         let sources = self.locations.sources.get(&description.stage).filter(|_| is_cache_usable).cloned();
         self.tasks.insert(description.id, Task::new(Arc::clone(&self.env), description, ctx));
+        ctx.send(self.env.driver(), Message::TaskRunning(description.id));
         self.drive(description.id, ctx, |task, ctx| task.start(sources, ctx));
     }
 
@@ -164,7 +165,7 @@ impl Role<Member> for Host {
             Message::KillTask(id) => self.drive(id, ctx, |_, _| Step::End(TaskEnd::Killed)),
             Message::MapOutputStatuses(id, locations) => self.receive_locations(id, locations, ctx),
             Message::FetchShuffleBlocks { task, index, source } => {
-                ctx.send(from, self.serve(task, index, &source))
+                self.env.send(from, self.serve(task, index, &source), ctx)
             }
             Message::ChunkFetchSuccess { task, index, rows } => {
                 self.drive(task, ctx, |task, ctx| task.receive_blocks(index, &rows, ctx));

@@ -117,7 +117,7 @@ impl Task {
     }
 
     pub(super) fn ask(&mut self, peer: NodeId, request: Message, wait: Wait, ctx: &mut Context<'_>) -> Step {
-        ctx.send(peer, request);
+        self.env.send(peer, request, ctx);
         self.wait_for(wait, Some(self.env.config.network_timeout), ctx);
         Step::Continue
     }

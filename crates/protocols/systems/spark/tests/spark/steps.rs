@@ -60,8 +60,8 @@ fn the_smallest_job_sends_each_message_in_order() {
     let experiment = run(&cluster(1, 8, json!({"map_tasks": 1, "reduce_tasks": 1})));
     assert_eq!(
         messages(&experiment, 0).join(" "),
-        "RegisterExecutor RegisteredExecutor LaunchTask StatusUpdate \
-         LaunchTask GetMapOutputStatuses MapOutputStatuses \
+        "RegisterExecutor RegisteredExecutor LaunchTask StatusUpdate (running) StatusUpdate \
+         LaunchTask StatusUpdate (running) GetMapOutputStatuses MapOutputStatuses \
          WriteOutput StoreReply AskPermissionToCommitOutput CommitPermission CommitTask StoreReply StatusUpdate \
          CommitJob StoreReply"
     );
@@ -151,6 +151,42 @@ fn a_silent_host_is_lost_at_the_first_check_after_120_seconds() {
     assert_eq!(times(&experiment, "without a heartbeat"), [180.0]);
     assert_steps(&experiment, &["without a heartbeat", "ignores the result of", "finishes the job"]);
     assert_eq!(times(&experiment, "no longer knows it").len(), 1);
+}
+
+#[test]
+fn each_try_of_a_fetch_from_a_silent_host_gets_the_whole_timeout() {
+    for (kind, link) in [("cut", "host1<>host2"), ("one_way", "host2>host1")] {
+        let cut = json!({"at": "1s", "kind": kind, "link": link});
+        let experiment = run(&with(small_job(510, json!({})), "faults", cut));
+        let first = |text| times(&experiment, text)[0];
+        let waits = [first("(retry 2 of 3)") - first("(retry 1 of 3)"), first("gives up") - 2.0];
+        assert!(
+            (125.0..125.1).contains(&waits[0]) && (495.0..499.0).contains(&waits[1]),
+            "{link}: {waits:?}"
+        );
+    }
+}
+
+#[test]
+fn a_task_that_never_started_does_not_count_as_failed() {
+    // The second round of map tasks is launched at 1.004 s.
+    for (lost_at, failures) in [("1003500us", 0), ("1500ms", 1)] {
+        let crash = json!({"at": lost_at, "kind": "crash", "host": true, "node": "host2"});
+        let experiment = run(&with(small_job(200, json!({"task_failures": 1})), "faults", crash));
+        assert_eq!(
+            ["tasks_failed", "jobs_failed"].map(|id| counter(&experiment, id)),
+            [failures; 2],
+            "{lost_at}"
+        );
+        assert_eq!(times(&experiment, "never started").len() as u64, 1 - failures);
+    }
+}
+
+#[test]
+fn documented_values_are_accepted() {
+    let params = json!({"spark.network.timeout": "1D", "spark.shuffle.io.retryWait": 0, "spark.speculation.interval": "1min"});
+    let expected = json!({"network_timeout": "24h", "fetch_retry_wait": "0s", "speculation_interval": "1m"});
+    assert_eq!(json!(documents::validate(&cluster(1, 1, params)).system.params), expected);
 }
 
 #[test]
