@@ -160,6 +160,7 @@ sl-panics = beendet sich, weil die Platte mit dem Write-Ahead-Log voll ist
 sl-wait-canceled = macht den Schreibvorgang auf Schlüssel { $key } ohne Bestätigung sichtbar, weil { $client } ihn abgebrochen hat
 sl-sender-timeout = wartet nicht mehr auf { $node }: seit { $time } keine Antwort
 sl-remedy-promote = Es gibt keinen Leader, und der Failover ist manuell. Befördere { $node }, den laufenden Server mit dem neuesten Stand.
+sl-remedy-demote = { $node } und { $leader } nehmen beide Writes an, und ohne Fencing tritt keiner zurück. Stufe { $node } herab; dabei gehen die Writes verloren, die { $leader } fehlen.
 sl-remedy-no-quorum = Für einen automatischen Failover laufen zu wenige Server. Starte die anderen neu, oder befördere { $node } und verliere die Daten, die dort fehlen.
 invariant-acknowledged-is-copied = Replikation vor der Bestätigung
 invariant-read-is-kept = Dauerhaftigkeit gelesener Daten

@@ -160,6 +160,7 @@ sl-panics = shuts down because the disk with its write-ahead log is full
 sl-wait-canceled = makes the write to key { $key } visible before a follower has acknowledged it, because { $client } canceled the wait
 sl-sender-timeout = stops waiting for { $node }, which has been silent for { $time }
 sl-remedy-promote = There is no leader, and failover is manual. Promote { $node }, the running server with the most up-to-date log.
+sl-remedy-demote = { $node } and { $leader } both accept writes, and without fencing neither will step down. Demote { $node }, which will discard the writes that { $leader } lacks.
 sl-remedy-no-quorum = Too few servers are running for an automatic failover. Restart the others, or promote { $node } and lose the writes that it lacks.
 invariant-acknowledged-is-copied = replication before acknowledgment
 invariant-read-is-kept = durability of writes that were read

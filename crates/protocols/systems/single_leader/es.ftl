@@ -160,6 +160,7 @@ sl-panics = se detiene porque el disco de su write-ahead log está lleno
 sl-wait-canceled = hace visible la escritura en la clave { $key } sin confirmación, porque { $client } la canceló
 sl-sender-timeout = deja de esperar a { $node }, que lleva { $time } sin responder
 sl-remedy-promote = No hay líder y el failover es manual. Promueve a { $node }, el servidor activo más avanzado.
+sl-remedy-demote = { $node } y { $leader } aceptan escrituras a la vez, y sin fencing ninguno se retirará. Degrada a { $node }, que descartará las escrituras que le faltan a { $leader }.
 sl-remedy-no-quorum = Hay muy pocos servidores activos para un failover automático. Reinicia los demás, o promueve a { $node } y pierde las escrituras que le faltan.
 invariant-acknowledged-is-copied = replicación antes de confirmar
 invariant-read-is-kept = durabilidad de los datos leídos

@@ -53,6 +53,10 @@ impl Server {
     fn replicated(&mut self, from: NodeId, place: Place, entries: &[Entry], ctx: &mut Ctx<'_, Self>) {
         let Place { after, after_epoch, total, .. } = place;
         self.heard = ctx.elapsed();
+        if !self.rules.classic {
+            // The leader is not silent, and new entries would outdate the position that this server has reported.
+            self.poll.take_if(|poll| !poll.by_hand);
+        }
         let have = self.log.len() as u64;
         let agrees = after == 0
             || self.rules.broken == Mistake::NoCheck

@@ -8,8 +8,9 @@
 //!   each step, and a MySQL replica replies only if the source is waiting.
 //! - **Asynchronous commit** (`own_disk` off). The write stays in the leader's memory until the WAL writer flushes it (`wal`).
 //! - **Automatic failover.** A follower that has not heard from the leader for 3 s polls the others. More than half of the followers
-//!   must answer, and enough of them that one has every confirmed write. The most advanced one leads in a new epoch. The poll is
-//!   not a vote, so an unlucky partition can leave two leaders. The higher epoch wins.
+//!   must answer, and enough of them that one has every confirmed write. The most advanced one leads in a new epoch. A follower
+//!   cancels its poll if it hears from the leader, as repmgr does. The poll is not a vote, so an unlucky partition can leave two
+//!   leaders. The higher epoch wins. Without fencing, an operator has to demote the other leader.
 //! - **Manual failover.** A promotion always succeeds. A leader that can be reached steps down first. An operator can also demote
 //!   the leader.
 //! - **The old leader** comes back in its old epoch. Once it learns of the new one, it discards the writes that the new leader lacks.
@@ -53,7 +54,7 @@ pub static RECORDS: &[&Algorithm] = &[&SINGLE_LEADER, &classic::ASYNCHRONOUS, &c
 /// Single-leader replication.
 pub static SINGLE_LEADER: Algorithm = Algorithm {
     id: "single_leader",
-    semantics: 2,
+    semantics: 3,
     nodes: (1, 15, 3),
     params: Config::TABLE,
     aliases: aliases::ALIASES,

@@ -10,8 +10,8 @@ use netsplit_sim::view::{
     Body, Cell, ClusterView, Detail, Item, Mark, NodeView, Remedy, StoredData, Text, UnsafeWrites, localized,
 };
 
-use super::Successor;
 use super::server::Server;
+use super::{Fencing, Successor};
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
@@ -138,7 +138,7 @@ impl Overview for Server {
         let primaries = view.bands.len() as f64;
         let lag = most.saturating_sub(least) as f64;
         view.values = Measured { primaries, lag, lost_writes: lost as f64 }.values();
-        view.remedy = remedy(servers, up);
+        view.remedy = demotion(servers, up).or_else(|| remedy(servers, up));
         view
     }
 
@@ -149,6 +149,20 @@ impl Overview for Server {
     fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
         data(servers, up)
     }
+}
+
+/// The demotion that an operator has to make, if a leader without fencing ignores its successor.
+fn demotion(servers: &[(usize, &Server)], up: &[bool]) -> Option<Remedy> {
+    let leaders =
+        || servers.iter().filter(|(at, server)| up[*at] && server.leads()).map(|(_, server)| *server);
+    let newest = leaders().max_by_key(|server| server.epoch)?;
+    let old =
+        leaders().find(|server| server.epoch < newest.epoch && server.rules.fencing == Fencing::Nothing)?;
+    Some(Remedy {
+        text: Text::new("sl-remedy-demote").with("node", old.me).with("leader", newest.me),
+        action: "demote",
+        node: Some(old.me.0),
+    })
 }
 
 /// The promotion that an operator has to make, if no server leads and none will take over on its own.

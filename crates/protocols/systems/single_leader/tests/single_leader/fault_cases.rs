@@ -244,3 +244,26 @@ fn a_write_on_the_disk_of_a_stopped_leader_is_not_lost_before_a_failover() {
     documents::advance(&mut x, u64::MAX);
     assert!(lost_writes(&x) == 0 && x.checks().invariant_violations().is_empty());
 }
+
+#[test]
+fn entries_that_arrive_during_a_poll_do_not_leave_two_primaries() {
+    for delay in ["3100ms", "3200ms", "3400ms"] {
+        let faults = json!([
+            {"at": "2s", "for": "2s", "kind": "latency", "node": "n1", "add": delay},
+            {"at": "4s", "kind": "crash", "node": "n1", "host": true},
+        ]);
+        let x = documents::run(&writing(&json!({"fencing": "none"}), &faults, 15));
+        assert_eq!((results::counter(&x, "primaries"), x.remedy()), (1, None), "{delay}");
+    }
+}
+
+#[test]
+fn an_operator_is_asked_to_demote_a_leader_that_ignores_its_successor() {
+    let faults = json!([{"at": "1s", "for": "5s", "kind": "partition", "groups": [["n1"]]}]);
+    let mut x = documents::run_until(&writing(&json!({"fencing": "none"}), &faults, 12), 8 * SECOND);
+    let remedy = x.remedy().expect("there are two leaders");
+    assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), ("demote", Some("n1")));
+    x.inject_action(remedy.to_action()).expect("the action is valid");
+    documents::advance(&mut x, 12 * SECOND);
+    assert_eq!((results::counter(&x, "primaries"), x.remedy()), (1, None));
+}
