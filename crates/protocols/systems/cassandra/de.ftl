@@ -26,7 +26,7 @@ cassandra-param-read-repair = Read Repair
     .blocking = Blockierend
     .none = Keins
 cassandra-param-speculative-retry = Speculative Retry
-    .help = Dauert ein Read länger als das 99. Perzentil, fragt der Koordinator ein weiteres Replikat (speculative_retry = 99p).
+    .help = Dauert ein Read länger als das 99. Perzentil, fragt der Koordinator ein weiteres Replikat (speculative_retry = 99p). Nach einem Neustart wartet er 2,5 s, bis er einige Reads gemessen hat.
 cassandra-param-lwt = Lightweight Transactions
     .help = Jeder Write ist eine Lightweight Transaction (IF …) mit Paxos in vier Roundtrips, und jeder Read nutzt SERIAL. Ein manuelles Compare-and-Set ist immer eine Transaktion.
 cassandra-param-replication = Replikationsfaktor
@@ -131,8 +131,8 @@ cassandra-joined = hat { $count ->
 cassandra-leaves = beginnt die Außerbetriebnahme (Decommission)
 cassandra-left = hat seine Zeilen an andere Knoten gestreamt und den Ring verlassen
 cassandra-unavailable = lehnt die Anfrage für { $key } mit Unavailable ab (nötige Replikate: { $needs }, erreichbar: { $up })
-cassandra-write-timeout = meldet für { $key } nach 2 s WriteTimeout mit { $acks } von { $needs } Bestätigungen; das Ergebnis ist unbekannt
-cassandra-read-timeout = meldet für { $key } nach 5 s ReadTimeout mit { $answers } von { $needs } Antworten
+cassandra-write-timeout = meldet für { $key } nach 2 s WriteTimeout mit { $acks } von { $needs } Bestätigungen und keiner von { $silent }; das Ergebnis ist unbekannt
+cassandra-read-timeout = meldet für { $key } nach 5 s ReadTimeout mit { $answers } von { $needs } Antworten, weil { $silent } nicht geantwortet hat
 cassandra-hint = speichert einen Hint, weil { $node } den Write auf { $key } verpasst hat
 cassandra-no-hint = speichert keinen Hint, obwohl { $node } den Write auf { $key } verpasst hat
 cassandra-replays = schickt { $count ->
@@ -141,7 +141,7 @@ cassandra-replays = schickt { $count ->
  } für { $node }
 cassandra-older = behält { $key } = { $kept }, weil es Vorrang vor dem eintreffenden { $value } hat
 cassandra-future = ignoriert { $key } = { $value }, weil der Zeitstempel von { $kept } der eigenen Uhr um { $ahead } voraus ist
-cassandra-speculates = schickt einen Speculative Retry für { $key } an { $node }
+cassandra-speculates = hat nach { $time } keine Antwort von { $silent } und schickt deshalb einen Speculative Retry für { $key } an { $node }
 cassandra-mismatch = stellt abweichende Digests für { $key } fest und fordert die vollständigen Daten an
 cassandra-read-repair = schickt { $key } = { $value } an { $count ->
         [one] { $count } veraltetes Replikat
@@ -234,6 +234,7 @@ scene-cassandra-hints-for =
 scene-cassandra-no-row = keine Zeile { $key }
 scene-cassandra-tombstone = Tombstone
 scene-cassandra-unavailable = { $key } nicht verfügbar
+scene-cassandra-no-response = { $node } antwortet nicht
 scene-cassandra-not-applied = abgelehnt: { $key } = { $value }
 scene-cassandra-read-deleted = las gelöschtes { $key } = { $value }
 scene-cassandra-read-old = liest noch { $key } = { $value }

@@ -26,7 +26,7 @@ cassandra-param-read-repair = Read repair
     .blocking = Blocking
     .none = None
 cassandra-param-speculative-retry = Speculative retry
-    .help = If a read takes longer than the 99th percentile, the coordinator asks one more replica (speculative_retry = 99p).
+    .help = If a read takes longer than the 99th percentile, the coordinator asks one more replica (speculative_retry = 99p). After a restart, it waits 2.5 s until it has measured some reads.
 cassandra-param-lwt = Lightweight transactions
     .help = Every write is a lightweight transaction (IF …), which runs Paxos in four round trips, and every read uses SERIAL. A compare-and-set that you send yourself is always a lightweight transaction.
 cassandra-param-replication = Replication factor
@@ -131,8 +131,8 @@ cassandra-joined = is a member of the ring after streaming { $count ->
 cassandra-leaves = starts to decommission
 cassandra-left = has streamed its rows to other nodes and left the ring
 cassandra-unavailable = rejects the request for { $key } as Unavailable (replicas required: { $needs }, alive: { $up })
-cassandra-write-timeout = returns WriteTimeout for { $key } after 2 s with { $acks } of { $needs } acknowledgments, so the outcome is unknown
-cassandra-read-timeout = returns ReadTimeout for { $key } after 5 s with { $answers } of { $needs } responses
+cassandra-write-timeout = returns WriteTimeout for { $key } after 2 s with { $acks } of { $needs } acknowledgments and none from { $silent }, so the outcome is unknown
+cassandra-read-timeout = returns ReadTimeout for { $key } after 5 s with { $answers } of { $needs } responses, because { $silent } has not responded
 cassandra-hint = stores a hint because { $node } missed the write to { $key }
 cassandra-no-hint = stores no hint, although { $node } missed the write to { $key }
 cassandra-replays = replays { $count ->
@@ -141,7 +141,7 @@ cassandra-replays = replays { $count ->
     } for { $node }
 cassandra-older = keeps { $key } = { $kept }, which supersedes the incoming { $value }
 cassandra-future = ignores { $key } = { $value } because the stored value, { $kept }, has a timestamp that is { $ahead } ahead of this node's clock
-cassandra-speculates = sends a speculative retry for { $key } to { $node }
+cassandra-speculates = has no response from { $silent } after { $time }, so it sends a speculative retry for { $key } to { $node }
 cassandra-mismatch = finds a digest mismatch for { $key } and requests the full data
 cassandra-read-repair = sends { $key } = { $value } to { $count ->
         [one] { $count } stale replica
@@ -218,6 +218,7 @@ scene-cassandra-hints-for =
 scene-cassandra-no-row = no row { $key }
 scene-cassandra-tombstone = tombstone
 scene-cassandra-unavailable = { $key } unavailable
+scene-cassandra-no-response = no reply from { $node }
 scene-cassandra-not-applied = refused: { $key } = { $value }
 scene-cassandra-read-deleted = read deleted { $key } = { $value }
 scene-cassandra-read-old = still reads { $key } = { $value }

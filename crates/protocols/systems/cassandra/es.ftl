@@ -26,7 +26,7 @@ cassandra-param-read-repair = Read repair
     .blocking = Bloqueante
     .none = Ninguno
 cassandra-param-speculative-retry = Reintento especulativo
-    .help = Si una lectura tarda más que el percentil 99, el coordinador consulta otra réplica (speculative_retry = 99p).
+    .help = Si una lectura tarda más que el percentil 99, el coordinador consulta otra réplica (speculative_retry = 99p). Tras un reinicio espera 2,5 s, hasta que haya medido algunas lecturas.
 cassandra-param-lwt = Transacciones ligeras
     .help = Cada escritura es una transacción ligera (IF …), que ejecuta Paxos en cuatro viajes de ida y vuelta, y cada lectura usa SERIAL. Un compare-and-set manual siempre es una transacción.
 cassandra-param-replication = Factor de replicación
@@ -131,8 +131,8 @@ cassandra-joined = ha copiado { $count ->
 cassandra-leaves = inicia su baja (decommission)
 cassandra-left = ha enviado sus filas a otros nodos y ha salido del anillo
 cassandra-unavailable = rechaza la petición de { $key } con Unavailable (réplicas necesarias: { $needs }, activas: { $up })
-cassandra-write-timeout = devuelve WriteTimeout para { $key } tras 2 s con { $acks } de { $needs } confirmaciones, así que el resultado es desconocido
-cassandra-read-timeout = devuelve ReadTimeout para { $key } tras 5 s con { $answers } de { $needs } respuestas
+cassandra-write-timeout = devuelve WriteTimeout para { $key } tras 2 s con { $acks } de { $needs } confirmaciones y ninguna de { $silent }, así que el resultado es desconocido
+cassandra-read-timeout = devuelve ReadTimeout para { $key } tras 5 s con { $answers } de { $needs } respuestas, porque { $silent } no ha respondido
 cassandra-hint = guarda un hint porque { $node } no recibió la escritura en { $key }
 cassandra-no-hint = no guarda un hint, aunque { $node } no recibió la escritura en { $key }
 cassandra-replays = envía { $count ->
@@ -141,7 +141,7 @@ cassandra-replays = envía { $count ->
  } para { $node }
 cassandra-older = se queda con { $key } = { $kept }, que tiene una marca de tiempo posterior a { $value }
 cassandra-future = descarta { $key } = { $value }: tiene { $kept } con una marca de tiempo { $ahead } por delante de su propio reloj
-cassandra-speculates = envía un reintento especulativo de { $key } a { $node }
+cassandra-speculates = no tiene respuesta de { $silent } tras { $time }, así que envía un reintento especulativo de { $key } a { $node }
 cassandra-mismatch = detecta digests distintos para { $key } y pide los datos completos
 cassandra-read-repair = envía { $key } = { $value } a { $count ->
         [one] { $count } réplica obsoleta
@@ -234,6 +234,7 @@ scene-cassandra-hints-for =
 scene-cassandra-no-row = sin fila { $key }
 scene-cassandra-tombstone = tombstone
 scene-cassandra-unavailable = { $key } no disponible
+scene-cassandra-no-response = { $node } no responde
 scene-cassandra-not-applied = rechazo: { $key } = { $value }
 scene-cassandra-read-deleted = leyó { $key } = { $value } (borrado)
 scene-cassandra-read-old = aún lee { $key } = { $value }

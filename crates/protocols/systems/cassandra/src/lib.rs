@@ -7,7 +7,8 @@
 //!   all current and pending replicas, through one node in each other datacenter, and answers once the consistency level is met. A
 //!   replica that is down, or silent for 2 s, gets a hint. If responses are still missing then, the outcome is unknown.
 //! - A read (`read`) asks the nearest replica for data and others for digests, as many as the level needs. If they differ, all of
-//!   them send data. The newest version goes to the stale replicas, and the client is answered once enough replicas have it.
+//!   them send data. The newest version goes to the stale replicas, and the client is answered once enough replicas have it. If a
+//!   replica takes longer than 99% of recent reads (`pace`), the coordinator asks one more.
 //! - A replica acknowledges a write before its commit log is synced (`commitlog`). A full disk stops the node (`halt`).
 //! - A new node (`moves`) listens to gossip, announces its tokens, waits 30 s until all coordinators send it writes, and streams each
 //!   range from the node that loses it. It refuses to start while another node joins or leaves. A node that leaves does the
@@ -28,6 +29,7 @@ mod hints;
 mod lwt;
 mod message;
 mod moves;
+mod pace;
 mod params;
 mod read;
 mod repair;
@@ -74,7 +76,7 @@ pub static RECORDS: &[&Algorithm] = &[&CASSANDRA];
 /// The declaration of Cassandra: its parameters, messages and promises.
 pub static CASSANDRA: Algorithm = Algorithm {
     id: "cassandra",
-    semantics: 2,
+    semantics: 3,
     pattern: SHARDING,
     also: &[REPLICATION, EVENTUAL_CONSISTENCY],
     nodes: (3, 50, 6),
@@ -158,7 +160,11 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         let own = Config::of(setup.settings_of(&name(node)));
         let mut meta = setup.meta(name(node), 0);
         (meta.workers, meta.sync, meta.absent) = (1, own.sync.clone(), node >= setup.nodes);
-        (meta, Server::new(Arc::clone(&plan), Arc::new(own), Arc::clone(&ring), NodeId(node)))
+        let mut server = Server::new(Arc::clone(&plan), Arc::new(own), Arc::clone(&ring), NodeId(node));
+        if !meta.absent {
+            server.pace = pace::Pace::of_earlier_reads(&server, &setup.network, setup.seed);
+        }
+        (meta, server)
     });
     let targets = (0..setup.nodes).map(NodeId).collect();
     let route = if setup.workload.sticky { Route::Leader } else { Route::Any };

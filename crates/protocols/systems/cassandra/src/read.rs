@@ -6,22 +6,19 @@
 use netsplit_sim::digest;
 use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, NodeId, TimerId};
-use netsplit_sim::small::sort;
 use netsplit_sim::time::{Nanos, SECOND};
-use netsplit_sim::view::Text;
+use netsplit_sim::view::{Arg, Text};
 
 use super::cells::Cell;
 use super::message::{Cassandra, Row};
 use super::params::{Level, Mistake, ReadRepair};
 use super::ring::place;
 use super::server::{Done, Open, Server, Timer, Work};
-use netsplit_parts::client::{Answer, Request};
+use netsplit_parts::client::{Answer, Request, is_manual};
 use netsplit_parts::names;
 
 /// `read_request_timeout`.
 pub(super) const TIMEOUT: Nanos = 5 * SECOND;
-/// The number of recent reads used to estimate the 99th percentile latency.
-const SAMPLES: usize = 128;
 
 /// The phase of a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,43 +50,10 @@ pub struct Reading {
     pub best: Option<Cell>,
     /// The number of repair acknowledgments still required.
     waits: usize,
+    /// The replicas that have not responded in the current phase.
+    pub(super) silent: Vec<NodeId>,
     /// The speculative retry timer.
     timer: Option<TimerId>,
-}
-
-/// A coordinator's read latency statistics, which time speculative retries.
-#[derive(Clone, Debug)]
-pub struct Pace {
-    /// Latencies of the last reads (ns).
-    took: Vec<Nanos>,
-    next: usize,
-    /// Their 99th percentile (ns).
-    pub slow: Nanos,
-    /// When the percentile is next recomputed (ns of elapsed time).
-    renewed: Nanos,
-}
-
-impl Default for Pace {
-    fn default() -> Self {
-        Self { took: Vec::new(), next: 0, slow: TIMEOUT / 2, renewed: TIMEOUT }
-    }
-}
-
-impl Pace {
-    fn add(&mut self, took: Nanos, now: Nanos) {
-        if self.took.len() < SAMPLES {
-            self.took.push(took);
-        } else {
-            self.took[self.next] = took;
-            self.next = (self.next + 1) % SAMPLES;
-        }
-        if now >= self.renewed {
-            self.renewed = now + TIMEOUT;
-            let mut all = self.took.clone();
-            sort(&mut all);
-            self.slow = all[(all.len() * 99).div_ceil(100) - 1];
-        }
-    }
 }
 
 impl Server {
@@ -107,19 +71,25 @@ impl Server {
         }
     }
 
-    /// Plans a read at a consistency level. The error holds the numbers of available and required replicas.
-    pub(super) fn reading(&self, key: u64, level: Level) -> Result<Reading, (usize, usize)> {
+    /// Lists the replicas that count toward a level: this node, then its rack, then its datacenter. Ties keep
+    /// their order.
+    pub(super) fn nearest_first(&self, replicas: impl Iterator<Item = NodeId>, level: Level) -> Vec<NodeId> {
         let home = self.plan.location(self.me);
-        let all = self.ring.now.replicas(place(key)).filter(|node| self.is_read(*node));
         let local = level == Level::LocalQuorum;
         let mut from: Vec<NodeId> =
-            all.filter(|node| !local || self.plan.location(*node).0 == home.0).collect();
-        // Prefer this node, then its rack, then its datacenter. Ties keep ring order.
+            replicas.filter(|node| !local || self.plan.location(*node).0 == home.0).collect();
         let far = |node: &NodeId| {
             let other = self.plan.location(*node);
             u64::from(*node != self.me) + u64::from(other != home) + u64::from(other.0 != home.0)
         };
         netsplit_sim::small::sort_by_key(&mut from, far);
+        from
+    }
+
+    /// Plans a read at a consistency level. The error holds the numbers of available and required replicas.
+    pub(super) fn reading(&self, key: u64, level: Level) -> Result<Reading, (usize, usize)> {
+        let live = self.ring.now.replicas(place(key)).filter(|node| self.is_read(*node));
+        let from = self.nearest_first(live, level);
         let needs = self.plan.needs(level);
         if from.len() < needs {
             return Err((from.len(), needs));
@@ -134,6 +104,7 @@ impl Server {
             digests,
             best: None,
             waits: 0,
+            silent: Vec::new(),
             timer: None,
         })
     }
@@ -145,6 +116,7 @@ impl Server {
         let Work::Read(reading) = &mut open.work else { return };
         reading.asked = reading.needs;
         let asked: Vec<NodeId> = reading.from[..reading.asked].to_vec();
+        reading.silent.clone_from(&asked);
         self.speculate(id, ctx);
         for (at, node) in asked.iter().enumerate().rev() {
             let row = if at == 0 { Row::Read(key) } else { Row::ReadDigest(key) };
@@ -154,7 +126,7 @@ impl Server {
 
     /// Sets the speculative retry timer.
     fn speculate(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let (slow, wanted) = (self.pace.slow, self.config.speculative_retry);
+        let (slow, wanted) = (self.pace.threshold(ctx.elapsed()), self.config.speculative_retry);
         let Some(open) = self.open.get_mut(&id) else { return };
         let tag = open.tag(id);
         let Work::Read(reading) = &mut open.work else { return };
@@ -172,7 +144,8 @@ impl Server {
     pub(super) fn retry(&mut self, tag: u64, ctx: &mut Ctx<'_, Self>) {
         let id = Open::of(tag);
         let Some(open) = self.open.get_mut(&id).filter(|open| open.tag(id) == tag) else { return };
-        let key = open.request.operation.key;
+        let (request, waited) = (open.request, ctx.elapsed() - open.began);
+        let key = request.operation.key;
         let Work::Read(reading) = &mut open.work else { return };
         let others = reading.from[reading.asked..].to_vec();
         let (row, to) = match (reading.phase, reading.best) {
@@ -182,8 +155,10 @@ impl Server {
             (Phase::Repair, None) => return,
         };
         reading.asked += to.len();
-        ctx.note(|| {
-            Text::new("cassandra-speculates").with("key", names::format_key(key)).with("node", to[0])
+        let silent = reading.silent.first().copied();
+        reading.silent.extend_from_slice(to);
+        self.explain_wait(&request, silent, ctx, || {
+            Text::new("cassandra-speculates").with("node", to[0]).with("time", Arg::Time(waited))
         });
         for node in to {
             self.say(*node, Cassandra::Row(tag, row.clone()), ctx);
@@ -202,6 +177,7 @@ impl Server {
         let Some(open) = self.open.get_mut(&id).filter(|open| open.tag(id) == tag) else { return };
         let key = open.request.operation.key;
         let Work::Read(reading) = &mut open.work else { return };
+        reading.silent.retain(|node| *node != from);
         match row {
             Ok(cell) => reading.rows.push((from, cell)),
             Err(digest) => reading.digests.push(digest),
@@ -220,12 +196,10 @@ impl Server {
         }
         // Digest mismatch: request full data from every contacted replica, including the first.
         (reading.phase, reading.rows, reading.digests) = (Phase::Data, Vec::new(), Vec::new());
+        let asked = reading.from[..reading.asked].to_vec();
+        reading.silent.clone_from(&asked);
         open.turn = open.turn.wrapping_add(1);
         let tag = open.tag(id);
-        let asked = match &open.work {
-            Work::Read(reading) => reading.from[..reading.asked].to_vec(),
-            Work::Write(_) | Work::Paxos => Vec::new(),
-        };
         self.mismatches += 1;
         ctx.note(|| Text::new("cassandra-mismatch").with("key", names::format_key(key)));
         self.speculate(id, ctx);
@@ -250,6 +224,7 @@ impl Server {
         // Replicas that are already up to date count toward the level.
         reading.waits = reading.needs.saturating_sub(reading.rows.len() - stale.len());
         (reading.phase, reading.best) = (Phase::Repair, best);
+        reading.silent.clone_from(&stale);
         let waits = reading.waits > 0 && !early;
         open.turn = open.turn.wrapping_add(1);
         let tag = open.tag(id);
@@ -268,10 +243,11 @@ impl Server {
     }
 
     /// Handles the acknowledgment of a read repair.
-    pub(super) fn mended(&mut self, tag: u64, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn mended(&mut self, from: NodeId, tag: u64, ctx: &mut Ctx<'_, Self>) {
         let id = Open::of(tag);
         let Some(open) = self.open.get_mut(&id).filter(|open| open.tag(id) == tag) else { return };
         let Work::Read(reading) = &mut open.work else { return };
+        reading.silent.retain(|node| *node != from);
         reading.waits = reading.waits.saturating_sub(1);
         if reading.waits == 0 {
             let best = reading.best;
@@ -301,14 +277,32 @@ impl Server {
     /// Fails a read that has timed out.
     pub(super) fn read_timeout(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(Open { request, work: Work::Read(reading), .. }) = self.open.get(&id) else { return };
-        let (request, needs) = (*request, reading.needs);
-        let heard = reading.rows.len() + reading.digests.len();
+        let (request, needs, silent) = (*request, reading.needs, reading.silent.first().copied());
+        let heard = match reading.phase {
+            Phase::Repair => needs - reading.waits,
+            Phase::Digests | Phase::Data => reading.rows.len() + reading.digests.len(),
+        };
         self.close(id);
-        ctx.note(|| {
-            let text =
-                Text::new("cassandra-read-timeout").with("key", names::format_key(request.operation.key));
-            text.with("answers", heard as u64).with("needs", needs as u64)
+        self.pace.add(TIMEOUT, ctx.elapsed());
+        self.explain_wait(&request, silent, ctx, || {
+            Text::new("cassandra-read-timeout").with("answers", heard as u64).with("needs", needs as u64)
         });
         self.reply(&request, Answer::Refused(Cause::Timeout), ctx);
+    }
+
+    /// Logs that a read is held up, and remembers the silent replica for the scene. The text gets the arguments `key`
+    /// and `silent`.
+    fn explain_wait(
+        &mut self,
+        request: &Request,
+        silent: Option<NodeId>,
+        ctx: &mut Ctx<'_, Self>,
+        text: impl FnOnce() -> Text,
+    ) {
+        let Some(silent) = silent else { return };
+        self.recent.0.held_up = Some((request.client, request.operation.number, silent));
+        let text = || text().with("key", names::format_key(request.operation.key)).with("silent", silent);
+        // One read in a hundred is retried, which would flood the log.
+        if is_manual(request.operation.number) { ctx.notable(text) } else { ctx.note(text) }
     }
 }

@@ -43,7 +43,7 @@ impl Server {
                 self.keep(key, cell, ctx);
                 self.confirm(from, answer(Row::Repaired), ctx);
             }
-            Row::Repaired => self.mended(tag, ctx),
+            Row::Repaired => self.mended(from, tag, ctx),
             Row::Hint(node, hint) => {
                 self.take_hint(node, hint, ctx);
                 self.confirm(from, answer(Row::Handed), ctx);

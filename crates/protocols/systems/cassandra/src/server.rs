@@ -18,8 +18,9 @@ use super::hints::Page;
 use super::lwt::Round;
 use super::message::{Cassandra, Row};
 use super::moves::{Moves, Stage};
+use super::pace::Pace;
 use super::params::Config;
-use super::read::{self, Pace, Reading};
+use super::read::{self, Reading};
 use super::repair::{Job, Sync};
 use super::ring::{Plan, Ring};
 use super::scene::Recent;
@@ -90,6 +91,15 @@ impl Open {
     /// The tag for this phase's messages: the operation's `id`, with the phase counter in the low byte.
     pub(super) fn tag(&self, id: u64) -> u64 {
         id | u64::from(self.turn)
+    }
+
+    /// A replica whose response the client is still waiting for.
+    pub(super) fn awaited_replica(&self) -> Option<NodeId> {
+        match &self.work {
+            Work::Write(writing) if !writing.answered => writing.silent.first().copied(),
+            Work::Read(reading) => reading.silent.first().copied(),
+            Work::Write(_) | Work::Paxos => None,
+        }
     }
 
     /// The operation id in a message tag.
@@ -308,6 +318,9 @@ impl Node for Server {
 
     fn start(&mut self, disk: &Store, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
+        if ctx.incarnation() > 0 {
+            self.pace = Pace::default();
+        }
         self.own.generation = ctx.incarnation() + 1;
         self.enter(ctx);
         // Random phases keep the nodes' timers out of step.

@@ -163,8 +163,11 @@ impl Server {
         if self.config.write == Level::Any && kept > 0 {
             return self.reply(&request, Answer::Ok(None), ctx);
         }
+        let silent = writing.silent.first().copied().unwrap_or(self.me);
+        self.recent.0.held_up = Some((request.client, request.operation.number, silent));
         ctx.notable(|| {
             let text = Text::new("cassandra-write-timeout").with("key", names::format_key(key));
+            let text = text.with("silent", silent);
             text.with("acks", writing.acks as u64).with("needs", writing.needs as u64)
         });
         self.reply(&request, Answer::Unsure(Cause::Timeout), ctx);

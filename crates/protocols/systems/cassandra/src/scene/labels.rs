@@ -2,11 +2,11 @@
 
 use netsplit_sim::history::{Cause, Function, Outcome};
 use netsplit_sim::scene::{NodeLabel, Note, Tone};
-use netsplit_sim::text;
+use netsplit_sim::{NodeId, text};
 
 use super::cluster::{Cluster, FocusRow};
 use crate::gossip::Status;
-use crate::server::{Server, Work};
+use crate::server::{Open, Server, Work};
 use netsplit_parts::client::{Client, is_manual};
 use netsplit_parts::names::{format_key, format_value, is_name};
 
@@ -26,7 +26,7 @@ pub(super) fn all(
         NodeLabel::new(node, text!("scene-kind-node")).state(state)
     });
     let clients = clients.iter().filter_map(|(index, client)| {
-        Some(NodeLabel::new(*index as u32, String::new()).state(bad_outcome(cluster, row, client)?))
+        Some(NodeLabel::new(*index as u32, String::new()).state(bad_outcome(cluster, row, *index, client)?))
     });
     servers.chain(clients).collect()
 }
@@ -80,8 +80,18 @@ fn stored_value(node: u32, server: &Server, row: &FocusRow) -> Note {
     }
 }
 
+/// Returns the replica that has held up a client's operation, if its coordinator still knows.
+fn silent_replica(cluster: &Cluster<'_>, client: NodeId, number: u64) -> Option<NodeId> {
+    cluster.members().find_map(|(_, server)| {
+        let remembered = server.recent.0.held_up.filter(|held| (held.0, held.1) == (client, number));
+        let is_match =
+            |open: &&Open| (open.request.client, open.request.operation.number) == (client, number);
+        remembered.map(|held| held.2).or_else(|| server.open.values().find(is_match)?.awaited_replica())
+    })
+}
+
 /// Describes a client's latest outcome, if it is worse than the generic label would suggest.
-fn bad_outcome(cluster: &Cluster<'_>, row: Option<&FocusRow>, client: &Client) -> Option<Note> {
+fn bad_outcome(cluster: &Cluster<'_>, row: Option<&FocusRow>, index: usize, client: &Client) -> Option<Note> {
     if client.oldest_open().is_some_and(|(operation, _)| is_manual(operation.number)) {
         return None;
     }
@@ -89,6 +99,10 @@ fn bad_outcome(cluster: &Cluster<'_>, row: Option<&FocusRow>, client: &Client) -
     let key = format_key(operation.key);
     if outcome == Outcome::Fail(Cause::Unavailable) {
         return Some(Note::new(text!("scene-cassandra-unavailable", key = key), Tone::Bad));
+    }
+    if let Outcome::Fail(Cause::Timeout) | Outcome::Unknown(Cause::Timeout) = outcome {
+        let node = cluster.context.name(silent_replica(cluster, NodeId(index as u32), operation.number)?.0);
+        return Some(Note::new(text!("scene-cassandra-no-response", node = node), Tone::Bad));
     }
     let row = row.filter(|row| row.key == operation.key)?;
     let (newest, Outcome::Ok(Some(result))) = (row.newest?, outcome) else { return None };

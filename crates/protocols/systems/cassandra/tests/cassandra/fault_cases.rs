@@ -205,3 +205,45 @@ fn keys_are_not_expected_to_be_reachable_while_their_replicas_wait_for_an_operat
     assert!(x.remedy().is_some() && results::errors(&x) > 0);
     assert_eq!(x.checks().invariant_violations(), []);
 }
+
+/// A read through n4 of a row whose nearest replica, n6, has just crashed.
+fn read_past_a_dead_replica(params: &Value, more_faults: &[Value]) -> Value {
+    let crash = json!({"at": "10s", "kind": "crash", "node": "n6"});
+    let document = json!({
+        "seed": 1, "duration": "16s", "network": {"latency": "10ms"},
+        "system": {"algorithm": "cassandra", "params": {"num_tokens": 1}},
+        "workload": {"clients": 1, "start": "16s"},
+        "operations": [
+            {"at": "0.5s", "client": "c1", "f": "write", "key": "x", "value": 1, "node": "n1"},
+            {"at": "10.5s", "client": "c1", "f": "read", "key": "x", "node": "n4"},
+        ],
+        "faults": ([&[crash], more_faults].concat()),
+    });
+    documents::with_params(document, params)
+}
+
+#[test]
+fn a_speculative_retry_saves_the_first_read_from_a_dead_replica() {
+    for level in ["one", "quorum"] {
+        let x = documents::run(&read_past_a_dead_replica(&json!({"read": level}), &[]));
+        assert_eq!(last_answer(&x), "c1 read x = 1", "{level}");
+        assert_eq!(nodes_that_logged(&x, "no response from n6 after 20.1 ms"), ["n4"], "{level}");
+    }
+}
+
+#[test]
+fn a_read_that_times_out_names_the_silent_replica() {
+    let restart = json!({"at": "1s", "for": "1s", "kind": "crash", "node": "n4"});
+    for (document, sentence) in [
+        (read_past_a_dead_replica(&json!({}), &[restart]), "no response from n6 after 2.5 s"),
+        (read_past_a_dead_replica(&json!({"speculative_retry": false}), &[]), "n6 has not responded"),
+    ] {
+        let mut x = documents::run_until(&document, 12 * SECOND);
+        for until in [12, 16] {
+            documents::advance(&mut x, until * SECOND);
+            let actors = x.stage_snapshot(&x.frame(), None, &[]).actors;
+            assert!(actors.iter().any(|actor| actor.state.text == "no reply from n6"), "{sentence}");
+        }
+        assert_eq!(nodes_that_logged(&x, sentence), ["n4"]);
+    }
+}
