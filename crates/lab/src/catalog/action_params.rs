@@ -1,10 +1,11 @@
-//! Declares the parameters of operator actions. Only Kubernetes has actions that take any.
+//! Declares the parameters of operator actions, and the nodes that they apply to. Only Kubernetes has actions that
+//! take parameters.
 
 use netsplit_protocols::systems::bitcoin::{START_MINING, STOP_MINING};
 use netsplit_protocols::systems::kubernetes::command::ACTIONS;
 use netsplit_protocols::systems::kubernetes::spec::MAX_REPLICAS;
 use netsplit_protocols::systems::spark::KILL_EXECUTOR;
-use netsplit_scenario::catalogue::{Control, ParamDecl, ParamKind};
+use netsplit_scenario::catalogue::{CLIENT_PREFIX, Control, ParamDecl, ParamKind};
 use netsplit_scenario::{Action, Scenario, initial_manifest, limits};
 use serde_json::Value;
 
@@ -64,15 +65,26 @@ pub(crate) fn uses_kubectl(scenario: &Scenario) -> bool {
         || scenario.branches.iter().any(|branch| has_command(&branch.actions))
 }
 
-/// Returns whether an action that takes a node accepts this one. `kubectl` commands apply only to workers, only
-/// Spark's hosts have an executor, and only Bitcoin's miners can stop mining.
+/// The actions that only some kinds of server perform, with the prefixes of those servers' names.
+const TARGETS: &[(&[&str], &[&str])] = &[
+    (&["failover", "start_namenode", "leave_safe_mode"], &["nn"]),
+    (&["mark_out", "mark_in", "restart_broker", "add_capacity"], &["n"]),
+    (&["rebuild_store"], &["mon"]),
+    (&["decommission"], &["n", "b"]),
+    (&["resync", "initiate"], &["n", "cfg"]),
+    (&["close_session"], &["p"]),
+    (&[KILL_EXECUTOR], &["host"]),
+    (&[STOP_MINING, START_MINING], &["m"]),
+];
+
+/// Returns whether an action that takes a node accepts this one. For example, `kubectl` commands apply only to
+/// workers, and only a NameNode can leave safe mode. No action applies to a client.
 #[must_use]
 pub fn accepts_node(kind: &str, node: &str) -> bool {
-    if kind == STOP_MINING || kind == START_MINING {
-        return node.starts_with('m');
+    let prefix = node.trim_end_matches(|c: char| c.is_ascii_digit());
+    match TARGETS.iter().find(|(kinds, _)| kinds.contains(&kind)) {
+        Some((_, prefixes)) => prefixes.contains(&prefix),
+        None if is_kubectl_kind(kind) => node.starts_with("worker"),
+        None => prefix != CLIENT_PREFIX,
     }
-    if kind == KILL_EXECUTOR {
-        return node.starts_with("host");
-    }
-    !is_kubectl_kind(kind) || node.starts_with("worker")
 }

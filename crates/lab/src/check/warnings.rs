@@ -34,9 +34,7 @@ impl Diagnostics<'_> {
     pub fn document_warnings(&self) -> Vec<String> {
         let mut warnings = self.setting_warnings();
         warnings.extend(late_entry_warnings(&self.experiment.scenario));
-        if self.experiment.design.is_none() {
-            warnings.extend(action_warnings(self.experiment));
-        }
+        warnings.extend(action_warnings(self.experiment));
         if self.experiment.scenario.has_manifest() {
             warnings.extend(on_demand!(kubernetes::manifest_warnings(&self.experiment.scenario)));
         }
@@ -108,7 +106,12 @@ fn action_warnings(experiment: &Experiment) -> Vec<String> {
     let warning = |(index, action): (usize, &Action)| {
         let node = action.node.clone().unwrap_or_default();
         let is_first_payment = first_payment.is_some_and(|first| std::ptr::eq(first, action));
-        let id = if !node.is_empty() && !accepts_node(&action.kind, &node) {
+        // In a design, a name without a dot is a whole part.
+        let own_name = match experiment.design {
+            Some(_) => node.split_once('.').map(|(_, name)| name),
+            None => action.node.as_deref(),
+        };
+        let id = if own_name.is_some_and(|name| !accepts_node(&action.kind, name)) {
             "warning-action-node"
         } else if is_payment(&action)
             && (!is_first_payment || bitcoin::pays_at_start(experiment.instance().settings()))

@@ -3,6 +3,7 @@
 //! A test of a single system belongs in that system's folder. The other programs in `tests/` change the language or
 //! the allocator of their whole process.
 
+mod action_targets;
 mod branches;
 mod breakpoints;
 mod cap;
