@@ -210,7 +210,17 @@ pub(crate) fn run_own_checks(
         }
     }
 
-    results.extend(invariant_results(experiment));
+    for invariant in invariant_results(experiment) {
+        // A promise of the same name already lists this violation, unless it grades it more leniently.
+        let covers = |result: &CheckResult| {
+            result.id == invariant.id
+                && result.number > 0
+                && (result.grade == Grade::Broken || invariant.grade != Grade::Broken)
+        };
+        if !results.iter().any(covers) {
+            results.push(invariant);
+        }
+    }
     results
 }
 

@@ -174,3 +174,15 @@ fn only_writes_that_stay_lost_are_reported() {
 fn write_count(sentence: &str) -> usize {
     sentence.split(' ').next().map_or(0, |first| first.replace(',', "").parse().unwrap_or(1))
 }
+
+#[test]
+fn a_violation_is_listed_once() {
+    for (id, promise) in
+        [("rabbitmq-redelivery", "delivered_once"), ("flink-late-event", "counts_late_records")]
+    {
+        let verdicts = netsplit_testkit::stories::run_to_end(&story(id)).report().verdicts;
+        let counts =
+            verdicts.iter().filter(|verdict| verdict.promise == promise).map(|verdict| verdict.number);
+        assert_eq!(Vec::from_iter(counts), [1], "{id}");
+    }
+}

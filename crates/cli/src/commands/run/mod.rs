@@ -171,11 +171,7 @@ fn format_report(RunReport { report, design, monitoring, .. }: &RunReport) -> St
     for label in &report.no_effect {
         let _ = writeln!(out, "  fault had no effect: {label}");
     }
-    for (index, verdict) in report.verdicts.iter().enumerate() {
-        // The report lists a violated invariant again, even if it is also one of the system's guarantees.
-        if report.verdicts[..index].iter().any(|earlier| earlier.promise == verdict.promise) {
-            continue;
-        }
+    for verdict in &report.verdicts {
         // A design has many parts, so omit what a part neither guarantees nor violates.
         if verdict.promise.contains('.') && !verdict.promised && verdict.number == 0 {
             continue;

@@ -20,10 +20,7 @@ fn the_first_is_lost_and_the_second_decided() {
         (row.grade, row.number, row.promised, of("invariant").map(|row| row.grade))
     };
     let never = Grade::NeverPromised;
-    assert_eq!(
-        judged(&run_and_check(&story("first-lost-second-decided"), 100)),
-        (never, 1, false, Some(never))
-    );
+    assert_eq!(judged(&run_and_check(&story("first-lost-second-decided"), 100)), (never, 1, false, None));
     assert_eq!(
         judged(&run_and_check(&alternative("first-lost-second-decided"), 100)),
         (Grade::Kept, 0, true, None)
