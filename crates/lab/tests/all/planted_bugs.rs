@@ -1,4 +1,5 @@
-//! Checks that every planted bug has a story, that the story exposes the bug, and that it is clean without the bug.
+//! Checks that every planted bug has a story, that the story exposes the bug on its own seed, and that it is clean
+//! without the bug.
 //!
 //! A planted bug is an option of an algorithm's `broken` parameter. The id of its story starts with `broken-`, and the
 //! story's `compare` section turns the bug off.
@@ -12,9 +13,6 @@ use netsplit_sim::time::SECOND;
 use netsplit_testkit::stories::{alternative_of, story};
 use netsplit_testkit::{for_each_in_parallel, stories};
 
-/// Each bug must show within this many seeds.
-const SEEDS_WITH_BUG: u64 = 200;
-
 /// Returns the id and the scenario of every story about a planted bug.
 fn bug_stories() -> Vec<(&'static str, Scenario)> {
     let ids = gallery().iter().map(|entry| entry.id).filter(|id| id.starts_with("broken-"));
@@ -22,8 +20,8 @@ fn bug_stories() -> Vec<(&'static str, Scenario)> {
 }
 
 /// Runs a scenario up to its first violation. Returns the invariant's id, or "clients" for an inconsistent history.
-fn first_violation(scenario: &Scenario, seed: u64) -> Option<&'static str> {
-    let mut experiment = stories::open(&sweep::with_seed(scenario, seed));
+fn first_violation(scenario: &Scenario) -> Option<&'static str> {
+    let mut experiment = stories::open(scenario);
     experiment.disable_snapshots();
     for second in 1.. {
         let until = experiment.duration().min(second * SECOND);
@@ -47,21 +45,16 @@ fn first_violation(scenario: &Scenario, seed: u64) -> Option<&'static str> {
     None
 }
 
-/// Checks every story. With the bug, it stops after `max_hits` violations. Without it, it runs `clean_seeds` seeds.
-fn check_stories(max_hits: usize, clean_seeds: u64) {
+/// Checks that every story shows its bug on its own seed, and that `clean_seeds` seeds are clean without the bug.
+fn check_stories(clean_seeds: u64) {
     for_each_in_parallel(bug_stories(), |(id, buggy)| {
-        let hit = |seed| Some((seed, first_violation(&buggy, seed)?));
-        let hits: Vec<_> = (1..=SEEDS_WITH_BUG).filter_map(hit).take(max_hits).collect();
-        assert!(!hits.is_empty(), "{id}: the bug was not found");
+        assert!(first_violation(&buggy).is_some(), "{id} does not show its bug on its own seed");
         let fixed = alternative_of(&buggy);
-        for seed in 1..=clean_seeds {
-            assert_eq!(first_violation(&fixed, seed), None, "{id} without the bug, seed {seed}");
+        assert_eq!(first_violation(&fixed), None, "{id} without the bug, on its own seed");
+        for seed in (1..=clean_seeds).filter(|seed| *seed != buggy.seed.value()) {
+            let violation = first_violation(&sweep::with_seed(&fixed, seed));
+            assert_eq!(violation, None, "{id} without the bug, seed {seed}");
         }
-        println!(
-            "{id}: {} hits, first {:?}; none in {clean_seeds} seeds without the bug",
-            hits.len(),
-            hits[0]
-        );
     });
 }
 
@@ -84,12 +77,12 @@ fn every_planted_bug_has_a_story() {
 }
 
 #[test]
-fn every_planted_bug_is_found_and_three_seeds_without_it_are_clean() {
-    check_stories(1, 3);
+fn every_planted_bug_shows_on_its_own_seed_and_three_seeds_without_it_are_clean() {
+    check_stories(3);
 }
 
 #[test]
 #[ignore = "takes minutes; run by `cargo xtask soak`"]
-fn every_planted_bug_is_found_and_a_thousand_seeds_without_it_are_clean() {
-    check_stories(usize::MAX, 1000);
+fn every_planted_bug_shows_on_its_own_seed_and_a_thousand_seeds_without_it_are_clean() {
+    check_stories(1000);
 }
