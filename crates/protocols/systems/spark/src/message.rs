@@ -117,7 +117,7 @@ messages! {
         /// Whether the store carried out the request of the task or job with this number.
         StoreReply(u64, bool): Append TickSquare,
         /// A `StatusUpdate` with the state `RUNNING`.
-        TaskRunning(TaskId): Gossip Circle "StatusUpdate (running)",
+        TaskRunning(TaskId): Gossip Circle "StatusUpdate(RUNNING)",
     } by hand
 }
 

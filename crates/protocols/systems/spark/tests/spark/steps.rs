@@ -60,8 +60,8 @@ fn the_smallest_job_sends_each_message_in_order() {
     let experiment = run(&cluster(1, 8, json!({"map_tasks": 1, "reduce_tasks": 1})));
     assert_eq!(
         messages(&experiment, 0).join(" "),
-        "RegisterExecutor RegisteredExecutor LaunchTask StatusUpdate (running) StatusUpdate \
-         LaunchTask StatusUpdate (running) GetMapOutputStatuses MapOutputStatuses \
+        "RegisterExecutor RegisteredExecutor LaunchTask StatusUpdate(RUNNING) StatusUpdate \
+         LaunchTask StatusUpdate(RUNNING) GetMapOutputStatuses MapOutputStatuses \
          WriteOutput StoreReply AskPermissionToCommitOutput CommitPermission CommitTask StoreReply StatusUpdate \
          CommitJob StoreReply"
     );
