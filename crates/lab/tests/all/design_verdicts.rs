@@ -20,11 +20,10 @@ fn writes_to_postgresql(params: Value, faults: Value) -> Value {
 
 #[test]
 fn writes_to_the_losing_side_of_a_split_brain_are_reported_lost() {
-    // The dead leader's last entries reach both standbys during their polls, so both promote themselves.
+    // A standby takes over, but the service can still reach the old leader, which nothing fences.
     let faults = json!([
-        {"at": "3s", "for": "2s", "kind": "cut", "link": "db.n1<>db.n2"},
-        {"at": "3s", "for": "2s", "kind": "cut", "link": "db.n1<>db.n3"},
-        {"at": "4s", "kind": "crash", "node": "db.n1"}]);
+        {"at": "3s", "for": "5s", "kind": "cut", "link": "db.n1<>db.n2"},
+        {"at": "3s", "for": "5s", "kind": "cut", "link": "db.n1<>db.n3"}]);
     let document = writes_to_postgresql(json!({"failover": "timeout"}), faults);
     for seconds in [15, 30] {
         let experiment = run_until(&document, seconds * SECOND);

@@ -46,6 +46,7 @@ pub const PURGE: &str = "purge";
 /// parameters, and its `build` gives a design without parts.
 pub static DESIGN: Algorithm = Algorithm {
     id: "design",
+    semantics: 2,
     pattern: &ARCHITECTURE,
     nodes: (0, 0, 0),
     // Indexed by `Category`. The last five are for the stand-ins of existing systems' servers.
