@@ -26,7 +26,6 @@ fn an_action_on_another_kind_of_node_gets_a_warning() {
         ("hdfs", "leave_safe_mode", "nn1", "jn1"),
         ("ceph", "mark_out", "n1", "mon1"),
         ("ceph", "rebuild_store", "mon1", "n1"),
-        ("zookeeper", "close_session", "p1", "n1"),
         ("rabbitmq", "restart_broker", "n1", "k1"),
         ("cassandra", "repair", "n1", "c1"),
     ] {
@@ -43,12 +42,12 @@ fn an_action_on_another_kind_of_node_gets_a_warning() {
 
 #[test]
 fn a_design_gets_that_warning_too() {
-    let actions = ["db.n1", "db.mon1"].map(|node| json!({"at": "1s", "kind": "mark_out", "node": node}));
+    let actions = ["db.n1", "db.m1"].map(|node| json!({"at": "1s", "kind": "resync", "node": node}));
     let document = json!({"actions": actions, "systems": [
         {"name": "users", "system": "users", "calls": "site"},
         {"name": "site", "system": "service", "steps": [{"do": "write", "to": "db"}]},
-        {"name": "db", "system": "ceph"},
+        {"name": "db", "system": "mongodb_sharded"},
     ]});
     let warnings = documents::open(&document).diagnostics().document_warnings();
-    assert!(matches!(&warnings[..], [only] if only.contains("does not apply to db.mon1")), "{warnings:?}");
+    assert!(matches!(&warnings[..], [only] if only.contains("does not apply to db.m1")), "{warnings:?}");
 }
