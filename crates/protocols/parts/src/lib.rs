@@ -222,8 +222,8 @@
 //! # Planted bugs
 //!
 //! Give the system a [`choices!`] parameter named `broken` that enables one or two bugs seen in real
-//! implementations, and add a scenario `stories/broken-….json` for each. With the bug, at least one of 200
-//! seeds must violate an invariant or the consistency of the client history. Without it, none of 1,000 seeds
+//! implementations, and add a scenario `stories/broken-….json` for each. With the bug, the scenario's own
+//! seed must violate an invariant or the consistency of the client history. Without it, none of 1,000 seeds
 //! may. A violation does not count if it follows a fault that the promise's conditions exclude.
 
 pub mod aliases;
