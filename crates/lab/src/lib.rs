@@ -43,7 +43,7 @@ pub use netsplit_stage as stage;
 pub use batch::cap::{CapAnalysis, GivenUp, Measurement, PartitionCost};
 pub use catalog::advice::{self, advice};
 pub use catalog::declarations::owned_catalog;
-pub use catalog::defaults::default_scenario;
+pub use catalog::defaults::{default_scenario, workbench_scenario};
 pub use catalog::gallery::{self, GalleryEntry, gallery};
 pub use catalog::ids::{FaultType, StringId};
 pub use catalog::no_op_faults::{check_membership_changes, no_op_reason};

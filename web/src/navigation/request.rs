@@ -7,7 +7,7 @@ use netsplit_lab::scenario::url_params::{self, UrlTarget};
 use netsplit_lab::scenario::{
     BrokenLink, BrokenLinkKind, Decoded, Problem, Problems, Scenario, decode, read,
 };
-use netsplit_lab::{default_scenario, gallery};
+use netsplit_lab::{gallery, workbench_scenario};
 
 use crate::build::entry::{BUILD_FRAGMENT, DESIGN_PART, EMPTY_DESIGN};
 use crate::code;
@@ -66,7 +66,7 @@ pub struct LinkProblem {
 
 /// Returns the scenario to open when no other is available.
 pub fn fallback_scenario() -> Scenario {
-    default_scenario("leader_election", "raft")
+    workbench_scenario("leader_election", "raft")
 }
 
 /// Returns whether the scenario has guided steps, which are plain lines of text. Interactive lessons have

@@ -10,6 +10,7 @@ use netsplit_lab::scenario::catalogue::{AlgorithmDecl, Catalogue, ParamDecl, Par
 use netsplit_lab::scenario::json::parse_number;
 use netsplit_lab::scenario::record::Field;
 use netsplit_lab::scenario::{Duration, Scenario, from_value, limits, to_value};
+use netsplit_lab::workbench_scenario;
 use serde_json::Value;
 
 use crate::build::entry::design_params;
@@ -89,7 +90,15 @@ pub fn switch_algorithm(scenario: &Scenario, pattern: &str, algorithm: &str, def
     next.seed = scenario.seed.clone();
     if is_comparable(scenario, pattern, algorithm) && scenario.system.algorithm != algorithm {
         next.network = scenario.network.clone();
-        next.workload = scenario.workload.clone();
+        // A workload that the user has not changed gives way to the one that suits the new algorithm.
+        if scenario.workload != workbench_scenario(pattern, &scenario.system.algorithm).workload {
+            let start = next.workload.start.max(scenario.workload.start);
+            next.workload = scenario.workload.clone();
+            // The clients still wait until the new system is ready, unless they stop early.
+            if next.workload.stop.unwrap_or(scenario.duration) > start {
+                next.workload.start = start;
+            }
+        }
         next.duration = scenario.duration;
         next.faults = scenario.faults.clone();
         next.topology = scenario.topology.clone();
@@ -261,6 +270,18 @@ mod tests {
             let next = switch_algorithm(&current, pattern, to, defaults.clone());
             assert_eq!((next == defaults, next.duration == current.duration), (!is_kept, is_kept), "{to}");
         }
+    }
+
+    #[test]
+    fn after_a_switch_the_clients_wait_for_the_new_system() {
+        let of = |algorithm| workbench_scenario("leader_election", algorithm);
+        let switch =
+            |current: &Scenario, to| switch_algorithm(current, "leader_election", to, of(to)).workload;
+        assert_eq!(switch(&of("etcd"), "raft"), of("raft").workload);
+        let mut edited = of("raft");
+        edited.workload.clients = 7;
+        let workload = switch(&edited, "etcd");
+        assert_eq!((workload.clients, workload.start), (7, of("etcd").workload.start));
     }
 
     #[test]

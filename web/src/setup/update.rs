@@ -1,8 +1,8 @@
 //! Restarts the run with a changed setup.
 
-use netsplit_lab::default_scenario;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
+use netsplit_lab::workbench_scenario;
 
 use super::model::SetupMsg;
 use super::params;
@@ -79,7 +79,7 @@ impl App {
     /// Opens a run with another algorithm. If the settings carried over are invalid for it, keeps only the
     /// seed.
     fn switch_algorithm(&mut self, pattern: &str, algorithm: &str) {
-        let defaults = default_scenario(pattern, algorithm);
+        let defaults = workbench_scenario(pattern, algorithm);
         let current = self
             .run
             .session

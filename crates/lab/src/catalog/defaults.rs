@@ -1,10 +1,21 @@
 //! Default scenarios, and other properties that follow from the choice of system.
 
+use netsplit_protocols::parts::record::Start;
 use netsplit_protocols::registry::{self, Algorithm, Hues};
-use netsplit_scenario::{Distribution, Duration, Mode, Scenario, Transport, design, limits};
+use netsplit_scenario::{
+    Distribution, Duration, Mode, Scenario, Transport, design, from_value, limits, to_value,
+};
 use netsplit_sim::network;
 
 use crate::catalog::params::{resolve_settings, value_to_json};
+
+/// The start of the ids of those starting parameters that belong to the workload.
+const WORKLOAD_PREFIX: &str = "workload.";
+
+/// The load and parameters that an algorithm suggests. A rate of 0 means a closed loop.
+fn start_of(pattern: &str, algorithm: &str) -> Start {
+    registry::find(pattern, algorithm).map_or(Algorithm::DEFAULTS.start, |algorithm| algorithm.start)
+}
 
 /// A starter scenario for an algorithm, with its default settings and a workload that shows it in action.
 #[must_use]
@@ -15,10 +26,8 @@ pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
         scenario.system.params.insert(design::SYSTEMS.to_owned(), serde_json::json!([]));
         return scenario;
     }
-    // The load and parameters that the algorithm suggests. A rate of 0 means a closed loop.
-    let start =
-        registry::find(pattern, algorithm).map_or(Algorithm::DEFAULTS.start, |algorithm| algorithm.start);
-    for (param, value) in start.params {
+    let start = start_of(pattern, algorithm);
+    for (param, value) in start.params.iter().filter(|(id, _)| !id.starts_with(WORKLOAD_PREFIX)) {
         scenario.system.params.insert((*param).to_owned(), value_to_json(value));
     }
     // Rollouts, tasks and checkpoints take many seconds, so slowing down for single messages would hide them.
@@ -34,6 +43,23 @@ pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
     } else {
         scenario.workload.think = Distribution::Exponential { mean: Duration(20_000_000) };
     }
+    scenario
+}
+
+/// The scenario that the workbench opens for an algorithm: the [`default_scenario`], with a workload in which no request
+/// fails. For example, the clients wait for the first election.
+///
+/// An algorithm declares that workload among its starting parameters, with ids such as `workload.start`.
+#[must_use]
+pub fn workbench_scenario(pattern: &str, algorithm: &str) -> Scenario {
+    let mut scenario = default_scenario(pattern, algorithm);
+    let mut workload = to_value(&scenario.workload);
+    for (id, value) in start_of(pattern, algorithm).params {
+        if let Some(field) = id.strip_prefix(WORKLOAD_PREFIX) {
+            workload[field] = value_to_json(value);
+        }
+    }
+    scenario.workload = from_value(&workload).unwrap_or(scenario.workload);
     scenario
 }
 

@@ -18,8 +18,9 @@ mod watch;
 
 use std::sync::Arc;
 
-use netsplit_sim::declare::{ActionKind, NodeRole};
+use netsplit_sim::declare::{ActionKind, NodeRole, Value};
 use netsplit_sim::node::NodeId;
+use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, Simulation};
 
 pub use member::Member;
@@ -35,7 +36,7 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::Members;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ETCD];
@@ -64,6 +65,8 @@ pub static ETCD: Algorithm = Algorithm {
         ActionKind { id: "transfer_leadership", label: "", on_node: false },
         ActionKind { id: "compact", label: "", on_node: false },
     ],
+    // Clients wait for the first election.
+    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(3 * SECOND))] },
     promises: promises::promises,
     invariants: &[
         Invariant::implied_by("linearizable", "fresh_reads"),

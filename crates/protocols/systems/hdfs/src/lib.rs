@@ -42,7 +42,7 @@ mod watch;
 
 use std::sync::Arc;
 
-use netsplit_sim::declare::{ActionKind, Aspect, Condition, NodeRole, Promise, Settings};
+use netsplit_sim::declare::{ActionKind, Aspect, Condition, NodeRole, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -62,7 +62,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, switch};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::node_roles::CLIENT;
-use netsplit_parts::record::{Algorithm, Invariant, Leader, Setup};
+use netsplit_parts::record::{Algorithm, Invariant, Leader, Setup, Start};
 use netsplit_parts::{choices, parameters, roles};
 
 /// The algorithms that this crate exports.
@@ -99,6 +99,8 @@ pub static HDFS: Algorithm = Algorithm {
         ActionKind { id: operator::START, label: "", on_node: true },
         ActionKind { id: operator::LEAVE_SAFE_MODE, label: "", on_node: true },
     ],
+    // Clients wait until the DataNodes have registered.
+    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(2 * SECOND))] },
     promises,
     invariants: &[
         Invariant::implied_by("pipeline", "pipeline_full"),

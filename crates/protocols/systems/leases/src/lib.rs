@@ -24,7 +24,7 @@ mod worker;
 
 use std::sync::Arc;
 
-use netsplit_sim::declare::{Aspect, Condition, NodeRole, Promise, Settings};
+use netsplit_sim::declare::{Aspect, Condition, NodeRole, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
@@ -44,7 +44,7 @@ use netsplit_parts::elections::LINEARIZABLE;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::paxos;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Start, Uses};
 use netsplit_parts::{choices, parameters};
 use store::Store;
 use worker::Worker;
@@ -71,6 +71,8 @@ pub static LEASES: Algorithm = Algorithm {
     lanes: &[("holders", "")],
     transport: Transport::Datagram,
     uses: |settings| Uses { clock: Config::of(settings).clock == Clock::Wall, ..Uses::DATA },
+    // Clients wait until a worker holds the lease.
+    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(SECOND))] },
     promises,
     invariants: &[
         Invariant::equivalent_to("one_holder", "one_holder"),

@@ -19,6 +19,7 @@ pub static ALGORITHM: Algorithm = Algorithm {
     id: "maglev",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
     uses: |settings| Config::of(settings).hash_on.uses(),
+    start: declare::HASHED_START,
     build: |setup| declare::build(setup, make),
     ..declare::BASE
 };

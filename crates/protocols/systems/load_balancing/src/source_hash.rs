@@ -13,8 +13,12 @@ use super::system::declare;
 use netsplit_parts::record::Algorithm;
 
 /// The source hashing algorithm.
-pub static ALGORITHM: Algorithm =
-    Algorithm { id: "source_hash", build: |setup| declare::build(setup, make), ..declare::BASE };
+pub static ALGORITHM: Algorithm = Algorithm {
+    id: "source_hash",
+    start: declare::HASHED_START,
+    build: |setup| declare::build(setup, make),
+    ..declare::BASE
+};
 
 /// Creates the source hashing rule.
 #[must_use]

@@ -15,7 +15,7 @@ mod watch;
 
 use std::sync::Arc;
 
-use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
+use netsplit_sim::declare::{Aspect, Condition, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
@@ -33,7 +33,7 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::parameters;
 use netsplit_parts::paxos;
 use netsplit_parts::paxos::{Paxos, PlantedBug, Replica};
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start};
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&MULTI_PAXOS];
@@ -50,6 +50,8 @@ pub static MULTI_PAXOS: Algorithm = Algorithm {
     series: server::Measured::SERIES,
     lanes: &[("leaders", "")],
     transport: Transport::Datagram,
+    // Clients wait for the first election.
+    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(SECOND))] },
     promises,
     invariants: &[Invariant::equivalent_to("primary_order", "primary_order")],
     warnings: |setup| {

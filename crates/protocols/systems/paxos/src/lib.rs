@@ -14,7 +14,7 @@ mod watch;
 
 use std::sync::Arc;
 
-use netsplit_sim::declare::{Condition, Promise, Settings};
+use netsplit_sim::declare::{Condition, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
@@ -31,7 +31,7 @@ use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::paxos::PlantedBug;
-use netsplit_parts::record::{Algorithm, LEADER_ELECTION, Setup};
+use netsplit_parts::record::{Algorithm, LEADER_ELECTION, Setup, Start};
 use netsplit_parts::{choices, parameters};
 
 /// The algorithms that this crate exports.
@@ -47,6 +47,11 @@ pub static PAXOS: Algorithm = Algorithm {
     series: view::Measured::SERIES,
     lanes: &[("proposers", "")],
     transport: Transport::Datagram,
+    // Busier clients make proposers duel until requests time out.
+    start: Start {
+        rate: 0.0,
+        params: &[("workload.think", Value::Law(Distribution::Exponential { mean: 200 * MILLISECOND }))],
+    },
     promises,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
     ..Algorithm::DEFAULTS

@@ -12,9 +12,10 @@ mod watch;
 
 use std::sync::Arc;
 
-use netsplit_sim::declare::ActionKind;
+use netsplit_sim::declare::{ActionKind, Value};
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
+use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, Simulation};
 
 pub use netsplit_parts::store::{Applied, Store};
@@ -26,7 +27,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::raft::{Members, Raft};
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&RAFT];
@@ -51,6 +52,8 @@ pub static RAFT: Algorithm = Algorithm {
         ActionKind { id: "remove_silent", label: "", on_node: false },
     ],
     transport: Transport::Datagram,
+    // Clients wait for the first election.
+    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(SECOND))] },
     promises: params::promises,
     invariants: &[Invariant::implied_by("linearizable", "fresh_reads")],
     warnings: params::warnings,

@@ -17,7 +17,7 @@ mod watch;
 
 use std::sync::Arc;
 
-use netsplit_sim::declare::Promise;
+use netsplit_sim::declare::{Promise, Value};
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
@@ -36,7 +36,7 @@ use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::elections::synchronous_promises;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Start, Uses};
 use netsplit_parts::{choices, parameters};
 
 const ORDER: Purpose = Purpose::named("ring.order");
@@ -58,6 +58,8 @@ pub static RING: Algorithm = Algorithm {
     lanes: &[("coordinators", "")],
     transport: Transport::Datagram,
     uses: |_| Uses::WORK,
+    // Clients wait for the first election.
+    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(500 * MILLISECOND))] },
     promises: |_| PROMISES.to_vec(),
     invariants: &[
         Invariant::equivalent_to("one_coordinator", "all_follow"),

@@ -30,8 +30,9 @@ mod watch;
 
 use std::sync::Arc;
 
-use netsplit_sim::declare::{ActionKind, NodeRole};
+use netsplit_sim::declare::{ActionKind, NodeRole, Value};
 use netsplit_sim::node::NodeId;
+use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, Simulation};
 
 pub use contender::{Contender, LOCK, Step};
@@ -48,7 +49,7 @@ use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, LEADER_ELECTION, REPLICATION, Setup};
+use netsplit_parts::record::{Algorithm, LEADER_ELECTION, REPLICATION, Setup, Start};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ZOOKEEPER];
@@ -68,6 +69,8 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
     series: view::Measured::SERIES,
     lanes: &[("leaders", ""), ("holders", "")],
     actions: &[ActionKind { id: "close_session", label: "", on_node: true }],
+    // Clients wait for the first election.
+    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(SECOND))] },
     promises: params::promises,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
     ..Algorithm::DEFAULTS

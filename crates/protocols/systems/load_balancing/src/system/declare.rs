@@ -67,14 +67,24 @@ pub const BASE: Algorithm = Algorithm {
     ],
     uses: |_| Uses { keys: false, ..Uses::WORK },
     // The load is 80% of the default backends' capacity, so queues visibly grow and shrink.
-    start: Start {
-        rate: 160.0,
-        params: &[("service", Value::Law(Distribution::Exponential { mean: 20 * MILLISECOND }))],
-    },
+    start: Start { rate: 160.0, params: &[SERVICE] },
     promises,
     warnings,
     build: |setup| build(setup, super::super::round_robin::make),
     ..Algorithm::DEFAULTS
+};
+
+const SERVICE: (&str, Value) = ("service", Value::Law(Distribution::Exponential { mean: 20 * MILLISECOND }));
+
+/// The start for rules that hash. They spread the load unevenly, so they need less of it, and many clients and keys.
+pub(crate) const HASHED_START: Start = Start {
+    params: &[
+        SERVICE,
+        ("workload.rate", Value::Real(100.0)),
+        ("workload.clients", Value::Int(24)),
+        ("workload.keys", Value::Int(1000)),
+    ],
+    ..BASE.start
 };
 
 fn warnings(setup: &Setup) -> Vec<Text> {
