@@ -35,6 +35,31 @@ pub fn model_name(model: Model) -> &'static str {
     }
 }
 
+/// A key or a value as JSON: a string if the user wrote it as a name, and otherwise a number.
+fn to_json(experiment: &Experiment, number: u64) -> Value {
+    if names::is_name(number) {
+        return names::format_value(number).into();
+    }
+    // A long name is hashed, so it has to be looked up in the scenario's operations.
+    let scripted = experiment.scenario.operations.iter().find_map(|operation| {
+        let key = operation.key.as_deref().filter(|key| is_hashed_to(key, number));
+        key.or_else(|| find_hashed(operation.value.as_ref()?, number))
+    });
+    scripted.map_or_else(|| number.into(), Value::from)
+}
+
+fn is_hashed_to(name: &str, number: u64) -> bool {
+    name.strip_prefix('k').unwrap_or(name).parse::<u64>().is_err() && names::parse_key(name) == number
+}
+
+/// Finds the name with this hash in an operation's value, which may be a nested list.
+fn find_hashed(value: &Value, number: u64) -> Option<&str> {
+    match value {
+        Value::Array(items) => items.iter().find_map(|item| find_hashed(item, number)),
+        _ => value.as_str().filter(|name| is_hashed_to(name, number)),
+    }
+}
+
 /// The parts of a history line that describe an operation on an object other than a register.
 struct ObjectOperation {
     /// The value of the line's `f` field.
@@ -46,6 +71,7 @@ struct ObjectOperation {
 
 fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall) -> ObjectOperation {
     let function = function_of(call);
+    let named = |number| to_json(experiment, number);
     let history = experiment.instance().history();
     // Find the record's index. One event can write several records.
     let index = history.records().partition_point(|other| other.event < record.event);
@@ -64,8 +90,10 @@ fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall)
     let value = match function {
         Function::Read if is_counter => json!(answer.flatten().map(|sum| sum as i64)),
         Function::Insert => json!([call.other, names::format_value(call.value)]),
-        Function::Dequeue | Function::Read => json!(answer.flatten()),
-        Function::Poll | Function::Search => answer.map_or(Value::Null, |_| json!(list)),
+        Function::Dequeue | Function::Read => json!(answer.flatten().map(named)),
+        Function::Poll | Function::Search => {
+            answer.map_or(Value::Null, |_| list.iter().copied().map(named).collect())
+        }
         Function::Add if is_counter => json!(call.value as i64),
         Function::Transfer => json!({ "from": call.key, "to": call.other, "amount": call.value }),
         Function::Balances => {
@@ -77,13 +105,13 @@ fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall)
             let mut reads = Step::decode_reads(list).into_iter();
             let step = |step: Step| match step.append {
                 // A step that appends nothing is a read.
-                0 => json!(["r", step.key, reads.next()]),
-                element => json!(["append", step.key, element]),
+                0 => json!(["r", named(step.key), reads.next()]),
+                element => json!(["append", named(step.key), element]),
             };
             Step::decode(history.list(invoke)).map(step).collect()
         }
         Function::Acquire | Function::Release => Value::Null,
-        _ => json!(call.value),
+        _ => named(call.value),
     };
     let name = match function {
         Function::Balances => "read",
@@ -111,10 +139,13 @@ pub fn history_line(experiment: &Experiment, record: &Record) -> String {
     if experiment.scenario.system.runs_code() && call.key().is_none() {
         return on_demand!(super::code::history_line(experiment, record, kind)).unwrap_or_default();
     }
+    let named = |number| to_json(experiment, number);
     let (name, value) = match call {
-        Call::Read { .. } => ("read", json!(outcome.flatten())),
-        Call::Write { value, .. } => ("write", json!(Some(value).filter(|value| **value != Call::NOTHING))),
-        Call::Cas { old, new, .. } => ("cas", json!([old, new])),
+        Call::Read { .. } => ("read", json!(outcome.flatten().map(named))),
+        Call::Write { value, .. } => {
+            ("write", json!(Some(*value).filter(|value| *value != Call::NOTHING).map(named)))
+        }
+        Call::Cas { old, new, .. } => ("cas", json!([old.map(named), named(*new)])),
         Call::Work => ("call", Value::Null),
         Call::Other(object_call) => {
             let operation = object_operation(experiment, record, object_call);
@@ -133,7 +164,7 @@ pub fn history_line(experiment: &Experiment, record: &Record) -> String {
         None
     };
     if let Some(key) = call.key().or(object_key) {
-        line["key"] = json!(key);
+        line["key"] = named(key);
     }
     // Name the object only if the algorithm has several.
     if experiment.instance().algorithm().operations.len() > 1 {
