@@ -187,7 +187,7 @@ export interface Report {
     latency_from_intended_ms: Latency | null;
     throughput_per_s: number;
     goodput_per_s: number;
-    /** The longest time in which no write succeeded; absent if no client tried to write. */
+    /** The longest time in which writes failed or waited and none succeeded, or 0; absent if no client tried to write. */
     longest_write_outage_ms?: number;
     longest_write_outage_from_ns?: number;
     longest_write_outage_ongoing?: boolean;
@@ -208,6 +208,8 @@ export interface Report {
     witness?: string[];
     sentence: string;
   }[];
+  /** The latency of the requests that succeeded, and of those that failed or timed out. */
+  latency_by_outcome_ms: { ok: Latency | null; failed: Latency | null };
   /** The step that an operator has to take, if the system cannot recover on its own. */
   remedy?: { sentence: string; action: string; node?: string };
   /** Present if the scenario is a design. The verdicts then include its parts', with ids such as "db.durable". */

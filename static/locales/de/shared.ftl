@@ -94,6 +94,7 @@ cause-client-crash = Client abgestürzt
 
 chart-throughput = Operationen pro Sekunde
 chart-latency = Latenz
+chart-latency-by-outcome = p99-Latenz nach Ergebnis
 chart-queues = Anfragen pro Server
 chart-ok = erfolgreich
 chart-failed = fehlgeschlagen
@@ -200,7 +201,7 @@ verdict-checked = { $count ->
    *[other] { $count } Operationen
  } geprüft{ $unknown ->
     [0] {""}
-   *[other] , { $unknown } ohne Antwort
+   *[other] , { $unknown } mit unbekanntem Ergebnis
  }.
 verdict-promised = Dieses System garantiert Linearisierbarkeit: Jeder Lesezugriff liefert den zuletzt geschriebenen Wert.
 verdict-not-promised = Dieses System garantiert keine Linearisierbarkeit. Lesezugriffe können also veraltete Werte liefern.
@@ -549,11 +550,15 @@ compare-latency-ms-mean = Mittlere Latenz
 compare-latency-ms-p50 = Median der Latenz
 compare-latency-ms-p99 = p99-Latenz
 compare-latency-ms-max = Maximale Latenz
+compare-latency-by-outcome-ms-ok-p50 = Median der Latenz bei Erfolg
+compare-latency-by-outcome-ms-ok-p99 = p99-Latenz bei Erfolg
+compare-latency-by-outcome-ms-failed-p50 = Median der Latenz bei Fehlschlag
+compare-latency-by-outcome-ms-failed-p99 = p99-Latenz bei Fehlschlag
 compare-goodput-per-s = Goodput
 compare-operations-ok = Erfolgreich
 compare-operations-failed = Fehlgeschlagen
 compare-operations-timed-out = Timeouts
-compare-operations-unanswered = Unbeantwortet (als Latenz zählt mindestens der Timeout)
+compare-operations-unanswered = Unbeantwortet (Fehler, Timeout oder wartet noch)
 compare-longest-queue = Längste Queue
 compare-same = gleich
 compare-near = fast gleich

@@ -99,6 +99,7 @@ cause-client-crash = the client crashed
 
 chart-throughput = Operations per second
 chart-latency = Latency
+chart-latency-by-outcome = p99 latency by outcome
 chart-queues = Requests at each server
 chart-ok = succeeded
 chart-failed = failed
@@ -207,7 +208,7 @@ verdict-checked = { $count ->
    *[other] { $count } operations
  } checked{ $unknown ->
     [0] {""}
-   *[other] , { $unknown } unanswered
+   *[other] , { $unknown } with an unknown outcome
  }.
 verdict-promised = This system guarantees linearizability: every read returns the latest write.
 verdict-not-promised = This system does not guarantee linearizability, so reads may be stale.
@@ -556,11 +557,15 @@ compare-latency-ms-mean = Mean latency
 compare-latency-ms-p50 = Median latency
 compare-latency-ms-p99 = p99 latency
 compare-latency-ms-max = Maximum latency
+compare-latency-by-outcome-ms-ok-p50 = Median latency of successes
+compare-latency-by-outcome-ms-ok-p99 = p99 latency of successes
+compare-latency-by-outcome-ms-failed-p50 = Median latency of failures
+compare-latency-by-outcome-ms-failed-p99 = p99 latency of failures
 compare-goodput-per-s = Goodput
 compare-operations-ok = Succeeded
 compare-operations-failed = Failed
 compare-operations-timed-out = Timed out
-compare-operations-unanswered = Unanswered (latency counted as at least the timeout)
+compare-operations-unanswered = Unanswered (failed, timed out or still waiting)
 compare-longest-queue = Longest queue
 # B's value relative to A's.
 compare-same = same

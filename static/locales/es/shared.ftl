@@ -94,6 +94,7 @@ cause-client-crash = el cliente se cayó
 
 chart-throughput = Operaciones por segundo
 chart-latency = Latencia
+chart-latency-by-outcome = Latencia p99 por resultado
 chart-queues = Peticiones en cada servidor
 chart-ok = con éxito
 chart-failed = fallidas
@@ -200,7 +201,7 @@ verdict-checked = { $count ->
    *[other] { $count } operaciones comprobadas
  }{ $unknown ->
     [0] {""}
-   *[other] , { $unknown } sin respuesta
+   *[other] , { $unknown } con resultado desconocido
  }.
 verdict-promised = Este sistema garantiza la linealizabilidad: cada lectura devuelve la última escritura.
 verdict-not-promised = Este sistema no garantiza la linealizabilidad, así que puede haber lecturas obsoletas.
@@ -548,11 +549,15 @@ compare-latency-ms-mean = Latencia media
 compare-latency-ms-p50 = Latencia mediana
 compare-latency-ms-p99 = Latencia p99
 compare-latency-ms-max = Latencia máxima
+compare-latency-by-outcome-ms-ok-p50 = Latencia mediana de los éxitos
+compare-latency-by-outcome-ms-ok-p99 = Latencia p99 de los éxitos
+compare-latency-by-outcome-ms-failed-p50 = Latencia mediana de los fallos
+compare-latency-by-outcome-ms-failed-p99 = Latencia p99 de los fallos
 compare-goodput-per-s = Goodput
 compare-operations-ok = Con éxito
 compare-operations-failed = Fallidas
 compare-operations-timed-out = Timeouts
-compare-operations-unanswered = Sin respuesta (su latencia cuenta al menos como el timeout)
+compare-operations-unanswered = Sin respuesta (fallo, timeout o aún en espera)
 compare-longest-queue = Cola más larga
 compare-same = igual
 compare-near = casi igual

@@ -15,11 +15,8 @@ use crate::check::period::Period;
 use crate::i18n::numbers::format_decimal;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
+use crate::run::recording::stalls::long_wait_threshold;
 
-/// A wait is unusually long if it exceeds both this multiple of the median latency and [`MIN_LONG_WAIT`].
-const LONG_WAIT_FACTOR: u64 = 4;
-/// 50 ms, in ns.
-const MIN_LONG_WAIT: u64 = 50_000_000;
 /// A stall (a period in which requests are pending and none succeeds) that delays at least this many new
 /// requests is an outage, no matter which clients sent them.
 const MIN_DELAYED_REQUESTS: usize = 8;
@@ -183,7 +180,7 @@ impl Requests {
     /// Collects the requests sent at or after `from` (ns).
     fn since(experiment: &Experiment, from: u64) -> Self {
         let history = experiment.instance().history();
-        let records = history.records();
+        let records = history.prefix(experiment.events());
         let now = experiment.now();
         // Indexed like `records`, with an entry at each invocation that counts.
         let mut waits: Vec<Option<RequestWait>> = vec![None; records.len()];
@@ -228,8 +225,7 @@ impl Requests {
         let mut latencies: Vec<u64> =
             self.waits.iter().filter(|wait| wait.answered).map(|wait| wait.lasted).collect();
         small::sort_by_key(&mut latencies, |latency| *latency);
-        let median = latencies.get(latencies.len() / 2).copied().unwrap_or(0);
-        (median * LONG_WAIT_FACTOR).max(MIN_LONG_WAIT)
+        long_wait_threshold(latencies.get(latencies.len() / 2).copied().unwrap_or(0))
     }
 }
 

@@ -18,11 +18,9 @@ use crate::check::remedy::operator_waits;
 use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
+use crate::run::recording::stalls::StallTracker;
 use crate::run::timeline::faults::FaultBlock;
 use crate::run::timeline::recovery::{MIN_RECOVERY_TIME, recovery_time};
-
-/// If no request is pending for longer than this (ns), the clients have given up, which ends a stall.
-const MAX_RETRY_GAP: u64 = 1_000_000_000;
 
 /// A period in which clients waited and no request succeeded.
 #[derive(Clone, Copy)]
@@ -32,54 +30,33 @@ pub(crate) struct Stall {
     first_invoke: Option<usize>,
 }
 
-impl Stall {
-    fn starting_at(time: u64) -> Self {
-        Self { period: Period { from: time, to: time }, first_invoke: None }
-    }
-
-    fn ended_at(mut self, time: u64) -> Self {
-        self.period.to = time;
-        self
-    }
-}
-
 /// Returns all stalls up to the cursor, however short, and the number of successful requests.
 pub(crate) fn find_stalls(experiment: &Experiment) -> (Vec<Stall>, usize) {
     let history = experiment.instance().history();
     let mut stalls = Vec::new();
-    let mut current: Option<Stall> = None;
+    let mut tracker = StallTracker::default();
+    let mut first_invoke = None;
     let mut success_count = 0;
-    let mut pending_count = 0_usize;
-    let mut last_completion = 0;
+    let stall = |(from, to), first_invoke| Stall { period: Period { from, to }, first_invoke };
     for (index, record) in history.prefix(experiment.events()).iter().enumerate() {
         if !history.is_workload(record) {
             continue;
         }
-        let time = record.time;
         match &record.what {
             Event::Invoke(_) => {
-                let had_given_up = pending_count == 0 && time.saturating_sub(last_completion) > MAX_RETRY_GAP;
-                if had_given_up {
-                    stalls.extend(current.take().map(|stall| stall.ended_at(last_completion)));
-                }
-                let stall = current.get_or_insert(Stall::starting_at(time));
-                stall.first_invoke.get_or_insert(index);
-                pending_count += 1;
+                stalls.extend(tracker.begin(record.time).map(|times| stall(times, first_invoke.take())));
+                first_invoke.get_or_insert(index);
             }
             Event::Complete { outcome, .. } => {
-                pending_count = pending_count.saturating_sub(1);
-                last_completion = time;
-                if matches!(outcome, Outcome::Ok(_)) {
-                    success_count += 1;
-                    // A success ends the stall. If other requests are still pending, the next one begins.
-                    stalls.extend(current.take().map(|stall| stall.ended_at(time)));
-                    current = (pending_count > 0).then_some(Stall::starting_at(time));
-                }
+                let succeeded = matches!(outcome, Outcome::Ok(_));
+                success_count += usize::from(succeeded);
+                stalls.extend(
+                    tracker.end(record.time, succeeded).map(|times| stall(times, first_invoke.take())),
+                );
             }
         }
     }
-    let end = if pending_count > 0 { experiment.now() } else { last_completion };
-    stalls.extend(current.map(|stall| stall.ended_at(end)));
+    stalls.extend(tracker.current(experiment.now()).map(|times| stall(times, first_invoke)));
     (stalls, success_count)
 }
 

@@ -19,7 +19,8 @@ use crate::present::event_log::sentences::timeline_entry_label;
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::series_values;
-use crate::run::recording::metrics::{Latency, Operations};
+use crate::run::recording::latency::Latency;
+use crate::run::recording::metrics::Operations;
 use crate::run::recording::write_outage::WriteOutage;
 
 /// The maximum length of [`Verdict::witness`].
@@ -91,7 +92,7 @@ pub struct Engine {
 pub struct Metrics {
     /// Operation counts by outcome.
     pub operations: Operations,
-    /// Latency measured from the invocation, or `None` if no operation has completed.
+    /// Latency measured from the invocation, whatever the outcome, or `None` if no operation has completed or is overdue.
     pub latency_ms: Option<Latency>,
     /// Latency measured from the intended start time, which corrects for coordinated omission.
     pub latency_from_intended_ms: Option<Latency>,
@@ -99,7 +100,7 @@ pub struct Metrics {
     pub throughput_per_s: f64,
     /// Successful operations per second.
     pub goodput_per_s: f64,
-    /// The longest time in which no write succeeded; absent if no client tried to write.
+    /// The longest time in which writes failed or waited, and none succeeded; absent if no client tried to write.
     #[serde(flatten)]
     pub longest_write_outage: Option<WriteOutage>,
     /// The load of each node that has workers, by node name.
@@ -164,7 +165,8 @@ impl Verdict {
 fn build_report(experiment: &Experiment, scope: Scope) -> Report {
     let metrics = experiment.metrics();
     let operations = metrics.operations();
-    let (latency_ms, latency_from_intended_ms) = metrics.latency(&experiment.overdue_waits());
+    let (latency_ms, latency_from_intended_ms) =
+        metrics.latency(experiment.tally(), experiment.now(), experiment.overdue_count());
     let seconds = experiment.now().saturating_sub(metrics.warm_up) as f64 / 1e9;
     let rate = |count: u64| if seconds > 0.0 { count as f64 / seconds } else { 0.0 };
     let ended = match experiment.limit().filter(|_| experiment.finished()) {
@@ -173,7 +175,6 @@ fn build_report(experiment: &Experiment, scope: Scope) -> Report {
         None => "until",
     };
     let faults = experiment.faults();
-    let stop = experiment.scenario.workload.stop.map(|stop| stop.0);
     let mut own_metrics = series_values(experiment);
     if experiment.scenario.system.runs_code() {
         own_metrics.extend(on_demand!(crate::check::code::statistics::metrics(experiment)));
@@ -199,7 +200,7 @@ fn build_report(experiment: &Experiment, scope: Scope) -> Report {
             operations,
             latency_ms,
             latency_from_intended_ms,
-            longest_write_outage: metrics.write_gaps.longest(experiment.now(), metrics.warm_up, stop),
+            longest_write_outage: metrics.write_outages.longest(experiment.now()),
             queues: queues(experiment),
             own: own_metrics.into_iter().map(|(id, value)| (id.to_owned(), value)).collect(),
         },

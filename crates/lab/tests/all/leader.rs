@@ -148,25 +148,10 @@ fn outage(document: Value) -> WriteOutage {
 }
 
 #[test]
-fn the_write_outage_is_the_gap_between_two_successful_writes() {
-    let write = |at: &str| json!({"at": at, "client": "c1", "f": "write", "key": "k0", "value": 1});
-    let read = json!({"at": "3s", "client": "c1", "f": "read", "key": "k0"});
-    let document = json!({
-        "system": "single_leader", "duration": "6s", "workload": {"start": "6s"},
-        "operations": [write("1s"), write("2s"), read, write("5s")],
-    });
-    let gap = outage(document);
-    assert!(
-        (gap.ms - 3000.0).abs() < 30.0 && gap.from_ns.abs_diff(2 * SECOND) < SECOND / 20 && !gap.ongoing,
-        "{gap:?}"
-    );
-}
-
-#[test]
 fn a_write_outage_may_last_to_the_end() {
     let down = json!([{"at": "2s", "kind": "crash", "role": "server"}]);
     let gap = outage(raft(down.clone()));
-    assert!(gap.ongoing && (4000.0..4500.0).contains(&gap.ms), "{gap:?}");
+    assert!(gap.ongoing && (3900.0..4100.0).contains(&gap.ms), "{gap:?}");
     let swept =
         sweep::run_seed(stories::open(&documents::validate(&raft(down))).document(), 1).expect("valid");
     assert_eq!(swept.values[sweep::WRITE_OUTAGE].to_bits(), gap.ms.to_bits());

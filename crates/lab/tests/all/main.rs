@@ -15,6 +15,7 @@ mod designs;
 mod election_stories;
 mod export;
 mod faults;
+mod figures;
 mod frames;
 mod gallery;
 mod inspector;

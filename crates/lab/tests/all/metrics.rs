@@ -1,4 +1,4 @@
-//! Checks a run's metrics. Failed requests must not improve latency, the warm-up is excluded, and the values
+//! Checks a run's metrics. Requests count with their real duration, the warm-up is excluded, and the values
 //! depend only on the cursor's position.
 
 use netsplit_lab::batch::compare::Pair;
@@ -7,8 +7,9 @@ use netsplit_lab::catalog::declarations;
 use netsplit_lab::run::recording::Latency;
 use netsplit_lab::scenario::{Compare, Decoded, Duration, Fault, Mode, Scenario, Target, decode};
 use netsplit_lab::{Experiment, Report, default_scenario, link};
+use netsplit_testkit::documents;
 use netsplit_testkit::stories::run_to_end;
-use serde_json::json;
+use serde_json::{Value, json};
 
 const SECOND: u64 = 1_000_000_000;
 
@@ -31,7 +32,7 @@ fn latency(report: &Report) -> Latency {
 
 /// With one slow and one paused backend, the algorithm that loses more requests must show the higher latency.
 #[test]
-fn a_lost_request_counts_as_its_timeout() {
+fn a_lost_request_counts_with_its_timeout() {
     let mut scenario = load_balancing("round_robin");
     let mut slow = fault(1, "slow", "b1");
     slow.params.insert("factor".to_owned(), json!(8.0));
@@ -50,24 +51,91 @@ fn a_lost_request_counts_as_its_timeout() {
     assert!(row.a >= Some(lost(&round_robin) as f64) && row.a > row.b, "{row:?}");
     // The latency curve ends at the fraction of requests that were answered.
     let (curve, _) = pair.comparison().curves();
-    let answered = round_robin.metrics.operations.ok as f64 / latency(&round_robin).count as f64;
+    let (ok, failed, overdue) = pair.a.operation_counts();
+    let answered = ok as f64 / (ok + failed + overdue) as f64;
     assert!(curve.last().is_some_and(|(_, share)| (share - answered).abs() < 1e-9), "{answered}");
     // The charts include the timeouts too.
     let p99 = &pair.comparison().charts()[0].lines[0].1;
     assert!(p99.iter().flatten().any(|ms| *ms >= 1000.0));
 }
 
-/// An immediate refusal must not lower the latency.
+/// A design in which users call a service with one worker.
+fn one_worker(users: &Value, service: &Value, faults: &Value) -> Scenario {
+    documents::validate(&json!({
+        "duration": "4s", "network": {"latency": "500us"}, "faults": faults,
+        "systems": [
+            {"name": "users", "system": "users", "params": users, "calls": "api"},
+            {"name": "api", "system": "service", "nodes": 1, "params": service},
+        ],
+    }))
+}
+
 #[test]
-fn a_refused_request_does_not_count_as_fast() {
+fn a_rejected_request_has_its_real_duration() {
+    let service = json!({"workers": 1, "queue_limit": 1, "work": "10ms"});
+    let experiment = run_to_end(&one_worker(&json!({"rate": 100, "timeout": "100ms"}), &service, &json!([])));
+    let report = experiment.extend_report(experiment.report());
+    let by_outcome = report.latency_by_outcome_ms;
+    let (ok, failed) = (by_outcome.ok.expect("successes"), by_outcome.failed.expect("failures"));
+    assert!(failed.count > 20 && failed.max < 2.0 && ok.p50 > 10.0, "{by_outcome:?}");
+    assert!(latency(&report.report).max < 22.0);
+    // The card and the charts agree.
+    let card = report.design.expect("a design").parts[0].p99_ms.expect("recent requests");
+    let charts = experiment.time_series().charts();
+    let peak = |id: &str| {
+        let chart = charts.iter().find(|chart| chart.id == id).expect("a chart");
+        chart.lines[1].1.iter().flatten().copied().fold(0.0, f64::max)
+    };
+    assert!((peak("latency") - card).abs() < 1.0 && peak("latency_by_outcome") < 2.0, "{card}");
+}
+
+#[test]
+fn the_card_of_the_users_counts_waiting_requests_like_the_chart() {
+    let pause = json!([{"at": "1s", "kind": "pause", "node": "api"}]);
+    let experiment = run_to_end(&one_worker(&json!({"rate": 20, "timeout": "30s"}), &json!({}), &pause));
+    let card = experiment.design_report().expect("a design").parts[0].p99_ms.expect("waiting requests");
+    let chart = experiment.time_series().recent_values("p99", 1)[0];
+    assert!(card > 2500.0 && (card / chart - 1.0).abs() < 0.02, "{card} and {chart}");
+}
+
+#[test]
+fn a_comparison_shows_that_a_circuit_breaker_helps() {
+    let design = |breaker: u32| {
+        let step = json!({"do": "call", "to": "pay", "timeout": "300ms", "breaker": breaker});
+        documents::validate(&json!({
+            "duration": "5s", "network": {"latency": "500us"},
+            "systems": [
+                {"name": "users", "system": "users", "params": {"rate": 50}, "calls": "api"},
+                {"name": "api", "system": "service", "nodes": 1, "params": {"workers": 64}, "steps": [step]},
+                {"name": "pay", "system": "service", "nodes": 1},
+            ],
+            "faults": [{"at": "500ms", "kind": "pause", "node": "pay"}],
+        }))
+    };
+    let pair = Pair::new(run_to_end(&design(0)), run_to_end(&design(5)));
+    let rows = pair.comparison().rows();
+    for id in ["latency_ms.mean", "latency_ms.p50", "latency_by_outcome_ms.failed.p50"] {
+        let row = rows.iter().find(|row| row.id == id).expect("a row");
+        assert!(row.b.map(|b| 2.0 * b) < row.a && row.words.ends_with("lower"), "{row:?}");
+    }
+}
+
+/// A fault on several nodes produces several events at once, which the replay behind the frontier must allow for.
+#[test]
+fn counts_are_exact_after_a_rewind_past_a_fault_on_many_nodes() {
     let mut scenario = load_balancing("round_robin");
-    let baseline = latency(&run_to_end(&scenario).report());
-    scenario.faults = vec![fault(1, "crash", "b1"), fault(1, "crash", "b2")];
-    let report = run_to_end(&scenario).report();
-    let operations = &report.metrics.operations;
-    assert!(operations.failed > 50, "{operations:?}");
-    assert!(latency(&report).p90 >= 1000.0 && baseline.p90 < 500.0, "{:?}", latency(&report));
-    assert_eq!(latency(&report).unanswered, operations.failed + operations.timed_out);
+    scenario.duration = Duration::from_secs(1);
+    scenario.workload.rate = 300.0;
+    let mut slow = Fault::new(Duration(SECOND / 10), "pause");
+    (slow.target, slow.lasts) = (Target::Role("backend".to_owned()), Some(Duration(SECOND / 100)));
+    scenario.faults = vec![slow];
+    let mut rewound = run_to_end(&scenario);
+    let mut forward = Experiment::open(&scenario).expect("valid");
+    for time in (10..40).map(|step| step * SECOND / 100) {
+        rewound.seek(time);
+        forward.seek(time);
+        assert_eq!(rewound.report().metrics, forward.report().metrics, "at {time} ns");
+    }
 }
 
 /// A hanging request affects the latency before it fails.
@@ -101,7 +169,7 @@ fn a_crashed_client_has_no_open_operation() {
     scenario.faults = vec![pause_servers, fault(7, "crash", "c1")];
     let report = run_to_end(&scenario).report();
     assert_eq!(report.metrics.operations.by_cause.get("client_crash"), Some(&1));
-    assert_eq!((report.metrics.operations.open, latency(&report).unanswered), (2, 2));
+    assert_eq!((report.metrics.operations.open, latency(&report).unanswered), (2, 3));
 }
 
 /// Simulating beyond the cursor does not change the report.

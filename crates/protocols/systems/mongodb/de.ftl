@@ -300,11 +300,7 @@ scene-mongodb-behind =
        *[other] { $count } Einträge fehlen
     }
 scene-mongodb-rolled-back = Rollback auf { $node }
-scene-mongodb-lost-writes =
-    { $count ->
-        [one] { $count } bestätigter Write
-       *[other] { $count } bestätigte Writes
-    }
+scene-mongodb-lost-writes = bereits bestätigte Writes
 scene-mongodb-lost-read = { $key } = { $value } wurde gelesen
 scene-mongodb-lost-nothing = nie bestätigt
 scene-mongodb-read-on = auf { $node } schon gelesen

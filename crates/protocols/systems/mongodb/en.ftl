@@ -286,11 +286,7 @@ scene-mongodb-behind =
        *[other] { $count } entries behind
     }
 scene-mongodb-rolled-back = Rolled back on { $node }
-scene-mongodb-lost-writes =
-    { $count ->
-        [one] { $count } acknowledged write
-       *[other] { $count } acknowledged writes
-    }
+scene-mongodb-lost-writes = writes that had been acknowledged
 scene-mongodb-lost-read = { $key } = { $value } had been read
 scene-mongodb-lost-nothing = never acknowledged
 scene-mongodb-read-on = already read at { $node }

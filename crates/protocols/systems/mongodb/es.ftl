@@ -303,11 +303,7 @@ scene-mongodb-behind =
        *[other] faltan { $count } entradas
     }
 scene-mongodb-rolled-back = Rollback en { $node }
-scene-mongodb-lost-writes =
-    { $count ->
-        [one] { $count } escritura confirmada
-       *[other] { $count } escrituras confirmadas
-    }
+scene-mongodb-lost-writes = escrituras ya confirmadas
 scene-mongodb-lost-read = { $key } = { $value } ya se había leído
 scene-mongodb-lost-nothing = nunca confirmadas
 scene-mongodb-read-on = ya leído en { $node }

@@ -1,7 +1,6 @@
 //! The snapshot of the run that the panels display.
 
 use netsplit_lab::check::remedy::Remedy;
-use netsplit_lab::scenario::Duration;
 use netsplit_lab::{
     AmountLane, Band, BranchFrame, Chart, Consistency, Experiment, FaultBlock, Grade, LogPage, Plot,
 };
@@ -141,12 +140,7 @@ impl Session {
         let experiment = self.branches.current();
         let tally = experiment.tally();
         let finished = experiment.finished();
-        // The running tally includes the warm-up, so recount if there is one, and for the final result.
-        let (ok, failed, overdue) = if finished || experiment.document().workload.warm_up > Duration::ZERO {
-            experiment.operation_counts()
-        } else {
-            (tally.ok, tally.failed, tally.overdue_count(experiment.now()))
-        };
+        let (ok, failed, overdue) = experiment.operation_counts();
         let (window_ok, window_failed) =
             if finished { (ok, failed) } else { tally.last_second(experiment.now()) };
         OperationCounts {

@@ -12,6 +12,7 @@ use netsplit_lab::present::design::RunReport;
 use netsplit_lab::present::export::history::history_line;
 use netsplit_lab::present::monitoring::MonitoringReport;
 use netsplit_lab::present::report::{Metrics, Verdict};
+use netsplit_lab::run::recording::{Latency, LatencyByOutcome};
 use netsplit_lab::scenario::{Duration, Seed};
 
 use super::EVENTS_PER_BATCH;
@@ -134,7 +135,7 @@ fn check_expectations(expected_promises: &[String], verdicts: &[Verdict]) -> Res
     if message.is_empty() { Ok(()) } else { Err(Failure::CheckFailed(Some(message.trim_end().to_owned()))) }
 }
 
-fn format_report(RunReport { report, design, monitoring, .. }: &RunReport) -> String {
+fn format_report(RunReport { report, latency_by_outcome_ms, design, monitoring, .. }: &RunReport) -> String {
     let mut out = String::new();
     let title = if report.title.is_empty() { "untitled" } else { &report.title };
     let _ = writeln!(out, "{title}");
@@ -149,7 +150,7 @@ fn format_report(RunReport { report, design, monitoring, .. }: &RunReport) -> St
         describe_ending(&report.ended)
     );
     let _ = writeln!(out, "  trace hash: {}", report.trace_hash);
-    write_metrics(&report.metrics, &mut out);
+    write_metrics(&report.metrics, latency_by_outcome_ms, &mut out);
     if let Some(design) = design {
         design::write_parts(design, &mut out);
     }
@@ -232,7 +233,7 @@ fn describe_ending(ended: &str) -> String {
     }
 }
 
-fn write_metrics(metrics: &Metrics, out: &mut String) {
+fn write_metrics(metrics: &Metrics, by_outcome: &LatencyByOutcome, out: &mut String) {
     let operations = &metrics.operations;
     let _ = writeln!(
         out,
@@ -242,25 +243,34 @@ fn write_metrics(metrics: &Metrics, out: &mut String) {
     for (cause, count) in &operations.by_cause {
         let _ = writeln!(out, "    {cause}: {count}");
     }
-    let latencies =
-        [("latency", metrics.latency_ms), ("latency from scheduled start", metrics.latency_from_intended_ms)];
-    for (name, latency) in latencies {
-        let Some(latency) = latency else { continue };
-        let unanswered_note = match latency.unanswered {
+    let finished = operations.ok + operations.failed + operations.timed_out;
+    let mut write_latency = |name: &str, latency: Option<Latency>| {
+        let Some(latency) = latency else { return };
+        let waiting_note = match latency.count.saturating_sub(finished) {
             0 => String::new(),
-            count => format!(" (includes {count} unanswered, counted as at least the timeout)"),
+            count => format!(" (includes the time so far of {count} still waiting)"),
         };
         let _ = writeln!(
             out,
-            "  {name} (ms): mean {:.2}, p50 {:.2}, p90 {:.2}, p99 {:.2}, p99.9 {:.2}, max {:.2}{unanswered_note}",
+            "  {name} (ms): mean {:.2}, p50 {:.2}, p90 {:.2}, p99 {:.2}, p99.9 {:.2}, max {:.2}{waiting_note}",
             latency.mean, latency.p50, latency.p90, latency.p99, latency.p999, latency.max
         );
+    };
+    write_latency("latency", metrics.latency_ms);
+    if by_outcome.failed.is_some() {
+        write_latency("  of successes", by_outcome.ok);
+        write_latency("  of failures", by_outcome.failed);
     }
+    write_latency("latency from scheduled start", metrics.latency_from_intended_ms);
     if let Some(outage) = metrics.longest_write_outage {
-        let duration = format_duration((outage.ms * 1e6).round() as u64);
-        let start = format_time(outage.from_ns);
-        let ongoing_note = if outage.ongoing { " until the end of the run" } else { "" };
-        let _ = writeln!(out, "  longest write outage: {duration}, from {start}{ongoing_note}");
+        let description = if outage.ms > 0.0 {
+            let duration = format_duration((outage.ms * 1e6).round() as u64);
+            let ongoing_note = if outage.ongoing { "; no write has succeeded since" } else { "" };
+            format!("{duration}, from {}{ongoing_note}", format_time(outage.from_ns))
+        } else {
+            "none".to_owned()
+        };
+        let _ = writeln!(out, "  longest write outage: {description}");
     }
     if !metrics.own.is_empty() {
         let _ = writeln!(out, "  metrics of this system, by id:");

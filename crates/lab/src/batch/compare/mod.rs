@@ -13,10 +13,11 @@ use crate::i18n::labels;
 use crate::i18n::numbers::format_decimal;
 use crate::i18n::text::translate;
 use crate::present::charts::Chart;
-use crate::present::report::Report;
+use crate::present::report::{Metrics, Report};
 use crate::run::branches::compared_scenario;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::stepping::Advance;
+use crate::run::recording::LatencyByOutcome;
 
 pub use divergence::{Divergence, describe_divergence};
 
@@ -206,7 +207,7 @@ impl Comparison<'_> {
     /// The latency distributions of `a` and `b`.
     #[must_use]
     pub fn curves(&self) -> (LatencyCurve, LatencyCurve) {
-        let curve = |run: &Experiment| run.metrics().latency_curve(run.overdue_waits().len());
+        let curve = |run: &Experiment| run.metrics().latency_curve(run.overdue_count());
         (curve(self.a), curve(self.b))
     }
 
@@ -215,7 +216,7 @@ impl Comparison<'_> {
     #[must_use]
     pub fn rows(&self) -> Vec<MetricComparison> {
         let (a, b) = (self.a.report(), self.b.report());
-        let mut rows = compare_metrics(&a, &b);
+        let mut rows = compare_metrics(&a, &b, [self.a, self.b].map(Experiment::latency_by_outcome));
         if !self.a.instance().has_clients() {
             rows.retain(|row| a.metrics.own.contains_key(&row.id));
         }
@@ -229,28 +230,38 @@ impl Comparison<'_> {
     }
 }
 
-fn compare_metrics(a_report: &Report, b_report: &Report) -> Vec<MetricComparison> {
+fn compare_metrics(
+    a_report: &Report,
+    b_report: &Report,
+    by_outcome: [LatencyByOutcome; 2],
+) -> Vec<MetricComparison> {
     let mut rows = Vec::new();
-    let mut add_row = |id: &str, unit: &'static str, value: &dyn Fn(&Report) -> Option<f64>| {
-        let (a, b) = (value(a_report), value(b_report));
+    let mut add_row = |id: &str, unit: &'static str, [a, b]: [Option<f64>; 2]| {
         if a.is_some() || b.is_some() {
             let label = translate(&format!("compare-{}", id.replace(['.', '_'], "-")), &[]);
             let words = a.zip(b).map_or_else(String::new, |(a, b)| describe_ratio(a, b));
             rows.push(MetricComparison { id: id.to_owned(), label, unit, a, b, words });
         }
     };
-    add_row("latency_ms.mean", "ms", &|report| Some(report.metrics.latency_ms?.mean));
-    add_row("latency_ms.p50", "ms", &|report| Some(report.metrics.latency_ms?.p50));
-    add_row("latency_ms.p99", "ms", &|report| Some(report.metrics.latency_ms?.p99));
-    add_row("latency_ms.max", "ms", &|report| Some(report.metrics.latency_ms?.max));
-    add_row("goodput_per_s", "/s", &|report| Some(report.metrics.goodput_per_s));
-    add_row("operations.ok", "", &|report| Some(report.metrics.operations.ok as f64));
-    add_row("operations.failed", "", &|report| Some(report.metrics.operations.failed as f64));
-    add_row("operations.timed_out", "", &|report| Some(report.metrics.operations.timed_out as f64));
-    add_row("operations.unanswered", "", &|report| Some(report.metrics.latency_ms?.unanswered as f64));
-    add_row("longest_queue", "", &|report| {
-        report.metrics.queues.values().map(|queue| f64::from(queue.most)).reduce(f64::max)
-    });
+    let both = |value: &dyn Fn(&Metrics) -> Option<f64>| [value(&a_report.metrics), value(&b_report.metrics)];
+    add_row("latency_ms.mean", "ms", both(&|metrics| Some(metrics.latency_ms?.mean)));
+    add_row("latency_ms.p50", "ms", both(&|metrics| Some(metrics.latency_ms?.p50)));
+    add_row("latency_ms.p99", "ms", both(&|metrics| Some(metrics.latency_ms?.p99)));
+    add_row("latency_ms.max", "ms", both(&|metrics| Some(metrics.latency_ms?.max)));
+    // Without failures, these rows would only repeat the ones above.
+    if by_outcome.iter().any(|latency| latency.failed.is_some()) {
+        for ((id, a), (_, b)) in by_outcome[0].percentiles().into_iter().zip(by_outcome[1].percentiles()) {
+            add_row(id, "ms", [a, b]);
+        }
+    }
+    add_row("goodput_per_s", "/s", both(&|metrics| Some(metrics.goodput_per_s)));
+    add_row("operations.ok", "", both(&|metrics| Some(metrics.operations.ok as f64)));
+    add_row("operations.failed", "", both(&|metrics| Some(metrics.operations.failed as f64)));
+    add_row("operations.timed_out", "", both(&|metrics| Some(metrics.operations.timed_out as f64)));
+    add_row("operations.unanswered", "", both(&|metrics| Some(metrics.latency_ms?.unanswered as f64)));
+    let longest_queue =
+        |metrics: &Metrics| metrics.queues.values().map(|queue| f64::from(queue.most)).reduce(f64::max);
+    add_row("longest_queue", "", both(&longest_queue));
     // Add the system-specific metrics that both runs have.
     for (id, &a) in &a_report.metrics.own {
         let Some(&b) = b_report.metrics.own.get(id) else { continue };

@@ -119,6 +119,11 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
     let has_clients = limits::allows_clients(&experiment.document().system.algorithm);
     if has_clients {
         record_request_metrics(&report, &mut record);
+        for (name, value) in experiment.latency_by_outcome().percentiles() {
+            if let Some(value) = value {
+                record(name, value);
+            }
+        }
     }
     for (name, value) in &metrics.own {
         record(name, *value);

@@ -13,10 +13,13 @@ use serde::{Deserialize, Serialize};
 use crate::run::experiment::Experiment;
 use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
 
+/// The id of the chart with the p99 latency of successes and of failures.
+const LATENCY_BY_OUTCOME: &str = "latency_by_outcome";
+
 /// One or more lines over a shared time axis.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Chart {
-    /// "throughput", "latency", "queues", or an id that the algorithm declares.
+    /// "throughput", "latency", "latency_by_outcome", "queues", or an id that the algorithm declares.
     pub id: String,
     /// The chart's title.
     pub label: String,
@@ -31,11 +34,12 @@ pub struct Chart {
 }
 
 impl Chart {
-    /// Returns whether the line with this index counts operations that failed or timed out.
+    /// Returns whether the line with this index is about operations that failed or timed out.
     #[must_use]
     pub fn is_failure_line(&self, index: usize) -> bool {
         // The throughput chart's lines are the successful, failed and timed-out operations, in that order.
-        self.id == "throughput" && index > 0
+        // Those of the other chart are the successes and the failures.
+        (self.id == "throughput" || self.id == LATENCY_BY_OUTCOME) && index > 0
     }
 }
 
@@ -147,7 +151,7 @@ impl TimeSeries<'_> {
             if metric == "ok" {
                 return Some(bucket.map_or(0, |bucket| bucket.ok) as f64 * 1e9 / metrics.bucket_width as f64);
             }
-            self.experiment.recorder.p99(index)
+            self.experiment.recorder.p99(index..index + 1)
         };
         (complete.saturating_sub(max_buckets)..complete).filter_map(value).collect()
     }

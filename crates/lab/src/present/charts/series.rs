@@ -7,7 +7,7 @@ use netsplit_protocols::registry;
 use netsplit_sim::declare::Layout;
 
 use crate::i18n::{labels, text};
-use crate::present::charts::{Chart, Plot};
+use crate::present::charts::{Chart, LATENCY_BY_OUTCOME, Plot};
 use crate::run::experiment::Experiment;
 use crate::run::recording::metrics::Bucket;
 use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
@@ -31,15 +31,22 @@ pub(crate) fn charts(experiment: &Experiment) -> Vec<Chart> {
     if !experiment.instance().has_clients() {
         return algorithm_charts(experiment, bucket, bucket_count);
     }
-    let per_second = |count: u64| count as f64 * 1e9 / bucket as f64;
     let series = |value: &dyn Fn(Option<&Bucket>) -> Option<f64>| -> Vec<Option<f64>> {
         (0..bucket_count).map(|index| value(metrics.buckets.get(index).map(AsRef::as_ref))).collect()
     };
-    let rate = |counter: fn(&Bucket) -> u64| series(&|bucket| Some(per_second(bucket.map_or(0, counter))));
+    let rate = |counter: fn(&Bucket) -> u64| -> Vec<Option<f64>> {
+        let per_second = |index: usize| {
+            // The run may end inside its last bucket.
+            let width = bucket.min(frontier - index as u64 * bucket);
+            Some(metrics.buckets.get(index).map_or(0, |bucket| counter(bucket)) as f64 * 1e9 / width as f64)
+        };
+        (0..bucket_count).map(per_second).collect()
+    };
     let label = |id: &str| text::translate(&format!("chart-{id}"), &[]);
-    let p50 = series(&|bucket| bucket.and_then(|bucket| bucket.quantile(0.5)));
-    let p99: Vec<Option<f64>> = (0..bucket_count).map(|index| experiment.recorder.p99(index)).collect();
-    let intended_p99 = series(&|bucket| bucket.and_then(|bucket| bucket.quantile_from_intended(0.99)));
+    let p50 = series(&|bucket| bucket?.latencies.all.quantile(0.5));
+    let p99: Vec<Option<f64>> =
+        (0..bucket_count).map(|index| experiment.recorder.p99(index..index + 1)).collect();
+    let intended_p99 = series(&|bucket| bucket?.latencies.intended()?.quantile(0.99));
     // A client that falls behind sends requests later than intended, which hides part of their latency. Add a
     // line for latency from the intended start if it exceeds p99 by more than the histograms' 1% resolution.
     let pairs = || p99.iter().zip(&intended_p99);
@@ -78,6 +85,19 @@ pub(crate) fn charts(experiment: &Experiment) -> Vec<Chart> {
     } else {
         charts.extend(algorithm_charts(experiment, bucket, bucket_count));
         charts.extend(queue_chart(experiment, bucket, bucket_count));
+    }
+    // This chart appears with the first failure. It comes last, so that the others keep their places.
+    let failed_p99 = series(&|bucket| bucket?.latencies.failures()?.quantile(0.99));
+    if failed_p99.iter().any(Option::is_some) {
+        let ok_p99 = series(&|bucket| bucket?.latencies.successes().quantile(0.99));
+        charts.push(Chart {
+            id: LATENCY_BY_OUTCOME.to_owned(),
+            label: label("latency-by-outcome"),
+            unit: "ms".to_owned(),
+            bucket,
+            lines: vec![(label("ok"), ok_p99), (label("failed"), failed_p99)],
+            log: true,
+        });
     }
     charts
 }
@@ -286,7 +306,8 @@ mod tests {
     fn series_that_share_a_chart_are_compatible() {
         for algorithm in ALL_PATTERNS.iter().flat_map(registry::algorithms_of) {
             for series in algorithm.series {
-                let is_builtin = |id: &str| ["throughput", "latency", "queues"].contains(&id);
+                let is_builtin =
+                    |id: &str| ["throughput", "latency", LATENCY_BY_OUTCOME, "queues"].contains(&id);
                 assert!(
                     !is_builtin(series.id) && !is_builtin(series.chart),
                     "{}: {}",

@@ -15,19 +15,22 @@ use crate::present::report::{Report, Verdict, verdicts};
 use crate::run::design::on_demand;
 use crate::run::design::{ACKNOWLEDGED_KEPT, Finding, Run};
 use crate::run::experiment::Experiment;
+use crate::run::recording::LatencyByOutcome;
 
 pub use waterfall::{Waterfall, WaterfallSpan};
 
 /// The most request numbers that a report lists for one guarantee.
 const MAX_LISTED_REQUESTS: usize = 100;
 
-/// A [`Report`] that also has the results of a design and of monitoring. Without those, its JSON is exactly the report's.
+/// A [`Report`] that also has the latency by outcome, and the results of a design and of monitoring.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct RunReport {
     /// The fields that every run's report has.
     #[serde(flatten)]
     pub report: Report,
+    /// The latency of successes and of failures.
+    pub latency_by_outcome_ms: LatencyByOutcome,
     /// `None` for a single system.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub design: Option<DesignReport>,
@@ -98,7 +101,12 @@ impl Experiment {
     #[must_use]
     pub fn extend_report(&self, report: Report) -> RunReport {
         let monitoring = self.scenario.has_monitoring().then(|| on_demand!(monitoring::report(self)));
-        RunReport { report, design: self.design_report(), monitoring: monitoring.flatten() }
+        RunReport {
+            report,
+            latency_by_outcome_ms: self.latency_by_outcome(),
+            design: self.design_report(),
+            monitoring: monitoring.flatten(),
+        }
     }
 
     /// The state of a design at the cursor, or `None` for a single system. It includes the

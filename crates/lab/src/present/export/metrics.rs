@@ -7,6 +7,7 @@ use serde_json::Value;
 use crate::i18n::labels;
 use crate::present::report::Queue;
 use crate::run::experiment::Experiment;
+use crate::run::recording::Latency;
 
 /// Formats a number compactly, without a decimal point if it is an integer. Returns an empty string if it is
 /// not finite.
@@ -70,6 +71,18 @@ impl PrometheusWriter {
     fn family(&mut self, name: &str, kind: &str, help: &str) {
         self.0.push_str(&format!("# HELP {name} {help}\n# TYPE {name} {kind}\n"));
     }
+
+    /// Writes the samples of one summary.
+    fn summary(&mut self, name: &str, labels: &[(&str, &str)], latency: Latency) {
+        for (quantile, ms) in
+            [("0.5", latency.p50), ("0.9", latency.p90), ("0.99", latency.p99), ("0.999", latency.p999)]
+        {
+            self.sample(name, &[labels, &[("quantile", quantile)]].concat(), ms / 1e3);
+        }
+        self.sample(&format!("{name}_sum"), labels, latency.mean * latency.count as f64 / 1e3);
+        self.sample(&format!("{name}_count"), labels, latency.count as f64);
+    }
+
     fn sample(&mut self, name: &str, labels: &[(&str, &str)], value: f64) {
         self.0.push_str(name);
         for (index, (label, value)) in labels.iter().enumerate() {
@@ -118,18 +131,17 @@ pub fn prometheus(experiment: &Experiment) -> String {
         );
         out.sample(name, &[], latency.unanswered as f64);
         let name = "netsplit_operation_latency_seconds";
-        out.family(
-            name,
-            "summary",
-            "Latency of client operations. An unanswered operation counts as at least its timeout.",
-        );
-        for (quantile, ms) in
-            [("0.5", latency.p50), ("0.9", latency.p90), ("0.99", latency.p99), ("0.999", latency.p999)]
-        {
-            out.sample(name, &[("quantile", quantile)], ms / 1e3);
+        let help = "Latency of client operations. One that is still waiting counts with its age.";
+        out.family(name, "summary", help);
+        out.summary(name, &[], latency);
+        let name = "netsplit_finished_operation_latency_seconds";
+        out.family(name, "summary", "Latency of client operations that have finished, by outcome.");
+        let by_outcome = experiment.latency_by_outcome();
+        for (outcome, latency) in [("ok", by_outcome.ok), ("failed", by_outcome.failed)] {
+            if let Some(latency) = latency {
+                out.summary(name, &[("outcome", outcome)], latency);
+            }
         }
-        out.sample(&format!("{name}_sum"), &[], latency.mean * latency.count as f64 / 1e3);
-        out.sample(&format!("{name}_count"), &[], latency.count as f64);
     }
     if !metrics.queues.is_empty() {
         let name = "netsplit_node_work_mean";

@@ -32,7 +32,8 @@ impl Dashboard<'_> {
 
     /// Returns the value at the start of the bucket with the index `end`.
     fn true_value(&self, id: &str, end: usize) -> Option<f64> {
-        let buckets = &self.experiment.recorder.metrics().buckets;
+        let recorder = &self.experiment.recorder;
+        let buckets = &recorder.metrics().buckets;
         let last = |count: usize| &buckets[(end - count).min(buckets.len())..end.min(buckets.len())];
         let needed = if id == "latency_p99" { MIN_REQUESTS_FOR_P99 } else { MIN_REQUESTS };
         let max_count = end.min((MAX_WINDOW / self.truth_step()).clamp(1, MAX_BUCKETS) as usize);
@@ -44,9 +45,9 @@ impl Dashboard<'_> {
             "request_rate" => Some(total / seconds),
             "error_rate" => Some(failed / seconds),
             "error_ratio" => (total > 0.0).then(|| failed / total),
-            "latency_p50" => Some(Bucket::combined_latency(window)?.p50 / 1e3),
-            "latency_p99" => Some(Bucket::combined_latency(window)?.p99 / 1e3),
-            "latency_mean" => Some(Bucket::combined_latency(window)?.mean / 1e3),
+            "latency_p50" => Some(recorder.finished_latencies(end - count..end).quantile(0.5)? / 1e3),
+            "latency_p99" => Some(recorder.p99(end - count..end)? / 1e3),
+            "latency_mean" => Some(recorder.finished_latencies(end - count..end).mean()? / 1e3),
             "targets_up" => Some(f64::from(self.running_targets(end as u64 * self.truth_step()))),
             _ => None,
         }

@@ -5,6 +5,7 @@
 mod actors;
 mod clients;
 mod code;
+mod figures;
 mod groups;
 mod links;
 
@@ -19,6 +20,7 @@ use crate::i18n::{numbers, text};
 use crate::present::frame::{Frame, GroupFrame, LegendEntry, PartitionFrame};
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
+use crate::run::monitors::lost_writes;
 
 /// A still picture shows at most this many messages.
 const MAX_STILL_MESSAGES: usize = 40;
@@ -31,8 +33,9 @@ impl Experiment {
         let mut context = SceneContext::new(self.simulation.core());
         context.board = board.and_then(BoardKind::from_id);
         context.subjects = subjects;
-        context.lost_writes = self.recorder.lost_writes_at(self.now());
-        let scene = self.simulation.scene(&context);
+        context.lost_writes = lost_writes::count_for_picture(self);
+        let mut scene = self.simulation.scene(&context);
+        figures::complete(self, &mut scene);
         let mut snapshot = snapshot(frame, scene, &self.scenario.topology.zones, Some(&context.core.trace));
         if let Some(sides) = clients::scripted_sides(&self.scenario) {
             clients::place_by_side(&mut snapshot, sides);

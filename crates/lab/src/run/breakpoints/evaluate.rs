@@ -16,7 +16,7 @@ use crate::catalog::ids::StringId;
 use crate::i18n::text;
 use crate::run::breakpoints::{Breakpoint, StopCondition};
 use crate::run::experiment::Experiment;
-use crate::run::monitors::lost_writes::{self, LOST_WRITES_SERIES};
+use crate::run::monitors::lost_writes::{DROPPED_WRITES_SERIES, LOST_WRITES_SERIES, series_values};
 use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
 use crate::run::time_travel::Position;
 
@@ -90,16 +90,14 @@ fn max_reachable_servers(experiment: &Experiment) -> Option<usize> {
 fn metric_value(experiment: &Experiment, id: &str) -> Option<f64> {
     let core = experiment.simulation.core();
     match id {
-        "ok" => Some(core.tally.ok as f64),
-        "failed" => Some(core.tally.failed as f64),
+        "ok" => Some(experiment.operation_counts().0 as f64),
+        "failed" => Some(experiment.operation_counts().1 as f64),
         "waiting" => Some(core.nodes.iter().map(|node| u64::from(node.queued)).sum::<u64>() as f64),
         "up" => Some(running_servers(experiment).len() as f64),
         "together" => max_reachable_servers(experiment).map(|count| count as f64),
-        // The lab counts lost writes itself, because a node forgets what it acknowledged when it crashes.
-        LOST_WRITES_SERIES
-            if experiment.instance().algorithm().series.iter().any(|series| series.id == id) =>
-        {
-            lost_writes::count_at_cursor(experiment).map(|count| count as f64)
+        // The lab counts these itself, because a node forgets what it acknowledged when it crashes.
+        LOST_WRITES_SERIES | DROPPED_WRITES_SERIES => {
+            series_values(experiment).into_iter().find(|(name, _)| *name == id).map(|(_, value)| value)
         }
         _ => experiment
             .simulation

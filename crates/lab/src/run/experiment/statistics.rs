@@ -7,6 +7,7 @@ use std::rc::Rc;
 use netsplit_sim::history::Tally;
 
 use crate::run::experiment::Experiment;
+use crate::run::recording::latency::LatencyByOutcome;
 use crate::run::recording::metrics::OperationMetrics;
 use crate::run::recording::recorder::OperationCounter;
 use crate::run::time_travel::replay::Replay;
@@ -36,21 +37,16 @@ impl Experiment {
                 }
             } else {
                 let mut replay = Replay { simulation: snapshot.restore(), scheduled: snapshot.scheduled };
-                replay.count_operations(self, self.events(), &mut counter);
+                replay.count_operations(self, &mut counter);
             }
             counter.into_metrics()
         })
     }
 
-    /// How long each overdue operation has been waiting at the cursor (ns), excluding those from the warm-up.
-    pub(crate) fn overdue_waits(&self) -> Vec<u64> {
-        let now = self.now();
+    /// The number of overdue operations at the cursor, excluding those from the warm-up.
+    pub(crate) fn overdue_count(&self) -> u64 {
         let warm_up = self.scenario.workload.warm_up.0;
-        self.tally()
-            .overdue_start_times(now)
-            .filter(|start| *start >= warm_up)
-            .map(|start| now - start)
-            .collect()
+        self.tally().overdue_start_times(self.now()).filter(|start| *start >= warm_up).count() as u64
     }
 
     /// The numbers of `(successful, failed or timed out, overdue)` operations at the cursor, excluding the
@@ -59,8 +55,18 @@ impl Experiment {
     /// An operation is overdue if it is still open and has waited longer than usual.
     #[must_use]
     pub fn operation_counts(&self) -> (u64, u64, u64) {
+        // The tally needs no replay behind the frontier, but it includes the warm-up.
+        if self.scenario.workload.warm_up.0 == 0 {
+            return (self.tally().ok, self.tally().failed, self.overdue_count());
+        }
         let counts = self.metrics().operations();
-        (counts.ok, counts.failed + counts.timed_out, self.overdue_waits().len() as u64)
+        (counts.ok, counts.failed + counts.timed_out, self.overdue_count())
+    }
+
+    /// The latency of the successful and of the unsuccessful operations up to the cursor, excluding the warm-up.
+    #[must_use]
+    pub fn latency_by_outcome(&self) -> LatencyByOutcome {
+        self.metrics().latency_by_outcome()
     }
 
     /// The fraction of requests that were answered within `max_latency` (ns), or `None` if there are no
@@ -69,6 +75,6 @@ impl Experiment {
     /// As in the report, overdue requests count as unanswered, and requests from the warm-up are excluded.
     #[must_use]
     pub fn share_answered_within(&self, max_latency: u64) -> Option<f64> {
-        self.metrics().share_within(max_latency, self.overdue_waits().len())
+        self.metrics().share_within(max_latency, self.overdue_count())
     }
 }

@@ -25,10 +25,16 @@ pub const ACKED_WRITES_SURVIVE: &str = "acknowledged_lasts";
 /// it crashes.
 pub(crate) const LOST_WRITES_SERIES: &str = "lost_writes";
 
+/// The series of acknowledged writes that concurrent writes have overwritten, and the invariant that each one violates.
+pub(crate) const DROPPED_WRITES_SERIES: &str = "dropped";
+pub(crate) const NO_WRITE_DROPPED: &str = "no_write_dropped";
+
 /// Searching is expensive, so a history with more records than this is searched only after a
 /// [`likely_cause`], and only if the system has the series [`LOST_WRITES_SERIES`].
 const LONG_HISTORY_RECORDS: usize = 100_000;
-/// A shorter history is searched at least once per this many samples, even without a likely cause.
+/// Up to this many records, the series [`LOST_WRITES_SERIES`] is searched for at every sample and for every picture.
+const SHORT_HISTORY_RECORDS: usize = 10_000;
+/// Any other history is searched at least once per this many samples, even without a likely cause.
 const SAMPLES_PER_SEARCH: usize = 25;
 /// The number of lost writes that a violation's message lists individually.
 const MAX_LISTED_WRITES: usize = 2;
@@ -88,7 +94,11 @@ impl LostWriteMonitor {
             let has_lost_writes_series = previous_count.is_some();
             cause.is_some() && has_lost_writes_series
         } else {
-            cause.is_some() || has_unreported || recorder.samples.len().is_multiple_of(SAMPLES_PER_SEARCH)
+            let is_cheap = previous_count.is_some() && records.len() <= SHORT_HISTORY_RECORDS;
+            is_cheap
+                || cause.is_some()
+                || has_unreported
+                || recorder.samples.len().is_multiple_of(SAMPLES_PER_SEARCH)
         };
         if !is_due {
             return LostWritePoll { lost_count: previous_count, violation: None };
@@ -107,7 +117,8 @@ impl LostWriteMonitor {
         LostWritePoll { lost_count, violation }
     }
 
-    /// A violation for those of the `lost` writes that have not been reported yet.
+    /// A violation if some of the `lost` writes have not been reported yet. It lists those, but counts all of them, so
+    /// that the latest violation states the run's total.
     fn report(
         &mut self,
         mut lost: Vec<usize>,
@@ -115,6 +126,7 @@ impl LostWriteMonitor {
         simulation: &dyn Simulation,
         history: &History,
     ) -> Option<Observation> {
+        let total = lost.len() as u64;
         lost.retain(|write| !self.reported.contains_key(write));
         let describe = |write: &usize| {
             let (key, value) = written_version(history.call(&history.records()[*write])?)?;
@@ -128,9 +140,9 @@ impl LostWriteMonitor {
             self.reported.insert(*write, simulation.events());
         }
         let text = Text::new("lost-writes")
-            .with("count", lost.len() as u64)
+            .with("count", total)
             .with("which", listed.join(", "))
-            .with("more", lost.len().saturating_sub(MAX_LISTED_WRITES) as u64);
+            .with("more", total - listed.len() as u64);
         let violation =
             Violation { invariant: ACKED_WRITES_SURVIVE, nodes: cause.into_iter().collect(), text };
         Some(Observation {
@@ -142,9 +154,10 @@ impl LostWriteMonitor {
     }
 }
 
-/// The values of the system's series at the cursor, with the count of lost writes replaced by the lab's.
+/// The values of the system's series at the cursor, with the counts of lost and dropped writes replaced by the lab's.
 pub(crate) fn series_values(experiment: &Experiment) -> Vec<(&'static str, f64)> {
     let mut values = experiment.simulation.overview().values;
+    experiment.recorder.restore_dropped_writes(&mut values, experiment.events());
     if let Some((_, value)) = values.iter_mut().find(|(id, _)| *id == LOST_WRITES_SERIES)
         && let Some(count) = count_at_cursor(experiment)
     {
@@ -154,8 +167,27 @@ pub(crate) fn series_values(experiment: &Experiment) -> Vec<(&'static str, f64)>
 }
 
 /// The number of lost writes at the cursor.
-pub(crate) fn count_at_cursor(experiment: &Experiment) -> Option<u64> {
+fn count_at_cursor(experiment: &Experiment) -> Option<u64> {
     let versions = experiment.simulation.data().versions?;
     let records = experiment.instance().history().prefix(experiment.events());
     Some(Survivors::new(versions, records).missing_writes().len() as u64)
+}
+
+/// Like [`count_at_cursor`], but fast enough for every picture. A long history gives the count at the last sample, and a
+/// system without the series [`LOST_WRITES_SERIES`] gives the writes that have been reported.
+pub(crate) fn count_for_picture(experiment: &Experiment) -> u64 {
+    if experiment.recorder.lost_writes().is_none() {
+        return reported_writes(experiment, 0).count() as u64;
+    }
+    let is_short = experiment.instance().history().prefix(experiment.events()).len() <= SHORT_HISTORY_RECORDS;
+    let exact = is_short.then(|| count_at_cursor(experiment)).flatten();
+    exact.unwrap_or_else(|| experiment.recorder.lost_writes_at(experiment.now()))
+}
+
+/// The history indices of the writes that have been reported as lost from `first_event` up to the cursor.
+pub(crate) fn reported_writes(experiment: &Experiment, first_event: u64) -> impl Iterator<Item = usize> {
+    let reports = experiment.instance().lost_writes.iter().flat_map(LostWriteMonitor::reported);
+    reports
+        .filter(move |(_, event)| (first_event..=experiment.events()).contains(event))
+        .map(|(write, _)| write)
 }

@@ -2,11 +2,14 @@
 //! operations.
 
 pub(super) mod chunked_list;
+pub(crate) mod latency;
 pub(crate) mod metrics;
 mod processes;
 pub(crate) mod recorder;
 pub(crate) mod records;
+pub(crate) mod stalls;
 pub(crate) mod write_outage;
 
-pub use metrics::{Latency, Operations, bucket_width};
+pub use latency::{Latency, LatencyByOutcome};
+pub use metrics::{Operations, bucket_width};
 pub use write_outage::WriteOutage;

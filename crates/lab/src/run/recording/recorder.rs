@@ -7,6 +7,8 @@
 //! The *history* lists the clients' operations for the checkers. Charts divide time into *buckets*, each of
 //! which spans [`SAMPLES_PER_BUCKET`] samples. The *frontier* is the furthest position simulated so far.
 
+use std::ops::Range;
+
 use netsplit_checker::{Call, History};
 use netsplit_protocols::operations::Object;
 use netsplit_protocols::parts::client::is_manual;
@@ -17,9 +19,10 @@ use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, O
 use netsplit_sim::lists::Lists;
 use netsplit_sim::small::Map;
 
-use crate::run::monitors::lost_writes::LOST_WRITES_SERIES;
+use crate::run::monitors::lost_writes::{DROPPED_WRITES_SERIES, LOST_WRITES_SERIES, NO_WRITE_DROPPED};
 use crate::run::recording::chunked_list::ChunkedList;
-use crate::run::recording::metrics::{Bucket, OperationMetrics, bucket_width};
+use crate::run::recording::latency::{BUCKET_DIGITS, LatencyHistogram};
+use crate::run::recording::metrics::{OperationMetrics, bucket_width};
 use crate::run::recording::processes::{Processes, to_call};
 use crate::run::recording::records::{
     ActiveBands, Completion, HistoryEntry, LifecycleEvent, LogEvent, LogRecord, OpenOperation, Sample,
@@ -104,7 +107,7 @@ impl MutableState {
         if op.operation.number < Operation::FIRST_BACKGROUND {
             self.metrics.begin(op.invoked);
             if is_write(&op.operation, lists) {
-                self.metrics.write_gaps.begin(op.invoked);
+                self.metrics.write_outages.begin(op.invoked);
             }
         }
         self.open.get_or_insert_with(client, Map::new).insert(op.operation.number, op);
@@ -122,8 +125,7 @@ impl MutableState {
         if number < Operation::FIRST_BACKGROUND {
             self.metrics.add(&op, completion);
             if is_write(&op.operation, lists) {
-                let succeeded = matches!(completion.outcome, Outcome::Ok(_));
-                self.metrics.write_gaps.end(completion.time, succeeded, self.metrics.warm_up);
+                self.metrics.write_outages.end(op.invoked, completion.time, completion.outcome);
             }
         }
         Some(op)
@@ -171,7 +173,7 @@ impl Recorder {
             state: MutableState {
                 open: Map::new(),
                 processes: Processes::default(),
-                metrics: OperationMetrics::new(bucket, workload.timeout.0, workload.warm_up.0),
+                metrics: OperationMetrics::new(bucket, workload.warm_up.0),
                 log_records_written: 0,
             },
             objects: algorithm.operations,
@@ -199,29 +201,30 @@ impl Recorder {
         &self.samples[start..end]
     }
 
-    /// The 99th percentile of latency in a bucket (ms). A request that is overdue at the bucket's end counts
-    /// with the time it has waited so far. Otherwise latency would seem to fall while a queue grows.
-    pub(crate) fn p99(&self, bucket: usize) -> Option<f64> {
-        let last_sample = self.samples.get((bucket + 1) * SAMPLES_PER_BUCKET as usize - 1);
-        let completed = || self.metrics().buckets.get(bucket)?.quantile(0.99);
-        last_sample.and_then(|sample| sample.p99_with_overdue).or_else(completed)
+    /// The latencies of the requests that finished in these buckets.
+    pub(crate) fn finished_latencies(&self, buckets: Range<usize>) -> LatencyHistogram {
+        let mut latencies = LatencyHistogram::new(BUCKET_DIGITS);
+        let buckets = buckets.filter_map(|index| self.metrics().buckets.get(index));
+        buckets.for_each(|bucket| latencies.merge(&bucket.latencies.all));
+        latencies
     }
 
-    /// The 99th percentile of the bucket that ends now, including overdue requests (ms), or `None` if no
-    /// request is overdue. An open request is overdue once it has waited longer than the percentile of the
-    /// completed ones. If none has completed, [`Tally::overdue_start_times`] decides.
-    fn p99_with_overdue(&self, tally: &Tally, now: u64) -> Option<f64> {
-        let bucket =
-            self.metrics().buckets.get(self.samples.len() / SAMPLES_PER_BUCKET as usize).map(AsRef::as_ref);
-        let waits: Vec<u64> = match bucket.and_then(|bucket| bucket.quantile(0.99)) {
-            Some(p99) => tally
-                .open_start_times()
-                .map(|start| now - start)
-                .filter(|wait| *wait as f64 / 1e6 > p99)
-                .collect(),
-            None => tally.overdue_start_times(now).map(|start| now - start).collect(),
-        };
-        (!waits.is_empty()).then(|| Bucket::p99_with(bucket, waits.into_iter()))
+    /// The 99th percentile of latency in these buckets (ms), including the requests that are still waiting at the end of
+    /// the last one. The range must not be empty.
+    pub(crate) fn p99(&self, buckets: Range<usize>) -> Option<f64> {
+        let last_sample = self.samples.get(buckets.end * SAMPLES_PER_BUCKET as usize - 1);
+        let mut latencies = self.finished_latencies(buckets);
+        if let Some(waiting) = last_sample.and_then(|sample| sample.waiting.as_deref()) {
+            latencies.merge(waiting);
+        }
+        latencies.quantile(0.99)
+    }
+
+    /// The ages of the open requests that count in the bucket that ends now, if there are any.
+    fn waiting_ages(&self, tally: &Tally, now: u64) -> Option<Box<LatencyHistogram>> {
+        let bucket = self.samples.len() / SAMPLES_PER_BUCKET as usize;
+        let ages = self.finished_latencies(bucket..bucket + 1).waiting_ages(tally, 0, now);
+        (!ages.is_empty()).then(|| Box::new(LatencyHistogram::new(BUCKET_DIGITS).with(&ages)))
     }
 
     /// The time at which the next sample is due (ns).
@@ -241,19 +244,30 @@ impl Recorder {
         Some(self.samples.last().and_then(|sample| sample.values[index]).unwrap_or(0.0) as u64)
     }
 
+    /// Raises a system's count of dropped writes to the number that were reported up to `event`, because a node forgets
+    /// its share when it crashes.
+    pub(crate) fn restore_dropped_writes(&self, values: &mut [(&'static str, f64)], event: u64) {
+        if let Some((_, count)) = values.iter_mut().find(|(id, _)| *id == DROPPED_WRITES_SERIES) {
+            let records = self.invariant_violations.iter().take_while(|record| record.event <= event);
+            *count = count
+                .max(records.filter(|record| record.violation.invariant == NO_WRITE_DROPPED).count() as f64);
+        }
+    }
+
     /// Takes the sample that is due. `lost_writes` replaces the system's own count.
     pub(crate) fn sample(&mut self, simulation: &dyn Simulation, lost_writes: Option<u64>) {
         let core = simulation.core();
-        let view = simulation.overview();
+        let mut view = simulation.overview();
+        self.restore_dropped_writes(&mut view.values, simulation.events());
         let series_value = |id: &&str| match lost_writes {
             Some(count) if *id == LOST_WRITES_SERIES => Some(count as f64),
             _ => view.values.iter().find(|(series, _)| series == id).map(|(_, value)| *value),
         };
         let ends_bucket = (self.samples.len() as u64 + 1).is_multiple_of(SAMPLES_PER_BUCKET);
-        let p99_with_overdue = ends_bucket.then(|| self.p99_with_overdue(&core.tally, core.now)).flatten();
+        let waiting = ends_bucket.then(|| self.waiting_ages(&core.tally, core.now)).flatten();
         let partitioning = &view.split;
         self.samples.push(Sample {
-            p99_with_overdue,
+            waiting,
             load: core.nodes.iter().map(|node| node.busy + node.queued).collect(),
             values: self.series.iter().map(series_value).collect(),
             requests_served: partitioning.shares.iter().map(|share| (share.node, share.requests)).collect(),
@@ -384,7 +398,8 @@ impl Recorder {
             .samples
             .iter()
             .map(|sample| 4 * sample.load.len() + 16 * sample.values.len() + size_of::<Sample>());
-        samples.sum::<usize>()
+        let waiting = self.samples.iter().filter_map(|sample| Some(sample.waiting.as_ref()?.bytes()));
+        samples.chain(waiting).sum::<usize>()
             + self.log.unshared_len(others.map(|other| &other.log)) * LOG_RECORD_BYTES
             + 8 * self.process_owners.len()
             + self.state.metrics.total_bytes()

@@ -5,6 +5,8 @@ use netsplit_sim::history::{Cause, Function, Operation, Outcome};
 use netsplit_sim::view::Text;
 use netsplit_sim::watch::Violation;
 
+use crate::run::recording::latency::LatencyHistogram;
+
 /// A client operation that has been invoked and has not completed.
 #[derive(Clone, Debug)]
 pub(crate) struct OpenOperation {
@@ -74,9 +76,9 @@ pub(crate) struct Sample {
     pub requests_served: Vec<(u32, u64)>,
     /// Whether the system was waiting for an operator.
     pub awaits_operator: bool,
-    /// The bucket's 99th percentile including overdue requests (ms). Set only in a bucket's last sample, and
+    /// The ages of the waiting requests that count in the bucket's latency. Set only in a bucket's last sample, and
     /// only if there are any.
-    pub p99_with_overdue: Option<f64>,
+    pub waiting: Option<Box<LatencyHistogram>>,
 }
 
 /// An invariant violation, with the event and time at which it was detected.

@@ -1,16 +1,27 @@
-//! Measures the longest interval without a successful write, which shows how long a failover took.
+//! Measures the longest write outage, which shows how long a failover took.
+//!
+//! A write outage is a [stall](super::stalls) of the writes in which one of them failed or waited unusually long. Time in
+//! which no client tries to write is not an outage.
 
-use netsplit_sim::history::{Function, Operation, Step};
+use netsplit_sim::history::{Cause, Function, Operation, Outcome, Step};
 use netsplit_sim::lists::Lists;
 use serde::Serialize;
 
-/// The longest interval without a successful write.
+use crate::run::recording::latency::{BUCKET_DIGITS, LatencyHistogram};
+use crate::run::recording::stalls::{StallTimes, StallTracker, long_wait_threshold};
+
+/// A wait of more than this is unusually long whatever the median is, because a few writes give no useful median (ns).
+const MAX_USUAL_WAIT: u64 = 1_000_000_000;
+/// Failed writes that are at most this far apart, with no success between them, belong to one outage (ns).
+const MAX_FAILURE_GAP: u64 = 10_000_000_000;
+
+/// The longest period in which writes failed or waited, and none succeeded.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct WriteOutage {
-    /// The length in milliseconds.
+    /// The length in milliseconds, or 0 if there was no outage.
     #[serde(rename = "longest_write_outage_ms")]
     pub ms: f64,
-    /// The start time (ns): the last successful write before it, or else the first attempt.
+    /// The start time (ns).
     #[serde(rename = "longest_write_outage_from_ns")]
     pub from_ns: u64,
     /// Whether no write has succeeded since.
@@ -27,53 +38,94 @@ pub(crate) fn is_write(operation: &Operation, lists: &Lists) -> bool {
     }
 }
 
-/// Tracks the gaps between the successful writes of the workload's clients.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct WriteGaps {
-    /// When the current gap began; `None` until a write is attempted.
-    since: Option<u64>,
-    /// The start time of the longest gap that has ended.
-    longest_start: u64,
-    longest_length: u64,
-    /// The number of writes in progress.
-    open: u64,
-    /// When a write last ended, successfully or not.
-    last_end: u64,
+fn length((from, to): StallTimes) -> u64 {
+    to.saturating_sub(from)
 }
 
-impl WriteGaps {
-    pub(crate) fn begin(&mut self, time: u64) {
-        self.since.get_or_insert(time);
-        self.open += 1;
-    }
+/// Tracks the stalls of the workload's writes.
+#[derive(Clone, Debug)]
+pub(crate) struct WriteOutages {
+    /// Time before this is part of no outage (ns).
+    warm_up: u64,
+    stalls: StallTracker,
+    /// Whether a write has failed during the current stall.
+    has_failure: bool,
+    /// The latest stall with a failure, unless a write has succeeded since.
+    unresolved: Option<StallTimes>,
+    longest: StallTimes,
+    longest_with_failure: StallTimes,
+    last_success: Option<u64>,
+    /// The latencies of the successful writes.
+    latency: LatencyHistogram,
+}
 
-    /// Records the end of a write. Time before `warm_up` is part of no gap.
-    pub(crate) fn end(&mut self, time: u64, succeeded: bool, warm_up: u64) {
-        self.open = self.open.saturating_sub(1);
-        self.last_end = time;
-        if succeeded {
-            // A success ends the current gap and begins the next.
-            let from = self.since.replace(time).unwrap_or(time).max(warm_up);
-            if time.saturating_sub(from) > self.longest_length {
-                self.longest_start = from;
-                self.longest_length = time - from;
-            }
+impl WriteOutages {
+    pub(super) fn new(warm_up: u64) -> Self {
+        Self {
+            warm_up,
+            stalls: StallTracker::default(),
+            has_failure: false,
+            unresolved: None,
+            longest: (0, 0),
+            longest_with_failure: (0, 0),
+            last_success: None,
+            latency: LatencyHistogram::new(BUCKET_DIGITS),
         }
     }
 
-    /// The longest gap up to `now`; `None` if no write was attempted. After `stop` the clients send nothing,
-    /// so that time counts only while a write is still in progress.
-    pub(crate) fn longest(&self, now: u64, warm_up: u64, stop: Option<u64>) -> Option<WriteOutage> {
-        let since = self.since?.max(warm_up);
-        let until = match stop {
-            Some(stop) if self.open == 0 => stop.max(self.last_end).min(now),
-            // The clients never stop, or a write is still in progress.
-            _ => now,
-        };
-        let current_length = until.saturating_sub(since);
-        let ongoing = current_length > self.longest_length;
-        let (from_ns, length) =
-            if ongoing { (since, current_length) } else { (self.longest_start, self.longest_length) };
-        Some(WriteOutage { ms: length as f64 / 1e6, from_ns, ongoing })
+    pub(super) fn begin(&mut self, time: u64) {
+        if let Some(stall) = self.stalls.begin(time) {
+            self.close(stall);
+        }
+    }
+
+    /// Records the end of a write that began at `invoked`.
+    pub(super) fn end(&mut self, invoked: u64, time: u64, outcome: Outcome) {
+        let succeeded = matches!(outcome, Outcome::Ok(_));
+        // The crash of a client is no failure of the system.
+        self.has_failure |= !succeeded && outcome != Outcome::Unknown(Cause::ClientCrash);
+        if let Some(stall) = self.stalls.end(time, succeeded) {
+            self.close(stall);
+            (self.unresolved, self.last_success) = (None, Some(time));
+            self.latency.add(time.saturating_sub(invoked));
+        }
+    }
+
+    fn close(&mut self, (mut from, to): StallTimes) {
+        let has_failure = std::mem::take(&mut self.has_failure);
+        if has_failure {
+            let continued = self.unresolved.filter(|(_, end)| from <= end + MAX_FAILURE_GAP);
+            from = continued.map_or(from, |(start, _)| start);
+            self.unresolved = Some((from, to));
+        }
+        let stall = (from.max(self.warm_up), to);
+        if length(stall) > length(self.longest) {
+            self.longest = stall;
+        }
+        if has_failure && length(stall) > length(self.longest_with_failure) {
+            self.longest_with_failure = stall;
+        }
+    }
+
+    /// The longest outage up to `now`, or `None` if no write was attempted.
+    pub(crate) fn longest(&self, now: u64) -> Option<WriteOutage> {
+        let mut closed = self.clone();
+        match self.stalls.current(now) {
+            Some(stall) => closed.close(stall),
+            None if self.last_success.is_none() => return None,
+            None => {}
+        }
+        let median = self.latency.quantile(0.5).map(|ms| (ms * 1e6) as u64);
+        let usual_wait = median.map_or(u64::MAX, long_wait_threshold).min(MAX_USUAL_WAIT);
+        let outage =
+            if length(closed.longest) > usual_wait { closed.longest } else { closed.longest_with_failure };
+        let (from_ns, to) = outage;
+        let ongoing = to > from_ns && self.last_success <= Some(from_ns);
+        Some(WriteOutage { ms: length(outage) as f64 / 1e6, from_ns, ongoing })
+    }
+
+    /// The estimated size in memory.
+    pub(super) fn bytes(&self) -> usize {
+        self.latency.bytes()
     }
 }

@@ -74,13 +74,9 @@ impl Replay {
         }
     }
 
-    /// Runs until `event` events have been processed in total, and passes all observations to `counter`.
-    pub(crate) fn count_operations(
-        &mut self,
-        experiment: &Experiment,
-        event: u64,
-        counter: &mut OperationCounter,
-    ) {
+    /// Runs up to the experiment's cursor, and passes all observations until then to `counter`.
+    pub(crate) fn count_operations(&mut self, experiment: &Experiment, counter: &mut OperationCounter) {
+        let event = experiment.events();
         let mut observations = Vec::new();
         // Discard the snapshot's pending observations, which its checkpoint already counts.
         self.simulation.drain(&mut observations);
@@ -90,9 +86,10 @@ impl Replay {
         while self.simulation.events() < event && !done {
             observations.clear();
             let budget = EVENTS_PER_SLICE.min(event - self.simulation.events());
-            done = self.run(experiment, experiment.frontier(), budget);
+            done = self.run(experiment, experiment.now(), budget);
             self.simulation.drain(&mut observations);
-            for observation in &observations {
+            // A fault on several nodes produces several events but uses up only one, so a slice can overshoot.
+            for observation in observations.iter().filter(|observation| observation.event <= event) {
                 counter.observe(observation, &self.simulation.core().lists);
             }
         }

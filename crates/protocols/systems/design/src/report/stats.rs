@@ -7,7 +7,7 @@ use netsplit_sim::scene::{Machine, SceneContext};
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::Run;
-use crate::ledger::span::Ending;
+use crate::ledger::span::{Ending, SpanKind};
 use crate::ledger::{Totals, WINDOW};
 use crate::node::Role;
 use crate::spec::Category;
@@ -23,7 +23,8 @@ pub struct PartStats {
     /// The fraction of its workers that were busy. For an existing system it is that of the busiest server. It is
     /// `None` if the part has no limit on its workers, like users and load balancers.
     pub load: Option<f64>,
-    /// The 99th percentile of the latency, including failed calls, or `None` if no call ended.
+    /// The 99th percentile of the latency, including failed calls and users' requests that are still waiting, or
+    /// `None` if there are none.
     pub p99: Option<Nanos>,
     /// The fraction of calls that failed, or `None` if no call ended.
     pub errors: Option<f64>,
@@ -77,7 +78,7 @@ impl Run<'_> {
             rate: per_second(meter.recent_starts(now)),
             goodput: per_second(latencies.len() - failed),
             load,
-            p99: (latencies.len() * 99).div_ceil(100).checked_sub(1).map(|rank| latencies[rank]),
+            p99: self.p99(part, &latencies),
             errors: share(failed, latencies.len()),
             hit_rate: share(count(Ending::Hit), count(Ending::Hit) + misses),
             queued,
@@ -85,6 +86,23 @@ impl Run<'_> {
             nodes,
             totals: meter.totals,
         }
+    }
+
+    /// Returns the 99th percentile of the sorted latencies of a part's recent calls. As in the latency chart, a user's
+    /// request that is still waiting counts with its age once that exceeds the percentile or a second.
+    fn p99(&self, part: usize, latencies: &[Nanos]) -> Option<Nanos> {
+        let p99 =
+            |sorted: &[Nanos]| (sorted.len() * 99).div_ceil(100).checked_sub(1).map(|rank| sorted[rank]);
+        if self.design().parts[part].category != Category::Users {
+            return p99(latencies);
+        }
+        let usual_wait = p99(latencies).unwrap_or(SECOND).min(SECOND);
+        let open = self.ledger().open.values();
+        let requests = open.filter(|span| span.kind == SpanKind::Request && usize::from(span.part) == part);
+        let mut all = latencies.to_vec();
+        all.extend(requests.map(|span| self.now() - span.start).filter(|age| *age > usual_wait));
+        netsplit_sim::small::sort_by_key(&mut all, |latency| *latency);
+        p99(&all)
     }
 
     /// Returns a part's load and the length of its queues.

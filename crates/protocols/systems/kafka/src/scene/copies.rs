@@ -39,8 +39,12 @@ impl<'a> Snapshot<'a> {
         self.seen.nodes.iter().filter_map(|(_, member)| member.producer()).map(|it| it.acknowledged).sum()
     }
 
-    /// Returns a lower bound for the number of acknowledged records that no broker has.
+    /// Returns the number of acknowledged records that no broker has. Until the clients' history confirms a loss, it is
+    /// a lower bound.
     pub(super) fn lost(&self) -> u64 {
+        if self.context.lost_writes > 0 {
+            return self.context.lost_writes;
+        }
         let partitions = 0..self.seen.plan.offsets();
         let stored = |partition: u32| {
             self.seen.log(partition).map_or(0, Log::end)

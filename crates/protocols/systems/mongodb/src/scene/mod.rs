@@ -70,19 +70,20 @@ fn counters(members: &Members<'_>) -> Vec<Counter> {
     vec![
         Counter::count(text!("scene-mongodb-primaries"), primaries).tone(tone),
         Counter::problem(text!("scene-mongodb-uncommitted"), uncommitted, Tone::Waiting),
-        Counter::problem(text!("scene-writes-lost"), lost_writes(members), Tone::Bad),
+        lost_writes(members),
     ]
 }
 
-/// The acknowledged writes that have been rolled back. The history also knows of those whose primary has crashed,
-/// but counts writes that are still in a diverged oplog, so it is used only once the running members agree.
-fn lost_writes(members: &Members<'_>) -> u64 {
-    let rolled_back: u64 = members.all.iter().map(|server| server.lost).sum();
-    let has_diverged = |server: &Server| common_point(server, members.newest) < server.oplog.last().at;
-    if members.with_data().filter(|server| members.context.is_up(server.me.0)).any(has_diverged) {
-        rolled_back
-    } else {
-        rolled_back.max(members.context.lost_writes)
+/// Counts the acknowledged writes that the newest primary lacks. They are not gone yet while a running member has them.
+fn lost_writes(members: &Members<'_>) -> Counter {
+    let has_diverged = |server: &Server| {
+        members.context.is_up(server.me.0) && common_point(server, members.newest) < server.oplog.last().at
+    };
+    match members.context.lost_writes {
+        count @ 1.. if members.with_data().any(has_diverged) => {
+            Counter::problem(text!("scene-writes-being-lost"), count, Tone::Warning)
+        }
+        count => Counter::problem(text!("scene-writes-lost"), count, Tone::Bad),
     }
 }
 

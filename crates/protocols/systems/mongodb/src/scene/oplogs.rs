@@ -98,9 +98,9 @@ fn terms(server: &Server, mut positions: Range<u64>) -> Vec<Span> {
 
 fn rollback_row(members: &Members<'_>, server: &Server, rollback: &Rollback) -> Track {
     let Range { start, end } = rollback.positions;
-    let acknowledged = server.undone.iter().filter(|write| write.acknowledged).count();
+    let has_acknowledged = server.undone.iter().any(|write| write.acknowledged);
     let note = match server.undone.iter().find(|write| write.shown) {
-        _ if acknowledged > 0 => text!("scene-mongodb-lost-writes", count = acknowledged),
+        _ if has_acknowledged => text!("scene-mongodb-lost-writes"),
         Some(write) => {
             text!("scene-mongodb-lost-read", key = format_key(write.key), value = format_value(write.value))
         }

@@ -127,7 +127,7 @@ fn discarded_row(
         describe(&discarded.first)
     } else if discarded.acknowledged > 1 {
         let (node, leader) = (snapshot.name(server), snapshot.name(snapshot.newest));
-        text!("scene-sl-never-copied", count = discarded.acknowledged, node = node, leader = leader)
+        text!("scene-sl-never-copied", node = node, leader = leader)
     } else {
         text!("scene-sl-writes", count = end - start)
     };

@@ -21,7 +21,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, clients: &[(usize, &Client)], scene:
     scene.labels.extend(snapshot.servers.iter().map(|server| server_label(snapshot, server)));
     scene.labels.extend(clients.iter().filter_map(|(node, client)| {
         let id = NodeId(*node as u32);
-        let state = read_anomaly(snapshot, id, client).or_else(|| lost_writes(snapshot, id))?;
+        let state = read_anomaly(snapshot, id, client)?;
         Some(NodeLabel::new(*node as u32, String::new()).state(state))
     }));
     scene.outlines.extend(synchronous_followers(snapshot));
@@ -94,14 +94,6 @@ fn was_cut_off(snapshot: &Snapshot<'_>, server: &Server) -> bool {
         nodes.contains(&server.me) != nodes.contains(&snapshot.newest.me)
     };
     sides.iter().any(separates)
-}
-
-/// Labels the client whose write is the first of several acknowledged ones that a server has just dropped.
-fn lost_writes(snapshot: &Snapshot<'_>, client: NodeId) -> Option<Note> {
-    let mut dropped = snapshot.servers.iter().filter_map(|server| discarded(snapshot, server));
-    dropped
-        .any(|it| it.acknowledged > 1 && it.first.client == client)
-        .then(|| Note::new(text!("scene-sl-client-lost"), Tone::Bad))
 }
 
 fn synchronous_followers(snapshot: &Snapshot<'_>) -> Option<Outline> {

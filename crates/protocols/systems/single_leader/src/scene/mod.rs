@@ -99,22 +99,20 @@ fn counters(snapshot: &Snapshot<'_>) -> Vec<Counter> {
         Counter::count(text!("scene-sl-leaders"), leaders).tone(tone)
     };
     let uncopied = snapshot.leaders().map(uncopied).map(|range| range.end - range.start).sum();
-    vec![
-        first,
-        Counter::problem(text!("scene-sl-uncopied"), uncopied, Tone::Warning),
-        Counter::problem(text!("scene-writes-lost"), lost_writes(snapshot), Tone::Bad),
-    ]
+    vec![first, Counter::problem(text!("scene-sl-uncopied"), uncopied, Tone::Warning), lost_writes(snapshot)]
 }
 
-/// The acknowledged writes that have been discarded. The history also knows of those whose leader has crashed,
-/// but counts writes that are still in a diverged log, so it is used only once the running servers agree.
-fn lost_writes(snapshot: &Snapshot<'_>) -> u64 {
-    let discarded: u64 = snapshot.servers.iter().map(|server| server.lost).sum();
-    let has_diverged = |server: &&Server| common_prefix(server, snapshot.newest) < server.log.len() as u64;
-    if snapshot.servers.iter().filter(|server| snapshot.context.is_up(server.me.0)).any(has_diverged) {
-        discarded
-    } else {
-        discarded.max(snapshot.context.lost_writes)
+/// Counts the acknowledged writes that the newest leader lacks. They are not gone yet while a running server has them.
+fn lost_writes(snapshot: &Snapshot<'_>) -> Counter {
+    let has_diverged = |server: &&Server| {
+        snapshot.context.is_up(server.me.0)
+            && common_prefix(server, snapshot.newest) < server.log.len() as u64
+    };
+    match snapshot.context.lost_writes {
+        count @ 1.. if snapshot.servers.iter().any(has_diverged) => {
+            Counter::problem(text!("scene-writes-being-lost"), count, Tone::Warning)
+        }
+        count => Counter::problem(text!("scene-writes-lost"), count, Tone::Bad),
     }
 }
 

@@ -1,0 +1,55 @@
+//! Puts the figures that come from the clients' history into a scene.
+//!
+//! Nodes cannot supply them: a node forgets its counts when it crashes, does not know whether its response arrived, and
+//! knows nothing of the warm-up.
+
+use netsplit_sim::scene::{Counter, Note, Scene, Tone};
+use netsplit_sim::text;
+
+use crate::run::experiment::Experiment;
+use crate::run::monitors::lost_writes::{
+    ACKED_WRITES_SURVIVE, DROPPED_WRITES_SERIES, reported_writes, series_values,
+};
+
+/// How long a client is marked after its writes were lost (ns).
+const MARK_DURATION: u64 = 12_000_000_000;
+
+/// Sets the counters of answered and failed requests and of writes lost to conflicts, and marks the clients whose writes were lost.
+pub(super) fn complete(experiment: &Experiment, scene: &mut Scene) {
+    let charts_lost_writes = experiment.recorder.lost_writes().is_some();
+    for counter in &mut scene.counters {
+        if counter.label == text!("scene-requests-answered") {
+            *counter = Counter::count(counter.label.clone(), experiment.operation_counts().0);
+        } else if counter.label == text!("scene-requests-failed") {
+            // A system may show its failures as mere warnings.
+            let tone = if counter.tone == Tone::Warning { Tone::Warning } else { Tone::Bad };
+            *counter = Counter::problem(counter.label.clone(), experiment.operation_counts().1, tone);
+        } else if counter.label == text!("scene-writes-lost")
+            && !charts_lost_writes
+            && let Some((_, count)) =
+                series_values(experiment).iter().find(|(id, _)| *id == DROPPED_WRITES_SERIES)
+        {
+            *counter = Counter::problem(counter.label.clone(), *count as u64, Tone::Bad);
+        }
+    }
+    if charts_lost_writes {
+        mark_clients_with_lost_writes(experiment, scene);
+    }
+}
+
+fn mark_clients_with_lost_writes(experiment: &Experiment, scene: &mut Scene) {
+    let mut losses = experiment.recorder.invariant_violations.iter();
+    let first_recent = losses.find(|it| {
+        it.violation.invariant == ACKED_WRITES_SURVIVE && experiment.now() < it.time + MARK_DURATION
+    });
+    let Some(first_recent) = first_recent else { return };
+    let records = experiment.instance().history().records();
+    for write in reported_writes(experiment, first_recent.event) {
+        let client = experiment.recorder.process_owners[records[write].process as usize];
+        // A problem with the client's latest request takes precedence.
+        let label = scene.labels.iter_mut().find(|label| label.node == client);
+        if let Some(label) = label.filter(|label| !matches!(label.state.tone, Tone::Bad | Tone::Warning)) {
+            label.state = Note::new(text!("scene-client-lost-writes"), Tone::Bad);
+        }
+    }
+}

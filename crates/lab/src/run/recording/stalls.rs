@@ -1,0 +1,52 @@
+//! Finds *stalls*: periods in which requests are waiting or failing, and none succeeds. Outages and the liveness check
+//! are both derived from them.
+
+/// If no request is pending for longer than this (ns), the clients have given up, which ends a stall.
+const MAX_RETRY_GAP: u64 = 1_000_000_000;
+/// A wait is unusually long if it exceeds both this multiple of the median latency and [`MIN_LONG_WAIT`].
+const LONG_WAIT_FACTOR: u64 = 4;
+/// 50 ms, in ns.
+const MIN_LONG_WAIT: u64 = 50_000_000;
+
+/// The time above which a wait is unusually long, given the median latency of successful requests (both in ns).
+pub(crate) fn long_wait_threshold(median: u64) -> u64 {
+    (median * LONG_WAIT_FACTOR).max(MIN_LONG_WAIT)
+}
+
+/// The start and the end of a stall (ns).
+pub(crate) type StallTimes = (u64, u64);
+
+/// Follows a sequence of requests, and reports each stall when it ends, however short it was.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct StallTracker {
+    /// The start of the current stall.
+    since: Option<u64>,
+    pending_count: u64,
+    last_completion: u64,
+}
+
+impl StallTracker {
+    /// Records the start of a request. Returns the previous stall if the clients had given up on it.
+    pub(crate) fn begin(&mut self, time: u64) -> Option<StallTimes> {
+        let had_given_up =
+            self.pending_count == 0 && time.saturating_sub(self.last_completion) > MAX_RETRY_GAP;
+        let abandoned = self.since.take_if(|_| had_given_up).map(|since| (since, self.last_completion));
+        self.since.get_or_insert(time);
+        self.pending_count += 1;
+        abandoned
+    }
+
+    /// Records the end of a request. A success ends the stall, and the next one begins if other requests are pending.
+    pub(crate) fn end(&mut self, time: u64, succeeded: bool) -> Option<StallTimes> {
+        self.pending_count = self.pending_count.saturating_sub(1);
+        self.last_completion = time;
+        let since = self.since.take_if(|_| succeeded)?;
+        self.since = (self.pending_count > 0).then_some(time);
+        Some((since, time))
+    }
+
+    /// The stall that has not ended yet. It lasts until `now` only while a request is pending.
+    pub(crate) fn current(&self, now: u64) -> Option<StallTimes> {
+        Some((self.since?, if self.pending_count > 0 { now } else { self.last_completion }))
+    }
+}

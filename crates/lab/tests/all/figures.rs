@@ -1,0 +1,321 @@
+//! Every figure equals what the client history gives, wherever it is shown. The expected values are computed here, from
+//! the history alone.
+
+use netsplit_checker::{Call, Event, Outcome};
+use netsplit_lab::batch::compare::Pair;
+use netsplit_lab::present::export::history::history_line;
+use netsplit_lab::present::export::metrics::prometheus;
+use netsplit_lab::run::recording::{Latency, WriteOutage};
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::{Experiment, gallery, workbench_scenario};
+use netsplit_protocols::registry;
+use netsplit_sim::scene::{Scene, count};
+use netsplit_sim::text;
+use netsplit_testkit::stories::{open, seek_to, seek_to_end, story};
+use netsplit_testkit::{documents, for_each_in_parallel, quick_or_soak, sample};
+use serde_json::{Value, json};
+
+const SECOND: u64 = 1_000_000_000;
+
+/// A request of the workload, as of the cursor.
+struct Request {
+    call: Call,
+    client: String,
+    start: u64,
+    end: Option<(u64, Outcome)>,
+}
+
+impl Request {
+    fn succeeded(&self) -> Option<bool> {
+        self.end.map(|(_, outcome)| matches!(outcome, Outcome::Ok(_)))
+    }
+
+    /// Its duration or its age (ms).
+    fn millis(&self, now: u64) -> f64 {
+        (self.end.map_or(now, |(end, _)| end) - self.start) as f64 / 1e6
+    }
+}
+
+fn requests(experiment: &Experiment) -> Vec<Request> {
+    let history = experiment.instance().history();
+    let mut requests: Vec<Option<Request>> = Vec::new();
+    for record in history.prefix(experiment.events()) {
+        let mut request = None;
+        match &record.what {
+            Event::Invoke(call) if history.is_workload(record) => {
+                let client = experiment.process_name(record.process);
+                request = Some(Request { call: call.clone(), client, start: record.time, end: None });
+            }
+            Event::Invoke(_) => {}
+            Event::Complete { invoke, outcome } => {
+                requests[*invoke].iter_mut().for_each(|request| request.end = Some((record.time, *outcome)));
+            }
+        }
+        requests.push(request);
+    }
+    requests.into_iter().flatten().collect()
+}
+
+fn scene(experiment: &Experiment) -> Scene {
+    experiment.stage_snapshot(&experiment.frame(), None, &[]).scene
+}
+
+/// The value at a quantile, by nearest rank.
+fn quantile(mut values: Vec<f64>, quantile: f64) -> Option<f64> {
+    values.sort_by(f64::total_cmp);
+    values.get(((values.len() as f64 * quantile).ceil() as usize).max(1) - 1).copied()
+}
+
+/// Whether two latencies (ms) are equal within a histogram's precision.
+fn is_close(shown: f64, expected: f64) -> bool {
+    (shown - expected).abs() <= 0.01 * expected + 0.002
+}
+
+fn assert_latency(shown: Option<Latency>, durations: &[f64], at: &str) {
+    assert_eq!(shown.map_or(0, |shown| shown.count), durations.len() as u64, "{at}");
+    let Some(shown) = shown else { return };
+    assert!(is_close(shown.mean, durations.iter().sum::<f64>() / durations.len() as f64), "{at}: {shown:?}");
+    for (value, rank) in [(shown.p50, 0.5), (shown.p99, 0.99), (shown.max, 1.0)] {
+        let expected = quantile(durations.to_vec(), rank).expect("not empty");
+        assert!(is_close(value, expected), "{at}: {value} instead of {expected} at {rank}");
+    }
+}
+
+/// Compares the report, the status line's counts and the stage's counters with the history.
+fn check_moment(experiment: &Experiment, at: &str) {
+    let (now, warm_up) = (experiment.now(), experiment.document().workload.warm_up.0);
+    let all = requests(experiment);
+    let durations = |succeeded: Option<bool>| -> Vec<f64> {
+        let matching =
+            all.iter().filter(|request| request.start >= warm_up && request.succeeded() == succeeded);
+        matching.map(|request| request.millis(now)).collect()
+    };
+    let [ok, failed, mut ages] = [Some(true), Some(false), None].map(durations);
+    let (ok_count, failed_count) = (ok.len() as u64, failed.len() as u64);
+
+    let report = experiment.report();
+    let (metrics, counts) = (&report.metrics, &report.metrics.operations);
+    let (shown_ok, shown_failed, overdue) = experiment.operation_counts();
+    assert_eq!((shown_ok, shown_failed), (ok_count, failed_count), "{at}");
+    assert_eq!((counts.ok, counts.failed + counts.timed_out), (ok_count, failed_count), "{at}");
+    assert_eq!(counts.open, ages.len() as u64, "{at}");
+    assert_eq!(metrics.latency_ms.map_or(0, |latency| latency.unanswered), failed_count + overdue, "{at}");
+
+    assert_latency(experiment.latency_by_outcome().ok, &ok, at);
+    assert_latency(experiment.latency_by_outcome().failed, &failed, at);
+    // The oldest waiting requests count, and none is left out that has outlasted all finished ones.
+    let mut counted = [ok, failed].concat();
+    let longest_finished = quantile(counted.clone(), 1.0).unwrap_or(1000.0);
+    ages.sort_by(|a, b| b.total_cmp(a));
+    let (waiting, young) =
+        ages.split_at(metrics.latency_ms.map_or(0, |it| it.count as usize) - counted.len());
+    assert!(waiting.len() as u64 >= overdue && young.iter().all(|age| *age <= longest_finished), "{at}");
+    counted.extend(waiting);
+    assert_latency(metrics.latency_ms, &counted, at);
+
+    if let Some(outage) = metrics.longest_write_outage.filter(|outage| outage.ms > 0.0) {
+        check_outage(&all, outage, now, at);
+    }
+    let lost = metrics.own.get("lost_writes").map(|lost| *lost as u64);
+    if let Some((lost, durable)) = lost.zip(report.verdicts.iter().find(|it| it.promise == "durable")) {
+        assert_eq!(lost, durable.number, "{at}");
+    }
+    let expected = [
+        (text!("scene-requests-answered"), Some(ok_count)),
+        (text!("scene-requests-failed"), Some(failed_count)),
+        (text!("scene-writes-lost"), lost),
+        (text!("scene-writes-being-lost"), lost),
+    ];
+    for counter in scene(experiment).counters {
+        if let Some((_, Some(value))) = expected.iter().find(|(label, _)| *label == counter.label) {
+            assert_eq!(counter.value, count(*value), "{at}: {}", counter.label);
+        }
+    }
+}
+
+/// No write succeeds during an outage, and a request is in progress at both of its ends.
+fn check_outage(requests: &[Request], outage: WriteOutage, now: u64, at: &str) {
+    let (from, to) = (outage.from_ns, outage.from_ns + (outage.ms * 1e6).round() as u64);
+    let end = |request: &Request| request.end.map_or(now, |(end, _)| end);
+    let mut writes = requests.iter().filter(|request| matches!(request.call, Call::Write { .. }));
+    assert!(
+        !writes.any(|write| write.succeeded() == Some(true) && (from + 1..to).contains(&end(write))),
+        "{at}"
+    );
+    for time in [from, to] {
+        let mut changes = requests.iter().filter(|request| !matches!(request.call, Call::Read { .. }));
+        assert!(changes.any(|request| (request.start..=end(request)).contains(&time)), "{at}: {outage:?}");
+    }
+}
+
+/// Compares each complete bucket of the charts and of the timeline's lane of failures with the history.
+fn check_charts(experiment: &Experiment, id: &str) {
+    let charts = experiment.time_series().charts();
+    let line = |chart: &str, line: usize| Some(&charts.iter().find(|it| it.id == chart)?.lines[line].1);
+    let lane = experiment.time_series().amounts().pop().expect("the lane of failures");
+    let width = lane.bucket;
+    let mut buckets = vec![[Vec::new(), Vec::new()]; (experiment.now() / width) as usize];
+    for request in requests(experiment) {
+        let Some((end, _)) = request.end else { continue };
+        if let Some(bucket) = buckets.get_mut((end.saturating_sub(1) / width) as usize) {
+            bucket[usize::from(request.succeeded() == Some(false))].push(request.millis(end));
+        }
+    }
+    for (index, [ok, failed]) in buckets.into_iter().enumerate() {
+        let point = |chart, number| line(chart, number).and_then(|line| line[index]);
+        let counted =
+            |number| (point("throughput", number).expect("a rate") * width as f64 / 1e9).round() as usize;
+        assert_eq!((counted(0), counted(1) + counted(2)), (ok.len(), failed.len()), "{id}, bucket {index}");
+        assert_eq!(lane.values.get(index).map_or(0, |value| *value as usize), failed.len(), "{id}");
+        let median = quantile([&ok[..], &failed].concat(), 0.5);
+        for (shown, expected) in
+            [(point("latency", 0), median), (point("latency_by_outcome", 1), quantile(failed, 0.99))]
+        {
+            let agrees =
+                shown.zip(expected).map_or(shown.is_some() == expected.is_some(), |(a, b)| is_close(a, b));
+            assert!(agrees, "{id}, bucket {index}: {shown:?} instead of {expected:?}");
+        }
+    }
+}
+
+fn check_run(id: &str, scenario: &Scenario, max_events: u64) {
+    let mut experiment = open(scenario);
+    if !experiment.instance().has_clients() {
+        return;
+    }
+    experiment.record_calls();
+    experiment.advance(scenario.duration.0, max_events);
+    check_charts(&experiment, id);
+    // The earlier moments lie behind the frontier, where the figures are counted again.
+    let end = experiment.now();
+    for time in [end, end / 3 * 2, end / 3] {
+        experiment.seek(time);
+        check_moment(&experiment, &format!("{id} at {time} ns"));
+    }
+}
+
+#[test]
+fn the_figures_of_every_story_equal_its_history() {
+    // The default check covers the first events of every sixteenth story.
+    let ids: Vec<&str> = sample(sample(gallery().iter().map(|entry| entry.id))).collect();
+    let max_events = if ids.len() == gallery().len() { quick_or_soak(200_000, u64::MAX) } else { 12_000 };
+    for_each_in_parallel(ids, |id| check_run(id, &story(id), max_events));
+}
+
+/// The old leader acknowledges writes of c1 and c2 during the partition, and discards them afterward.
+fn partitioned_leader() -> Scenario {
+    documents::validate(&json!({
+        "duration": "9s",
+        "system": {"algorithm": "single_leader", "nodes": 3},
+        "workload": {"clients": 3, "think": "60ms", "read_share": 0},
+        "faults": [{"at": "1s", "for": "5s", "kind": "partition", "groups": [["n1", "c1", "c2"], ["n2", "n3", "c3"]]}],
+    }))
+}
+
+#[test]
+fn lost_writes_are_one_number_and_mark_their_clients() {
+    let scenario = partitioned_leader();
+    check_run("a partitioned leader", &scenario, u64::MAX);
+    let experiment = seek_to_end(&scenario);
+    let lost = experiment.report().metrics.own["lost_writes"] as u64;
+    let violations = experiment.checks().invariant_violations();
+    let latest = violations.iter().rfind(|violation| violation.is_lost_write()).expect("a violation");
+    // The old leader acknowledges these writes until it hears of the new one. A few requests straddle either end.
+    let is_doomed = |request: &&Request| {
+        request.client != "c3"
+            && (SECOND..latest.time).contains(&request.start)
+            && request.succeeded() == Some(true)
+    };
+    let doomed = requests(&experiment).iter().filter(is_doomed).count() as u64;
+    assert!(lost > 50 && lost.abs_diff(doomed) <= 4, "{lost} and {doomed}");
+    assert!(latest.sentence.starts_with(&format!("{lost} acknowledged writes")), "{}", latest.sentence);
+    let charts = experiment.time_series().charts();
+    let chart = charts.iter().find(|chart| chart.id == "lost_writes").expect("a chart");
+    assert_eq!(chart.lines[0].1.last(), Some(&Some(lost as f64)));
+    assert!(prometheus(&experiment).contains(&format!("netsplit_lost_writes {lost}\n")));
+    let labels = scene(&experiment).labels;
+    let marked = labels.iter().filter(|label| label.state.text == text!("scene-client-lost-writes"));
+    let mut marked: Vec<String> = marked.map(|label| experiment.node_name(label.node)).collect();
+    marked.sort();
+    assert_eq!(marked, ["c1", "c2"]);
+
+    let pair = Pair::new(experiment, seek_to(&scenario, 0));
+    let rows = pair.comparison().rows();
+    assert_eq!(rows.iter().find(|row| row.id == "lost_writes").and_then(|row| row.a), Some(lost as f64));
+}
+
+#[test]
+fn a_crash_does_not_reset_the_count_of_writes_lost_to_conflicts() {
+    let experiment = seek_to_end(&story("ring-of-sites"));
+    let report = experiment.report();
+    let dropped =
+        report.verdicts.iter().find(|verdict| verdict.promise == "no_write_dropped").expect("conflicts");
+    let counter = scene(&experiment).counters.pop().expect("a counter");
+    assert_eq!(
+        (counter.value, report.metrics.own["dropped"] as u64),
+        (count(dropped.number), dropped.number)
+    );
+}
+
+#[test]
+fn a_run_in_the_workbench_starts_healthy() {
+    let algorithms = registry::ALL_PATTERNS.iter().flat_map(registry::algorithms_of);
+    let mut scenarios: Vec<Scenario> =
+        algorithms.map(|it| workbench_scenario(it.pattern.id, it.id)).collect();
+    let first_screens =
+        include_str!("../../../../web/starts.txt").lines().filter_map(|line| line.split_once(' '));
+    scenarios.extend(first_screens.map(|(_, id)| story(id)));
+    for_each_in_parallel(scenarios, |scenario| {
+        let mut experiment = Experiment::open_lightweight(&scenario).expect("valid");
+        experiment.seek(quick_or_soak(6 * SECOND, scenario.duration.0));
+        let (ok, failed, _) = experiment.operation_counts();
+        let has_answers = ok > 0 || !experiment.instance().has_clients();
+        assert!(has_answers && failed == 0, "{}: {ok} answered, {failed} failed", scenario.system.algorithm);
+    });
+}
+
+/// A Raft cluster whose only requests are `operations`.
+fn scripted(operations: &[Value], faults: &Value) -> Experiment {
+    seek_to_end(&documents::validate(&json!({
+        "duration": "30s", "system": {"algorithm": "raft", "nodes": 1}, "operations": operations, "faults": faults,
+        "workload": {"clients": 1, "start": "30s", "think": "1h"},
+    })))
+}
+
+#[test]
+fn a_write_outage_needs_a_failed_or_waiting_write() {
+    let outage = |seconds: &[u64], faults: Value| {
+        let write =
+            |at: &u64| json!({"at": format!("{at}s"), "client": "c1", "f": "write", "key": "x", "value": at});
+        let writes: Vec<Value> = seconds.iter().map(write).collect();
+        let outage = scripted(&writes, &faults).report().metrics.longest_write_outage.expect("writes");
+        (outage.ms.round() as u64 / 100, outage.from_ns / SECOND, outage.ongoing)
+    };
+    let fault = |kind: &str, lasts: &str| json!([{"at": "3s", "for": lasts, "kind": kind, "node": "n1"}]);
+    // Idle time is no outage, even while the server is down.
+    assert_eq!(outage(&[1, 2], json!([])), (0, 0, false));
+    assert_eq!(outage(&[1, 20], fault("crash", "10s")), (0, 0, false));
+    // A write that times out is an outage of one second, however late the next write is.
+    assert_eq!(outage(&[1, 4, 20], fault("pause", "5s")), (10, 4, false));
+    assert_eq!(outage(&[1, 4], fault("pause", "5s")), (10, 4, true));
+    // Occasional writes that all fail are one outage.
+    assert_eq!(outage(&[1, 4, 8, 12, 25], fault("pause", "15s")), (90, 4, false));
+}
+
+#[test]
+fn an_exported_history_keeps_the_names_of_keys_and_values() {
+    let operations = [
+        json!({"at": "1s", "client": "c1", "f": "write", "key": "x", "value": "A"}),
+        json!({"at": "2s", "client": "c1", "f": "write", "key": "shopping-cart", "value": "two apples"}),
+        json!({"at": "3s", "client": "c1", "f": "read", "key": "shopping-cart"}),
+        json!({"at": "4s", "client": "c1", "f": "write", "key": "k5", "value": 7}),
+    ];
+    let experiment = scripted(&operations, &json!([]));
+    let lines =
+        experiment.instance().history().records().iter().map(|record| history_line(&experiment, record));
+    let lines = lines.map(|line| serde_json::from_str::<Value>(&line).expect("JSON"));
+    let results: Value =
+        lines.filter(|line| line["type"] == "ok").map(|line| json!([line["key"], line["value"]])).collect();
+    let cart = json!(["shopping-cart", "two apples"]);
+    assert_eq!(results, json!([["x", "A"], cart, cart, [5, 7]]));
+}
