@@ -97,6 +97,29 @@ pub fn parse_number(text: &str) -> Option<f64> {
     text.parse().ok().filter(|_| is_decimal)
 }
 
+/// Reads a number, which may be quoted.
+pub fn to_number(value: &Value) -> Option<f64> {
+    value.as_f64().or_else(|| parse_number(value.as_str()?.trim())).filter(|number| number.is_finite())
+}
+
+/// Reads a whole number, which may be quoted or have a fraction of zero.
+pub fn to_integer(value: &Value) -> Option<i64> {
+    // Above 2^53, a float may differ from the number that was written.
+    let is_exact = |number: &f64| number.fract() == 0.0 && number.abs() < crate::seed::NUMBER_LIMIT as f64;
+    let exact = value.as_i64().or_else(|| value.as_str()?.trim().parse().ok());
+    exact.or_else(|| to_number(value).filter(is_exact).map(|number| number as i64))
+}
+
+/// Reads a Boolean in any of the spellings that configuration files use, such as `"true"`, `"off"` and `1`.
+pub fn to_bool(value: &Value) -> Option<bool> {
+    let text = value.as_str().map_or_else(|| compact(value), |text| text.trim().to_ascii_lowercase());
+    match text.as_str() {
+        "true" | "on" | "yes" | "1" => Some(true),
+        "false" | "off" | "no" | "0" => Some(false),
+        _ => None,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -20,8 +20,12 @@ pub fn migrate(mut document: Value) -> Result<Value, Problem> {
         }
         return Ok(document);
     };
-    match version.as_u64() {
-        Some(1) => Ok(document),
+    match crate::json::to_integer(version).and_then(|number| u64::try_from(number).ok()).or(version.as_u64())
+    {
+        Some(1) => {
+            document["version"] = 1.into();
+            Ok(document)
+        }
         Some(newer) if newer > u64::from(VERSION) => {
             let (newer, supported) = (newer.to_string(), VERSION.to_string());
             let message =

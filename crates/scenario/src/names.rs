@@ -90,7 +90,9 @@ impl std::error::Error for NotAName {}
 /// Returns whether `text` can name a part of a design, or a machine.
 pub(crate) fn is_part_name(text: &str) -> bool {
     text.starts_with(|c: char| c.is_ascii_lowercase())
-        && text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))
+        // Otherwise the link `shop->db` would start at a part named `shop-`.
+        && !text.ends_with('-')
+        && text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_' | b'-'))
 }
 
 /// Removes the part's name from a design's `db.n1`. Any other text is returned as it is.

@@ -103,11 +103,13 @@ problem-no-answer = keine Antwort ist als richtig markiert
 ## Designs
 
 problem-design-both = ein Szenario hat entweder „system“ oder „systems“, aber nicht beides
-problem-design-name = „{ $name }“ muss mit einem Kleinbuchstaben beginnen und darf nur Kleinbuchstaben, Ziffern und Unterstriche enthalten
+problem-design-name = „{ $name }“ muss mit einem Kleinbuchstaben beginnen und darf nur Kleinbuchstaben, Ziffern, Unterstriche und innere Bindestriche enthalten
 problem-design-reserved = der Name „{ $name }“ ist reserviert
 problem-design-name-twice = eine andere Komponente heißt schon so
 problem-design-system = „{ $name }“ läuft nur allein, nicht als Komponente eines Entwurfs
 problem-design-field = eine Komponente der Art „{ $system }“ hat kein Feld „{ $name }“
+problem-design-in-params = „{ $name }“ ist ein Parameter und gehört deshalb in „params“
+problem-design-beside-params = „{ $name }“ ist ein Feld der Komponente und gehört deshalb neben „params“, nicht hinein
 problem-design-service-calls = ein Dienst hat kein Feld „calls“; füge stattdessen einen Schritt mit "do": "call" hinzu
 problem-design-backends = die Backends eines Load Balancers sind die Instanzen des Dienstes, den er aufruft; setze „nodes“ daher bei diesem Dienst
 problem-design-controlled = „{ $name }“ lässt sich in einem Entwurf nicht einstellen, weil es sich aus den verbundenen Komponenten ergibt

@@ -105,11 +105,13 @@ problem-no-answer = none of the answers is marked as correct
 ## Designs
 
 problem-design-both = a scenario has either "system" or "systems", but not both
-problem-design-name = "{ $name }" must start with a lowercase letter and contain only lowercase letters, digits and underscores
+problem-design-name = "{ $name }" must start with a lowercase letter and contain only lowercase letters, digits, underscores and inner hyphens
 problem-design-reserved = the name "{ $name }" is reserved
 problem-design-name-twice = another part already has this name
 problem-design-system = "{ $name }" can run on its own, but not as a part of a design
 problem-design-field = a part of the kind "{ $system }" has no "{ $name }"
+problem-design-in-params = "{ $name }" is a parameter, so it belongs inside "params"
+problem-design-beside-params = "{ $name }" is a field of the part, so it belongs beside "params", not inside
 problem-design-service-calls = a service has no "calls"; add a step with "do": "call" instead
 problem-design-backends = the backends of a load balancer are the instances of the service that it calls, so set "nodes" on that service
 problem-design-controlled = "{ $name }" can't be set in a design, because it follows from the connected parts

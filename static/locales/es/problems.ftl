@@ -103,11 +103,13 @@ problem-no-answer = ninguna respuesta está marcada como correcta
 ## Designs
 
 problem-design-both = un escenario tiene «system» o «systems», pero no ambos
-problem-design-name = «{ $name }» debe empezar por una letra minúscula y contener solo minúsculas, dígitos y guiones bajos
+problem-design-name = «{ $name }» debe empezar por una letra minúscula y contener solo minúsculas, dígitos, guiones bajos y guiones interiores
 problem-design-reserved = el nombre «{ $name }» está reservado
 problem-design-name-twice = ya hay otro componente con este nombre
 problem-design-system = «{ $name }» puede ejecutarse por separado, pero no como componente de un diseño
 problem-design-field = un componente de tipo «{ $system }» no tiene «{ $name }»
+problem-design-in-params = «{ $name }» es un parámetro, así que va dentro de «params»
+problem-design-beside-params = «{ $name }» es un campo del componente, así que va junto a «params», no dentro
 problem-design-service-calls = un servicio no tiene «calls»; añade un paso con "do": "call"
 problem-design-backends = los backends de un balanceador son las instancias del servicio al que llama, así que define «nodes» en ese servicio
 problem-design-controlled = «{ $name }» no se puede definir en un diseño, porque depende de los componentes conectados

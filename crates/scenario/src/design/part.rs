@@ -10,7 +10,7 @@ use serde_json::Value;
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Part {
-    /// The unique name: a lowercase letter, followed by lowercase letters, digits and underscores.
+    /// The unique name: a lowercase letter, followed by lowercase letters, digits, underscores and hyphens.
     pub name: String,
     /// The display name. If it is empty, the part is shown by its name.
     pub title: String,

@@ -8,7 +8,7 @@ use crate::timeline::LEADER;
 use serde_json::{Value, json};
 
 /// The regular expression for the name of a part or a machine.
-const PART_PATTERN: &str = "[a-z][a-z0-9_]*";
+const PART_PATTERN: &str = "[a-z]([a-z0-9_-]*[a-z0-9_])?";
 
 /// Makes a document's schema accept `systems`, and the names that designs use for nodes.
 pub(super) fn allow(schema: &mut Value, catalog: &DesignCatalog) {

@@ -154,6 +154,9 @@ impl<'a> Validator<'a> {
         match value {
             Value::String(_) => drop(self.check_string("seed", value, limits::TEXT_CHARS)),
             Value::Number(number) if number.as_u64().is_some_and(|number| number < seed::NUMBER_LIMIT) => {}
+            Value::Number(_) if value.is_f64() && json::to_integer(value).is_some() => {
+                self.report_convertible("seed", value, json::to_integer(value).map(Value::from), accepted);
+            }
             Value::Number(_) => self.report_out_of_range("seed", &json::compact(value), accepted),
             _ => self.report_wrong_type("seed", value, accepted),
         }

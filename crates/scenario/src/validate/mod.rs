@@ -6,13 +6,15 @@
 //! 2. Expand shorthands and product names into their canonical form.
 //! 3. Check every field against the catalog, collecting each [`Problem`] with its path and the accepted
 //!    values.
-//! 4. If there were no problems, deserialize the document.
+//! 4. If there were no problems, deserialize the document. If some were only numbers or Booleans in another
+//!    spelling, such as `"3"`, convert those and go back to stage 2.
 //!
 //! Input is untrusted. Validation never panics, and uses memory proportional to the size of the input.
 
 mod breakpoint;
 mod catalogue;
 mod code;
+mod conversions;
 mod design;
 mod distribution;
 mod document;
@@ -78,6 +80,17 @@ pub fn validate(document: Value, catalogue: &Catalogue) -> Result<Scenario, Prob
         return Err(Problems::one(problem));
     }
     let mut document = migrate::migrate(document).map_err(Problems::one)?;
+    for _ in 0..conversions::MAX_ROUNDS {
+        match check(document.clone(), catalogue) {
+            Err(problems) if conversions::apply(&mut document, &problems) => {}
+            result => return result,
+        }
+    }
+    check(document, catalogue)
+}
+
+/// Expands, checks and deserializes a document of the current version.
+fn check(mut document: Value, catalogue: &Catalogue) -> Result<Scenario, Problems> {
     let mut validator = validator::Validator::new(catalogue);
     validator.expand_shorthands(&mut document);
     validator.check_document(&document);

@@ -7,7 +7,7 @@
 
 use super::ProblemMessage;
 use super::format::{distinct, field_path};
-use super::validator::Validator;
+use super::validator::{Validator, quoted_number};
 use crate::catalogue::{ParamDecl, ParamKind};
 use crate::product::AliasDecl;
 use crate::{Duration, LazyAlgorithm, json};
@@ -63,7 +63,10 @@ impl Validator<'_> {
         let name_without_dashes = name.strip_prefix("--").unwrap_or(name);
         let aliases: Vec<&AliasDecl> =
             algorithm.names().aliases.iter().filter(|alias| alias.name == name_without_dashes).collect();
-        let text = value.as_str().map_or_else(|| json::compact(value), |text| text.trim().to_owned());
+        let text = match value.as_str() {
+            Some(text) => text.trim().to_owned(),
+            None => json::to_integer(value).map_or_else(|| json::compact(value), |whole| whole.to_string()),
+        };
         // First try the aliases' value tables, which can map one setting to several parameters.
         let translate = |alias: &&'d AliasDecl| {
             let (_, value) =
@@ -85,6 +88,8 @@ impl Validator<'_> {
                 }
                 // The ids of options are strings, even if they look like numbers.
                 None if value.is_number() && is_choice(decl) => Some(text.into()),
+                // A setting can come from a list or from an override, where its path would not lead to it.
+                None if decl.read(value).is_none() => convert_scalar(decl, value),
                 _ => None,
             };
             return Some(vec![(&decl.id, converted.unwrap_or_else(|| value.clone()))]);
@@ -130,23 +135,28 @@ fn is_choice(decl: &ParamDecl) -> bool {
     matches!(decl.kind, ParamKind::Choice { .. })
 }
 
+/// Converts another spelling of a number or a Boolean to the parameter's type.
+fn convert_scalar(decl: &ParamDecl, value: &Value) -> Option<Value> {
+    match decl.kind {
+        ParamKind::Bool => json::to_bool(value).map(Value::from),
+        ParamKind::Int { .. } => json::to_integer(value).map(Value::from),
+        ParamKind::Real { .. } => quoted_number(value),
+        _ => None,
+    }
+}
+
 /// Parses a value the way configuration files spell it: quoted numbers, `on` and `off`, options in any case,
 /// and durations as a bare number of `unit`.
 fn parse_config_value(decl: &ParamDecl, text: &str, unit: &str) -> Option<Value> {
-    let matches_any =
-        |spellings: &[&str]| spellings.iter().any(|spelling| spelling.eq_ignore_ascii_case(text));
     match &decl.kind {
-        ParamKind::Bool if matches_any(&["true", "on", "yes", "1"]) => Some(true.into()),
-        ParamKind::Bool if matches_any(&["false", "off", "no", "0"]) => Some(false.into()),
-        ParamKind::Int { .. } => text.parse::<i64>().ok().map(Value::from),
         ParamKind::Real { .. } => json::parse_number(text).map(Value::from),
         ParamKind::Duration { .. } => {
             let unit = if json::parse_number(text).is_some() { unit } else { "" };
             format!("{text}{unit}").parse::<Duration>().ok().map(|duration| duration.to_string().into())
         }
-        ParamKind::Choice { options } => {
-            Some(options.iter().find(|(id, _)| matches_any(&[id])).map_or(text, |(id, _)| id).into())
-        }
-        _ => None,
+        ParamKind::Choice { options } => Some(
+            options.iter().find(|(id, _)| id.eq_ignore_ascii_case(text)).map_or(text, |(id, _)| id).into(),
+        ),
+        _ => convert_scalar(decl, &text.into()),
     }
 }

@@ -7,12 +7,30 @@ use super::{NOUN_ARG, Problem, ProblemMessage};
 const MAX_NAME_BYTES: usize = 48;
 /// The shortest prefix that counts as an abbreviation.
 const MIN_PREFIX_BYTES: usize = 4;
+/// Words that people use for the same thing, one group per line. Earlier words are preferred.
+const SYNONYMS: &str = "nodes replicas instances servers count
+workers threads concurrency
+rate rps qps throughput
+retries attempts tries
+work service latency
+timeout deadline
+ttl expiry expiration
+capacity size
+system kind do type action
+to calls target upstream
+systems parts components services
+params parameters settings config options
+for duration
+at time when
+crash kill
+cache memcached";
 
 /// Returns the problem that `name` is not among the `known` names, with a suggestion if one is similar.
 /// `noun_id` is the message id of the kind of name.
 pub(crate) fn unknown_name(code: &str, path: &str, noun_id: &str, name: &str, known: &[&str]) -> Problem {
     // A number that is out of range is not a typo.
-    let suggestion = nearest(name, known).filter(|_| !name.bytes().all(|byte| byte.is_ascii_digit()));
+    let suggestion = synonym(name, known).or_else(|| nearest(name, known));
+    let suggestion = suggestion.filter(|_| !name.bytes().all(|byte| byte.is_ascii_digit()));
     let name = excerpt(name);
     let message = match &suggestion {
         Some(suggestion) => ProblemMessage::new(
@@ -24,35 +42,61 @@ pub(crate) fn unknown_name(code: &str, path: &str, noun_id: &str, name: &str, kn
     Problem::new(code, path, message, format_list(known))
 }
 
-/// Returns the entry of `known` that `name` was most likely meant to be: one within a few typos, or else one
-/// that `name` abbreviates or extends. The comparison ignores ASCII case.
+/// Returns an entry of `known` that is another word for `name`.
+fn synonym(name: &str, known: &[&str]) -> Option<String> {
+    let groups =
+        SYNONYMS.lines().filter(|group| group.split(' ').any(|word| word.eq_ignore_ascii_case(name)));
+    groups.flat_map(|group| group.split(' ')).find(|word| known.contains(word)).map(str::to_owned)
+}
+
+/// Returns the entry of `known` that `name` was most likely meant to be. In order of preference, that is one with
+/// the same words (`retry` for `retries`), one within a few typos, one whose words are all in `name` (`max_retries`
+/// for `retries`), or one that `name` abbreviates or extends. The comparison ignores ASCII case.
 pub fn nearest(name: &str, known: &[&str]) -> Option<String> {
     if name.len() > MAX_NAME_BYTES {
         return None;
     }
+    let own_words = words(name);
     let length = name.chars().count();
-    // Allow one typo per three characters, but at least one and at most three.
-    let max_distance = (length / 3).clamp(1, 3);
+    // Allow one typo per three characters, but at least one and at most three. With as many edits as characters,
+    // nothing of the name would be left.
+    let max_distance = (length / 3).clamp(1, 3).min(length.saturating_sub(1));
     // Full Unicode lowercasing would add 10 KB of tables to the page.
     let name = name.to_ascii_lowercase();
-    let (distance, closest) = known
-        .iter()
-        .map(|candidate| (edit_distance(&name, &candidate.to_ascii_lowercase()), candidate))
-        .min_by_key(|(distance, _)| *distance)?;
-    // With as many edits as characters, nothing of the name would be left.
-    if distance <= max_distance && distance < length {
-        return Some((*closest).to_owned());
-    }
-    let shares_prefix = |candidate: &&&str| {
-        let candidate = candidate.to_ascii_lowercase();
-        name.len().min(candidate.len()) >= MIN_PREFIX_BYTES
-            && (candidate.starts_with(&name) || name.starts_with(&candidate))
+    let rank = |candidate: &str| {
+        let (words, candidate) = (words(candidate), candidate.to_ascii_lowercase());
+        let distance = edit_distance(&name, &candidate);
+        let has_all_words = !words.is_empty() && words.iter().all(|word| own_words.contains(word));
+        let is_long = name.len().min(candidate.len()) >= MIN_PREFIX_BYTES;
+        let tier = match () {
+            () if has_all_words && words.len() == own_words.len() => 0,
+            () if distance <= max_distance => 1,
+            () if is_long && has_all_words => 2,
+            () if is_long && (candidate.starts_with(&name) || name.starts_with(&candidate)) => 3,
+            () => return None,
+        };
+        Some((tier, distance))
     };
-    known
-        .iter()
-        .filter(shares_prefix)
-        .min_by_key(|candidate| candidate.len().abs_diff(name.len()))
-        .map(|candidate| (*candidate).to_owned())
+    let ranked = known.iter().filter_map(|candidate| Some((rank(candidate)?, *candidate)));
+    ranked.min_by_key(|(rank, _)| *rank).map(|(_, candidate)| candidate.to_owned())
+}
+
+/// Splits a name at punctuation and at the capitals of camel case, into lowercase words without plural endings.
+fn words(name: &str) -> Vec<String> {
+    let mut spaced = String::new();
+    let mut follows_lowercase = false;
+    for character in name.chars() {
+        if follows_lowercase && character.is_ascii_uppercase() {
+            spaced.push(' ');
+        }
+        follows_lowercase = character.is_ascii_lowercase();
+        spaced.push(if character.is_ascii_punctuation() { ' ' } else { character.to_ascii_lowercase() });
+    }
+    let singular = |word: &str| match word.strip_suffix("ies") {
+        Some(stem) => format!("{stem}y"),
+        None => word.strip_suffix('s').unwrap_or(word).to_owned(),
+    };
+    spaced.split(' ').filter(|word| !word.is_empty()).map(singular).collect()
 }
 
 /// Computes the optimal string alignment distance: the number of insertions, deletions, substitutions and

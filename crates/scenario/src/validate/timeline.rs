@@ -231,7 +231,10 @@ impl Validator<'_> {
             }
             match name {
                 "all" if value == &Value::Bool(true) => {}
-                "all" => self.report_wrong_type(&path, value, "true"),
+                "all" => {
+                    let converted = crate::json::to_bool(value).filter(|all| *all).map(Value::from);
+                    self.report_convertible(&path, value, converted, "true");
+                }
                 "zone" => self.check_zone(&path, value),
                 // If the algorithm is unknown, so are its nodes. Reporting each of them would only add noise.
                 _ if self.scope.algorithm.is_none() => {}

@@ -8,6 +8,7 @@
 //! description of the accepted values. The *semantics numbers* in a document are the versions of the engine's
 //! and the algorithm's behavior that it was saved with.
 
+use super::conversions::CONVERTED_ARG;
 use super::design::{DesignScope, NodeUsage};
 use super::format::{as_strs, excerpt, field_path, format_list};
 use super::suggest::unknown_name;
@@ -26,6 +27,11 @@ pub(super) struct Validator<'a> {
     /// "engine version 3 instead of 2".
     pub(super) newer_semantics: Option<String>,
     pub(super) scope: Scope<'a>,
+}
+
+/// Converts a quoted number to the value that it would be without its quotes.
+pub(super) fn quoted_number(value: &Value) -> Option<Value> {
+    json::to_integer(value).map(Value::from).or_else(|| json::to_number(value).map(Value::from))
 }
 
 /// The names that the part of the document being checked may refer to.
@@ -84,6 +90,17 @@ impl<'a> Validator<'a> {
     }
 
     pub(super) fn report_wrong_type(&mut self, path: &str, value: &Value, accepted: &str) {
+        self.report_convertible(path, value, None, accepted);
+    }
+
+    /// Reports a value of the wrong type, which is [replaced](super::conversions) if there is a `converted` one.
+    pub(super) fn report_convertible(
+        &mut self,
+        path: &str,
+        value: &Value,
+        converted: Option<Value>,
+        accepted: &str,
+    ) {
         let (id, value) = match value {
             Value::Null | Value::Bool(_) => ("problem-is-value", json::compact(value)),
             Value::Number(_) => ("problem-is-number", json::compact(value)),
@@ -91,7 +108,9 @@ impl<'a> Validator<'a> {
             Value::Array(_) => ("problem-is-list", String::new()),
             Value::Object(_) => ("problem-is-object", String::new()),
         };
-        self.report("wrong_type", path, ProblemMessage::new(id, &[("value", &value)]), accepted);
+        let mut message = ProblemMessage::new(id, &[("value", &value)]);
+        message.args.extend(converted.map(|converted| (CONVERTED_ARG, json::compact(&converted))));
+        self.report("wrong_type", path, message, accepted);
     }
 
     pub(super) fn report_out_of_range(&mut self, path: &str, value: &str, accepted: &str) {
@@ -208,7 +227,7 @@ impl<'a> Validator<'a> {
 
     pub(super) fn check_bool(&mut self, path: &str, value: &Value) -> Option<bool> {
         if value.as_bool().is_none() {
-            self.report_wrong_type(path, value, "true or false");
+            self.report_convertible(path, value, json::to_bool(value).map(Value::from), "true or false");
         }
         value.as_bool()
     }
@@ -221,7 +240,7 @@ impl<'a> Validator<'a> {
             _ if value.is_i64() || value.is_u64() => {
                 self.report_out_of_range(path, &json::compact(value), &accepted)
             }
-            _ => self.report_wrong_type(path, value, &accepted),
+            _ => self.report_convertible(path, value, json::to_integer(value).map(Value::from), &accepted),
         }
         None
     }
@@ -231,7 +250,7 @@ impl<'a> Validator<'a> {
         match value.as_f64() {
             Some(number) if number >= min && number <= max => return Some(number),
             Some(_) => self.report_out_of_range(path, &json::compact(value), &accepted),
-            None => self.report_wrong_type(path, value, &accepted),
+            None => self.report_convertible(path, value, quoted_number(value), &accepted),
         }
         None
     }

@@ -10,4 +10,5 @@ mod malformed_input;
 mod problems;
 mod round_trips;
 mod shorthands;
+mod spellings;
 mod stories;

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use netsplit_scenario::validate::{NOUN_ARG, nearest};
-use netsplit_scenario::{Problem, ProblemMessage, Problems};
+use netsplit_scenario::{Problem, ProblemMessage, Problems, json};
 use serde_json::Value;
 
 use crate::i18n::text::{language, translate};
@@ -92,6 +92,16 @@ impl<'a> Field<'a> {
         }
         let item = |(index, value)| Self { path: format!("{}[{index}]", self.path), value };
         Ok(list.iter().enumerate().map(item).collect())
+    }
+
+    /// Reads a whole number that is not negative. It may be quoted, or have a fraction of zero.
+    pub fn whole_number(&self) -> Option<u64> {
+        self.value.as_u64().or_else(|| json::to_integer(self.value)?.try_into().ok())
+    }
+
+    /// Reads a number, which may be quoted.
+    pub fn number(&self) -> Option<f64> {
+        json::to_number(self.value)
     }
 
     pub fn string(&self) -> Result<String, Problems> {

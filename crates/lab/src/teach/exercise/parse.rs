@@ -93,7 +93,7 @@ pub(super) fn read_exercise(document: &Field) -> Result<Exercise, Problems> {
 }
 
 fn check_version(field: &Field) -> Result<(), Problems> {
-    match field.value.as_u64() {
+    match field.whole_number() {
         Some(VERSION) => Ok(()),
         Some(version) if version > VERSION => {
             let args = [("version", &*version.to_string()), ("here", &*VERSION.to_string())];
@@ -137,7 +137,7 @@ fn read_runs(field: &Field, shared_test: &Field) -> Result<Vec<Run>, Problems> {
     let faults = read_faults(field, &title, &plan)?;
     let with_seed = |seed: &Field| {
         let mut plan = plan.clone();
-        plan.seed = seed.value.as_u64().ok_or_else(|| seed.invalid("a whole number"))?;
+        plan.seed = seed.whole_number().ok_or_else(|| seed.invalid("a whole number"))?;
         Ok(Run { id: id.clone(), title: title.clone(), seed: plan.seed, plan, faults: faults.clone() })
     };
     field.get("seeds").items(1..=MAX_ITEMS)?.iter().map(with_seed).collect()
@@ -160,8 +160,13 @@ fn read_plan(shared: &Field, overrides: &Field) -> Result<TestPlan, Problems> {
         if name == "seed" {
             return Err(field.broken_rule("unknown_field", "exercise-problem-seed"));
         }
-        settings.insert(name.to_owned(), field.value.clone());
-        plan = serde_json::from_value(Value::Object(settings.clone()))
+        let mut read = |value: Value| {
+            settings.insert(name.to_owned(), value);
+            serde_json::from_value(Value::Object(settings.clone()))
+        };
+        let number = field.whole_number().map(Value::from).or_else(|| field.number().map(Value::from));
+        plan = read(field.value.clone())
+            .or_else(|error| number.and_then(|number| read(number).ok()).ok_or(error))
             .map_err(|error| field.problem("wrong_type", ProblemMessage::verbatim(&error.to_string()), ""))?;
     }
     plan.validate().map_err(|error| {
@@ -232,6 +237,6 @@ fn read_mark(goal: &Field, workload: Workload) -> Result<Option<Mark>, Problems>
     if wrong_bound.is_present() {
         return Err(wrong_bound.broken_rule("conflict", "exercise-problem-bound"));
     }
-    let number = limit.value.as_f64().filter(|number| *number > 0.0 && *number <= max);
+    let number = limit.number().filter(|number| *number > 0.0 && *number <= max);
     Ok(Some(Mark { measure, limit: number.ok_or_else(|| limit.invalid(expected))? }))
 }

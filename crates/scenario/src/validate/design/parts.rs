@@ -44,7 +44,8 @@ impl Context {
         value: &Value,
         names: &mut NameSet,
     ) -> Option<()> {
-        let map = validator.check_object(path, value, &field_names::<Part>())?;
+        let map = validator.check_map(path, value)?;
+        self.check_field_names(validator, path, map);
         let lookup = |name: &str| Some((map.get(name)?, field_path(path, name)));
         let name_path = field_path(path, "name");
         let name = validator.require(path, map, "name", "a name");
@@ -110,6 +111,21 @@ impl Context {
             }
         }
         name.filter(|_| is_connectable).map(drop)
+    }
+
+    /// Reports a part's unknown fields, and the parameters that were written as fields.
+    fn check_field_names(&self, validator: &mut Validator<'_>, path: &str, map: &Map<String, Value>) {
+        let fields = field_names::<Part>();
+        let decl = map.get("system").and_then(|name| self.catalog.find(name.as_str()?));
+        for name in map.keys().filter(|name| !fields.contains(&name.as_str())) {
+            let path = field_path(path, name);
+            if decl.is_some_and(|decl| decl.algorithm.params.iter().any(|param| param.id == *name)) {
+                let message = ProblemMessage::new("problem-design-in-params", &[("name", name)]);
+                validator.report("unknown_field", &path, message, "");
+            } else {
+                validator.report_unknown("unknown_field", &path, "problem-a-field", name, &fields);
+            }
+        }
     }
 
     fn check_system(
@@ -243,6 +259,12 @@ fn check_part_params(validator: &mut Validator<'_>, path: &str, value: &Value, d
         if value.as_object_mut().is_some_and(|params| params.shift_remove(id).is_some()) {
             let message = ProblemMessage::new("problem-design-controlled", &[("name", id)]);
             validator.report("conflict", &field_path(path, id), message, &format!("no \"{id}\" field"));
+        }
+    }
+    for name in field_names::<Part>() {
+        if value.as_object_mut().is_some_and(|params| params.shift_remove(name).is_some()) {
+            let message = ProblemMessage::new("problem-design-beside-params", &[("name", name)]);
+            validator.report("unknown_field", &field_path(path, name), message, "");
         }
     }
     let mut params = decl.algorithm.params.clone();
