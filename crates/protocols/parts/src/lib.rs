@@ -9,7 +9,7 @@
 //! | Purpose | Modules |
 //! | --- | --- |
 //! | Describing a system | [`record`], [`declare`], [`operations`], [`aliases`], [`node_roles`], [`common_params`], [`elections`] |
-//! | Clients | [`workload`], [`client`], [`host`], [`names`], [`corpus`], [`connector`] |
+//! | Clients | [`workload`], [`client`], [`host`], [`names`], [`corpus`], [`connector`], [`proxy`] |
 //! | Replicated logs and storage | [`raft`], [`paxos`], [`etcd`], [`store`], [`durable`] |
 //! | Sharding and anti-entropy | [`hashing`], [`keyhash`], [`placement`], [`maglev`], [`shard_map`], [`merkle`] |
 //! | Time | [`truetime`], [`deadlines`], [`stability`], [`rate`] |
@@ -248,6 +248,7 @@ pub mod node_roles;
 pub mod operations;
 pub mod paxos;
 pub mod placement;
+pub mod proxy;
 pub mod raft;
 pub mod rate;
 pub mod record;

@@ -27,7 +27,8 @@ impl Engine<'_> {
         match input {
             Inbound::Operation { ticket, function, key, value, server } => {
                 // The arguments are those of a scripted operation.
-                let (expected, server) = (0, server.map_or(0, |server| u64::from(server.0) + 1));
+                let expected = if function == crate::history::Function::Call { value } else { 0 };
+                let server = server.map_or(0, |server| u64::from(server.0) + 1);
                 let args = vec![function as u64, key, value, expected, server];
                 let earlier = self.core.observations.len();
                 self.nodes.act(

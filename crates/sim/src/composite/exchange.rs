@@ -19,7 +19,8 @@ pub struct Call {
     pub ticket: u64,
     /// The type of operation.
     pub function: Function,
-    /// The key. A [`Function::Call`] has no value, so it carries its token here instead.
+    /// The key. A [`Function::Call`] has no value, so its operation has the token as its key, and this as its
+    /// expected value.
     pub key: u64,
     /// The value to write or publish, or the request to pass on.
     pub body: Option<Body>,

@@ -183,7 +183,8 @@ impl Member {
         let client = client.expect("a node that calls a member has a client in it");
         let node = clients[client];
         let token = self.store(client, call.body, front.now);
-        let key = if call.function == Function::Call { token } else { call.key };
+        let (key, value) =
+            if call.function == Function::Call { (token, call.key) } else { (call.key, token) };
         self.deliver(Delivery {
             at: front.now + HANDOVER,
             node,
@@ -193,7 +194,7 @@ impl Member {
                 ticket: call.ticket,
                 function: call.function,
                 key,
-                value: token,
+                value,
                 server: call.server,
             },
         });

@@ -587,7 +587,7 @@ impl Client {
     /// | 0 | The function's index in [`Function::ALL`] |
     /// | 1 | The key |
     /// | 2 | The value, or 0 to generate a unique one |
-    /// | 3 | The expected value |
+    /// | 3 | The expected value, or a call's [header](crate::proxy::Header) |
     /// | 4 | The node number of the first server plus one, or 0 to use the client's route |
     /// | 5 and up | A transaction's steps |
     pub fn act(&mut self, action: &Action, ctx: &mut ClientCtx<'_>) -> bool {
@@ -608,7 +608,7 @@ impl Client {
             function,
             key: argument(1),
             value: argument(2),
-            expected: if function.may_write() { argument(3) } else { 0 },
+            expected: if function.may_write() || function == Function::Call { argument(3) } else { 0 },
             target: argument(4).checked_sub(1).map(|node| NodeId(node as u32)),
             steps: action.args.get(5..).unwrap_or_default(),
         };

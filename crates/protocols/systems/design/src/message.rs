@@ -74,6 +74,7 @@ pub(crate) enum Ask {
     Delete(u64),
     Publish,
     Get,
+    /// Stores a value in a cache. With a lease of 0, it does so unconditionally.
     Set {
         version: u64,
         lease: u64,
@@ -85,6 +86,10 @@ pub(crate) enum Ask {
         transaction: u64,
         commits: bool,
     },
+    /// A lookup that neither takes a lease nor waits for one, because its caller will not fill the key.
+    Peek,
+    /// Gives up this lease without filling the key.
+    Release(u64),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -155,9 +160,9 @@ netsplit_parts::messages! {
 impl Message for Wire {
     fn kind(&self) -> u8 {
         let kind = match self {
-            Self::Ask(Ask::Get, _) => Kind::Get,
+            Self::Ask(Ask::Get | Ask::Peek, _) => Kind::Get,
             Self::Ask(Ask::Set { .. }, _) => Kind::Set,
-            Self::Ask(Ask::Delete(_), _) => Kind::Delete,
+            Self::Ask(Ask::Delete(_) | Ask::Release(_), _) => Kind::Delete,
             Self::Ask(Ask::Prepare(_), _) => Kind::Prepare,
             Self::Ask(Ask::Decide { commits: true, .. }, _) => Kind::Commit,
             Self::Ask(Ask::Decide { .. }, _) => Kind::Abort,

@@ -163,6 +163,11 @@ impl Verb {
         }
     }
 
+    /// Returns true if the step only fetches something, and so has nothing to undo.
+    pub(crate) const fn only_reads(self) -> bool {
+        matches!(self, Self::Read | Self::LookAside | Self::CheckMarker)
+    }
+
     /// Looks up a verb by its name in documents.
     #[must_use]
     pub fn from_id(id: &str) -> Option<Self> {
@@ -350,6 +355,8 @@ impl Design {
                 // Requests queue in the service, so its backends pass on all of them at once.
                 needs.params =
                     vec![("workers", Value::Int(MAX_BACKEND_WORKERS)), ("queue_limit", Value::Int(0))];
+                // Equal weights would only reshuffle a hash ring.
+                needs.params.push(("weight", Value::Int(1)));
                 if backends.is_empty() {
                     // A load balancer needs at least one backend. This placeholder fails every request, which
                     // has the effect of HAProxy's "503 No server is available".

@@ -3,6 +3,7 @@
 //! With leases (Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, section 3.2.1), a miss comes with a
 //! token that the following set has to present. A delete invalidates the token, which prevents a stale set. Only one
 //! token per key is handed out every 10 seconds, and other callers are told to wait, which prevents a thundering herd.
+//! A caller whose fetch has failed releases its token, so that the next one does not have to wait that long.
 
 use std::collections::BTreeMap;
 
@@ -20,9 +21,12 @@ use crate::params::CacheConfig;
 const LEASE_TIME: Nanos = 10 * SECOND;
 const AGE: Purpose = Purpose::named("design.age");
 
-#[derive(Clone, Copy, Debug)]
+/// The leases of one missing key.
+#[derive(Clone, Debug, Default)]
 struct Lease {
-    token: u64,
+    /// The valid tokens, oldest first. There are several if a fetch takes longer than [`LEASE_TIME`].
+    tokens: Vec<u64>,
+    /// The earliest time for handing out another token.
     expires: Nanos,
 }
 
@@ -72,7 +76,7 @@ impl Cache {
         let (key, now) = (task.order.key, io.ctx.elapsed());
         let answer = match task.ask {
             Ask::Set { version, lease } => {
-                if !self.config.leases || self.leases.get(&key).is_some_and(|held| held.token == lease) {
+                if lease == 0 || self.leases.get(&key).is_some_and(|held| held.tokens.contains(&lease)) {
                     self.leases.remove(&key);
                     self.entries.set(key, version, now);
                 }
@@ -83,22 +87,39 @@ impl Cache {
                 self.entries.remove(key);
                 Answer::Done
             }
-            _ => self.get(key, task.span, now),
+            Ask::Release(token) => {
+                self.release(key, token);
+                Answer::Done
+            }
+            Ask::Peek => self.get(key, None, now),
+            _ => self.get(key, self.config.leases.then_some(task.span), now),
         };
         self.pool.finish(task.span, answer, Ending::of(answer), io);
     }
 
-    /// Looks up a key. `token` is unique, and becomes the lease if one is granted.
-    fn get(&mut self, key: u64, token: u64, now: Nanos) -> Answer {
+    /// Looks up a key. If the lookup can take a lease, `token` is the unique number that it would get.
+    fn get(&mut self, key: u64, token: Option<u64>, now: Nanos) -> Answer {
         if let Some(version) = self.entries.get(key, now) {
-            Answer::Hit { version, expires: self.entries.expires() }
-        } else if !self.config.leases {
-            Answer::Miss { lease: 0 }
-        } else if self.leases.get(&key).is_some_and(|lease| now < lease.expires) {
-            Answer::Leased
-        } else {
-            self.leases.insert(key, Lease { token, expires: now + LEASE_TIME });
-            Answer::Miss { lease: token }
+            return Answer::Hit { version, expires: self.entries.expires() };
+        }
+        let Some(token) = token else { return Answer::Miss { lease: 0 } };
+        let lease = self.leases.entry(key).or_default();
+        if now < lease.expires {
+            return Answer::Leased;
+        }
+        lease.tokens.push(token);
+        lease.expires = now + LEASE_TIME;
+        Answer::Miss { lease: token }
+    }
+
+    fn release(&mut self, key: u64, token: u64) {
+        let Some(lease) = self.leases.get_mut(&key) else { return };
+        if lease.tokens.last() == Some(&token) {
+            lease.expires = 0;
+        }
+        lease.tokens.retain(|other| *other != token);
+        if lease.tokens.is_empty() {
+            self.leases.remove(&key);
         }
     }
 

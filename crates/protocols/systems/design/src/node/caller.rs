@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use netsplit_parts::proxy::Header;
 use netsplit_sim::NodeId;
 use netsplit_sim::composite::{self, Body};
 use netsplit_sim::draw::{self, Purpose};
@@ -23,8 +24,8 @@ use crate::message::{Answer, Ask, Order, Stored, Wire};
 const JITTER: Purpose = Purpose::named("design.jitter");
 /// The first pause before asking again for a key that another caller is filling. It doubles each time.
 const LEASE_PAUSE: Nanos = 5 * MILLISECOND;
-/// The number of such pauses after which the caller treats the key as a miss.
-const LEASE_PAUSES: u8 = 8;
+/// The number of times that this pause doubles. The caller keeps asking until it gets the value or the lease.
+const LEASE_DOUBLINGS: u8 = 7;
 
 /// The receiver of a call's result.
 #[derive(Clone, Copy, Debug)]
@@ -153,8 +154,8 @@ impl Caller {
         let Some(attempt) = self.attempts.get(&ticket) else { return };
         let answer = match (outcome, attempt.call.ask, value.map(Stored::from)) {
             (Outcome::Fail(cause) | Outcome::Unknown(cause), ..) => Answer::Failed(cause),
-            (_, Ask::Get, Some(Stored::Copy(version))) => Answer::Hit { version, expires: false },
-            (_, Ask::Get, _) => Answer::Miss { lease: 0 },
+            (_, Ask::Get | Ask::Peek, Some(Stored::Copy(version))) => Answer::Hit { version, expires: false },
+            (_, Ask::Get | Ask::Peek, _) => Answer::Miss { lease: 0 },
             (_, Ask::Read(_), row) => Answer::Row(row),
             _ => Answer::Done,
         };
@@ -208,9 +209,10 @@ impl Caller {
         if !call.use_fallback {
             record_for_breaker(route, answer.is_ok(), io);
         }
-        if answer == Answer::Leased && call.lease_pauses < LEASE_PAUSES {
+        if answer == Answer::Leased {
             let pause = LEASE_PAUSE << call.lease_pauses;
-            return self.pause(Call { lease_pauses: call.lease_pauses + 1, ..call }, pause, io);
+            let lease_pauses = (call.lease_pauses + 1).min(LEASE_DOUBLINGS);
+            return self.pause(Call { lease_pauses, ..call }, pause, io);
         }
         if !answer.is_ok() {
             route.avoid(destination, now);
@@ -260,16 +262,17 @@ fn record_for_breaker(route: &mut Route, succeeded: bool, io: &mut Io<'_, '_>) {
 /// Translates a call into an operation of an existing system.
 fn operation(member: u32, ask: Ask, order: Order) -> composite::Call {
     let (function, key, stored) = match ask {
-        // Only external APIs take part in two-phase commits.
-        Ask::Call | Ask::Prepare(_) | Ask::Decide { .. } => {
-            (Function::Call, order.key, Some(Stored::Order(order)))
+        // Only external APIs take part in two-phase commits, and only the front's caches grant leases.
+        Ask::Call | Ask::Prepare(_) | Ask::Decide { .. } | Ask::Release(_) => {
+            let header = Header::new(order.key, order.is_write || order.is_undo);
+            (Function::Call, header.encode(), Some(Stored::Order(order)))
         }
         Ask::Publish => (Function::Publish, order.key, Some(Stored::Order(order))),
         Ask::Write(row) => (Function::Write, row, Some(Stored::Order(order))),
         Ask::Delete(row) => (Function::Write, row, Some(Stored::Deleted)),
         Ask::Set { version, .. } => (Function::Write, order.key, Some(Stored::Copy(version))),
         Ask::Read(row) => (Function::Read, row, None),
-        Ask::Get => (Function::Read, order.key, None),
+        Ask::Get | Ask::Peek => (Function::Read, order.key, None),
     };
     composite::Call {
         member,

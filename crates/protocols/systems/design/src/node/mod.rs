@@ -15,6 +15,7 @@ pub(crate) mod route;
 pub(crate) mod service;
 pub(crate) mod users;
 
+use netsplit_parts::proxy::Notice;
 use netsplit_sim::composite::{self, Composite, Host, Input, Words};
 use netsplit_sim::core::Core;
 use netsplit_sim::node::{Action, NodeStatus};
@@ -281,6 +282,11 @@ impl Host for Process {
             }
             Input::Job { id, body } => match body.map(Stored::from) {
                 Some(Stored::Order(order)) => role.admit(Ask::Call, order, ReplyTo::Member(id), io),
+                // A message that was in the queue when the run started, and so belongs to no user's request.
+                _ if role.pool().is_some_and(Pool::consumes) => {
+                    let order = Order { id: io.next_span_id(), is_write: true, ..Order::default() };
+                    role.admit(Ask::Call, order, ReplyTo::Member(id), io);
+                }
                 // A deep health check, which succeeds while the instance has room for a request.
                 _ => io.ctx.finish_job(id, role.pool().is_some_and(Pool::has_room)),
             },
@@ -302,10 +308,12 @@ impl Host for Process {
         body: Option<(composite::Body, Nanos)>,
         ctx: &mut Ctx<'_, Self>,
     ) {
-        self.handle(ctx, &mut |role, io| {
-            if let Role::Bridge(bridge) = role {
-                bridge.pass(member, words, body, io);
+        self.handle(ctx, &mut |role, io| match (role, body.map(|(body, _)| Stored::from(body))) {
+            (Role::Bridge(bridge), _) => bridge.pass(member, words, body, io),
+            (Role::Service(service), Some(Stored::Order(order))) => {
+                service.notified(member, Notice::decode(words), order, io);
             }
+            _ => {}
         });
     }
 

@@ -1,10 +1,11 @@
 //! A node's workers and their first-in, first-out queue.
 //!
-//! A node cannot tell that a caller has stopped waiting, so it processes every task that it has accepted.
-//! On a Kubernetes worker node, each pod's container has its own workers and queue.
+//! A node cannot tell that a caller has stopped waiting, so it processes every task that it has accepted, unless
+//! a load balancer cancels it. On a Kubernetes worker node, each pod's container has its own workers and queue.
 
 use std::collections::{BTreeMap, VecDeque};
 
+use netsplit_parts::proxy::Notice;
 use netsplit_sim::NodeId;
 use netsplit_sim::composite::JobId;
 use netsplit_sim::distribution::Distribution;
@@ -32,6 +33,8 @@ pub(crate) struct Task {
     pub ask: Ask,
     pub order: Order,
     reply_to: ReplyTo,
+    /// The member that wants to know when the task gets a worker, and its number for the task.
+    watcher: Option<(u32, u64)>,
 }
 
 impl Task {
@@ -44,6 +47,12 @@ impl Task {
         match self.reply_to {
             ReplyTo::Node(_) => None,
             ReplyTo::Member(job) => job.container(),
+        }
+    }
+
+    fn report_start(&self, io: &mut Io<'_, '_>) {
+        if let Some((member, number)) = self.watcher {
+            io.ctx.signal_member(member, Notice::Started(number).encode(), None);
         }
     }
 
@@ -134,6 +143,10 @@ impl Pool {
         self.instances.iter().position(|instance| instance.container == container)
     }
 
+    pub(crate) fn consumes(&self) -> bool {
+        self.consumes
+    }
+
     pub(crate) fn instances(&self) -> u32 {
         self.instances.len() as u32
     }
@@ -171,6 +184,7 @@ impl Pool {
             ask,
             order,
             reply_to,
+            watcher: None,
         };
         io.ctx.count_exchange(Exchange::Request(task.span));
         let Some(index) = self.instance_of(task.container()) else {
@@ -188,9 +202,37 @@ impl Pool {
 
     fn start(&mut self, task: Task, io: &mut Io<'_, '_>) {
         self.started += 1;
+        task.report_start(io);
         io.report(Report::Dequeued(task.span));
         io.ctx.start_work(self.work.sample(io.ctx.draw(WORK, self.started)), Timer::Worked(task.span));
         self.running.insert(task.span, task);
+    }
+
+    /// Tells `member` when its latest task for `order` has a worker.
+    pub(crate) fn watch(&mut self, order: Order, member: u32, number: u64, io: &mut Io<'_, '_>) {
+        let watcher = Some((member, number));
+        let mut queued = self.instances.iter_mut().flat_map(|instance| instance.queue.iter_mut().rev());
+        if let Some(task) = queued.find(|task| task.order == order) {
+            task.watcher = watcher;
+        } else if let Some(task) = self.running.values().find(|task| task.order == order) {
+            Task { watcher, ..*task }.report_start(io);
+        }
+    }
+
+    /// Returns the spans of the tasks for `order` that hold a worker, oldest first.
+    pub(crate) fn running_for(&self, order: Order) -> impl Iterator<Item = u64> {
+        self.running.values().filter(move |task| task.order == order).map(|task| task.span)
+    }
+
+    /// Drops the oldest queued task for `order`, if there is one.
+    pub(crate) fn cancel_queued(&mut self, order: Order, io: &mut Io<'_, '_>) {
+        let task = self.instances.iter_mut().find_map(|instance| {
+            let index = instance.queue.iter().position(|task| task.order == order)?;
+            instance.queue.remove(index)
+        });
+        if let Some(task) = task {
+            task.reject(Ending::Timeout, Cause::Timeout, io);
+        }
     }
 
     /// Returns the task whose own work is done. It keeps its worker until [`Self::finish`].

@@ -3,10 +3,14 @@
 //! If a step fails, the instance runs the compensations of that step and the earlier ones in reverse order, as a
 //! saga does (Garcia-Molina and Salem, SIGMOD 1987). The failed step is included because it may have taken effect.
 //! The progress of a request is only in memory, so a crash abandons it between two steps.
+//!
+//! A request that a load balancer cancels is dropped from the queue, or stops before its next step. Once it has
+//! started a step that can change something, it runs to its end.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use netsplit_parts::proxy::Notice;
 use netsplit_sim::history::Cause;
 
 use super::Io;
@@ -42,6 +46,9 @@ struct Progress {
     to_undo: u32,
     is_undoing: bool,
     has_failed: bool,
+    /// Whether a step that can change something has started.
+    has_effects: bool,
+    is_canceled: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -82,6 +89,27 @@ impl Service {
         }
     }
 
+    /// Handles a notice about `order` from the backend of the load balancer `member`.
+    pub(crate) fn notified(&mut self, member: u32, notice: Notice, order: Order, io: &mut Io<'_, '_>) {
+        match notice {
+            Notice::Cancel => self.cancel(order, io),
+            Notice::Watch(number) => self.pool.watch(order, member, number, io),
+            _ => {}
+        }
+    }
+
+    /// Cancels the oldest task for `order`. There are several if the balancer has retried it at this instance.
+    fn cancel(&mut self, order: Order, io: &mut Io<'_, '_>) {
+        let is_awaited = |span: &u64| self.requests.get(span).is_none_or(|progress| !progress.is_canceled);
+        let Some(span) = self.pool.running_for(order).find(is_awaited) else {
+            return self.pool.cancel_queued(order, io);
+        };
+        match self.requests.get_mut(&span) {
+            Some(progress) => progress.is_canceled = true,
+            None => self.pool.finish(span, Answer::Failed(Cause::Timeout), Ending::Timeout, io),
+        }
+    }
+
     /// Iterates over the current step of each request that is past its own work.
     pub(crate) fn current_steps(&self) -> impl Iterator<Item = usize> {
         self.requests.values().map(|progress| progress.step)
@@ -98,9 +126,11 @@ impl Service {
             to_undo: 0,
             is_undoing: false,
             has_failed: false,
+            has_effects: false,
+            is_canceled: false,
         };
         if task.order.is_undo {
-            let undone = |(_, step): &(u32, &Step)| step.config.compensate && applies(step, &progress);
+            let undone = |(_, step): &(u32, &Step)| is_compensated(step) && applies(step, &progress);
             progress.to_undo = (0..).zip(&*self.steps).filter(undone).map(|(index, _)| 1 << index).sum();
             self.undo_next(progress, io);
         } else {
@@ -114,13 +144,17 @@ impl Service {
         else {
             return self.finish(progress, io);
         };
+        if progress.is_canceled && !progress.has_effects {
+            return self.finish(Progress { has_failed: true, ..progress }, io);
+        }
         progress.step = index;
+        progress.has_effects |= !self.steps[index].verb.only_reads();
         let config = &self.steps[index].config;
         if config.two_phase {
             if !self.coordinator.enlist(&progress.task, index, io) {
                 return self.undo_next(Progress { has_failed: true, ..progress }, io);
             }
-        } else if config.compensate {
+        } else if is_compensated(&self.steps[index]) {
             progress.to_undo |= 1 << index;
         }
         self.call(progress, io);
@@ -139,7 +173,8 @@ impl Service {
             Verb::Call if step.config.two_phase && !order.is_undo => Ask::Prepare(progress.task.span),
             Verb::Read => Ask::Read(order.key),
             Verb::Write => Ask::Write(order.key),
-            Verb::LookAside | Verb::CheckMarker => Ask::Get,
+            Verb::LookAside => Ask::Get,
+            Verb::CheckMarker => Ask::Peek,
             Verb::Mark => Ask::Set { version: order.id, lease: 0 },
             Verb::Invalidate => Ask::Delete(order.key),
             Verb::Publish => Ask::Publish,
@@ -150,10 +185,12 @@ impl Service {
         self.caller.start(Call::new(Owner::Parent, progress.step, ask, order), io);
     }
 
-    fn finish(&mut self, progress: Progress, io: &mut Io<'_, '_>) {
+    fn finish(&mut self, mut progress: Progress, io: &mut Io<'_, '_>) {
+        self.release_lease(&mut progress, io);
         let succeeded =
             self.coordinator.decide(progress.task.span, !progress.has_failed, &mut self.caller, io);
-        let answer = if succeeded { Answer::Done } else { Answer::Failed(Cause::Error) };
+        let cause = if progress.is_canceled { Cause::Timeout } else { Cause::Error };
+        let answer = if succeeded { Answer::Done } else { Answer::Failed(cause) };
         self.pool.finish(progress.task.span, answer, Ending::of(answer), io);
     }
 
@@ -205,10 +242,10 @@ impl Service {
         }
     }
 
-    fn looked_aside(&self, progress: &mut Progress, ended: &Ended, io: &mut Io<'_, '_>) {
+    fn looked_aside(&mut self, progress: &mut Progress, ended: &Ended, io: &mut Io<'_, '_>) {
         let (step, use_fallback) = (progress.step, ended.call.use_fallback);
         progress.has_missed = !matches!(ended.answer, Answer::Hit { .. });
-        progress.fill = None;
+        self.release_lease(progress, io);
         match ended.answer {
             Answer::Miss { lease } => progress.fill = Some(Fill { step, lease, use_fallback }),
             Answer::Hit { version, expires: false } => {
@@ -226,17 +263,31 @@ impl Service {
 
     /// Stores what a step has fetched in the cache that missed, without waiting for the answer.
     fn fill_cache(&mut self, progress: &mut Progress, fetched: Answer, io: &mut Io<'_, '_>) {
-        let Some(Fill { step, lease, use_fallback }) = progress.fill.take() else { return };
+        let Some(fill) = progress.fill.take() else { return };
         let version = if let Answer::Row(Some(Stored::Order(writer))) = fetched { writer.id } else { 0 };
-        let mut call =
-            Call::new(Owner::Nobody, step, Ask::Set { version, lease }, progress.task.child_order());
-        call.use_fallback = use_fallback;
+        self.tell_cache(fill, Ask::Set { version, lease: fill.lease }, &progress.task, io);
+    }
+
+    /// Gives up on filling the cache that missed, so that another request can take the lease.
+    fn release_lease(&mut self, progress: &mut Progress, io: &mut Io<'_, '_>) {
+        if let Some(fill) = progress.fill.take().filter(|fill| fill.lease != 0) {
+            self.tell_cache(fill, Ask::Release(fill.lease), &progress.task, io);
+        }
+    }
+
+    fn tell_cache(&mut self, fill: Fill, ask: Ask, task: &Task, io: &mut Io<'_, '_>) {
+        let mut call = Call::new(Owner::Nobody, fill.step, ask, task.child_order());
+        call.use_fallback = fill.use_fallback;
         self.caller.start(call, io);
     }
 
     pub(crate) fn heap(&self) -> usize {
         self.caller.heap() + self.requests.len() * size_of::<Progress>()
     }
+}
+
+fn is_compensated(step: &Step) -> bool {
+    step.config.compensate && !step.verb.only_reads()
 }
 
 fn applies(step: &Step, progress: &Progress) -> bool {

@@ -90,6 +90,12 @@ pub(super) const ENVOY: &[PresetValue] = &[
          https://www.envoyproxy.io/docs/envoy/v1.39.0/configuration/http/http_filters/router_filter",
     ),
     value(
+        "retry_non_idempotent",
+        Value::Bool(true),
+        "retriable_request_headers: empty, so a retry policy applies to every method; \
+         https://www.envoyproxy.io/docs/envoy/latest/api-v3/config/route/v3/route_components.proto",
+    ),
+    value(
         "retry_elsewhere",
         Value::Bool(true),
         "each retry is load balanced again. Without a retry_host_predicate, it may reach the same host; \

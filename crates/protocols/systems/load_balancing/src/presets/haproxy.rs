@@ -86,6 +86,12 @@ pub(super) const HAPROXY: &[PresetValue] = &[
         "retry-on: conn-failure; https://docs.haproxy.org/3.2/configuration.html#4.2-retry-on",
     ),
     value(
+        "retry_non_idempotent",
+        Value::Bool(true),
+        "retry-on: applies to every method, unless http-request disable-l7-retry excludes some; \
+         https://docs.haproxy.org/3.2/configuration.html#4.2-retry-on",
+    ),
+    value(
         "retry_elsewhere",
         Value::Bool(false),
         "option redispatch: off by default, so retries go to the same server. If enabled, round robin \

@@ -79,6 +79,12 @@ pub(super) const NGINX: &[PresetValue] = &[
          https://nginx.org/en/docs/http/ngx_http_proxy_module.html#proxy_next_upstream",
     ),
     value(
+        "retry_non_idempotent",
+        Value::Bool(false),
+        "proxy_next_upstream: non_idempotent is not among the defaults; \
+         https://nginx.org/en/docs/http/ngx_http_proxy_module.html#proxy_next_upstream",
+    ),
+    value(
         "retry_elsewhere",
         Value::Bool(true),
         "proxy_next_upstream: a retry goes to the next server; \

@@ -43,7 +43,7 @@ pub fn build_telling(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
 pub const BASE: Algorithm = Algorithm {
     pattern: LOAD_BALANCING,
     words: "load_balancing",
-    semantics: 4,
+    semantics: 5,
     nodes: (1, 10_000, 4),
     spares: 4,
     params: &with::<SHARED>(&[]),

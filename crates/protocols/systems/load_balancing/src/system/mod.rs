@@ -31,7 +31,7 @@ use netsplit_parts::record::Setup;
 use backend::{Backend, BackendConfig};
 use balancer::BalancerConfig;
 pub use balancer::{Balancer, Ledger, Peer};
-use params::{Abandoned, Balancing, Discipline, Spread, Tiers, Working};
+use params::{Abandoned, Balancing, Discipline, Resending, Spread, Tiers, Working};
 use router::{Router, RouterConfig};
 pub use tier::Tier;
 
@@ -72,6 +72,7 @@ pub fn cluster_with(setup: &Setup, rule: Make, tells_idle: bool) -> Cluster<Host
         set: Balancing::of(settings),
         tiers,
         abandoned,
+        retries_non_idempotent: Resending::of(settings).retry_non_idempotent,
         balancers: Arc::clone(&balancers),
         first: fronts,
         present: setup.nodes,

@@ -76,7 +76,7 @@ parameters! {
         retry_open: u32 = none(100_000).in_group("retries"),
         /// The limit on active retries, as a percentage of active requests.
         retry_budget: u32 = percent(0).in_group("retries"),
-        /// The percentage of requests that are not idempotent.
+        /// The percentage of requests that are not idempotent, besides the writes of a design.
         non_idempotent: u32 = percent(0).in_group("retries"),
         hedge: Hedge = Hedge::OPTION.in_group("retries"),
         hedge_after: Nanos = duration(50 * MILLISECOND, 0, HOUR).in_group("retries"),
@@ -88,6 +88,15 @@ parameters! {
         /// The percentage of its weight that a backend starts with.
         slow_start_least: u32 = percent(10).in_group("limits"),
         sticky: Sticky = Sticky::OPTION.in_group("limits"),
+    }
+}
+
+parameters! {
+    /// A balancer's policy for requests that are not idempotent.
+    #[non_exhaustive]
+    pub struct Resending {
+        /// Whether they are retried and hedged like any other request.
+        retry_non_idempotent: bool = switch(false).in_group("retries"),
     }
 }
 
@@ -205,10 +214,11 @@ choices! {
 }
 
 /// How many parameters all rules share.
-pub const SHARED: usize = Working::TABLE.len() + Balancing::TABLE.len() + Tiers::TABLE.len();
+pub const SHARED: usize =
+    Working::TABLE.len() + Balancing::TABLE.len() + Resending::TABLE.len() + Tiers::TABLE.len();
 
 /// Concatenates a rule's own parameters and the shared ones.
 #[must_use]
 pub const fn with<const ALL: usize>(own: &[Param]) -> [Param; ALL] {
-    concat(&[own, Working::TABLE, Balancing::TABLE, Tiers::TABLE])
+    concat(&[own, Working::TABLE, Balancing::TABLE, Resending::TABLE, Tiers::TABLE])
 }

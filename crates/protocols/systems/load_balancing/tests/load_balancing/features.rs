@@ -209,8 +209,9 @@ fn tied_requests_shorten_the_wait_in_queues() {
 
 #[test]
 fn a_request_that_is_sent_is_not_repeated_if_it_must_not_be() {
-    let retries = |percent| {
+    let retries = |percent, resends| {
         let values = [
+            ("retry_non_idempotent", Value::Bool(resends)),
             ("retries", Value::Int(1)),
             ("retry_on", Value::Choice("error")),
             ("non_idempotent", Value::Int(percent)),
@@ -220,9 +221,10 @@ fn a_request_that_is_sent_is_not_repeated_if_it_must_not_be() {
         let ledger = ledger_after(&mut cluster(&setup, round_robin::make), 50);
         ledger.retries as f64 / ledger.requests as f64
     };
-    assert!((retries(0) - 1.0).abs() < 0.01);
-    assert!((retries(30) - 0.7).abs() < 0.03);
-    assert!(retries(100) < 1e-9);
+    assert!((retries(0, false) - 1.0).abs() < 0.01);
+    assert!((retries(30, false) - 0.7).abs() < 0.03);
+    assert!(retries(100, false) < 1e-9);
+    assert!((retries(100, true) - 1.0).abs() < 0.01);
 }
 
 #[test]

@@ -8,6 +8,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::NodeId;
+use netsplit_sim::composite::Signal;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::Cause;
@@ -25,6 +26,7 @@ pub(super) use jobs::Jobs;
 use netsplit_parts::client::Answer;
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
+use netsplit_parts::proxy::Notice;
 use netsplit_parts::slab::Slab;
 
 /// The random draw for the balancer that an idle backend notifies.
@@ -92,6 +94,22 @@ pub(super) enum Stage {
 pub(super) struct Running {
     job: Job,
     pub(super) stage: Stage,
+    /// Whether the job is a tied copy that is still in the queue of a design's service.
+    awaits_worker: bool,
+}
+
+impl Job {
+    /// Cancels the other copy of a tied request, because this one has started (Dean and Barroso 2013).
+    fn cancel_twin(&self, ctx: &mut Ctx<'_, Tier>) {
+        if let Some((node, ticket)) = self.work.twin {
+            ctx.send(node, Envelope::Server(Hop::Cancel(ticket, Some(self.from))));
+        }
+    }
+
+    /// Sends a notice to the service to which the job was delegated.
+    fn notify_service(&self, notice: Notice, ctx: &mut Ctx<'_, Tier>) {
+        ctx.signal_host(Signal { words: notice.encode(), token: self.work.request.operation.key });
+    }
 }
 
 /// A server that handles requests for the balancers.
@@ -265,22 +283,26 @@ impl Backend {
             let cold = self.coldness(ctx.elapsed(), ctx.incarnation());
             if cold > 1.0 { nanos_from_f64(takes as f64 * cold) } else { takes }
         };
-        if let Some((node, ticket)) = job.work.twin {
-            // Tied requests (Dean and Barroso 2013): the backend that starts first cancels the other copy.
-            ctx.send(node, Envelope::Server(Hop::Cancel(ticket, Some(job.from))));
+        let delegates = ctx.is_attached() && !self.failing;
+        let awaits_worker = delegates && job.work.twin.is_some();
+        if !awaits_worker {
+            job.cancel_twin(ctx);
         }
         self.serial += 1;
         let serial = (u64::from(ctx.incarnation()) << 28) | self.serial;
         // The timer needs the slot number and the slot needs the work id, so reserve the slot with a
         // placeholder.
-        let nothing = Running { job, stage: Stage::Called };
+        let nothing = Running { job, stage: Stage::Called, awaits_worker };
         let Some(number) = self.running.add(serial, nothing) else {
             self.refuse(&job, ctx);
             return;
         };
         let done = TierTimer::Backend(BackendTimer::Done(number));
-        if ctx.is_attached() && !self.failing {
+        if delegates {
             ctx.delegate(job.work.request.operation.key, done);
+            if awaits_worker {
+                job.notify_service(Notice::Watch(number), ctx);
+            }
         } else {
             // Every request occupies a worker for at least 1 ns.
             let work = ctx.start_work(takes.max(1), done);
@@ -367,7 +389,7 @@ impl Backend {
             (Stage::Called, Some(database)) => {
                 ctx.send(database, Envelope::Server(Hop::Cancel(number, None)));
             }
-            (Stage::Called, None) => {}
+            (Stage::Called, None) => running.job.notify_service(Notice::Cancel, ctx),
         }
     }
 
@@ -389,11 +411,16 @@ impl Backend {
     /// on arrival.
     fn twin_begun(&mut self, owner: NodeId, ticket: u64, ctx: &mut Ctx<'_, Tier>) {
         let named = |job: &Job| job.work.ticket == ticket && job.from == owner && !job.probe;
+        let running = self.running.iter().find(|(_, running)| named(&running.job));
+        let running = running.map(|(number, running)| (number, running.awaits_worker));
         if let Some(at) = self.queue.iter().position(named) {
             self.queue.remove(at);
             self.stopped += 1;
             ctx.send(owner, Envelope::Server(Hop::Response(ticket, None)));
-        } else if !self.running.iter().any(|(_, running)| named(&running.job)) {
+        } else if let Some((number, true)) = running {
+            self.stop(number, ctx);
+            ctx.send(owner, Envelope::Server(Hop::Response(ticket, None)));
+        } else if running.is_none() {
             if self.early.len() == EARLY {
                 self.early.pop_front();
             }
@@ -453,6 +480,15 @@ impl Role<Tier> for Backend {
         ctx.report_load(self.running.len(), self.queue.len() as u32);
     }
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Tier>) -> bool {
+        if let Some(Notice::Started(number)) =
+            Signal::from_action(action).map(|signal| Notice::decode(signal.words))
+        {
+            if let Some(running) = self.running.get_mut(number) {
+                running.awaits_worker = false;
+                running.job.cancel_twin(ctx);
+            }
+            return true;
+        }
         let named = action.id == "decommission" && action.node == Some(ctx.me()) && !self.draining;
         let named = named && !self.config.is_database;
         if named {

@@ -15,6 +15,7 @@ use super::timeouts::arm;
 use super::{Balancer, BalancerTimer};
 use netsplit_parts::client::{Answer, Request};
 use netsplit_parts::host::Envelope;
+use netsplit_parts::proxy::Header;
 
 const BACKOFF: Purpose = Purpose::named("balancer.backoff");
 const REPEATABLE: Purpose = Purpose::named("balancer.repeatable");
@@ -42,7 +43,10 @@ impl Balancer {
         if again && self.config.tiers.broken == Mistake::CountedTwice {
             self.peers.begins(backend, now, &self.config);
         }
-        if first && (self.config.set.hedge == Hedge::Hedged || twin.is_some()) {
+        if first
+            && (self.config.set.hedge == Hedge::Hedged || twin.is_some())
+            && self.may_resend(&request, ctx)
+        {
             self.hedges.push(now.saturating_add(self.config.set.hedge_after), number, 0);
             arm(&mut self.hedges, BalancerTimer::Hedge, ctx);
         }
@@ -213,6 +217,14 @@ impl Balancer {
         }
     }
 
+    /// Whether a request may be sent again although a backend may have received it. NGINX does not resend a POST
+    /// (ngx_http_upstream_next in src/http/ngx_http_upstream.c), whereas HAProxy and Envoy ignore the method.
+    pub(super) fn may_resend(&self, request: &Request, ctx: &Ctx<'_, Tier>) -> bool {
+        let is_idempotent = !Header::of(&request.operation).is_write
+            && draw::below(ctx.draw(REPEATABLE, request.work), 100) >= self.config.set.non_idempotent;
+        is_idempotent || self.config.retries_non_idempotent
+    }
+
     /// Whether the call can be retried after this outcome, ignoring the retry budget.
     fn may_retry(&mut self, number: u64, end: End, ctx: &Ctx<'_, Tier>) -> bool {
         if self.config.set.retry_once {
@@ -225,8 +237,7 @@ impl Balancer {
             End::Broken | End::TimedOut => RetryOn::Timeout,
             End::Answered(_) => RetryOn::Error,
         };
-        let fixed = draw::below(ctx.draw(REPEATABLE, call.request.work), 100) < config.set.non_idempotent;
-        let repeatable = class == RetryOn::Connect || !fixed;
+        let repeatable = class == RetryOn::Connect || self.may_resend(&call.request, ctx);
         let tries_left = call.retries < config.set.retries && call.tries < (1 << TICKETS) - 2;
         let somebody =
             || !config.set.retry_once || self.peers.usable.iter().any(|at| !call.tried.contains(at));

@@ -16,6 +16,7 @@ use super::timeouts::arm;
 use super::{Balancer, BalancerTimer};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
+use netsplit_parts::proxy::Header;
 
 const CHOICE: Purpose = Purpose::named("balancer.choice");
 
@@ -234,7 +235,10 @@ impl Balancer {
         let Some(call) = self.calls.get(number).copied() else { return };
         match self.place(&call, ctx) {
             Place::Backend(backend) => {
-                if self.config.set.hedge == Hedge::Tied && call.tries == 0 {
+                if self.config.set.hedge == Hedge::Tied
+                    && call.tries == 0
+                    && self.may_resend(&call.request, ctx)
+                {
                     self.choose_twin(number, backend, ctx);
                 }
                 self.begin(number, backend, false, ctx);
@@ -257,7 +261,7 @@ impl Balancer {
         let ask = Ask {
             word: ctx.draw(CHOICE, occasion),
             flow: self.config.flows.get(client).copied().unwrap_or(0),
-            key: draw::mix(call.request.operation.key),
+            key: draw::mix(Header::of(&call.request.operation).key),
         };
         if call.retrying && !self.config.set.retry_elsewhere {
             // Without `option redispatch`, HAProxy retries the same backend even if it is down

@@ -48,6 +48,7 @@ pub struct BalancerConfig {
     pub set: Balancing,
     pub tiers: Tiers,
     pub abandoned: Abandoned,
+    pub retries_non_idempotent: bool,
     /// All balancers.
     pub balancers: Arc<[NodeId]>,
     /// The node id of the first backend.
