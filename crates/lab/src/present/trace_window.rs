@@ -70,10 +70,24 @@ impl TraceWindow {
         labels::message_by_index(experiment.instance().algorithm(), record.label)
     }
 
+    /// Returns the notes that the members of a design have made between two events of its front. They have the
+    /// number of the earlier event, but their own nodes and times.
+    pub(crate) fn member_notes(&self, experiment: &Experiment) -> impl Iterator<Item = &Observation> {
+        let observations = if experiment.design.is_some() { &self.observations[..] } else { &[] };
+        let is_separate =
+            |note: &&Observation| self.event(note.event).is_none_or(|record| !belongs_to(note, record));
+        observations
+            .iter()
+            .filter(|other| matches!(other.what, ObservationKind::Note(..)))
+            .filter(is_separate)
+    }
+
     /// Describes an event using its observations, or with a generic sentence for its kind if it has none.
     pub(crate) fn sentence(&self, experiment: &Experiment, record: &Record) -> String {
         let start = self.observations.partition_point(|observation| observation.event < record.event);
         let observations = self.observations[start..].iter().take_while(|other| other.event == record.event);
+        let observations =
+            observations.filter(|other| experiment.design.is_none() || belongs_to(other, record));
         let sentences: Vec<String> =
             observations.filter_map(|observation| describe_observation(experiment, observation)).collect();
         if !sentences.is_empty() {
@@ -97,6 +111,12 @@ impl TraceWindow {
         ];
         translate(id, &args)
     }
+}
+
+/// Returns false if an observation of a design is a note from another node or another time than the record's.
+fn belongs_to(observation: &Observation, record: &Record) -> bool {
+    !matches!(observation.what, ObservationKind::Note(..))
+        || (observation.node.0, observation.time) == (record.node, record.time)
 }
 
 /// Describes an observation. Returns `None` for the kinds that other records already cover.

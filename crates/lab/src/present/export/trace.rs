@@ -2,9 +2,13 @@
 //!
 //! There are two formats: lines of JSON, and a log for ShiViz, a tool that visualizes vector clocks.
 
+use std::ops::RangeInclusive;
+
+use netsplit_sim::history::Observation;
 use netsplit_sim::trace::{Kind, Record};
 
 use crate::catalog::ids::StringId;
+use crate::present::event_log::sentences::observation_sentence;
 use crate::present::spacetime::clocks::LogicalClocks;
 use crate::present::trace_window::{NO_NODE, TraceWindow};
 use crate::run::experiment::Experiment;
@@ -20,12 +24,22 @@ pub const SHIVIZ_PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 /// The host name used for faults and actions.
 const ENVIRONMENT: &str = "environment";
 
-/// Calls `visit` with each record of the events `from..=to`, as far as the run has been simulated.
-fn for_each_record(
+/// The event number of a note in the logical clocks. No event has it as its cause.
+const NO_EVENT: u64 = u64::MAX;
+
+/// One entry of an exported trace.
+enum Entry<'a> {
+    Record(&'a Record),
+    /// A [note of a design's member](TraceWindow::member_notes), with its sentence.
+    Note(&'a Observation, String),
+}
+
+/// Calls `visit` with each entry of the events `from..=to`, as far as the run has been simulated.
+fn for_each_entry(
     experiment: &Experiment,
     from: u64,
     to: u64,
-    visit: &mut dyn FnMut(&TraceWindow, &Record),
+    visit: &mut dyn FnMut(&TraceWindow, Entry<'_>),
 ) {
     let to = to.min(experiment.time_travel.frontier.events);
     let mut replay = Replay::before_event(experiment, from);
@@ -39,12 +53,32 @@ fn for_each_record(
             &mut window.records,
             Some(&mut window.observations),
         );
-        let in_range = |record: &&Record| record.event >= from && record.event <= to;
-        window.records.iter().filter(in_range).for_each(|record| visit(&window, record));
+        visit_window(experiment, &window, &(from..=to), visit);
         window.records.clear();
         window.observations.clear();
         if replay.simulation.events() == before {
             return;
+        }
+    }
+}
+
+/// Calls `visit` with the entries of `window` that belong to these events, in the order of their times.
+fn visit_window(
+    experiment: &Experiment,
+    window: &TraceWindow,
+    events: &RangeInclusive<u64>,
+    visit: &mut dyn FnMut(&TraceWindow, Entry<'_>),
+) {
+    let mut notes = window.member_notes(experiment).filter(|note| events.contains(&note.event)).peekable();
+    let records = window.records.iter().filter(|record| events.contains(&record.event));
+    for record in records.map(Some).chain([None]) {
+        while let Some(note) = notes.next_if(|note| record.is_none_or(|record| note.event < record.event)) {
+            if let Some(sentence) = observation_sentence(experiment, note) {
+                visit(window, Entry::Note(note, sentence));
+            }
+        }
+        if let Some(record) = record {
+            visit(window, Entry::Record(record));
         }
     }
 }
@@ -72,16 +106,22 @@ fn host_name(experiment: &Experiment, node: u32) -> String {
 ///
 /// Every line has `event`, `time` (ns), `kind` and `node`. The fields `cause`, `peer`, `message`, `sent` (ns)
 /// and `text` are present if they apply. A lost message gets its own line, with the number of the event
-/// during which it was lost.
+/// during which it was lost. So does a note from a design's database, queue or job, whose `kind` is `note`, with
+/// the number of the event before it.
 pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str)) {
-    for_each_record(experiment, from, to, &mut |window, record| {
-        let mut line = format!(
-            "{{\"event\":{},\"time\":{},\"kind\":\"{}\",\"node\":{}",
-            record.event,
-            record.time,
-            record.kind.id(),
-            json_string(&host_name(experiment, record.node))
-        );
+    let start = |event: u64, time: u64, kind: &str, node: u32| {
+        let node = json_string(&host_name(experiment, node));
+        format!("{{\"event\":{event},\"time\":{time},\"kind\":\"{kind}\",\"node\":{node}")
+    };
+    for_each_entry(experiment, from, to, &mut |window, entry| {
+        let record = match entry {
+            Entry::Record(record) => record,
+            Entry::Note(note, sentence) => {
+                let start = start(note.event, note.time, "note", note.node.0);
+                return write(&format!("{start},\"text\":{}}}\n", json_string(&sentence)));
+            }
+        };
+        let mut line = start(record.event, record.time, record.kind.id(), record.node);
         if record.cause() > 0 {
             line.push_str(",\"cause\":");
             line.push_str(&record.cause().to_string());
@@ -113,14 +153,18 @@ pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn F
 pub fn shiviz(experiment: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str)) {
     let mut clocks = LogicalClocks::default();
     write("\n\n");
-    for_each_record(experiment, from, to, &mut |window, record| {
-        if record.kind == Kind::Lost {
-            return;
-        }
-        let clock = clocks.tick(record.node, record.event, record.cause());
-        let mut line = window.sentence(experiment, record).replace('\n', " ");
+    for_each_entry(experiment, from, to, &mut |window, entry| {
+        let (node, event, cause, sentence) = match entry {
+            Entry::Record(record) if record.kind == Kind::Lost => return,
+            Entry::Record(record) => {
+                (record.node, record.event, record.cause(), window.sentence(experiment, record))
+            }
+            Entry::Note(note, sentence) => (note.node.0, NO_EVENT, 0, sentence),
+        };
+        let clock = clocks.tick(node, event, cause);
+        let mut line = sentence.replace('\n', " ");
         line.push('\n');
-        line.push_str(&host_name(experiment, record.node));
+        line.push_str(&host_name(experiment, node));
         for (index, (node, count)) in clock.vector.iter().enumerate() {
             line.push_str(if index == 0 { " {" } else { ", " });
             line.push_str(&json_string(&host_name(experiment, *node)));
