@@ -6,7 +6,7 @@ use netsplit_scenario::{Action, Duration, Fault, Operation, Scenario};
 
 use crate::catalog::action_params::accepts_node;
 use crate::catalog::defaults::step_interval;
-use crate::check::design::part_warnings;
+use crate::check::design::{ignored, part_warnings};
 use crate::i18n::text;
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
@@ -28,7 +28,7 @@ impl Experiment {
 }
 
 impl Diagnostics<'_> {
-    /// The warnings that need no simulation: conflicting settings, entries scheduled after the end of the
+    /// The warnings that need no simulation: conflicting or ignored settings, entries scheduled after the end of the
     /// run, actions without effect, and faults on the leader of a system that has none.
     #[must_use]
     pub fn document_warnings(&self) -> Vec<String> {
@@ -36,6 +36,9 @@ impl Diagnostics<'_> {
         warnings.extend(late_entry_warnings(&self.experiment.scenario));
         if self.experiment.design.is_none() {
             warnings.extend(action_warnings(self.experiment));
+        } else {
+            warnings.extend(on_demand!(ignored::unconnected_parts(&self.experiment.scenario)));
+            warnings.extend(ignored_settings(&self.experiment.scenario));
         }
         if self.experiment.scenario.has_manifest() {
             warnings.extend(on_demand!(kubernetes::manifest_warnings(&self.experiment.scenario)));
@@ -63,6 +66,13 @@ impl Diagnostics<'_> {
             .chain(short_run)
             .collect()
     }
+}
+
+/// One sentence for each setting, step or connected part of a design that has no effect. Unlike
+/// [`Diagnostics::setting_warnings`], these cannot explain a violation.
+#[must_use]
+pub fn ignored_settings(scenario: &Scenario) -> Vec<String> {
+    if scenario.is_design() { on_demand!(ignored::warnings(scenario)) } else { Vec::new() }
 }
 
 /// The faults, actions and operations of the main timeline or of a branch.

@@ -1,6 +1,7 @@
 //! The snapshot of the run that the panels display.
 
 use netsplit_lab::check::remedy::Remedy;
+use netsplit_lab::check::warnings::ignored_settings;
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::{
     AmountLane, Band, BranchFrame, Chart, Consistency, Experiment, FaultBlock, Grade, LogPage, Plot,
@@ -125,7 +126,8 @@ impl Session {
             grades: Grades::of(experiment),
             availability_grade: experiment.checks().unanswered_grade(),
             remedy: experiment.remedy(),
-            warnings: experiment.diagnostics().setting_warnings(),
+            warnings: [experiment.diagnostics().setting_warnings(), ignored_settings(experiment.document())]
+                .concat(),
             faults: experiment.faults(),
             bands: experiment.time_series().bands(),
             amounts: experiment.time_series().amounts(),

@@ -3,6 +3,7 @@
 //! A part's results have ids such as `db.durable`. They come from the part's own experiment, so only the faults
 //! that touch the part can excuse it.
 
+pub(super) mod ignored;
 mod lost;
 
 use netsplit_protocols::systems::design::spec::Step;

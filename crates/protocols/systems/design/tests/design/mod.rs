@@ -1,10 +1,14 @@
 //! Integration tests of designs.
 
+mod balancers;
 mod flink;
+mod ignored;
 mod kubernetes;
 mod laws;
+mod leases;
 mod patterns;
 mod reports;
+mod settings;
 mod shards;
 mod stories;
 
