@@ -1,6 +1,7 @@
 // The Build page: editing a design, looking inside a part, tracing a request, and what is downloaded for it.
 
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
@@ -71,6 +72,35 @@ test('a newcomer follows the suggestions to a running system, which is downloade
 
   await page.reload();
   await card(page, 'db').waitFor();
+  errors.none();
+});
+
+test('a setting without an effect gets a notice, and the saved images show the map', async () => {
+  const [users, ...others] = SHOP.systems;
+  const systems = [{ ...users, params: { ...users.params, backoff: '1s' } }, ...others];
+  const { page, errors } = await site.open(linkTo({ ...SHOP, systems }));
+  await page.locator('.notice', { hasText: '(backoff) has no effect' }).waitFor();
+  await card(page, 'bank').waitFor();
+  await page.getByRole('banner').getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('tab', { name: 'Image' }).click();
+  const save = async (id) => {
+    const [download] = await Promise.all([page.waitForEvent('download'), page.locator(`[data-save=${id}]`).click()]);
+    return readFile(await download.path());
+  };
+  const svg = (await save('stage-svg')).toString();
+  for (const { title } of systems) assert.ok(svg.includes(`>${title}</text>`), title);
+
+  const png = await save('stage-png');
+  const [width, colors] = await page.evaluate(async (address) => {
+    const image = new Image();
+    image.src = address;
+    await image.decode();
+    const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
+    context.drawImage(image, 0, 0);
+    return [image.width, new Set(new Uint32Array(context.getImageData(0, 0, image.width, image.height).data.buffer)).size];
+  }, `data:image/png;base64,${png.toString('base64')}`);
+  assert.equal(width, 2 * Number(svg.match(/width="(\d+)"/)[1]));
+  assert.ok(colors > 20, `${colors} colors`);
   errors.none();
 });
 

@@ -50,6 +50,7 @@ build-next-explore = Klicke auf eine Komponente, um sie einzustellen oder abstü
 
 ## The map
 
+build-image-no-map = Die Karte ist gerade nicht zu sehen. Kehre zu ihr zurück und speichere das Bild noch einmal.
 build-diagram = Architekturkarte
 build-unconnected = Nicht verbunden
 build-load = Last

@@ -50,6 +50,7 @@ build-next-explore = Click a part to change its settings or crash it, or raise t
 
 ## The map
 
+build-image-no-map = The map is not on the screen. Go back to it, and save the image again.
 build-diagram = Architecture map
 build-unconnected = Not connected
 build-load = load

@@ -50,6 +50,7 @@ build-next-explore = Haz clic en un componente para ajustarlo o provocar su caí
 
 ## The map
 
+build-image-no-map = El mapa no está en pantalla. Vuelve a él y guarda la imagen de nuevo.
 build-diagram = Mapa de la arquitectura
 build-unconnected = Sin conectar
 build-load = carga

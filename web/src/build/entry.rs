@@ -12,8 +12,9 @@ use netsplit_lab::scenario::catalogue::ParamDecl;
 
 use super::model::BuildMsg;
 use super::page::Page;
-use super::{inspector, map, palette, trace, update, verdict};
+use super::{image, inspector, map, palette, trace, update, verdict};
 use crate::app::App;
+use crate::share::export::ExportFormat;
 use crate::widgets::dom::El;
 
 /// The name of the part, which also has the system that runs designs.
@@ -56,6 +57,11 @@ impl App {
     /// Draws the inside of the open card, if there is one. Returns whether the page needs to render.
     pub fn draw_build(&mut self, wall_ms: f64) -> bool {
         self.build.is_some() && black_box::<fn(&mut Self, f64) -> bool>(update::draw)(self, wall_ms)
+    }
+
+    /// Saves the map of the open design as an image in this format.
+    pub fn export_build(&mut self, format: ExportFormat) {
+        black_box::<fn(&mut Self, ExportFormat)>(image::save)(self, format);
     }
 
     /// Renders a region, or returns `None` if it has its usual content.

@@ -6,7 +6,7 @@
 //! - `graph` and `layout` arrange the cards and wires, `status` reads the run, and `map` draws them.
 //! - `palette` and `inspector` are the two side panels, and `verdict` is the strip under the map.
 //! - `placement` handles zones and machines, `faults` finds the faults to mark, and `workers` draws a worker pool.
-//! - `trace` follows one request.
+//! - `trace` follows one request, and `image` saves the map as a file.
 //!
 //! The rest of the app goes through `entry`, so that the other modules can be downloaded on demand.
 
@@ -18,6 +18,7 @@ mod faults;
 mod fields;
 mod graph;
 mod guide;
+mod image;
 mod inspector;
 mod kinds;
 mod layout;

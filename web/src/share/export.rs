@@ -71,6 +71,9 @@ impl App {
             _ => ALL_EVENTS,
         };
         let (file_name, media_type) = match format {
+            ExportFormat::StagePng | ExportFormat::StageSvg if self.build.is_some() => {
+                return self.export_build(format);
+            }
             ExportFormat::DiagramPng => {
                 return self.export_png(&[self.refs.diagram.cast()], "space-time.png");
             }
@@ -127,7 +130,7 @@ impl App {
     }
 
     /// Shows a toast with the result of a download. For a ShiViz log, it includes the parser expression.
-    fn report_export(&mut self, saved: bool, file_name: &str) {
+    pub fn report_export(&mut self, saved: bool, file_name: &str) {
         let text_id = match file_name {
             _ if !saved => "save-refused",
             "shiviz.log" => "save-for-shiviz",

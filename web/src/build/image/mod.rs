@@ -1,0 +1,96 @@
+//! Saves the map of a design as an SVG or PNG image.
+//!
+//! The map consists of HTML elements, so `tracer` redraws them as plain SVG shapes, which any image editor can
+//! open. The PNG is a rendering of that SVG.
+
+mod tracer;
+
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::stage::svg::escape;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, HtmlCanvasElement};
+
+use self::tracer::trace;
+use crate::app::App;
+use crate::browser;
+use crate::share::export::ExportFormat;
+use crate::shell::model::Toast;
+
+/// The space around the map and below its headline (px). Badges reach into it.
+const MARGIN: f64 = 20.0;
+/// The number of a PNG's pixels per CSS pixel.
+const PNG_SCALE: f64 = 2.0;
+const NOTICE_MS: f64 = 6000.0;
+
+#[wasm_bindgen]
+extern "C" {
+    type Image;
+
+    #[wasm_bindgen(constructor)]
+    fn new() -> Image;
+    #[wasm_bindgen(method, setter)]
+    fn set_src(this: &Image, url: &str);
+    #[wasm_bindgen(method)]
+    fn decode(this: &Image) -> JsValue;
+
+    /// A canvas's 2D context.
+    type Painter;
+
+    #[wasm_bindgen(method, js_name = drawImage)]
+    fn draw_image(this: &Painter, image: &Image, x: f64, y: f64, width: f64, height: f64);
+}
+
+pub(super) fn save(app: &mut App, format: ExportFormat) {
+    let background = app.stage.renderer.theme().background.clone();
+    let Some((svg, size)) = draw(app, &background) else {
+        return app.show_toast(Toast::notice(translate("build-image-no-map", &[]), NOTICE_MS));
+    };
+    if format == ExportFormat::StageSvg {
+        app.report_export(browser::download_text(&svg, "design.svg", "image/svg+xml"), "design.svg");
+    } else {
+        app.report_export(download_as_png(&svg, size, background, "design.png").is_some(), "design.png");
+    }
+}
+
+/// Returns the headline and the whole map as an SVG document with its size, or `None` if the page shows no map.
+fn draw(app: &App, background: &str) -> Option<(String, (f64, f64))> {
+    let screen = app.refs.design_map.cast::<Element>()?.parent_element()?;
+    let find = |selector: &str| screen.query_selector(selector).ok().flatten();
+    let map = find(".build-canvas")?;
+    let font = tracer::Style::of(&map).get("font-family");
+    let (mut shapes, mut width, mut height) = (String::new(), 0.0_f64, MARGIN);
+    for element in find(".build-head h2").into_iter().chain([map]) {
+        let (traced, size) = trace(&element, (MARGIN, height));
+        shapes += &traced;
+        (width, height) = (width.max(size.0), height + size.1 + MARGIN);
+    }
+    let (width, height) = ((width + 2.0 * MARGIN).ceil(), height.ceil());
+    let title = &app.run.scenario.title;
+    let title = escape(&if title.is_empty() { translate("build-diagram", &[]) } else { title.clone() });
+    let svg = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
+         role=\"img\" font-family=\"{}\">\n<title>{title}</title>\n\
+         <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n{shapes}</svg>\n",
+        escape(&font),
+        escape(background),
+    );
+    Some((svg, (width, height)))
+}
+
+/// Starts to render an SVG document, and downloads the result.
+fn download_as_png(svg: &str, size: (f64, f64), background: String, file_name: &'static str) -> Option<()> {
+    let canvas: HtmlCanvasElement = browser::document().create_element("canvas").ok()?.dyn_into().ok()?;
+    let painter: Painter = browser::resize_canvas(&canvas, size, PNG_SCALE)?.unchecked_into();
+    let image = Image::new();
+    image.set_src(&format!(
+        "data:image/svg+xml;charset=utf-8,{}",
+        String::from(js_sys::encode_uri_component(svg))
+    ));
+    browser::on_settled(&image.decode(), move |decoded| {
+        if decoded.is_some() {
+            painter.draw_image(&image, 0.0, 0.0, size.0, size.1);
+            browser::download_png(&[canvas], &background, file_name);
+        }
+    });
+    Some(())
+}
