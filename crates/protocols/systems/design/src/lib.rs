@@ -48,6 +48,7 @@ pub static DESIGN: Algorithm = Algorithm {
     id: "design",
     semantics: 2,
     pattern: &ARCHITECTURE,
+    semantics: 2,
     nodes: (0, 0, 0),
     // Indexed by `Category`. The last five are for the stand-ins of existing systems' servers.
     roles: &[
